@@ -19,7 +19,7 @@ const sample: Checklist = {
   items: [
     item("leader", "done"),
     item("crash", "open", "node1 was the only leader.", true),
-    item("entries", "open", "No entry is committed on every node.", false),
+    item("entries", "open", "You have not submitted an entry yet.", false),
     item("agree", "broken", hostile, false),
   ],
 };
@@ -36,7 +36,12 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
     width: 170,
     height: 700,
   });
-  await tell(sample);
+  const buttons = [
+    { key: "find", label: "Find a Failure", isPrimary: true },
+    { key: "record", label: "Record a Test", isPrimary: false },
+  ];
+  const projects = [{ title: "Your Raft in Go", text: "Run your tests.", buttons }];
+  await tell({ ...sample, lead: { projects, heading: "The lab" } });
   await page.getByText(hostile).waitFor();
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {

@@ -8,6 +8,7 @@ export const testsOfTree = [
   "architecture",
   "documents",
   "hosts/vscode/l10n",
+  "lab-steps",
   "old-words",
   "puzzle-texts",
   "reference",

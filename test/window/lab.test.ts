@@ -70,6 +70,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await isDone("leader");
     await goOn(/Crash node\d/);
     await isDone("crash");
+    await step("entries").getByText("You have not submitted an entry yet.").waitFor();
     await goOn("Submit Entry");
     await workbench.answer("x=1");
     await step("entries")
@@ -103,6 +104,15 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
       name,
       ...fields.answers.map((_, at) => (at === 0 ? answer : plainAnswer)),
     ]);
+  });
+
+  test("the walkthrough has ticked the same steps, also after the reload", async () => {
+    await workbench.palette("Raft Lab: Getting Started");
+    const ticked = workbench.page.locator(
+      '[data-done-step-id*="raftLab.start"][aria-checked="true"]',
+    );
+    await until("seven ticks", async () => ((await ticked.count()) === 7 ? true : undefined));
+    await workbench.picture("lab-walkthrough");
   });
 
   test("that one file gets full marks", async () => {

@@ -35,6 +35,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
     await dialog.getByRole("button", { name: "Start" }).click();
     const panel = await workbench.panel();
     await isDone("leader");
+    await list.locator(".project button", { hasText: "Test with Faults" }).waitFor();
     assert.equal(await panel.locator('.toolbar [data-command="playOrPause"]').count(), 0);
     await panel.getByText("How messages are read").click();
     assert.match(

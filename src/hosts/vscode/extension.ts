@@ -25,6 +25,7 @@ import {
 } from "./ui/manifest.ts";
 import { refuseFailed } from "./ui/notifications.ts";
 import { Contexts } from "./window/contexts.ts";
+import { hasLastRun } from "./window/last-run.ts";
 import { NodesView } from "./window/nodes-view.ts";
 import { StatusBar } from "./window/status-bar.ts";
 import { WorkspaceContexts } from "./window/workspace-contexts.ts";
@@ -51,7 +52,14 @@ export function activate(extension: ExtensionContext): RaftLabApi {
   const course = new CourseTree(async () => (await features()).practice.outline());
   const contexts = new Contexts(lab);
   const inWorkspace = new WorkspaceContexts(extension, lab);
-  const walkthrough = new WalkthroughContexts(lab);
+  const walkthrough = new WalkthroughContexts(() => {
+    // The page may as well be the settings. Where no lab was done, it loads nothing.
+    if (loaded === undefined && !hasLastRun(extension)) return;
+    features().then(
+      ({ checklist }) => checklist.refresh(),
+      (error: unknown) => channel.error(String(error)),
+    );
+  });
   const language = new LanguageClient(extension, channel);
   const detection = new LogDetection(extension);
   const activated = {
@@ -61,6 +69,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
     nodes,
     course,
     contexts,
+    inWorkspace,
     walkthrough,
     language,
     detection,

@@ -18,11 +18,13 @@ import { writeOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
 import type { Parts } from "./window/parts.ts";
 import { rememberTour } from "./window/tour-taken.ts";
+import type { WorkspaceContexts } from "./window/workspace-contexts.ts";
 
 /** The objects that `activate` creates. */
 export interface Activated
   extends Omit<Parts, "host" | "lastRun" | "panel">, Pick<FeatureState, "detection" | "language"> {
   readonly contexts: Contexts;
+  readonly inWorkspace: WorkspaceContexts;
   readonly course: CourseTree;
   readonly walkthrough: WalkthroughContexts;
 }
@@ -38,7 +40,15 @@ export class Features {
   readonly #commands: AllCommands;
   #recordings: Recordings | undefined;
 
-  constructor({ contexts, course, walkthrough, language, detection, ...window }: Activated) {
+  constructor({
+    contexts,
+    inWorkspace,
+    course,
+    walkthrough,
+    language,
+    detection,
+    ...window
+  }: Activated) {
     const { extension, lab, channel } = window;
     const host = vscodeHost(extension, channel);
     const panel = new ClusterPanel(extension, lab, host);
@@ -46,7 +56,7 @@ export class Features {
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
     this.#parts = { ...window, host, panel, lastRun: new LastRun(window) };
-    this.checklist = new ChecklistView(this.#parts);
+    this.checklist = new ChecklistView(this.#parts, inWorkspace, walkthrough);
     this.reports = new ReportEditors(this.#parts);
     this.practice = new Practice(this.#parts, course);
     this.#commands = allCommands({
@@ -57,7 +67,7 @@ export class Features {
       practice: this.practice,
       guide: new TourGuide(panel, () => {
         rememberTour(extension);
-        walkthrough.tourEnded();
+        walkthrough.tick(["tour"]);
         this.checklist.refresh();
         this.practice.refresh();
       }),
@@ -80,6 +90,7 @@ export class Features {
   }
 
   findStudentLabs(): Promise<void> {
+    this.checklist.refresh();
     return this.#recordings === undefined ? this.#openRecordings().refresh() : Promise.resolve();
   }
 

@@ -1,9 +1,13 @@
-import type { Button, Checklist, Item, Note } from "../../views/checklist/index.ts";
+import { invariant } from "../../raft/index.ts";
+import type { Button, Checklist, Item, Note, Project } from "../../views/checklist/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
+import { missingText, reasonForStudent } from "./missing-text.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
-import { labelOf, titleOf } from "./words.ts";
+import { offerFor } from "./projects.ts";
+import { labStepsOf, titleOf, type LabStepId } from "./steps.ts";
+import { labelOf } from "./move-label.ts";
 
 export interface LabChecklist {
   readonly checklist: Checklist;
@@ -11,43 +15,56 @@ export interface LabChecklist {
   readonly moves: ReadonlyMap<string, Move>;
 }
 
-interface Step extends Pick<Item, "id" | "title" | "state" | "text"> {
+interface Standing extends Pick<Item, "state" | "text"> {
   readonly move: Move | null;
 }
 
-/** The lab as a list: the tour, each requirement of the task, and the report. */
-export function checklistOf(
-  progress: LabProgress,
-  situation: WindowSituation,
-  say: Say,
-): LabChecklist {
-  const tour = tourStep(situation, say);
-  const steps = [...requirementSteps(progress, situation, say), reportStep(progress, say)];
+/** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
+export function checklistOf(progress: LabProgress, now: WindowSituation, say: Say): LabChecklist {
+  const { task, taskFile, hasBegun } = progress;
+  const { projects: kinds = [] } = now;
+  // A student who has nodes of their own does the lab with them, unless they have started ours.
+  const isUnstarted = !hasBegun && (now.cluster === "none" || now.cluster === "busy");
+  const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
+  const situation = { ...now, isOwnProgram };
+  const steps = labStepsOf(task).map((id) => ({ id, ...standingOf(id, progress, situation, say) }));
+  const isUnderWay = hasBegun || sumOf(progress.requirements, "points") > 0;
   // The tour earns no points, so it does not hold up a student who has begun without it.
-  const next =
-    tour.state === "open" && !progress.hasBegun && sumOf(progress.requirements, "points") === 0
-      ? tour
-      : (steps.find(({ state }) => state === "open") ?? steps.at(-1));
+  const nextStep =
+    steps.find(({ id, state }) => state === "open" && !(id === "tour" && isUnderWay)) ??
+    steps.at(-1);
+  const offers = kinds.map((kind) => offerFor(kind, situation, say));
+  // A teacher's task, or a lab with our nodes, is what the student is working on.
+  const isLabMeant = taskFile !== null || (isUnderWay && !isOwnProgram);
+  const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
+  const next = nextOffered ?? nextStep?.move;
   const moves = new Map<string, Move>();
-  const buttonOf = (move: Move | null, isPrimary: boolean): Button | null => {
+  const buttonOf = (move: Move | null): Button | null => {
     const key = JSON.stringify(move);
     // Two steps often wait for the same move. Only the first offers it.
     if (move === null || moves.has(key)) return null;
     moves.set(key, move);
-    return { key, label: labelOf(move, say), isPrimary };
+    return { key, label: labelOf(move, say), isPrimary: key === JSON.stringify(next) };
   };
-  const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
-  const items = [tour, ...steps].map((step): Item => {
-    const { id, title, state, text, move } = step;
-    const button = buttonOf(move, step === next);
-    return { id, title, state, stateText: stateTexts[state], text, button };
+  const projects = offers.map(({ title, text, moves: offered }): Project => {
+    return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
   });
-  return { checklist: { note: noteOf(progress, buttonOf, say), items }, moves };
+  const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
+  const items = steps.map(({ id, state, text, move }): Item => {
+    const title = titleOf(id, task, isOwnProgram, say);
+    return { id, title, state, stateText: stateTexts[state], text, button: buttonOf(move) };
+  });
+  const heading = isOwnProgram ? say("The lab, with your nodes") : say("Learn Raft with a cluster");
+  const note = noteOf(progress, buttonOf, say);
+  return {
+    checklist: { ...(projects.length > 0 && { lead: { projects, heading } }), note, items },
+    moves,
+  };
 }
 
 function noteOf(
   { taskFile, requirements }: LabProgress,
-  buttonOf: (move: Move, isPrimary: boolean) => Button | null,
+  buttonOf: (move: Move) => Button | null,
   say: Say,
 ): Note | null {
   if (taskFile === null) return null;
@@ -58,47 +75,54 @@ function noteOf(
     return { text, isProblem: false, button: null };
   }
   const text = say("{0} This list shows the usual lab instead.", problem);
-  return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }, false) };
+  return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
-function tourStep({ isTourTaken }: WindowSituation, say: Say): Step {
-  const title = say("See how Raft works");
-  if (isTourTaken) return { id: "tour", title, state: "done", text: "", move: null };
-  return { id: "tour", title, state: "open", text: "", move: { kind: "takeTour" } };
-}
+const done: Standing = { state: "done", text: "", move: null };
 
-function requirementSteps(
+function standingOf(
+  id: LabStepId,
   progress: LabProgress,
   situation: WindowSituation,
   say: Say,
-): readonly Step[] {
-  const { task, requirements, hasBegun } = progress;
+): Standing {
+  if (id === "report") return reportStanding(progress, say);
+  if (id === "tour") {
+    return situation.isTourTaken ? done : { state: "open", text: "", move: { kind: "takeTour" } };
+  }
+  const requirement = progress.requirements.find((each) => each.id === id);
+  invariant(requirement !== undefined, "each requirement of the task is judged");
+  return requirementStanding(requirement, progress, situation, say);
+}
+
+function requirementStanding(
+  requirement: MarkedRequirement,
+  { task, requirements, hasBegun }: LabProgress,
+  situation: WindowSituation,
+  say: Say,
+): Standing {
+  if (requirement.verdict === "met") return done;
+  const move = nextMove(requirement, situation);
+  if (requirement.id === "practice") {
+    return { state: "open", text: practiceText(requirement, say), move };
+  }
+  if (isFinding(requirement)) {
+    const reason = reasonForStudent(requirement);
+    const text =
+      situation.isOwnProgram === true
+        ? reason
+        : say("{0} If you edited a file, undo your change.", reason);
+    return { state: "broken", text, move };
+  }
   // Until a leader is elected, every later step would only say that there is none.
   const waiting = requirements.find(({ id, verdict }) => id === "leader" && verdict !== "met");
-  return requirements.map((requirement): Step => {
-    const { id, verdict } = requirement;
-    // The judge reads the run from a file, but the student has saved none.
-    const reason = requirement.reason.replaceAll("the saved run", "your run");
-    const step = { id, title: titleOf(id, task, situation, say) };
-    if (verdict === "met") return { ...step, state: "done", text: "", move: null };
-    const move = nextMove(requirement, situation);
-    if (id === "practice") {
-      return { ...step, state: "open", text: practiceText(requirement, say), move };
-    }
-    if (isFinding(requirement)) {
-      const text =
-        situation.isOwnProgram === true
-          ? reason
-          : say("{0} If you edited a file, undo your change.", reason);
-      return { ...step, state: "broken", text, move };
-    }
-    if (waiting !== undefined && requirement !== waiting) {
-      return { ...step, state: "open", text: "", move: null };
-    }
-    const isElecting = requirement === waiting && move === null;
-    const text = isElecting ? say("Waiting for the first election…") : hasBegun ? reason : "";
-    return { ...step, state: "open", text, move };
-  });
+  if (waiting !== undefined && requirement !== waiting)
+    return { state: "open", text: "", move: null };
+  if (requirement === waiting && move === null) {
+    return { state: "open", text: say("Waiting for the first election…"), move };
+  }
+  const text = hasBegun ? missingText(requirement, task, situation, say) : "";
+  return { state: "open", text, move };
 }
 
 function practiceText({ practice, place, reason }: MarkedRequirement, say: Say): string {
@@ -114,8 +138,8 @@ function practiceText({ practice, place, reason }: MarkedRequirement, say: Say):
   ].join(" ");
 }
 
-function reportStep({ task, report, requirements }: LabProgress, say: Say): Step {
-  const step = { id: "report", title: say("Write the report"), state: "open" } as const;
+function reportStanding({ task, report, requirements }: LabProgress, say: Say): Standing {
+  const step = { state: "open" } as const;
   const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)
     return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
@@ -141,7 +165,7 @@ function reportStep({ task, report, requirements }: LabProgress, say: Say): Step
     task.practice === undefined
       ? say("Hand in {0}. It earns all {1} points for the run.", report.name, most)
       : say("Hand in {0}. It earns all {1} points of this list.", report.name, most);
-  return { ...step, state: "done", text, move };
+  return { state: "done", text, move };
 }
 
 type Points = Pick<MarkedRequirement, "points" | "most">;

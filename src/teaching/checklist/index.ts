@@ -1,3 +1,3 @@
 export { checklistOf, type LabChecklist } from "./checklist.ts";
 export type { Move } from "./next-move.ts";
-export type { ClusterNow, LabProgress, WindowSituation } from "./progress.ts";
+export type { ClusterNow, LabProgress, ProjectKind, WindowSituation } from "./progress.ts";

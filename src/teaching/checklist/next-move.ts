@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import { isFinding, type MarkedRequirement } from "../marking/index.ts";
+import { isFinding, type MarkedRequirement, type RequirementId } from "../marking/index.ts";
 import type { ClusterNow, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
@@ -10,6 +10,9 @@ export type Move =
         | "practise"
         | "start"
         | "startOwnNodes"
+        | "testWithFaults"
+        | "findFailure"
+        | "recordTest"
         | "resume"
         | "closeSimulation"
         | "submit"
@@ -29,14 +32,14 @@ export function nextMove(
   requirement: MarkedRequirement,
   { cluster, isOwnProgram = false }: WindowSituation,
 ): Move | null {
-  const { id, place } = requirement;
+  const { id, place, shortfall } = requirement;
   if (id === "practice") return { kind: "practise" };
   if (isFinding(requirement)) return isOwnProgram ? null : place && { kind: "showFault", ...place };
   if (cluster === "busy") return null;
   if (cluster === "none") return { kind: isOwnProgram ? "startOwnNodes" : "start" };
   if (cluster === "hidden") return { kind: "closeSimulation" };
   if (isOwnProgram) return moveOnOwnNodes(requirement, cluster);
-  return cluster.isPaused ? { kind: "resume" } : moveOnCluster(requirement, cluster);
+  return cluster.isPaused ? { kind: "resume" } : moveOnCluster(id, shortfall, cluster);
 }
 
 function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {
@@ -44,16 +47,22 @@ function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Mo
   const [node] = cluster.down;
   const likely =
     node === undefined ? ({ kind: "fewSubmitted" } as const) : ({ kind: "down", node } as const);
-  const move = moveOnCluster(
-    { ...requirement, shortfall: requirement.shortfall ?? likely },
-    cluster,
-  );
+  const move = moveOnCluster(requirement.id, requirement.shortfall ?? likely, cluster);
   // Their file gives the number of nodes.
   return move?.kind === "addNode" ? null : move;
 }
 
-function moveOnCluster(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {
-  const { id, shortfall } = requirement;
+/** As much of a shortfall as decides the move. */
+type Lack =
+  | { readonly kind: "fewNodes" }
+  | { readonly kind: "fewSubmitted" }
+  | { readonly kind: "down" | "behind"; readonly node: string };
+
+function moveOnCluster(
+  id: RequirementId,
+  shortfall: Lack | undefined,
+  cluster: ClusterNow,
+): Move | null {
   const { leader, hasCutLinks, canLoseNode, hasMajority } = cluster;
   const [down] = cluster.down;
   const restart: Move | null = down === undefined ? null : { kind: "restart", node: down };

@@ -26,11 +26,17 @@ export interface ReportProgress {
   readonly hasQuestions: boolean;
 }
 
+/** A student's own Raft in the workspace: the Go lab of MIT 6.5840, or nodes with a `raft-nodes.jsonc`. */
+export type ProjectKind = "goLab" | "ownNodes";
+
 /** What the window knows, and the files do not. */
 export interface WindowSituation {
   readonly isTourTaken: boolean;
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;
+  readonly projects?: readonly ProjectKind[];
+  /** True if a node of the latest cluster got an entry from a client. */
+  readonly hasSubmitted?: boolean;
   /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
   readonly cluster: ClusterNow | "none" | "busy" | "hidden";
 }

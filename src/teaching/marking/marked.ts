@@ -47,8 +47,10 @@ export interface MarkedItem extends Pick<
 /** Why too few entries are on every node. `node` is a name, or an address if the name is unknown. */
 export type Shortfall =
   | { readonly kind: "fewNodes" }
-  | { readonly kind: "fewSubmitted" }
-  | { readonly kind: "down" | "behind"; readonly node: string };
+  /** `count` entries from clients are on every node, and no node lacks another one. */
+  | { readonly kind: "fewSubmitted"; readonly count: number }
+  /** The node lacks the entry at `index`. */
+  | { readonly kind: "down" | "behind"; readonly node: string; readonly index: number };
 
 /** A file or folder in the class's folder that belongs to a submission. */
 export interface Upload {

@@ -1,8 +1,16 @@
 /** The lab as a list. Its texts are translated already, so the page only draws them. */
 export interface Checklist {
+  /** Only if the workspace has a Raft of the student's own: it comes first, and the list gets a heading. */
+  readonly lead?: { readonly projects: readonly Project[]; readonly heading: string };
   /** A sentence above the list: whose task this is, or what is wrong with it. */
   readonly note: Note | null;
   readonly items: readonly Item[];
+}
+
+export interface Project {
+  readonly title: string;
+  readonly text: string;
+  readonly buttons: readonly Button[];
 }
 
 export interface Note {

@@ -154,7 +154,7 @@ suite("getting started", () => {
     await picturesInThemes("walkthrough-tour");
   });
 
-  test("each of the other steps is done by doing it", async function () {
+  test("the walkthrough ticks the steps of the list, while the list is out of sight", async function () {
     if (!hasWindow) this.skip();
     this.timeout(180_000);
     const { leader } = await watched();
@@ -169,7 +169,13 @@ suite("getting started", () => {
     await run<NodeChanged>("crashNode", first);
     await until("another leader", async () => ((await leader()) === first ? undefined : true), 60);
     await run<Stored>("submitEntry", "x=1");
-    await run<Opened>("openReplicatedLog", await leader());
+
+    // One node lacks the entry, so the list would not tick that step.
+    await openWalkthrough();
+    for (const name of ["leader", "crash", "agree", "rules"]) await isDone(name);
+    await texts('[data-done-step-id$="raftLab.start.files"][aria-checked="false"]');
+    await run<NodeChanged>("restartNode", first);
+    await isDone("files");
 
     const { file } = await run<Opened>("breakFile");
     assert.match(file, /raft-lab-exercise[/\\]127\.0\.0\.1_\d+\.log$/);
@@ -190,8 +196,8 @@ suite("getting started", () => {
     await vscode.commands.executeCommand("workbench.action.files.revert");
     await openWalkthrough();
     await screenshot("walkthrough-all-done");
-    for (const name of ["leader", "crash", "files", "break"]) await isDone(name);
-    for (const name of ["crash", "files", "break"]) {
+    await isDone("break");
+    for (const name of ["crash", "files", "agree", "rules", "break"]) {
       await openStep(name);
       await screenshot(`walkthrough-${name}`);
     }

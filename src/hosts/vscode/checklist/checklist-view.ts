@@ -8,10 +8,12 @@ import {
   type WebviewView,
 } from "vscode";
 import { runInThread } from "../../../platform/node/index.ts";
+import { setupName } from "../../../sources/own-nodes/index.ts";
 import {
   checklistOf,
   type LabChecklist,
   type LabProgress,
+  type ProjectKind,
   type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
@@ -32,6 +34,7 @@ import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
+import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
 import { clusterNow } from "./cluster-now.ts";
 import { makeMove } from "./make-move.ts";
 import { Refresher } from "./refresher.ts";
@@ -55,22 +58,42 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "nodeRemoved",
 ] as const);
 
-/** The lab as a list that ticks itself off, in the side bar. It is judged only while it is visible. */
+/** The walkthrough, which has the same steps as the list. */
+interface Walkthrough {
+  readonly mayBeShown: boolean;
+  tick(steps: readonly string[]): void;
+}
+
+/**
+ * The lab as a list that ticks itself off, in the side bar. It ticks the walkthrough, too. The lab is judged
+ * only while one of the two is visible.
+ */
 export class ChecklistView implements Disposable {
   readonly #parts: Parts;
+  readonly #inWorkspace: WorkspaceContexts;
+  readonly #walkthrough: Walkthrough;
+  readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
   #shown: (LabChecklist & { readonly places: LabPlaces }) | undefined;
+  #hasSubmitted = false;
+  #isDisposed = false;
 
-  constructor(parts: Parts) {
+  constructor(parts: Parts, inWorkspace: WorkspaceContexts, walkthrough: Walkthrough) {
     this.#parts = parts;
+    this.#inWorkspace = inWorkspace;
+    this.#walkthrough = walkthrough;
+    this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
+      if (running.isSimulated) return;
+      if (what.seq === 0) this.#hasSubmitted = false;
+      if (what.kind === "requested") this.#hasSubmitted = true;
+    });
   }
 
   /** Shows the page in the view that VS Code has opened. */
   adopt(view: WebviewView): void {
     this.#view = view;
-    this.#listening ??= this.#listen();
     view.onDidChangeVisibility(() => this.refresh());
     view.onDidDispose(() => {
       if (this.#view === view) this.#view = undefined;
@@ -85,11 +108,15 @@ export class ChecklistView implements Disposable {
   }
 
   refresh(): void {
-    if (this.#view?.visible === true) this.#refresher.ask();
+    if (this.#isDisposed || !(this.#view?.visible === true || this.#walkthrough.mayBeShown)) return;
+    this.#listening ??= this.#listen();
+    this.#refresher.ask();
   }
 
   dispose(): void {
+    this.#isDisposed = true;
     this.#refresher.dispose();
+    this.#submitting.dispose();
     this.#listening?.dispose();
   }
 
@@ -138,7 +165,7 @@ export class ChecklistView implements Disposable {
   async #refresh(signal: AbortSignal): Promise<void> {
     const { lab, lastRun, extension, channel } = this.#parts;
     // The situation is read first. So no button asks for a move whose result the files already show.
-    const situation = this.#situation();
+    const situation = { ...this.#situation(), projects: await this.#projects() };
     const settings = readSettings(extension);
     const files = lab.latestStarted?.files;
     const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
@@ -168,7 +195,9 @@ export class ChecklistView implements Disposable {
       )
         return;
       this.#shown = { ...checklistOf(progress, situation, say), places };
-      this.#post(this.#shown.checklist);
+      const { checklist } = this.#shown;
+      this.#post(checklist);
+      this.#walkthrough.tick(doneIn(checklist));
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));
@@ -182,12 +211,22 @@ export class ChecklistView implements Disposable {
     const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
+      hasSubmitted: this.#hasSubmitted,
       cluster,
     });
     const { started, running } = lab;
     if (started.kind !== "running") return situation(started.kind === "idle" ? "none" : "busy");
     if (running !== started.running) return situation("hidden");
     return situation(clusterNow(running.watch.view, running.words.nameOf));
+  }
+
+  async #projects(): Promise<readonly ProjectKind[]> {
+    const hasOwnNodes =
+      isLastRunOfOwnProgram(this.#parts.extension) || (await workspaceHasOneOf([setupName]));
+    return [
+      ...((await this.#inWorkspace.hasGoLab()) ? (["goLab"] as const) : []),
+      ...(hasOwnNodes ? (["ownNodes"] as const) : []),
+    ];
   }
 
   #showProblem(text: string): void {
@@ -199,8 +238,12 @@ export class ChecklistView implements Disposable {
     const view = this.#view;
     if (view === undefined) return;
     const { items } = checklist;
-    const done = items.filter(({ state }) => state === "done").length;
+    const done = doneIn(checklist).length;
     view.description = done === 0 ? "" : l10n.t("{0} of {1} done", done, items.length);
     void postToPage(view, checklist);
   }
+}
+
+function doneIn({ items }: Checklist): readonly string[] {
+  return items.filter(({ state }) => state === "done").map(({ id }) => id);
 }

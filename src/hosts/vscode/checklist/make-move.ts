@@ -18,6 +18,12 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
       return run("raftLab.startCluster");
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
+    case "testWithFaults":
+      return run("raftLab.runFaultSeries");
+    case "findFailure":
+      return run("raftLab.findFailure");
+    case "recordTest":
+      return run("raftLab.recordTest");
     case "closeSimulation":
       return run("raftLab.closeSimulation");
     case "resume":

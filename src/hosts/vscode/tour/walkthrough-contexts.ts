@@ -7,10 +7,8 @@ import {
   type ExtensionContext,
   type Tab,
 } from "vscode";
-import type { Lab } from "../../../commands/index.ts";
-import { walkthroughId } from "../ui/manifest.ts";
+import { stepKeys, walkthroughId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
-import { Walkthrough } from "./walkthrough.ts";
 
 /** The source that the language server gives to its diagnostics. */
 const source = "Raft Lab";
@@ -19,54 +17,58 @@ const source = "Raft Lab";
 const timeToRead = 1000;
 
 /**
- * Tells VS Code which steps of the walkthrough are done.
+ * Ticks the steps of the walkthrough. The lab's list says which of them are done.
  *
  * VS Code reads a walkthrough when the user first opens one. If the key of a step is already true by then,
  * VS Code never marks the step as done (seen in 1.100 and 1.139). So a key is true only for a moment. This
  * is repeated when a page opens that may be a walkthrough.
  */
 export class WalkthroughContexts implements Disposable {
-  readonly #walkthrough = new Walkthrough((key) => {
-    void commands.executeCommand("setContext", key, true);
-    void commands.executeCommand("setContext", key, false);
-  });
+  readonly #done = new Set<string>();
   readonly #listening: Disposable;
   #later: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(lab: Lab) {
+  /** `onShown` is called when the walkthrough may have come into sight. */
+  constructor(onShown: () => void) {
     this.#listening = Disposable.from(
-      lab.onDidHappen(({ what }) => {
-        this.#walkthrough.take(what);
-        if (what.kind === "answered") this.#look();
-      }),
-      window.onDidChangeVisibleTextEditors(() => this.#look()),
       window.tabGroups.onDidChangeTabs(({ opened, changed }) => {
         if (![...opened, ...changed].some(mayBeWalkthrough)) return;
+        onShown();
         clearTimeout(this.#later);
-        this.#later = setTimeout(() => this.#walkthrough.tellAgain(), timeToRead);
+        this.#later = setTimeout(() => this.#done.forEach(flash), timeToRead);
       }),
       languages.onDidChangeDiagnostics(({ uris }) => {
         const found = uris.flatMap((uri) => languages.getDiagnostics(uri));
         const isOurs = found.some(
           (each) => each.source === source && each.severity <= DiagnosticSeverity.Warning,
         );
-        if (isOurs) this.#walkthrough.foundProblem();
+        if (isOurs) this.tick(["extra"]);
       }),
     );
   }
 
-  tourEnded(): void {
-    this.#walkthrough.tourEnded();
+  get mayBeShown(): boolean {
+    return window.tabGroups.all.some(({ tabs }) => tabs.some(mayBeWalkthrough));
+  }
+
+  /** Passes over the steps that only a teacher's task has. A tick is never taken back. */
+  tick(steps: readonly string[]): void {
+    for (const [step, key] of Object.entries(stepKeys)) {
+      if (!steps.includes(step) || this.#done.has(key)) continue;
+      this.#done.add(key);
+      flash(key);
+    }
   }
 
   dispose(): void {
     clearTimeout(this.#later);
     this.#listening.dispose();
   }
+}
 
-  #look(): void {
-    this.#walkthrough.see(window.visibleTextEditors.map(({ document }) => document.languageId));
-  }
+function flash(key: string): void {
+  void commands.executeCommand("setContext", key, true);
+  void commands.executeCommand("setContext", key, false);
 }
 
 /** True for a page of VS Code's own: such a tab has no `input`. Walkthroughs are on one of these pages. */

@@ -161,16 +161,19 @@ export type WorkspaceKey = (typeof workspaceKeys)[number];
 /** A folder with one of these files holds the Raft lab of MIT 6.5840. VS Code then starts the extension. */
 export const goLabFiles = ["src/labrpc/labrpc.go", "labrpc/labrpc.go"] as const;
 
-/** Each of these contexts completes a step of the walkthrough. They stand in the order of the steps. */
-export const progressKeys = [
-  "raftLab.tourEnded",
-  "raftLab.hasLeader",
-  "raftLab.nextLeads",
-  "raftLab.entryRead",
-  "raftLab.findingSeen",
-] as const;
+/** The context that ticks each step of the walkthrough. All but `extra` are steps of the lab's list. */
+export const stepKeys = {
+  tour: "raftLab.tourEnded",
+  leader: "raftLab.hasLeader",
+  crash: "raftLab.nextLeads",
+  entries: "raftLab.entryRead",
+  agree: "raftLab.filesAgree",
+  rules: "raftLab.rulesHold",
+  report: "raftLab.reportDone",
+  extra: "raftLab.findingSeen",
+} as const;
 
-export type ProgressKey = (typeof progressKeys)[number];
+export const progressKeys = Object.values(stepKeys);
 
 /** The walkthrough. */
 export const walkthroughId = "raftLab.start";

@@ -33,6 +33,10 @@ export class WorkspaceContexts implements Disposable {
     this.#refresh();
   }
 
+  async hasGoLab(): Promise<boolean> {
+    return this.#isGoLabOpened || (await workspaceHasOneOf(goLabFiles));
+  }
+
   dispose(): void {
     for (const each of this.#watching) each.dispose();
   }
@@ -47,16 +51,19 @@ export class WorkspaceContexts implements Disposable {
       settings.kind === "bad"
         ? []
         : [Uri.joinPath(Uri.file(settings.folder.path), membersFileName)];
-    const goLabs = (workspace.workspaceFolders ?? []).flatMap(({ uri }) =>
-      goLabFiles.map((file) => Uri.joinPath(uri, file)),
-    );
     const contexts: Readonly<Record<WorkspaceKey, boolean>> = {
       "raftLab.hasStoredCluster": await existsOneOf(clusters),
-      "raftLab.hasGoLab": this.#isGoLabOpened || (await existsOneOf(goLabs)),
+      "raftLab.hasGoLab": await this.hasGoLab(),
       "raftLab.hasLastRun": this.#lab.latestStarted !== undefined || hasLastRun(this.#extension),
     };
     for (const key of workspaceKeys) void commands.executeCommand("setContext", key, contexts[key]);
   }
+}
+
+/** Whether a folder of the workspace has a file at one of these paths. */
+export function workspaceHasOneOf(paths: readonly string[]): Promise<boolean> {
+  const folders = workspace.workspaceFolders ?? [];
+  return existsOneOf(folders.flatMap(({ uri }) => paths.map((path) => Uri.joinPath(uri, path))));
 }
 
 async function existsOneOf(files: readonly Uri[]): Promise<boolean> {

@@ -23,7 +23,10 @@ export function countFound(
   if (count >= wanted) return met(`${text}.`, place);
   const [first] = lacking?.nodes ?? [];
   if (lacking === undefined || first === undefined) {
-    return { ...partly(count / wanted, `${text}.`, place), shortfall: { kind: "fewSubmitted" } };
+    return {
+      ...partly(count / wanted, `${text}.`, place),
+      shortfall: { kind: "fewSubmitted", count },
+    };
   }
   const down = lacking.nodes.filter(({ isDown }) => isDown);
   const blamed = down.length > 0 ? down : lacking.nodes;
@@ -37,7 +40,7 @@ export function countFound(
   const { name, isDown } = down[0] ?? first;
   return {
     ...partly(count / wanted, `${text}: ${cause} entry ${lacking.index}.`, place),
-    shortfall: { kind: isDown ? "down" : "behind", node: name },
+    shortfall: { kind: isDown ? "down" : "behind", node: name, index: lacking.index },
   };
 }
 

@@ -1,13 +1,15 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import type { Button, Checklist, Item } from "../protocol.ts";
+import type { Button, Checklist, Item, Project } from "../protocol.ts";
 
 type Press = (key: string) => void;
 
 const icons = { done: "pass-filled", open: "circle-large", broken: "error" } as const;
 
-export function checklistView({ note, items }: Checklist, press: Press): TemplateResult {
+export function checklistView({ lead, note, items }: Checklist, press: Press): TemplateResult {
   return html`<h1 class="visually-hidden">${document.title}</h1>
+    ${lead?.projects.map((project) => projectView(project, press))}
+    ${lead && html`<h2>${lead.heading}</h2>`}
     ${
       note === null
         ? nothing
@@ -23,6 +25,20 @@ export function checklistView({ note, items }: Checklist, press: Press): Templat
         (item) => itemView(item, press),
       )}
     </ol>`;
+}
+
+function projectView({ title, text, buttons }: Project, press: Press) {
+  return html`<section class="project">
+    <h2>${title}</h2>
+    <p class="text">${text}</p>
+    <div class="buttons">
+      ${repeat(
+        buttons,
+        ({ key }) => key,
+        (button) => buttonView(button, press),
+      )}
+    </div>
+  </section>`;
 }
 
 function itemView({ id, title, state, stateText, text, button }: Item, press: Press) {

@@ -50,14 +50,21 @@ async function student(files: Readonly<Record<string, string>> = {}) {
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
     async sees(situation: Partial<WindowSituation> = {}) {
       const now = { isTourTaken: true, cluster, ...situation };
-      const { note, items } = checklistOf(await judgeLab(places), now, sayIn({})).checklist;
-      const lines = [...(note ? [{ id: "note", state: "", ...note }] : []), ...items].flatMap(
-        ({ id, state, text, button }) => {
-          const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
-          const said = [text, offer ?? ""].join(" ").trim();
-          return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
-        },
+      const { lead, note, items } = checklistOf(await judgeLab(places), now, sayIn({})).checklist;
+      const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
+        (buttons.length === 0 ? [null] : buttons).map((button) => {
+          return { id, state: "", text: button === null ? text : "", button };
+        }),
       );
+      const lines = [
+        ...offers,
+        ...(note ? [{ id: "note", state: "", ...note }] : []),
+        ...items,
+      ].flatMap(({ id, state, text, button }) => {
+        const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
+        const said = [text, offer ?? ""].join(" ").trim();
+        return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
+      });
       return { lines, done: items.filter(({ state }) => state === "done").map(({ id }) => id) };
     },
   };
@@ -83,22 +90,94 @@ test("a student who skips the tour is led on all the same", async () => {
   await one.does();
   assert.deepEqual((await one.sees({ isTourTaken: false })).lines, [
     "tour: [Take the Guided Tour]",
-    "crash: node1 was the only leader, and it never crashed. [Crash node1]!",
-    "entries: No entry is committed on every node. [Submit Entry]",
+    "crash: You have not crashed a leader yet. [Crash node1]!",
+    "entries: You have not submitted an entry yet. [Submit Entry]",
     "report: [Write Lab Report]",
   ]);
 });
 
-test("a node that is still down is named with its button, in the words of the marks", async () => {
+test("a node that is still down is named with its button, for the cause that the marks give", async () => {
   const one = await student();
   await one.does("crash n1", 'submit "x=1"');
   const reason = "No entry is committed on every node: node1 is still down, so it lacks entry 3.";
   assert.deepEqual(await one.sees(), {
-    lines: [`entries: ${reason} [Restart node1]!`, "report: [Write Lab Report]"],
+    lines: [
+      "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",
+      "report: [Write Lab Report]",
+    ],
     done: ["tour", "leader", "crash", "agree", "rules"],
   });
   const { points, requirements } = await markSubmission(one.places.folder, usualTask);
   assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
+});
+
+test("a student who has submitted is never told that they have not", async () => {
+  const one = await student();
+  await one.does("crash n1");
+  assert.equal(
+    (await one.sees({ hasSubmitted: true })).lines[0],
+    "entries: None of your entries is on every node yet. [Submit Entry]!",
+  );
+  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "entries": 3 }');
+  await one.does('submit "x=1"', 'submit "x=2"');
+  assert.equal(
+    (await one.sees()).lines[2],
+    "entries: Your entries on every node: 2 of 3. [Submit Entry]",
+  );
+});
+
+test("the crash is done only when another node follows the crashed leader", async () => {
+  const one = await student();
+  await one.does("crash n2");
+  assert.deepEqual((await one.sees()).done, ["tour", "leader", "agree", "rules"]);
+  await one.does("crash n1 n2");
+  assert.equal(
+    (await one.sees()).lines[0],
+    "crash: Too few nodes are running to elect a leader. [Restart node1]!",
+  );
+  const electing = { isPaused: false, hasCutLinks: false, hasMajority: true, canLoseNode: false };
+  const { lines } = await one.sees({ cluster: { ...electing, leader: null, down: ["node1"] } });
+  assert.equal(lines[0], "crash: Waiting for the next election…");
+  await one.does("isolate n1");
+  assert.match((await one.sees()).lines[0] ?? "", /^crash: .*no node crashed while it was leader/);
+});
+
+test("a Go lab begins with its tests, and they lead on until the student does the lab", async () => {
+  const one = await student();
+  const inGoLab = { isTourTaken: false, projects: ["goLab"] } as const;
+  assert.deepEqual((await one.sees(inGoLab)).lines, [
+    "Your Raft in Go: [Find a Failure]!",
+    "Your Raft in Go: [Record a Test]",
+    "tour: [Take the Guided Tour]",
+    "leader: [Start Raft Cluster]",
+  ]);
+  await one.does();
+  const { lines } = await one.sees(inGoLab);
+  assert.deepEqual(
+    [lines[0], ...lines.filter((line) => line.endsWith("!"))],
+    [
+      "Your Raft in Go: [Find a Failure]",
+      "crash: You have not crashed a leader yet. [Crash node1]!",
+    ],
+  );
+});
+
+test("a project with own nodes begins with them, and offers the test only while they run", async () => {
+  const one = await student();
+  const inProject = { isTourTaken: false, projects: ["ownNodes"] } as const;
+  assert.deepEqual((await one.sees(inProject)).lines, [
+    "Your own nodes: [Start My Own Nodes]!",
+    "tour: [Take the Guided Tour]",
+  ]);
+  await one.does();
+  assert.equal(
+    (await one.sees({ ...inProject, isOwnProgram: true })).lines[0],
+    "Your own nodes: [Test with Faults]!",
+  );
+  assert.equal(
+    (await one.sees(inProject)).lines[0],
+    "Your own nodes: To start them, stop the cluster first.",
+  );
 });
 
 test("no button leads to a cluster that cannot go on", async () => {
@@ -146,8 +225,8 @@ test("the teacher's task decides the steps and their points", async () => {
   await one.does();
   assert.deepEqual((await one.sees()).lines, [
     "note: 0 of 6 points for the task in lab.jsonc",
-    "partition: The network was not partitioned in this run. [Isolate node1]!",
-    "entries: The logs of only 3 of 5 nodes are here. [Add Node]",
+    "partition: You have not partitioned the network yet. [Isolate node1]!",
+    "entries: This lab needs at least 5 nodes. [Add Node]",
   ]);
   await one.does("isolate n1");
   assert.match((await one.sees()).lines[1] ?? "", /not healed. \[Heal Everything\]!$/);

@@ -41,7 +41,7 @@ test("a student who submits after the crash is told that the crashed node lacks 
   assert.deepEqual(await entriesAfter(steps), [
     0,
     "No entry is committed on every node: node1 is still down, so it lacks entry 3.",
-    { kind: "down", node: "node1" },
+    { kind: "down", node: "node1", index: 3 },
   ]);
   assert.deepEqual(await entriesAfter([...steps, "restart n1"]), [
     2,
@@ -54,7 +54,7 @@ test("all nodes that are down are named, and the entries before the crash earn p
   assert.deepEqual(await entriesAfter(steps, { entries: 2 }), [
     1,
     "Only 1 of 2 entries is committed on every node: node2 and node3 are still down, so they lack entry 3.",
-    { kind: "down", node: "node2" },
+    { kind: "down", node: "node2", index: 3 },
   ]);
 });
 
@@ -62,7 +62,7 @@ test("a node that runs but is cut off is not said to be down", async () => {
   assert.deepEqual(await entriesAfter(["crash n3", "isolate n3", "restart n3", 'submit "x=1"']), [
     0,
     "No entry is committed on every node: node3 lacks entry 2.",
-    { kind: "behind", node: "node3" },
+    { kind: "behind", node: "node3", index: 2 },
   ]);
 });
 
@@ -70,7 +70,7 @@ test("a node that is down is not blamed if nobody submitted an entry", async () 
   assert.deepEqual(await entriesAfter(["crash n1"]), [
     0,
     "No entry is committed on every node.",
-    { kind: "fewSubmitted" },
+    { kind: "fewSubmitted", count: 0 },
   ]);
 });
 

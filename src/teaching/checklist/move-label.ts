@@ -1,40 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import type { RequirementId, Task } from "../marking/index.ts";
 import type { Move } from "./next-move.ts";
-import type { WindowSituation } from "./progress.ts";
-
-/** A requirement, as a teacher would ask for it. */
-export function titleOf(
-  id: RequirementId,
-  { entries, practice }: Task,
-  { isOwnProgram }: WindowSituation,
-  say: Say,
-): string {
-  switch (id) {
-    case "leader":
-      return say("Elect a leader");
-    case "crash":
-      return say("Crash the leader, get a new one");
-    case "partition":
-      return say("Partition the network, heal it");
-    case "entries":
-      return entries === 1
-        ? say("Store an entry on every node")
-        : say("Store {0} entries on every node", entries);
-    case "agree":
-      return isOwnProgram === true ? say("The nodes' logs agree") : say("The nodes' files agree");
-    case "rules":
-      return say("No rule of Raft is broken");
-    case "practice":
-      if (practice?.puzzles.length === 0) return say("Answer the practice questions");
-      return practice?.questions.length === 0
-        ? say("Solve the puzzles")
-        : say("Solve puzzles, answer questions");
-    default:
-      return unreachable(id);
-  }
-}
 
 export function labelOf(move: Move, say: Say): string {
   switch (move.kind) {
@@ -46,6 +12,12 @@ export function labelOf(move: Move, say: Say): string {
       return say("Start Raft Cluster");
     case "startOwnNodes":
       return say("Start My Own Nodes");
+    case "testWithFaults":
+      return say("Test with Faults");
+    case "findFailure":
+      return say("Find a Failure");
+    case "recordTest":
+      return say("Record a Test");
     case "resume":
       return say("Resume the Cluster");
     case "closeSimulation":

@@ -1,0 +1,61 @@
+import type { Say } from "../../views/wording/index.ts";
+import type { MarkedRequirement, Task } from "../marking/index.ts";
+import type { WindowSituation } from "./progress.ts";
+
+/**
+ * Says to the student what a requirement still lacks. The judge's reason is a verdict for the teacher on a
+ * lab that is over. Beside the panel of a running cluster, it can seem false.
+ */
+export function missingText(
+  requirement: MarkedRequirement,
+  task: Task,
+  situation: WindowSituation,
+  say: Say,
+): string {
+  const { id, verdict, points, most } = requirement;
+  const { cluster } = situation;
+  if (id === "entries") return entriesText(requirement, task, situation, say);
+  if (id === "leader" && verdict === "missed") return say("No leader has been elected yet.");
+  if (id === "crash" && typeof cluster === "object" && cluster.leader === null) {
+    if (!cluster.hasMajority) return say("Too few nodes are running to elect a leader.");
+    if (!cluster.isPaused && !cluster.hasCutLinks) return say("Waiting for the next election…");
+  }
+  // Half of a single point is rounded down to none, so there the points do not show a first try.
+  const isUntried = verdict === "missed" && points === 0 && most > 1;
+  if (id === "crash" && isUntried) return say("You have not crashed a leader yet.");
+  if (id === "partition" && isUntried) return say("You have not partitioned the network yet.");
+  return reasonForStudent(requirement);
+}
+
+/** The judge reads the run from a file, but the student has saved none. */
+export function reasonForStudent({ reason }: MarkedRequirement): string {
+  return reason.replaceAll("the saved run", "your run").replaceAll("The saved run", "Your run");
+}
+
+/** The panel counts every entry that is committed. The judge counts only those of a client, on every node. */
+function entriesText(
+  requirement: MarkedRequirement,
+  { nodes, entries }: Task,
+  { hasSubmitted = false, isOwnProgram = false }: WindowSituation,
+  say: Say,
+): string {
+  const { shortfall, verdict } = requirement;
+  if (shortfall === undefined) {
+    return isOwnProgram && verdict === "notJudged"
+      ? say("The messages do not show a submitted entry on every node yet.")
+      : reasonForStudent(requirement);
+  }
+  if (shortfall.kind === "fewNodes") return say("This lab needs at least {0} nodes.", nodes);
+  if (shortfall.kind === "fewSubmitted") {
+    if (shortfall.count > 0) {
+      return say("Your entries on every node: {0} of {1}.", shortfall.count, entries);
+    }
+    // An entry may be on its way, or a new leader may have replaced it.
+    return hasSubmitted
+      ? say("None of your entries is on every node yet.")
+      : say("You have not submitted an entry yet.");
+  }
+  return shortfall.kind === "down"
+    ? say("{0} is still down, so it lacks entry {1}.", shortfall.node, shortfall.index)
+    : say("{0} does not have entry {1} yet.", shortfall.node, shortfall.index);
+}

@@ -29,6 +29,17 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   /** Clicks the one button that leads on. */
   const goOn = (label: string | RegExp) =>
     list.locator("button.primary", { hasText: label }).click({ timeout: 60_000 });
+  /** Opens the walkthrough, and waits until it has ticked exactly these steps. */
+  const walkthroughTicks = async (names: string) => {
+    await workbench.palette("Raft Lab: Getting Started");
+    const ticks = workbench.page.locator('[data-done-step-id*="raftLab"][aria-checked="true"]');
+    await until(`ticks at ${names}`, async () => {
+      const ids = await ticks.evaluateAll((all) =>
+        all.map((tick) => tick.getAttribute("data-done-step-id")),
+      );
+      return ids.map((id) => id?.split(".").at(-1)).join(" ") === names ? true : undefined;
+    });
+  };
   const fieldsOf = async (report: Frame) => ({
     name: report.getByRole("textbox", { name: "Name", exact: true }),
     answers: await report.locator(".questions").getByRole("textbox").all(),
@@ -77,6 +88,8 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
       .getByText(/node\d is still down, so it lacks entry \d/)
       .waitFor();
     await workbench.picture("lab-still-down");
+    await walkthroughTicks("tour leader crash agree rules");
+    await workbench.palette("Raft Lab: Show Cluster Panel");
     await goOn(/Restart node\d/);
     for (const id of ["entries", "agree", "rules"]) await isDone(id);
   });
@@ -107,11 +120,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   });
 
   test("the walkthrough has ticked the same steps, also after the reload", async () => {
-    await workbench.palette("Raft Lab: Getting Started");
-    const ticked = workbench.page.locator(
-      '[data-done-step-id*="raftLab.start"][aria-checked="true"]',
-    );
-    await until("seven ticks", async () => ((await ticked.count()) === 7 ? true : undefined));
+    await walkthroughTicks("tour leader crash files agree rules report");
     await workbench.picture("lab-walkthrough");
   });
 

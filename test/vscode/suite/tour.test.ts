@@ -170,10 +170,8 @@ suite("getting started", () => {
     await until("another leader", async () => ((await leader()) === first ? undefined : true), 60);
     await run<Stored>("submitEntry", "x=1");
 
-    // One node lacks the entry, so the list would not tick that step.
     await openWalkthrough();
     for (const name of ["leader", "crash", "agree", "rules"]) await isDone(name);
-    await texts('[data-done-step-id$="raftLab.start.files"][aria-checked="false"]');
     await run<NodeChanged>("restartNode", first);
     await isDone("files");
 

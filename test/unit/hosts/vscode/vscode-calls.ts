@@ -59,7 +59,7 @@ export function vscodeCalls({ window, workspace, Uri }: Module): Calls {
     setStatusBarMessage: (text: string) => void texts.push(text),
     withProgress: (options: vscode.ProgressOptions, task: (...args: unknown[]) => unknown) => {
       texts.push(options.title ?? "");
-      return task({}, { onCancellationRequested() {} });
+      return task({ report() {} }, { onCancellationRequested() {} });
     },
     createQuickPick: () => {
       const [accept, hide] = [listeners(), listeners()];

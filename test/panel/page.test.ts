@@ -295,7 +295,10 @@ test("without a cluster it says whether there was one, and offers to start it", 
       "empty",
       async (preview) => {
         const title = await preview.page.locator("h1:visible").innerText();
-        assert.match(title, hadCluster ? /stopped when its window closed/ : /No cluster yet/);
+        assert.match(
+          title,
+          hadCluster ? /not running in this window/ : /No cluster in this window yet/,
+        );
         await preview.page.locator(".button.primary:visible").click();
         assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startCluster" });
       },

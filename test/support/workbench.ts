@@ -8,7 +8,6 @@ import { basename, join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { startServer, type RunningServer, type VersionName } from "../../tools/vscode-server.mjs";
-import { endOldHost, newestExtensionHost } from "./extension-hosts.ts";
 import { until } from "./until.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -42,13 +41,13 @@ export interface WorkbenchOptions {
 }
 
 export class Workbench {
-  readonly page: Page;
   /** The folder that is open in VS Code. */
   readonly workspace: string;
   readonly #home: string;
   readonly #version: VersionName;
   readonly #server: RunningServer;
   readonly #browser: Browser;
+  #page: Page;
 
   private constructor(parts: {
     page: Page;
@@ -57,7 +56,7 @@ export class Workbench {
     server: RunningServer;
     browser: Browser;
   }) {
-    this.page = parts.page;
+    this.#page = parts.page;
     this.#home = parts.home;
     this.workspace = join(parts.home, "workspace");
     this.#version = parts.version;
@@ -86,19 +85,40 @@ export class Workbench {
     return workbench;
   }
 
+  /** The browser's tab with VS Code. */
+  get page(): Page {
+    return this.#page;
+  }
+
   async close(): Promise<void> {
     await this.#browser.close();
     await this.#server.stop();
     await rm(this.#home, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** Runs Developer: Reload Window: a new extension host, the same workspace. */
+  /**
+   * Runs Developer: Reload Window: a new extension host, the same workspace. A browser sometimes leaves the
+   * page before it has told the old host to end, and the cluster there runs on. `startCluster` then
+   * chooses Stop It and Start Here, as a user would.
+   */
   async reload(): Promise<void> {
-    const host = await newestExtensionHost(join(this.#home, "data", "data", "logs"));
     const loaded = this.page.waitForEvent("load", { timeout: patienceMillis });
     await this.palette("Developer: Reload Window");
     await loaded;
-    await Promise.all([this.#ready(), endOldHost(host)]);
+    await this.#ready();
+  }
+
+  /** Crashes the browser's tab, and opens the workspace in a new one. The old extension host runs on. */
+  async crashTab(): Promise<void> {
+    const old = this.page;
+    const viewport = old.viewportSize();
+    const crashed = old.waitForEvent("crash", { timeout: patienceMillis });
+    // The tab cannot answer this.
+    (await old.context().newCDPSession(old)).send("Page.crash").catch(() => {});
+    await crashed;
+    await old.close();
+    this.#page = await this.#browser.newPage({ viewport, locale: "en-US" });
+    await this.#go();
   }
 
   /** Runs a command by its title in the palette, as a user does. */
@@ -106,24 +126,45 @@ export class Workbench {
     return this.#pick("F1", `>${title}`, title);
   }
 
-  /** Starts a cluster in the folder of the workspace. */
+  /** Starts a cluster in the folder of the workspace. Continues the one that is there, if it has this size. */
   async startCluster(nodes: number): Promise<void> {
-    const size = `${nodes} nodes`;
-    const input = this.page.locator(".quick-input-widget input").first();
-    const focused = this.page.locator(".quick-input-list .monaco-list-row.focused");
+    const size = nodes === 1 ? "1 node" : `${nodes} nodes`;
+    const [wanted, startOver] = [this.#row(size), this.#row("Start Over…")];
     await until(`a cluster of ${size}`, async () => {
       await this.palette("Raft Lab: Start Raft Cluster");
       try {
-        await this.#row(size).waitFor({ timeout: listMillis });
-        // The rows may still move, so only rows of this size must be left before the click.
-        await input.fill(size, { timeout: listMillis });
+        await wanted.or(startOver).first().waitFor({ timeout: listMillis });
+        if ((await wanted.count()) === 0) await this.#clickPlaceOf("Start Over…");
+        await this.#clickPlaceOf(size);
+        return true;
       } catch {
+        // A window that has just been loaded still moves the focus, and that closes the list. We ask again.
         return undefined;
       }
-      // A window that has just been loaded still moves the focus, and that closes the list. Enter would
-      // then go elsewhere, and nobody would notice. A click fails, so we ask again.
-      return clicked(focused.filter({ hasText: size }));
     });
+  }
+
+  /**
+   * Clicks the place in an unfiltered list at which a row holds `text`. Whenever VS Code draws a list again,
+   * it gives the elements of the rows to other items. So a click on the row's element can choose another item.
+   */
+  async #clickPlaceOf(text: string): Promise<void> {
+    const timeout = listMillis;
+    await this.#row(text).waitFor({ timeout });
+    const list = this.page.locator(".quick-input-list .monaco-list-rows");
+    const y = await list.evaluate(
+      (rows, wanted) => {
+        const row = [...rows.children].find(({ textContent }) => textContent.includes(wanted));
+        if (row === undefined) throw new Error(`no row holds ${wanted}`);
+        const { top, height } = row.getBoundingClientRect();
+        // The list is scaled while it opens.
+        const scale = height / row.clientHeight;
+        return (top + height / 2 - rows.getBoundingClientRect().top) / scale;
+      },
+      text,
+      { timeout },
+    );
+    await list.click({ position: { x: 40, y }, timeout, noWaitAfter: true });
   }
 
   /** Opens one of VS Code's lists with a key, types `text`, and chooses the row with the text `found`. */

@@ -374,4 +374,30 @@ suite(`the next day in VS Code ${version}`, () => {
     await leader(panel);
     assert.equal(await sideBar.isVisible(), false);
   });
+
+  test("after the browser's tab has crashed, a new tab stops the old cluster and continues it", async () => {
+    const old = await workbench.panel();
+    await old.locator('.toolbar [data-command="submitEntry"]').click();
+    await workbench.answer("survivor=1");
+    await old.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
+    await committed(old, Number(/of (\d+) entries/.exec(await sentence(old))?.[1]));
+
+    await workbench.crashTab();
+    await workbench.palette("Raft Lab: Show Cluster Panel");
+    const panel = await workbench.panel();
+    await panel.locator("h1", { hasText: "in this window" }).waitFor();
+    await workbench.palette("Raft Lab: Start Raft Cluster");
+    await workbench.page
+      .locator(".quick-input-list", { hasText: "Stop It and Start Here" })
+      .waitFor();
+    await workbench.picture("journey-locked");
+    const clicked = performance.now();
+    await workbench.choose("Stop It and Start Here");
+    await panel.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
+    const seconds = () => ((performance.now() - clicked) / 1000).toFixed(1);
+    console.log(`The cluster ran again ${seconds()} s after the click.`);
+    await leader(panel);
+    console.log(`It had a leader after ${seconds()} s.`);
+    await workbench.picture("journey-unlocked");
+  });
 });

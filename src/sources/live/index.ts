@@ -1,5 +1,5 @@
 export type { Difference } from "./compare-files.ts";
-export { FolderInUse, FolderLost } from "./folder-lock/folder-lock.ts";
+export { FolderInUse, FolderLost, hasHolderToAsk } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
 export type { LiveCluster } from "./live-cluster.ts";
 export type { NodePaths } from "./node-paths.ts";

@@ -68,6 +68,13 @@ export interface OpenOptions {
    */
   readonly folderLost?: (error: FolderLost) => void;
   /**
+   * Called when another process asks us to stop the cluster. The folder stays ours until this settles. Without
+   * it, we cannot be asked.
+   */
+  readonly askedToStop?: () => Promise<void>;
+  /** If true, and another process runs the cluster, we ask it to stop, and start when it has done so. */
+  readonly stopsHolder?: boolean;
+  /**
    * Called if we cannot replace this file yet, because another program keeps it open. We try for a minute.
    */
   readonly waitsFor?: (file: string) => void;
@@ -131,6 +138,8 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
   const reading = new Reading(options);
   const unlock = await lockFolder(folder, {
     signal,
+    askedToStop: options.askedToStop,
+    stopsHolder: options.stopsHolder,
     told: {
       waitsFor,
       wroteAgain,

@@ -11,6 +11,7 @@ import {
   clustersWithin,
   FolderInUse,
   FolderLost,
+  hasHolderToAsk,
   inspectFolder,
   OpenFailure,
   openLiveSource,
@@ -24,13 +25,21 @@ import type { Started } from "../ui/api.ts";
 import { startArgument, type StartArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { folderFailureText } from "./folder-failure.ts";
+import { refuseUsed, stopForOtherWindow } from "./folder-in-use.ts";
 import { closeUnseen, leftTabs } from "./left-tabs.ts";
-import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import {
+  notify,
+  offerOutput,
+  refuse,
+  refuseFailed,
+  type Offer,
+  type Refused,
+} from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
-import { sizeChoices, startsAnew } from "../ui/size-choices.ts";
+import { firstChoices, sizeChoices, startsAnew } from "../ui/size-choices.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
 const rememberedSize = "raftLab.size";
@@ -68,38 +77,64 @@ export async function startCluster(
 
   const choice = await chosenSize(argument, contents, elsewhere, usual, parts);
   if (choice === undefined) return undefined;
-  const { size, startAnew, folder } = choice;
-  if (!sizes.includes(size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
-  await parts.extension.globalState.update(rememberedSize, size);
+  if (!sizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
+  await parts.extension.globalState.update(rememberedSize, choice.size);
+  const tuning = { preset, extensions, quickElections, snapshotAfter };
+  return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, parts);
+}
 
+/** A start for which all questions are answered. */
+interface Plan extends Choice {
+  readonly tuning: Pick<OpenOptions, "preset" | "extensions" | "quickElections" | "snapshotAfter">;
+  /** False if a program has given the size. */
+  readonly wasAsked: boolean;
+}
+
+async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused | undefined> {
+  const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false } = plan;
   const left = parts.panel.isOpen ? [] : leftTabs();
   const isFirst = parts.lab.run === undefined;
   const started = await start(parts, folder, {
     size,
     startAnew,
-    preset,
-    extensions,
-    quickElections,
-    snapshotAfter,
+    ...tuning,
+    stopsHolder,
+    askedToStop: () =>
+      stopForOtherWindow(folder, parts).catch((error) => void refuseFailed(error, parts.channel)),
     folder: folder.path,
     fileFailed: (node, file, error) => tellOfFile({ node, file, error }, parts),
     folderLost: (error) => void stopWithout(folder, error, parts),
     waitsFor: (file) => tellOfWaiting(file, parts.channel),
     wroteAgain: (file, keptAs) => tellOfWal(file, keptAs, parts.channel),
   });
+  if (started instanceof FolderInUse) {
+    return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, parts) : null);
+  }
   if (started === undefined || "refused" in started) return started;
   if (parts.panel.isOpen) await closeUnseen(left);
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
-  if (argument.size === null && isFirst) await parts.nodes.show();
+  if (wasAsked && isFirst) await parts.nodes.show();
   return { members: started.cluster.members, folder: folder.path };
+}
+
+/** Stop It and Start Here. No command runs this, so it reports its own failures. */
+async function startHere(plan: Plan, parts: Parts): Promise<void> {
+  try {
+    // The other window may have added or removed a node since the user chose to continue.
+    const contents = await inspectFolder(plan.folder.path);
+    const size = contents.kind === "cluster" && !plan.startAnew ? contents.size : plan.size;
+    await startAndShow({ ...plan, size, stopsHolder: true }, parts);
+  } catch (error) {
+    refuseFailed(error, parts.channel);
+  }
 }
 
 async function start(
   { host, lab, channel }: Parts,
   folder: ClusterFolder,
   options: Omit<OpenOptions, "listener" | "signal">,
-): Promise<RunningCluster | Refused | undefined> {
+): Promise<RunningCluster | FolderInUse | Refused | undefined> {
   const title = l10n.t("Starting {0} in {1}", nodesText(options.size, say), folder.shown);
   let signal: AbortSignal | undefined;
   try {
@@ -107,6 +142,7 @@ async function start(
       // Another cluster may have been started while the user was asked.
       if (lab.started.kind !== "idle") return refuseBusy({ host, lab });
       signal = cancelling;
+      if (options.stopsHolder === true) tell(l10n.t("waiting for the other window to stop"));
       const progress = (share: number): void => tell(progressText(share));
       return await lab.start({
         signal,
@@ -125,7 +161,7 @@ async function start(
         ? refuseFolder(folder, first)
         : refuseFiles(folder, error.problems, options, channel);
     }
-    if (error instanceof FolderInUse) return refuseUsed(folder, error);
+    if (error instanceof FolderInUse) return error;
     if (error instanceof FolderLost) return refuse(lostText(folder, error));
     if (error instanceof FileIsHeld) return refuseHeld(error, channel);
     return refuseAccess(folder, error, channel);
@@ -142,6 +178,8 @@ interface Choice {
   readonly size: number;
   readonly startAnew: boolean;
   readonly folder: ClusterFolder;
+  /** True if the user has chosen Stop It and Start Here. */
+  readonly stopsHolder?: boolean;
 }
 
 async function chosenSize(
@@ -152,22 +190,33 @@ async function chosenSize(
   { extension }: Parts,
 ): Promise<Choice | undefined> {
   if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
-  const items = sizeChoices(contents, folder.shown, startAnew, elsewhere);
+  const title = l10n.t("Start Raft Cluster");
+  const isHeld = contents.kind === "cluster" && (await hasHolderToAsk(folder.path));
+  const first = startAnew ? [] : firstChoices(contents, folder.shown, { elsewhere, isHeld });
+  if (first.length > 0) {
+    const placeholder = isHeld
+      ? l10n.t("Another window, or a tab that was closed, is still running this cluster")
+      : l10n.t("Continue, or start over?");
+    const choice = await pickOne({ title, placeholder, items: first, active: first[0] });
+    if (choice === undefined) return undefined;
+    if (choice.size !== null) {
+      const { elsewhere: found } = choice;
+      const chosen = found === undefined ? folder : { path: found.path, shown: found.name };
+      return { size: choice.size, startAnew: false, folder: chosen, stopsHolder: isHeld };
+    }
+  }
+  const hasFiles = contents.kind !== "nothing";
+  const items = sizeChoices();
   const remembered = extension.globalState.get<unknown>(rememberedSize) ?? 3;
-  const hasPresent = items.length > sizes.length;
   const choice = await pickOne({
-    title: l10n.t("Start Raft Cluster"),
-    placeholder: l10n.t("How many nodes?"),
+    title,
+    placeholder: hasFiles
+      ? l10n.t("How many nodes? The current files move to {0}", `${folder.shown}/earlier/`)
+      : l10n.t("How many nodes?"),
     items,
-    active: hasPresent ? items[0] : items.find((item) => item.size === remembered),
+    active: items.find((item) => item.size === remembered),
   });
-  if (choice === undefined) return undefined;
-  const { elsewhere: found } = choice;
-  return {
-    size: choice.size,
-    startAnew: choice.startAnew,
-    folder: found === undefined ? folder : { path: found.path, shown: found.name },
-  };
+  return choice && { size: choice.size, startAnew: hasFiles, folder };
 }
 
 function refuseUntrusted(): Refused {
@@ -236,38 +285,6 @@ function problemText({ file, line, reason }: FolderProblem): string {
   return line === null
     ? l10n.t("{0}: {1}", file, reason)
     : l10n.t("{0}, line {1}: {2}", file, line, reason);
-}
-
-function refuseUsed(
-  { shown }: ClusterFolder,
-  { processId, file, host, isUncertain }: FolderInUse,
-): Refused {
-  if (host !== null) {
-    return refuse(
-      l10n.t(
-        "The cluster in {0} is running on another computer or in a container ({1}). Stop it there. If that computer was switched off, try again in a minute.",
-        shown,
-        host,
-      ),
-    );
-  }
-  if (!isUncertain) {
-    return refuse(
-      l10n.t(
-        "Another window is running the cluster in {0} (process {1}). Stop it there.",
-        shown,
-        processId,
-      ),
-    );
-  }
-  return refuse(
-    l10n.t(
-      "Another window is running the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
-      shown,
-      processId,
-      file,
-    ),
-  );
 }
 
 /** No file was moved: see `moveToEarlier`. */

@@ -4,46 +4,50 @@ import { say } from "./say.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
 
-/** An answer to the question how many nodes a cluster has. */
-export interface SizeChoice {
+/** An answer to the question whether to continue or to start over. */
+export interface FirstChoice {
   readonly label: string;
   readonly description: string;
-  readonly size: number;
-  /** True if the present files in the folder are moved away first. */
-  readonly startAnew: boolean;
+  /** The size of the cluster to continue; null to start over. */
+  readonly size: number | null;
   /** The cluster to continue, if it is not in the lab's folder. */
   readonly elsewhere?: FoundCluster;
 }
 
 /**
- * The answers to choose from. If the folder holds files of nodes, the first answer goes on with them. If it
- * holds none, the first answers go on with the clusters `elsewhere`. They must stay the first when the user
- * types a size: then VS Code sorts the answers by their labels.
+ * The ways to continue, and then Start Over; empty if there is nothing to continue. The clusters `elsewhere`
+ * are offered only if the lab's folder holds no files of nodes. `isHeld` says that another window runs the cluster.
  */
-export function sizeChoices(
+export function firstChoices(
   contents: FolderContents,
   folder: string,
-  startAnew: boolean,
-  elsewhere: readonly FoundCluster[] = [],
-): readonly SizeChoice[] {
+  {
+    elsewhere = [],
+    isHeld = false,
+  }: { elsewhere?: readonly FoundCluster[]; isHeld?: boolean } = {},
+): readonly FirstChoice[] {
   const hasFiles = contents.kind !== "nothing";
-  const present = startAnew
-    ? []
-    : hasFiles
-      ? presentChoice(contents, folder)
-      : elsewhere.map((found) => ({ ...continued(found.size, found.name), elsewhere: found }));
-  const others = sizes.map((size) => ({
-    label:
-      hasFiles || present.length > 0
-        ? l10n.t("Start over with {0}", nodesText(size, say))
-        : nodesText(size, say),
-    description: hasFiles
-      ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
-      : crashesText(size, say),
-    size,
-    startAnew: hasFiles,
-  }));
-  return [...present, ...others];
+  const present = hasFiles
+    ? presentChoice(contents, folder, isHeld)
+    : elsewhere.map((found) => ({ ...continued(found.size, found.name), elsewhere: found }));
+  if (present.length === 0) return [];
+  const description = hasFiles
+    ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
+    : l10n.t("a new cluster in {0}", folder);
+  return [...present, { label: l10n.t("Start Over…"), description, size: null }];
+}
+
+/** An answer to the question how many nodes a new cluster has. */
+export interface SizeChoice {
+  readonly label: string;
+  readonly description: string;
+  readonly size: number;
+}
+
+export function sizeChoices(): readonly SizeChoice[] {
+  return sizes.map((size) => {
+    return { label: nodesText(size, say), description: crashesText(size, say), size };
+  });
 }
 
 /**
@@ -65,25 +69,34 @@ export function startsAnew(contents: FolderContents, size: number): boolean {
   }
 }
 
-function presentChoice(contents: FolderContents, folder: string): readonly SizeChoice[] {
+function presentChoice(
+  contents: FolderContents,
+  folder: string,
+  isHeld: boolean,
+): readonly FirstChoice[] {
   switch (contents.kind) {
     case "nothing":
     case "unusable":
       return [];
     case "cluster":
-      return [continued(contents.size, folder)];
+      return [isHeld ? takenOver(contents.size) : continued(contents.size, folder)];
     case "raftosFiles": {
       const { size } = contents;
       const label = l10n.t("Import {0}", nodesText(size, say));
       const description = l10n.t("the raftos files in {0}", folder);
-      return [{ label, description, size, startAnew: false }];
+      return [{ label, description, size }];
     }
     default:
       return unreachable(contents);
   }
 }
 
-function continued(size: number, folder: string): SizeChoice {
+function takenOver(size: number): FirstChoice {
+  const description = l10n.t("continue with {0}; nothing is lost", nodesText(size, say));
+  return { label: l10n.t("Stop It and Start Here"), description, size };
+}
+
+function continued(size: number, folder: string): FirstChoice {
   const label = l10n.t("Continue with {0}", nodesText(size, say));
-  return { label, description: l10n.t("the cluster in {0}", folder), size, startAnew: false };
+  return { label, description: l10n.t("the cluster in {0}", folder), size };
 }

@@ -24,6 +24,10 @@ import {
   type FoundMark,
   type RunningMark,
 } from "./running-mark.ts";
+import { askToStop, stopMillis, type StopAsker } from "./stop-request.ts";
+
+/** Whether the process that holds a folder can be asked to stop its cluster, or was asked in vain. */
+type Holder = "canBeAsked" | "cannotBeAsked" | "didNotStop";
 
 /** Thrown when another process runs the cluster of a folder. */
 export class FolderInUse extends Error {
@@ -37,11 +41,16 @@ export class FolderInUse extends Error {
    * be another program.
    */
   readonly isUncertain: boolean;
+  readonly holder: Holder;
 
   constructor(
     processId: number,
     file: string,
-    { host = null, isUncertain = false }: { host?: string | null; isUncertain?: boolean } = {},
+    {
+      host = null,
+      isUncertain = false,
+      holder = "cannotBeAsked",
+    }: Partial<Pick<FolderInUse, "host" | "isUncertain" | "holder">> = {},
   ) {
     const where = host === null ? "" : ` on ${host}`;
     super(`process ${processId}${where} runs the cluster of this folder (${file} says so)`);
@@ -49,6 +58,7 @@ export class FolderInUse extends Error {
     this.file = file;
     this.host = host;
     this.isUncertain = isUncertain;
+    this.holder = holder;
   }
 }
 
@@ -64,7 +74,16 @@ export interface LockOptions {
   readonly told?: FolderListener;
   /** How long we wait for the answer of a process that we cannot look for. */
   readonly answerMillis?: number;
-  /** Ends this wait. */
+  /**
+   * Called when another process asks us to stop. It should stop the cluster and unlock. The folder stays ours
+   * until it settles, so it can finish other files first. If it does not unlock, it may be called again.
+   */
+  readonly askedToStop?: (() => Promise<void>) | undefined;
+  /** If true, we ask the process that holds the folder to stop, and wait for that. */
+  readonly stopsHolder?: boolean | undefined;
+  /** How long we wait for the holder to stop. */
+  readonly stopMillis?: number;
+  /** Ends these waits. */
   readonly signal?: AbortSignal;
 }
 
@@ -84,10 +103,11 @@ const markFile = ".running.json";
  */
 export async function lockFolder(folder: string, options: LockOptions = {}): Promise<Unlock> {
   const { machine = await thisMachine(), lost = () => {}, told = nobodyListens } = options;
-  const { answerMillis: millis = answerMillis, signal } = options;
+  const { answerMillis: millis = answerMillis, signal, askedToStop, stopsHolder = false } = options;
   const paths = { process: join(folder, processFile), mark: join(folder, markFile) };
-  const mark = await newMark(machine);
-  if (isHeldHere(folder)) throw new FolderInUse(machine.processId, paths.process);
+  const mark = await newMark(machine, askedToStop !== undefined);
+  if (isHeldHere(folder))
+    throw new FolderInUse(machine.processId, paths.process, { holder: "canBeAsked" });
   // No `await` stands between this and the check. Otherwise two callers here could both get the folder.
   setHold(folder, { confirm: () => undefined, look: () => Promise.resolve(), told });
   ownMarks.add(mark.id);
@@ -96,21 +116,75 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     setHold(folder, undefined);
   };
   try {
-    await takeMark(paths, mark, { machine, millis, signal });
+    const patience = { millis, stopMillis: options.stopMillis ?? stopMillis };
+    await takeMark(paths, mark, { machine, signal, stopsHolder, ...patience });
     const identity = await identityOf(folder);
-    const hold = new KeptHold({ folder, identity, paths, mark, machine, lost, told });
-    setHold(folder, hold);
-    return async () => {
+    const { asked, unlock } = handOver(askedToStop, async () => {
       try {
         await hold.end();
       } finally {
         release();
       }
-    };
+    });
+    const hold: KeptHold = new KeptHold({
+      folder,
+      identity,
+      paths,
+      mark,
+      machine,
+      lost,
+      told,
+      asked,
+    });
+    setHold(folder, hold);
+    return unlock;
   } catch (error) {
     release();
     throw error;
   }
+}
+
+/**
+ * True if another process runs the cluster of this folder, and can be asked to stop. False if the folder
+ * cannot be read: `lockFolder` then says why.
+ */
+export async function hasHolderToAsk(folder: string): Promise<boolean> {
+  const path = join(folder, markFile);
+  try {
+    const [found, machine] = [await readMark(path), await thisMachine()];
+    if (found?.mark?.stopsIfAsked !== true || isGivenUp(found, machine)) return false;
+    return (await useOf(path, found, machine)) === "running";
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * Puts off an unlock that comes while `stop` runs, until `stop` has settled. Otherwise the next process could
+ * start while we still save the run of our cluster.
+ */
+function handOver(
+  stop: LockOptions["askedToStop"],
+  release: Unlock,
+): { readonly asked: () => Promise<void>; readonly unlock: Unlock } {
+  let isStopping = false;
+  let isUnlocked = false;
+  return {
+    async asked() {
+      if (isStopping) return;
+      isStopping = true;
+      try {
+        await stop?.();
+      } finally {
+        isStopping = false;
+        if (isUnlocked) await release();
+      }
+    },
+    async unlock() {
+      isUnlocked = true;
+      if (!isStopping) await release();
+    },
+  };
 }
 
 /** The ids of the marks by which this process holds folders. */
@@ -122,18 +196,25 @@ export interface LockPaths {
 }
 
 /** Who wants a folder, and how long it waits for an answer of the process that may have it. */
-interface Taker {
-  readonly machine: Machine;
+interface Taker extends StopAsker {
   readonly millis: number;
-  readonly signal: AbortSignal | undefined;
+  readonly stopsHolder: boolean;
 }
 
 async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Promise<void> {
   const { machine } = taker;
+  // We ask only the first holder. If two processes ask at once, the slower one must not stop the faster one.
+  let mayAsk = taker.stopsHolder;
   for (let attempt = 1; !(await isMade(paths.mark, encodeMark(mark), attempt)); attempt++) {
     const found = await readMark(paths.mark);
     if (found !== undefined && (await isInUse(paths.mark, found, taker))) {
-      if (found.mark !== undefined) throw inUse(paths, found.mark, machine);
+      if (found.mark !== undefined) {
+        if (!found.mark.stopsIfAsked) throw inUse(paths, found.mark, machine, "cannotBeAsked");
+        if (!mayAsk) throw inUse(paths, found.mark, machine, "canBeAsked");
+        mayAsk = false;
+        if (!(await askToStop(paths.mark, found, taker)))
+          throw inUse(paths, found.mark, machine, "didNotStop");
+      }
     } else if (found !== undefined) {
       await removeStale(paths.mark, found, machine, () => removeProcessFile(paths, found));
     }
@@ -148,12 +229,15 @@ async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Prom
   }
 }
 
-async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<boolean> {
-  const { mark, key } = found;
-  const { machine } = taker;
+/** True for a mark of ours whose folder we have lost, because it was renamed. That folder is free again. */
+function isGivenUp({ mark, key }: FoundMark, machine: Machine): boolean {
   const isOwn = mark?.processId === machine.processId && isSamePlace(mark, machine);
-  // We have lost the folder of this mark, because it was renamed. It is free again.
-  if (isOwn && !ownMarks.has(key)) return false;
+  return isOwn && !ownMarks.has(key);
+}
+
+async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<boolean> {
+  const { machine } = taker;
+  if (isGivenUp(found, machine)) return false;
   const use = await useOf(path, found, machine);
   return use === "running" || (use === "silent" && (await answers(path, found, taker)));
 }
@@ -194,7 +278,7 @@ async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMa
   if (mark !== undefined && (await holderOf(path)) === mark.processId) await rm(path);
 }
 
-function inUse(paths: LockPaths, mark: RunningMark, machine: Machine): FolderInUse {
+function inUse(paths: LockPaths, mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {
   const host = isSamePlace(mark, machine) ? null : mark.host;
-  return new FolderInUse(mark.processId, paths.process, { host });
+  return new FolderInUse(mark.processId, paths.process, { host, holder });
 }

@@ -19,6 +19,7 @@ import {
   readMark,
   type RunningMark,
 } from "./running-mark.ts";
+import { takeStopRequest } from "./stop-request.ts";
 
 /** Thrown when a folder that we held is no longer ours. */
 export class FolderLost extends Error {
@@ -50,6 +51,8 @@ export interface KeptHoldOptions {
   readonly machine: Machine;
   readonly lost: (error: FolderLost) => void;
   readonly told: FolderListener;
+  /** Called for each request to stop. */
+  readonly asked: () => Promise<void>;
 }
 
 /** How often we look at our mark, and so how soon we answer another process that asks about it. */
@@ -88,7 +91,7 @@ export class KeptHold implements FolderHold {
     this.#sureAt = options.machine.now();
     this.#renewedAt = this.#sureAt;
     // If this look fails, that is no problem: code that writes in the folder looks again before it writes.
-    this.#timer = setInterval(() => void this.#look().catch(() => {}), lookMillis).unref();
+    this.#timer = setInterval(() => void this.#watch().catch(() => {}), lookMillis).unref();
   }
 
   confirm(): Promise<void> | undefined {
@@ -117,6 +120,13 @@ export class KeptHold implements FolderHold {
     // The folder may have been renamed since the look that is under way began. So that one is not enough.
     await this.#looking?.catch(() => {});
     await this.#look();
+  }
+
+  async #watch(): Promise<void> {
+    const { paths, mark, asked } = this.#options;
+    await this.#look();
+    if (!mark.stopsIfAsked) return;
+    if ((await takeStopRequest(paths.mark, mark.id)) && !this.#isOver) await asked();
   }
 
   #look(): Promise<void> {

@@ -26,6 +26,8 @@ export interface RunningMark {
    * client would not pass the file on.
    */
   readonly beats: number;
+  /** True if the process reads requests to stop. Versions up to 0.3.0 do not, and their marks lack this. */
+  readonly stopsIfAsked: boolean;
 }
 
 /**
@@ -56,13 +58,15 @@ const schema = v.object({
   processId: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   processStart: v.nullable(v.string()),
   beats: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
+  stopsIfAsked: v.optional(v.boolean(), false),
 });
 
-export async function newMark(machine: Machine): Promise<RunningMark> {
+export async function newMark(machine: Machine, stopsIfAsked = false): Promise<RunningMark> {
   const { host, boot, processId } = machine;
   const self = await machine.lookFor(processId);
   const processStart = self.kind === "alive" ? self.start : null;
-  return { id: randomBytes(8).toString("hex"), host, boot, processId, processStart, beats: 0 };
+  const id = randomBytes(8).toString("hex");
+  return { id, host, boot, processId, processStart, beats: 0, stopsIfAsked };
 }
 
 export function encodeMark(mark: RunningMark): string {
@@ -199,7 +203,7 @@ async function ask(path: string, id: string): Promise<void> {
  * If the file seems to come from the future, a clock was wrong. Such a file must not count as
  * fresh for ever.
  */
-async function isYoungerThan(millis: number, path: string): Promise<boolean> {
+export async function isYoungerThan(millis: number, path: string): Promise<boolean> {
   const probePath = temporaryBeside(path, randomBytes(8).toString("hex"));
   const probe = await createRegular(probePath);
   try {

@@ -72,7 +72,9 @@ export class ClosedView implements View {
 function titleOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
   switch (why) {
     case "noCluster":
-      return hadCluster ? say("The cluster stopped when its window closed") : say("No cluster yet");
+      return hadCluster
+        ? say("Your cluster is not running in this window")
+        : say("No cluster in this window yet");
     case "starting":
       return say("The cluster is starting");
     case "stopping":

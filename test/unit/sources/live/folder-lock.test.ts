@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { EventEmitter, once } from "node:events";
 import fs, { readdir, readFile, rm, stat, symlink, utimes, writeFile } from "node:fs/promises";
 import { syncBuiltinESMExports } from "node:module";
 import { join } from "node:path";
@@ -18,6 +19,7 @@ import {
   type Machine,
 } from "../../../../src/sources/live/folder-lock/machine.ts";
 import { WalFile } from "../../../../src/sources/live/wal/wal-file.ts";
+import { until } from "../../../support/until.ts";
 import { folderFor } from "./folders.ts";
 
 /**
@@ -236,6 +238,125 @@ test("who slept alone goes on, and so does who finds the mark deleted", async (t
   await write();
   assert.equal(await readFile(join(folder, ".running"), "utf8"), "7\n");
   await assert.rejects(lockFolder(await path(), { machine: machine("desk", 8) }), FolderInUse);
+});
+
+/** A folder whose holder stops when it is asked, and then saves its run until `saved` resolves. */
+async function heldFolder(t: TestContext, saved: Promise<unknown> = Promise.resolve()) {
+  const shared = await sharedFolder(t);
+  const stops: string[] = [];
+  const take = async (name: string, more: LockOptions = {}): Promise<Unlock> => {
+    const unlock: Unlock = await lockFolder(await shared.path(), {
+      machine: machine("desk", name.charCodeAt(0)),
+      askedToStop: async () => {
+        await unlock();
+        stops.push(name);
+        await saved;
+      },
+      ...more,
+    });
+    return unlock;
+  };
+  const requests = async () =>
+    (await readdir(shared.folder)).filter((name) => name.startsWith(".stop"));
+  /** Lets every holder look at the folder, until the condition holds. */
+  const lookUntil = (what: string, holds: () => Promise<boolean> | boolean) =>
+    until(what, async () => {
+      if (await holds()) return true;
+      t.mock.timers.tick(2000);
+      return undefined;
+    });
+  const asked = () => until("a request", async () => (await requests())[0]);
+  await take("holder");
+  return { ...shared, take, stops, requests, lookUntil, asked };
+}
+
+test("a holder that is asked stops once, and keeps the folder until it has saved its run", async (t) => {
+  const saving = new EventEmitter();
+  const { folder, take, stops, lookUntil } = await heldFolder(t, once(saving, "end"));
+  await assert.rejects(take("polite"), { holder: "canBeAsked" });
+  const taking = take("asker", { stopsHolder: true });
+  await lookUntil("the stop", () => stops.length > 0);
+  await assert.rejects(take("polite"), { processId: "holder".charCodeAt(0) });
+  saving.emit("end");
+  await (
+    await taking
+  )();
+  assert.deepEqual(stops, ["holder"]);
+  assert.deepEqual(await readdir(folder), []);
+});
+
+test("of two that ask at once, one gets the folder, and the other does not stop that one", async (t) => {
+  const saving = new EventEmitter();
+  const { take, stops, requests, lookUntil } = await heldFolder(t, once(saving, "end"));
+  const waiting = new Set<string>();
+  const taking = ["a", "b"].map((name) => {
+    const lookFor = async (id: number): Promise<FoundProcess> => {
+      if (id === "holder".charCodeAt(0)) waiting.add(name);
+      return alive();
+    };
+    return take(name, {
+      stopsHolder: true,
+      machine: machine("desk", name.charCodeAt(0), { lookFor }),
+    });
+  });
+  await lookUntil("both to ask", () => waiting.size === 2 && stops.length > 0);
+  saving.emit("end");
+  const ends = (await Promise.allSettled(taking)).map((each) =>
+    each.status === "fulfilled" ? "taken" : String(each.reason.holder),
+  );
+  assert.deepEqual(ends.toSorted(), ["canBeAsked", "taken"]);
+  assert.deepEqual([stops, await requests()], [["holder"], []]);
+});
+
+test("a holder that does not answer keeps its folder, and the request is taken back, as after a cancel", async (t) => {
+  const { take, mark, requests, asked } = await heldFolder(t);
+  const before = await readFile(mark, "utf8");
+  await assert.rejects(take("asker", { stopsHolder: true, stopMillis: 200 }), {
+    holder: "didNotStop",
+  });
+  assert.deepEqual(await requests(), []);
+
+  const cancel = new AbortController();
+  const cancelled = take("asker", { stopsHolder: true, signal: cancel.signal });
+  await asked();
+  cancel.abort();
+  await assert.rejects(cancelled, { name: "AbortError" });
+  assert.deepEqual(await requests(), []);
+  assert.equal(await readFile(mark, "utf8"), before);
+});
+
+test("if the holder is killed while it is asked, the folder is taken at once", async (t) => {
+  const { take, asked } = await heldFolder(t);
+  let found = alive();
+  const taking = take("asker", {
+    stopsHolder: true,
+    machine: machine("desk", 8, { lookFor: async () => found }),
+  });
+  await asked();
+  found = { kind: "gone" };
+  await taking;
+});
+
+test("an old request stops nobody, and neither does one to an earlier holder", async (t) => {
+  const { folder, mark, stops, requests, lookUntil } = await heldFolder(t);
+  const old = join(folder, `.stop.${JSON.parse(await readFile(mark, "utf8")).id}.raft-lab`);
+  await writeFile(join(folder, `.stop.${"0".repeat(16)}.raft-lab`), "");
+  const then = new Date(Date.now() - 60_000);
+  // The second request is removed by a later look, so the first one has been judged by then.
+  for (const count of [1, 2]) {
+    await writeFile(`${old}.new`, "");
+    await utimes(`${old}.new`, then, then);
+    await fs.rename(`${old}.new`, old);
+    await lookUntil(`request ${count} to be removed`, async () => (await requests()).length === 1);
+  }
+  assert.deepEqual(stops, []);
+});
+
+test("a holder of version 0.3.0 is not asked, and keeps its folder", async (t) => {
+  const { take, mark } = await heldFolder(t);
+  const released = JSON.parse(await readFile(mark, "utf8"));
+  await writeFile(mark, JSON.stringify({ ...released, stopsIfAsked: undefined }));
+  await assert.rejects(take("asker", { stopsHolder: true }), { holder: "cannotBeAsked" });
 });
 
 test("a folder is taken where there are no hard links", async (t) => {

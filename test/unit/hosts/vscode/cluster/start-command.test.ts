@@ -1,8 +1,14 @@
 import assert from "node:assert/strict";
-import { mkdtemp, readdir, rename, rm } from "node:fs/promises";
+import { EventEmitter, once } from "node:events";
+import { mkdtemp, readdir, rename, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
+import {
+  lockFolder,
+  type LockOptions,
+  type Unlock,
+} from "../../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { until } from "../../../../support/until.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -17,41 +23,56 @@ const { startCluster } = await import("../../../../../src/hosts/vscode/cluster/s
 
 const isWindows = process.platform === "win32";
 
+/** A window with an empty workspace. The run of its cluster is saved when `saved` resolves. */
+async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promise.resolve()) {
+  const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
+  const calls = vscodeCalls(vscode);
+  const shared = scriptedParts(context);
+  const { host, lab } = shared;
+  context.after(() => rm(root, { recursive: true }));
+  Object.assign(vscode.Uri, {
+    joinPath: (base: { readonly fsPath: string }, ...parts: readonly string[]) => {
+      return { fsPath: join(base.fsPath, ...parts) };
+    },
+  });
+  Object.assign(vscode.workspace, {
+    isTrusted: true,
+    workspaceFolders: [{ uri: { scheme: "file", fsPath: root } }],
+    getConfiguration: () => ({
+      get: (name: string) =>
+        Object.entries(settingDefaults).find(([id]) => id.endsWith(`.${name}`))?.[1],
+    }),
+  });
+  const folderInUse = () => lab.running?.files?.folder;
+  const nothing = (): void => {};
+  // The stand-ins have only what the commands use.
+  const parts = {
+    host,
+    lab,
+    panel: { isOpen: true, show: nothing },
+    nodes: { show: nothing },
+    channel: { error: nothing, warn: nothing, info: nothing },
+    lastRun: { settled: () => saved },
+    extension: { globalState: { get: nothing, update: nothing } },
+  };
+  Object.assign(vscode.window.tabGroups, { close: nothing });
+  const start = (argument?: unknown): Promise<unknown> =>
+    Reflect.apply(startCluster, undefined, [argument, parts]);
+  /** Takes the lab's folder as another window does. That one sees it at another path. */
+  const otherWindow = async (options: LockOptions): Promise<Unlock> => {
+    const link = join(await mkdtemp(join(root, "other-")), "link");
+    await symlink(join(root, "raft-lab"), link, "junction");
+    return await lockFolder(link, options);
+  };
+  return { root, calls, shared, lab, start, folderInUse, otherWindow };
+}
+
 test(
   "when the folder of a cluster is renamed, the user learns why the cluster stops, also behind a simulation, and can continue it",
   { skip: isWindows && "a folder with an open file cannot be renamed" },
   async (context) => {
-    const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
-    const calls = vscodeCalls(vscode);
-    const shared = scriptedParts(context);
-    const { host, lab } = shared;
-    context.after(() => rm(root, { recursive: true }));
-    Object.assign(vscode.Uri, {
-      joinPath: (base: { readonly fsPath: string }, ...parts: readonly string[]) => {
-        return { fsPath: join(base.fsPath, ...parts) };
-      },
-    });
-    Object.assign(vscode.workspace, {
-      isTrusted: true,
-      workspaceFolders: [{ uri: { scheme: "file", fsPath: root } }],
-      getConfiguration: () => ({
-        get: (name: string) =>
-          Object.entries(settingDefaults).find(([id]) => id.endsWith(`.${name}`))?.[1],
-      }),
-    });
-    const folderInUse = () => lab.running?.files?.folder;
-    const nothing = (): void => {};
-    // The stand-ins have only what the commands use.
-    const parts = {
-      host,
-      lab,
-      panel: { isOpen: true, show: nothing },
-      nodes: { show: nothing },
-      channel: { error: nothing, warn: nothing },
-      extension: { globalState: { get: nothing, update: nothing } },
-    };
-    Object.assign(vscode.window.tabGroups, { close: nothing });
-    await Reflect.apply(startCluster, undefined, [{ size: 1 }, parts]);
+    const { root, calls, shared, lab, start, folderInUse } = await emptyWindow(context);
+    await start({ size: 1 });
     const { running } = lab;
     assert(running !== undefined);
     await startSimulation({ size: 1, seed: 7 }, shared);
@@ -69,12 +90,69 @@ test(
     assert.deepEqual(calls.shown.at(-1)?.choices, ["Start Raft Cluster"]);
 
     calls.press(0);
-    await Reflect.apply(startCluster, undefined, [undefined, parts]);
-    assert.deepEqual(calls.shown.at(-1)?.choices.slice(0, 2), [
-      "Continue with 1 node",
-      "Start over with 1 node",
-    ]);
+    await start();
+    assert.deepEqual(calls.shown.at(-1)?.choices, ["Continue with 1 node", "Start Over…"]);
     assert.equal(folderInUse(), join(root, "renamed"));
     assert.deepEqual(await readdir(root), ["renamed"]);
   },
 );
+
+test("Start Over asks for the size, and moves the files away", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
+  await start({ size: 1 });
+  await lab.stopStarted();
+  calls.press(1);
+  await start();
+  assert.deepEqual(
+    calls.shown.map(({ choices }) => choices[1]),
+    ["Start Over…", "2 nodes"],
+  );
+  assert.equal(lab.running?.cluster.members.length, 2);
+  await lab.stopStarted();
+  assert.equal((await readdir(join(root, "raft-lab", "earlier"))).length, 1);
+});
+
+test("a window that is asked stops its cluster, saves its run before it gives up the folder, and says why", async (context) => {
+  const saving = new EventEmitter();
+  const { calls, lab, start, otherWindow } = await emptyWindow(context, once(saving, "end"));
+  await start({ size: 1 });
+  const taking = otherWindow({ stopsHolder: true });
+  await until("the stop", () => (lab.started.kind === "idle" ? true : undefined));
+  await assert.rejects(otherWindow({}), { name: "FolderInUse" });
+  saving.emit("end");
+  await (
+    await taking
+  )();
+  assert.match(
+    calls.shown.at(-1)?.text ?? "",
+    /stopped here, because Stop It and Start Here was chosen/,
+  );
+});
+
+test("a user can stop the cluster of another window, or learns what to do; a program is only refused", async (context) => {
+  const { calls, lab, start, otherWindow } = await emptyWindow(context);
+  await start({ size: 1 });
+  await lab.stopStarted();
+  calls.press(0);
+  const older = await otherWindow({});
+  await start();
+  assert.match(calls.shown.at(-1)?.text ?? "", /^An older version .* end process \d+;/);
+  assert.deepEqual(calls.shown.at(-1)?.choices, []);
+  await older();
+
+  const unlock: Unlock = await otherWindow({ askedToStop: () => unlock() });
+  assert.deepEqual(await start({ size: 1 }), {
+    refused: `Another window is running the cluster in raft-lab (process ${process.pid}). Stop it there.`,
+  });
+  assert.deepEqual(calls.shown.at(-1)?.choices, []);
+  await start();
+  assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here", "Start Over…"]);
+  assert.equal(lab.started.kind, "running");
+  await lab.stopStarted();
+
+  const next: Unlock = await otherWindow({ askedToStop: () => next() });
+  await start({ startAnew: true });
+  assert.deepEqual(calls.shown.at(-1)?.choices, ["Stop It and Start Here"]);
+  await until("the cluster", () => lab.running);
+  await lab.stopStarted();
+});

@@ -1,0 +1,99 @@
+import { l10n } from "vscode";
+import { unreachable } from "../../../raft/index.ts";
+import type { FolderInUse } from "../../../sources/live/index.ts";
+import { choose, notify, refuse, type Refused } from "../ui/notifications.ts";
+import type { ClusterFolder } from "../ui/settings.ts";
+import type { Parts } from "../window/parts.ts";
+
+/**
+ * Tells the user that another process runs the cluster. If that process can be asked to stop, a button calls
+ * `startHere`. A program passes null: it is only refused.
+ */
+export function refuseUsed(
+  { shown }: ClusterFolder,
+  used: FolderInUse,
+  startHere: (() => void) | null,
+): Refused {
+  if (startHere === null) return refuse(stopItThereText(shown, used));
+  const text = usedText(shown, used);
+  const buttons =
+    used.holder === "cannotBeAsked" ? [] : [{ label: l10n.t("Stop It and Start Here") }];
+  void choose("warning", text, buttons).then((pressed) => pressed && startHere());
+  return { refused: text };
+}
+
+/** Stops the cluster because another window has asked for it. Resolves when its run is saved. */
+export async function stopForOtherWindow(
+  { shown }: ClusterFolder,
+  { lab, lastRun, channel }: Parts,
+): Promise<void> {
+  // The cluster may still be starting. The other window then asks again.
+  if (lab.started.kind !== "running") return;
+  const text = l10n.t(
+    "The cluster in {0} was stopped here, because Stop It and Start Here was chosen in another window. Its files and its run are saved.",
+    shown,
+  );
+  await lab.stopStarted();
+  await lastRun.settled();
+  channel.info(text);
+  notify("warning", text, []);
+}
+
+function usedText(folder: string, used: FolderInUse): string {
+  const { holder, host, processId, isUncertain } = used;
+  if (isUncertain || (host !== null && holder !== "canBeAsked")) {
+    return stopItThereText(folder, used);
+  }
+  switch (holder) {
+    case "canBeAsked":
+      return host === null
+        ? l10n.t(
+            "Another window is running the cluster in {0}, perhaps a browser tab that was closed or has crashed. You lose nothing if you stop it and start it here.",
+            folder,
+          )
+        : l10n.t(
+            "The cluster in {0} is running on another computer or in a container ({1}).",
+            folder,
+            host,
+          );
+    case "didNotStop":
+      return l10n.t(
+        "The window that runs the cluster in {0} was asked to stop it, but has not done so. Stop it there. If that window is gone, end process {1}; the nodes' files are safe.",
+        folder,
+        processId,
+      );
+    case "cannotBeAsked":
+      return l10n.t(
+        "An older version of Raft Lab is running the cluster in {0}, and cannot be asked to stop. Stop it in its window. If that window is gone, end process {1}; the nodes' files are safe.",
+        folder,
+        processId,
+      );
+    default:
+      return unreachable(holder);
+  }
+}
+
+function stopItThereText(
+  folder: string,
+  { processId, file, host, isUncertain }: FolderInUse,
+): string {
+  if (host !== null) {
+    return l10n.t(
+      "The cluster in {0} is running on another computer or in a container ({1}). Stop it there. If that computer was switched off, try again in a minute.",
+      folder,
+      host,
+    );
+  }
+  return isUncertain
+    ? l10n.t(
+        "Another window is running the cluster in {0} (process {1}). Stop it there, or delete {2} if no such window is open.",
+        folder,
+        processId,
+        file,
+      )
+    : l10n.t(
+        "Another window is running the cluster in {0} (process {1}). Stop it there.",
+        folder,
+        processId,
+      );
+}

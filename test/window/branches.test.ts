@@ -60,8 +60,7 @@ suite(`branches in VS Code ${version}`, () => {
   });
 
   test("by keys: a branch of the branch, which closes and leads back", async () => {
-    await workbench.palette("Raft Lab: Show Another Run");
-    await workbench.choose("Branch 1");
+    await panel.locator(".run", { hasText: "Branch 1" }).press("Enter");
     await shown(panel, "Branch 1");
     await panel.locator(".ring [data-node]").first().focus();
     // VS Code learns a moment later that the panel has the focus. Keys before that do nothing.

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
@@ -8,8 +8,8 @@ import { holds, type ContextValues } from "./when-clause.ts";
 
 // Tests which commands the palette shows, by the clauses of package.json.
 
-const read = (name: string): unknown =>
-  JSON.parse(readFileSync(join(import.meta.dirname, "../../../..", name), "utf8"));
+const root = join(import.meta.dirname, "../../../..");
+const read = (name: string): unknown => JSON.parse(readFileSync(join(root, name), "utf8"));
 const titles = v.parse(v.record(v.string(), v.string()), read("package.nls.json"));
 const conditional = v.array(v.object({ command: v.string(), when: v.string() }));
 const { commands, menus, keybindings } = v.parse(
@@ -26,6 +26,7 @@ const { commands, menus, keybindings } = v.parse(
         commandPalette: conditional,
         "view/title": conditional,
         "view/item/context": conditional,
+        "editor/title": conditional,
         "webview/context": conditional,
       }),
       keybindings: conditional,
@@ -76,7 +77,10 @@ const states: Readonly<Record<string, ContextValues>> = {
   first: {},
   starting: on("busy"),
   running,
-  troubled: { ...running, ...on("paused", "hasCrashed", "hasFaults", "panel.past") },
+  troubled: {
+    ...running,
+    ...on("paused", "hasCrashed", "hasFaults", "panel.past", "panel.hasBookmarks"),
+  },
   allDown: { ...stopped, ...on("running", "hasCrashed") },
   stopped,
   nextDay: on("hasStoredCluster", "hasLastRun"),
@@ -101,9 +105,8 @@ const askedByName = [
   "restartNode",
   "submitEntry",
   "readValue",
-  "pauseCluster",
-  "resumeCluster",
-  "openNodeAccount",
+  "playOrPause",
+  "followAccounts",
   "openReplicatedLog",
   "checkCluster",
   "addNode",
@@ -117,6 +120,46 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
   assertShown({}, ["startCluster", "startSimulation", "startTour", "playScenario", "openRun"]);
   assertShown({}, ["openWalkthrough", "checkLogs", "writeReport", "markClass", "startOwnNodes"]);
   assertShown({}, ["practise"]);
+});
+
+test("in every state of a cluster the palette has at most 30 commands, and only one of them pauses", () => {
+  const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
+  for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
+    assert(shown(contexts).length <= 30, `${state}: ${shown(contexts).join()}`);
+  }
+  assert.deepEqual(
+    shown(running).filter((id) => /pause|resume/i.test(id)),
+    ["playOrPause"],
+  );
+});
+
+test("what the palette hides while a cluster runs has a key, a button or a menu that the keyboard reaches", () => {
+  const panel = join(root, "src/views/panel");
+  const buttons = readdirSync(panel, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".ts") && !name.startsWith("protocol"))
+    .map((name) => readFileSync(join(panel, name), "utf8"))
+    .join();
+  // The context menus of the panel do not count: a Mac has no key that opens them.
+  const items = [
+    ...keybindings,
+    ...menus["view/title"],
+    ...menus["view/item/context"],
+    ...menus["editor/title"],
+  ];
+  const isReached = (id: string) =>
+    items.some(({ command }) => command === `raftLab.${id}`) ||
+    ["command", "kind"].some((field) => buttons.includes(`${field}: "${id}"`)) ||
+    Object.values(titles).some((text) => text.includes(`(command:raftLab.${id})`));
+  const never = menus.commandPalette.filter(({ when }) => when === "false");
+  const hidden = [
+    ...never.map(({ command }) => command.replace("raftLab.", "")),
+    ...shown(stopped),
+  ];
+  assert.deepEqual(
+    hidden.filter((id) => !shown(running).includes(id) && !isReached(id)),
+    // The quick fix of a problem runs this one.
+    ["showFinding"],
+  );
 });
 
 test("an open file that is no log adds no command", () => {
@@ -148,7 +191,10 @@ test("no palette, menu or key offers what a student's own nodes cannot do", () =
   const impossible = [...onlyForOurNodes, "takeSnapshot", "setSpeed", "playOrPause", "breakFile"];
   const offered = (ids: readonly string[]) => ids.filter((id) => impossible.includes(id));
   assert.deepEqual(offered(shown(contexts)), []);
-  assertShown(contexts, [...askedByName.filter((id) => !impossible.includes(id)), "dropMessage"]);
+  assertShown(contexts, [
+    ...askedByName.filter((id) => !impossible.includes(id)),
+    "runFaultSeries",
+  ]);
   const places = ["node", "entry", "message"].map((webviewSection) => ({
     ...contexts,
     ...on("panel.focused"),
@@ -175,7 +221,7 @@ test("the past of a student's own nodes can be played at any speed", () => {
 });
 
 test("without a cluster, no command that acts on one is shown", () => {
-  const readers = ["startCluster", "openNodeAccount", "openReplicatedLog", "saveRun"];
+  const readers = ["startCluster", "playOrPause", "followAccounts", "openReplicatedLog", "saveRun"];
   const acting = askedByName.filter((id) => !readers.includes(id));
   for (const [state, contexts] of Object.entries(states)) {
     if (contexts["raftLab.running"] === true) continue;
@@ -193,15 +239,15 @@ test("the files and the run of a cluster can be opened after it has stopped, and
   assert.deepEqual(added(on("hasStoredCluster", "hasLastRun")), opening);
 });
 
-test("any run on the panel can be saved, stepped through and drawn", () => {
-  assertShown(onPanel, ["saveRun", "stepBack", "exportPicture", "followAccounts"]);
+test("any run on the panel can be saved, branched and drawn", () => {
+  assertShown(onPanel, ["saveRun", "goOnFromHere", "exportPicture", "followAccounts"]);
 });
 
-test("the commands that need a bookmark appear with the first one", () => {
+test("Go to Bookmark appears with the first bookmark", () => {
   const ofBookmarks = (contexts: ContextValues) =>
     shown(contexts).filter((id) => id.endsWith("Bookmark"));
-  assert.deepEqual(ofBookmarks(onPanel), ["addBookmark"]);
-  assert.equal(ofBookmarks({ ...onPanel, ...on("panel.hasBookmarks") }).length, 5);
+  assert.deepEqual(ofBookmarks(onPanel), []);
+  assert.deepEqual(ofBookmarks({ ...onPanel, ...on("panel.hasBookmarks") }), ["goToBookmark"]);
 });
 
 test("a log brings the commands that read it", () => {
@@ -216,7 +262,7 @@ test("a Go lab brings the commands that record it", () => {
   assertShown(on("hasGoLab"), ["recordTest", "findFailure", "runSeedAgain", "teachForm"]);
 });
 
-test("every command is shown in some state, except those that need a place that was clicked", () => {
+test("every command is shown in some state, except those that the palette always hides", () => {
   const ever = new Set(Object.values(states).flatMap(shown));
   assert.deepEqual(
     commands

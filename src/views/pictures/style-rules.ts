@@ -18,11 +18,11 @@ export const variables: Readonly<Record<string, string>> = {
   "--link": "#005fb8",
   "--tint": "22%",
   "--term1": "#1c48c2",
-  "--term2": "#b55a03",
-  "--term3": "#068567",
-  "--term4": "#4a0077",
-  "--term5": "#004300",
-  "--term6": "#7e2267",
+  "--term2": "#af6308",
+  "--term3": "#058666",
+  "--term4": "#9f5ab4",
+  "--term5": "#6c0043",
+  "--term6": "#4a4100",
   "--vscode-font-family": "Arial, Helvetica, Liberation Sans, sans-serif",
 };
 

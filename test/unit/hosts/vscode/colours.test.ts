@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
-import { contrast, distance, parsed, visions } from "./colours.ts";
+import { contrast, distance, hue, parsed, visions } from "./colours.ts";
 
 // Tests the colours of terms, for eyes that see all colours and for those that do not.
 
@@ -65,6 +65,14 @@ for (const kind of kinds) {
       const ratio = contrast(colour, backgrounds[kind]);
       assert(ratio >= leastContrast[kind], `${colour}: ${ratio.toFixed(2)}`);
     }
+  });
+
+  // Two shades of one colour can be far apart by the measure below, and a class still calls both "green".
+  test(`${kind}: each has a hue of its own, and only one is green`, () => {
+    const hues = set.map(hue).toSorted((one, other) => one - other);
+    const gaps = hues.map((each, at) => (each - (hues.at(at - 1) ?? 0) + 360) % 360);
+    assert(Math.min(...gaps) >= 24, `hues ${hues.map(Math.round).join(", ")}`);
+    assert.equal(hues.filter((each) => each > 115 && each < 215).length, 1);
   });
 
   for (const [vision, matrix] of Object.entries(visions)) {

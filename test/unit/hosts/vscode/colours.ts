@@ -63,6 +63,12 @@ export function distance(one: string, other: string, vision: Matrix): number {
   return Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 }
 
+/** The angle of a colour in CIE L*a*b*, in degrees: red is near 30, yellow 100, green 140, blue 290. */
+export function hue(colour: string): number {
+  const [, a, b] = lab(linear(parsed(colour)));
+  return ((Math.atan2(b, a) * 180) / Math.PI + 360) % 360;
+}
+
 function seen(rgb: Rgb, matrix: Matrix): Rgb {
   const light = linear(rgb);
   const row = ([r, g, b]: Rgb) =>

@@ -1,5 +1,6 @@
-import type { QuestionKind } from "../questions/index.ts";
-import { tidyName } from "./names.ts";
+import { sayIn } from "../../views/wording/index.ts";
+import { isRightAnswer, questionKinds, questionOf, type QuestionKind } from "../questions/index.ts";
+import { questionSeed, tidyName } from "./names.ts";
 
 export const answersFileName = "raft-practice.json";
 
@@ -65,10 +66,14 @@ export function nextQuestionNumber({ questions }: PracticeAnswers, kind: Questio
   return (questions.get(kind)?.at(-1)?.number ?? 0) + 1;
 }
 
-/**
- * Only the first answer to a number counts, so a second one changes nothing. At the limit, the new answer
- * replaces the last one, and the numbers go on.
- */
+/** Makes the question again from the name, the kind and the number, and judges the picks. */
+export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: GivenAnswer): boolean {
+  return isRightAnswer(questionOf(kind, questionSeed(name, kind, number), english), picks);
+}
+
+const english = sayIn({});
+
+/** Only the first answer to a number counts, so a second one changes nothing. At the limit, the numbers go on. */
 export function withAnswer(
   answers: PracticeAnswers,
   kind: QuestionKind,
@@ -76,10 +81,24 @@ export function withAnswer(
 ): PracticeAnswers {
   const before = answers.questions.get(kind) ?? [];
   if (before.some(({ number }) => number === answer.number)) return answers;
-  const all = [...before.slice(0, answerLimits.answers - 1), answer].toSorted(
-    (one, other) => one.number - other.number,
-  );
+  const all = answersToKeep(kind, [...before, answer]);
   return { ...answers, questions: new Map(answers.questions).set(kind, all) };
+}
+
+/**
+ * The answers of one kind in the order of their numbers, and within the limit. The newest one stays: its
+ * question may be open, and the next number follows from it. Of the others the wrong ones go first, from the
+ * end on, so that an earlier copy of the file differs as little as possible.
+ */
+export function answersToKeep(kind: string, given: readonly GivenAnswer[]): readonly GivenAnswer[] {
+  const sorted = given.toSorted((one, other) => one.number - other.number);
+  const known = questionKinds.find((each) => each === kind);
+  const kept = new Set(sorted);
+  for (const answer of sorted.slice(0, -1).toReversed()) {
+    if (kept.size <= answerLimits.answers) break;
+    if (known === undefined || !isAnsweredRight(known, answer)) kept.delete(answer);
+  }
+  return [...[...kept].slice(0, -1).slice(0, answerLimits.answers - 1), ...sorted.slice(-1)];
 }
 
 export function withLesson(answers: PracticeAnswers, lesson: string): PracticeAnswers {

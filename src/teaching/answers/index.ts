@@ -2,7 +2,9 @@ export { answersText } from "./answers-text.ts";
 export {
   answerLimits,
   answersFileName,
+  answersToKeep,
   holdsAllOf,
+  isAnsweredRight,
   isAnswersFile,
   nextQuestionNumber,
   noAnswers,
@@ -13,7 +15,6 @@ export {
   type GivenAnswer,
   type PracticeAnswers,
 } from "./answers.ts";
-export { isAnsweredRight } from "./asked.ts";
 export { isGarbledName, nameKey, questionSeed, wordsOfName } from "./names.ts";
 export { playedAgain } from "./played-again.ts";
 export { isOwnPuzzle, ownPuzzleId, type AskedPuzzle, type PracticeTask } from "./practice-task.ts";

@@ -1,4 +1,9 @@
-import { nameKey, type GivenAnswer, type PracticeAnswers } from "../answers/index.ts";
+import {
+  answersToKeep,
+  nameKey,
+  type GivenAnswer,
+  type PracticeAnswers,
+} from "../answers/index.ts";
 
 /**
  * The stored answers together with newer ones. The newer name and moves replace the stored ones. The picks
@@ -12,10 +17,7 @@ export function mergedAnswers(stored: PracticeAnswers, newer: PracticeAnswers): 
       const first = byNumber.get(answer.number);
       if (first === undefined || continues(answer, first)) byNumber.set(answer.number, answer);
     }
-    questions.set(
-      kind,
-      [...byNumber.values()].toSorted((one, other) => one.number - other.number),
-    );
+    questions.set(kind, answersToKeep(kind, [...byNumber.values()]));
   }
   return {
     name: newer.name === "" ? stored.name : newer.name,

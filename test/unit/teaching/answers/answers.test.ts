@@ -15,6 +15,8 @@ import {
   withStudentName,
   type PracticeAnswers,
 } from "../../../../src/teaching/answers/index.ts";
+import { questionOf } from "../../../../src/teaching/questions/index.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { processorMillis } from "../../../support/processor-time.ts";
 
@@ -172,6 +174,23 @@ test("the answers of one kind stay within their limit, and the numbers go on", (
   );
   assert.deepEqual(numbersIn(kept, "safe").slice(-2), [199, 201]);
   assert.match(problems.join(), /more than 200 answers of one kind/);
+});
+
+test("at the limit a wrong answer makes room, and a right one only if no other is left", () => {
+  const answerTo = (number: number, isRight: boolean) => {
+    const { parts } = questionOf("lost", questionSeed("", "lost", number), sayIn({}));
+    return { number, name: "", picks: isRight ? parts.map(({ right }) => right) : [["wrong"]] };
+  };
+  const numbers = Array.from({ length: answerLimits.answers }, (_, at) => at + 1);
+  const given = numbers.map((number) => answerTo(number, number !== 7 && number !== 150));
+  let answers: PracticeAnswers = { ...noAnswers, questions: new Map([["lost", given]]) };
+  const dropped = [201, 202, 203].map((number) => {
+    const before = numbersIn(answers, "lost") ?? [];
+    answers = withAnswer(answers, "lost", answerTo(number, true));
+    return before.filter((each) => !numbersIn(answers, "lost")?.includes(each));
+  });
+  assert.deepEqual(dropped, [[150], [7], [202]]);
+  assert.equal(nextQuestionNumber(answers, "lost"), 204);
 });
 
 test("case, spacing, the encoding of accents and the order of words do not change a name", () => {

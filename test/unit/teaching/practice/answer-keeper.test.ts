@@ -104,3 +104,16 @@ test("newer picks may continue stored ones, but never replace them", () => {
   assert.deepEqual(mergedAnswers(given("a"), given("c", "b")), given("a"));
   assert.deepEqual(mergedAnswers(given("a", "b"), given("a")), given("a", "b"));
 });
+
+test("merged answers stay within the limit, so that reading them again does not lose the newest", () => {
+  const from = (first: number): PracticeAnswers => {
+    const given = Array.from({ length: 200 }, (_, at) => ({
+      number: first + at,
+      name: "",
+      picks: [["wrong"]],
+    }));
+    return { ...noAnswers, questions: new Map([["lost", given]]) };
+  };
+  const merged = mergedAnswers(from(1), from(4)).questions.get("lost");
+  assert.deepEqual([merged?.length, merged?.at(-1)?.number], [200, 203]);
+});

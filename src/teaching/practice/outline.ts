@@ -126,21 +126,28 @@ function groupRow(key: string, label: string, isDone: boolean, children: readonl
   return { key, label, icon, argument: null, children };
 }
 
+/**
+ * So many letters fit a row of the side bar in a window of 1024 px. The icon also tells the kind of an item, so
+ * a longer row leaves out that word.
+ */
+const lettersInRow = 24;
+
 function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say: Say): OutlineRow {
   const label = itemTitle(item, standing, say);
   const isDone = standing.isDone(item);
   const { kind, state, about } = wordsFor(item, standing, say);
   const points = parent === taskKey ? pointsText(item, standing, say) : null;
   const summary = [kind, state, ...(points === null ? [] : [points])].join(", ");
+  // A narrow side bar cuts off the end of a row, so the score comes first.
+  const hasScore = points !== null || (item.kind === "questions" && !isDone);
+  const text = hasScore
+    ? `${standing.pointsFor(item)}/${standing.mostPointsFor(item)} · ${label}`
+    : label;
   return {
     ...leaf,
     key: keyOf(parent, item),
-    // A narrow side bar cuts off the end of a row, so the points come first.
-    label:
-      points === null
-        ? label
-        : `${standing.pointsFor(item)}/${standing.mostPointsFor(item)} · ${label}`,
-    description: item.kind === "questions" && !isDone && points === null ? state : kind,
+    label: text,
+    description: text.length + kind.length <= lettersInRow ? kind : "",
     tooltip: `${label} (${summary})\n${about}`,
     accessibleLabel: `${label}, ${summary}`,
     icon: isDone ? doneIcon : { id: kindIcons[item.kind], colour: null },

@@ -26,7 +26,7 @@ export function questionTitleOf(kind: QuestionKind, say: Say): string {
     election: say("Who can be elected?"),
     reply: say("What does the node reply?"),
     repair: say("How is the log repaired?"),
-    together: say("Can these logs occur together?"),
+    together: say("Can these logs coexist?"),
     safe: say("Which entries are safe?"),
     lost: say("Can this entry still be lost?"),
   };

@@ -138,6 +138,8 @@ test("a win is stored, ticks its row, and leads to the film with the rule back i
   assert.equal(student.file.text, null);
   const rows = await student.rows("Elections");
   assert.deepEqual([rows[0], rows[3]], ["Elections: 1 of 8", `✓ ${student.puzzle.title}: puzzle`]);
+  // The side bar cuts off the end of a long row.
+  assert((await student.rows("Repairing Logs")).includes("0/3 · What does the node reply?: "));
   await student.action({ kind: "play", film: "ruleBack" });
   assert.notEqual(student.screen.film, null);
   await student.action({ kind: "closeFilm" });
@@ -279,8 +281,8 @@ test("the task stands first, with its points, the teacher's own puzzle and the n
   assert.deepEqual(await student.rows("Your Task"), [
     "Your Task: 3 of 6 points",
     "✓ 3/3 · Elect n1: puzzle",
-    "0/1 · The second vote: puzzle",
-    "0/2 · Who can be elected?: questions",
+    "0/1 · The second vote: ",
+    "0/2 · Who can be elected?: ",
     "Ann: Change…",
   ]);
 });

@@ -4,7 +4,9 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test, type TestContext } from "node:test";
+import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
+import { screensOfSolution } from "../support/puzzle-screens.ts";
 import {
   sampleBoard,
   sampleFilm,
@@ -27,6 +29,9 @@ const themes = ["light", "hc-dark", "hc-light", "dark"] as const;
 /** The page in a window of 1024×768 and of 1440×900, beside the side bar. */
 const small = { width: 670, height: 680 };
 const large = { width: 1090, height: 810 };
+
+/** In a window of 1024×700. */
+const laptop = { width: 668, height: 598 };
 
 const crowded = sampleScreen(samplePuzzle(sampleBoard(5, 12)));
 const won = sampleScreen(samplePuzzle(sampleBoard(3, 2), { win: sampleWin }));
@@ -87,8 +92,9 @@ function flawsOfLayout(mayScroll: boolean): readonly string[] {
     `${element.getAttribute("class")} “${element.textContent.trim().slice(0, 30)}”`;
   const cut = [
     ...all(
-      "main, .log-room, .route [aria-hidden], .move span, .letter-words, .owner-words > span",
+      "main, .log-room, .route [aria-hidden], .button span, .letter-words, .owner-words > span",
     ).filter((each) => each.scrollWidth > each.clientWidth),
+    ...(mayScroll ? [] : all(".place span").filter((each) => each.scrollWidth > each.clientWidth)),
     ...all(mayScroll ? ".last-move" : "main, .last-move, .clients, .ending-words, .parts").filter(
       (each) => each.scrollHeight > each.clientHeight,
     ),
@@ -130,13 +136,77 @@ test("each kind of screen fits both windows, and needs no scrolling sideways at 
   }
 });
 
+/** Runs in the page: what overlaps in or beside the ring, and whether the ring or the list is too small. */
+function flawsOfBoard(): readonly string[] {
+  const boxesOf = (selector: string) =>
+    [...document.querySelectorAll(selector)].map((element) => ({
+      name: `${element.getAttribute("class")} “${element.textContent.trim().slice(0, 20)}”`,
+      box: element.getBoundingClientRect(),
+    }));
+  const meet = (one: DOMRect, other: DOMRect) =>
+    Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1 &&
+    Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
+  const overlaps = [
+    boxesOf(
+      ".beside :is(.move, p), .ring-room .node-outline, .logs, .log-key, .side, .brief, .ending",
+    ),
+    boxesOf(".ring-room :is(.node-name, .number-text), .beside :is(.move, p)"),
+  ].flatMap((all) =>
+    all.filter((one) => all.some((other) => one !== other && meet(one.box, other.box))),
+  );
+  const [leastRows, leastArrow] = boxesOf(".log-row").length > 4 ? [9, 20] : [4, 70];
+  const list = document.querySelector(".letters")?.getBoundingClientRect() ?? new DOMRect();
+  const rows = boxesOf(".letter").filter(
+    ({ box }) => box.top > list.top - 2 && box.bottom < list.bottom + 2,
+  ).length;
+  const waiting = boxesOf(".letter:not(.is-copy)").length;
+  const arrow = Math.min(
+    ...[...document.querySelectorAll<SVGPathElement>(".flight-way")].map((way) =>
+      way.getTotalLength(),
+    ),
+  );
+  return [
+    ...overlaps.map(({ name }) => `overlaps: ${name}`),
+    ...(rows < Math.min(waiting, leastRows) ? [`shows ${rows} of ${waiting} messages`] : []),
+    ...(arrow < leastArrow ? [`has an arrow of ${Math.round(arrow)} px`] : []),
+  ];
+}
+
+test("each puzzle fits a laptop, a large window and a narrow one at every move of its solution", async () => {
+  const titles = puzzleIds.map((id) => levelOf(id).title);
+  const next = titles.reduce((one, other) => (other.length > one.length ? other : one));
+  const screens = puzzleIds.flatMap((id) => {
+    const puzzles = screensOfSolution(id);
+    // Hints take more room than the story alone.
+    const hinted = puzzles
+      .slice(-2, -1)
+      .map((each) => ({ ...each, hints: levelOf(id).puzzle.hints }));
+    return [...puzzles, ...hinted].map((puzzle) => ({ ...sampleScreen(puzzle), next }));
+  });
+  const wrong: unknown[] = [];
+  for (const size of [laptop, large, { width: 400, height: 680 }]) {
+    await preview.page.setViewportSize(size);
+    // One call for all screens, so that the browser paints none of them.
+    const flaws: readonly string[] = await preview.page
+      .evaluate(`${JSON.stringify(screens)}.flatMap((screen) => {
+      raftLabPost({ screen, strings: {} });
+      const { title, made } = screen.exercise;
+      return [...(${String(flawsOfLayout)})(${size.width < 600}), ...(${String(flawsOfBoard)})()].map(
+        (flaw) => title + ", move " + made.length + ", ${size.width} px: " + flaw,
+      );
+    })`);
+    wrong.push(...flaws);
+  }
+  assert.deepEqual(wrong, []);
+});
+
 test("the key calls a marked entry just changed, but not after a win, which marks the entry at stake", async () => {
   const puzzle = samplePuzzle(sampleBoard(3, 2));
   const frame = { ...puzzle.frame, marked: [{ kind: "entry", node: "n1", index: 1 } as const] };
   await begin(sampleScreen({ ...puzzle, frame }));
-  assert.match(await textOf(".log-room"), /just changed/);
+  assert.match(await textOf(".log-key"), /just changed/);
   await begin(sampleScreen({ ...puzzle, frame, win: sampleWin }));
-  assert.match(await textOf(".log-room"), /look here/);
+  assert.match(await textOf(".log-key"), /look here/);
 });
 
 test("puzzles, films and questions can be read by all, in every theme", async () => {

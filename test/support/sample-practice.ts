@@ -123,6 +123,7 @@ export function samplePuzzle(board: Board, change: Partial<PuzzleScreen> = {}): 
     frame: sampleFrame(board, "The timer of node2 runs out."),
     made: ["The timer of node2 runs out."],
     offers: change.win ? [] : offersOn(board),
+    hasWideMoves: true,
     hints: [],
     hintsLeft: 2,
     deadEnd: null,

@@ -48,6 +48,7 @@ export class Attempt {
       frame: boardFrameOf(game, say),
       made: this.#made,
       offers: offersOf(game, say),
+      hasWideMoves: puzzle.allowed.some(({ kind }) => ["submit", "read", "sync"].includes(kind)),
       hints: puzzle.hints.slice(0, this.#hints),
       hintsLeft: puzzle.hints.length - this.#hints,
       shortest: puzzle.solution.length,

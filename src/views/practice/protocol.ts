@@ -37,6 +37,8 @@ export interface PuzzleScreen {
   readonly made: readonly string[];
   /** The moves that are possible now. Empty after a win. */
   readonly offers: readonly MoveOffer[];
+  /** At some time a node may offer to submit, read or save. The page keeps room for that from the start. */
+  readonly hasWideMoves: boolean;
   readonly hints: readonly string[];
   readonly hintsLeft: number;
   /** The number of moves of the shortest solution that we know. */

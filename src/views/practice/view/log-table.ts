@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { characterWidth, commandSize } from "../../panel/view/index.ts";
 import type { Say } from "../../wording/index.ts";
 import type { Board, BoardFrame, BoardNode, Spot } from "../board.ts";
-import { standingWords, votersWords, voteWords } from "../node-words.ts";
+import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
 import { hasSpot, spotKey } from "../spots.ts";
 import { entrySignView, nodeSignView } from "./signs.ts";
 
@@ -133,12 +133,13 @@ function columnsOf({ board, width, height }: LogTable, indexes: readonly number[
 
 function ownerView(node: BoardNode, { board, tellsState }: LogTable, say: Say): TemplateResult {
   const hasSign = node.role !== null || !node.isUp;
+  const role = roleWord(node, say);
   const voters = votersWords(node, board, say);
   return html`${hasSign ? nodeSignView(node) : nothing}
     <span class="owner-words">
       <span
         ><b>${node.name}</b>
-        ${tellsState ? html`<span class="standing">${standingWords(node, say)}</span>` : nothing}</span
+        ${tellsState ? html`<span class="standing">${role}<span class="in-term">${standingWords(node, say).slice(role.length)}</span></span>` : nothing}</span
       >
       ${tellsState ? html`<span class="vote" title=${voters}>${voteWords(node, board, say)} <span class="visually-hidden">${voters}</span></span>` : nothing}
     </span>`;

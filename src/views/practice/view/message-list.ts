@@ -89,7 +89,6 @@ export function routeView(message: BoardMessage, board: Board, say: Say): Templa
   const [from, to] = [nameOnBoard(board, message.from), nameOnBoard(board, message.to)];
   return html`<span class="route">
     <span class="visually-hidden">${say("From {0} to {1}:", from, to)}</span>
-
     <span aria-hidden="true">${from} → ${to}</span>
   </span>`;
 }

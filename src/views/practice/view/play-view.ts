@@ -15,15 +15,15 @@ export function playView(play: Play, desk: Desk): TemplateResult {
   const { page, say } = desk;
   const { board, marked } = play.frame;
   const offersOf = ({ id }: BoardNode) => offersAt(play.offers, { kind: "node", node: id });
-  const beside = besideFor(board.nodes.map(offersOf), play.offers.length > 0, desk);
-  const isRoomy = beside === "stateAndMoves";
+  const { layout, beside } = arrangementOf(play, board.nodes.map(offersOf), desk);
+  const isRoomy = layout === "roomy";
   const hasMoves = beside === "nothing" && play.offers.length > 0;
   // These are the widths that the style sheet gives to the rest of a row.
-  const others = isRoomy ? 572 : page.width < 600 ? 36 : hasMoves ? 400 : 234;
+  const others = isRoomy ? 572 : page.width < 600 ? 28 : hasMoves ? 392 : 226;
   const logs = {
     board,
     marked: marked.filter(({ kind }) => kind !== "node"),
-    width: page.width - others,
+    width: layout === "tall" ? desk.ring.width - 108 : page.width - others,
     height: entryHeight(board.nodes.length, isRoomy, play.isFilm),
     indexes: [],
     tellsState: !isRoomy,
@@ -33,9 +33,10 @@ export function playView(play: Play, desk: Desk): TemplateResult {
   };
   const caption = captionView(play, say);
   const markMeans = play.isFilm || play.isWon === true ? say("look here") : say("just changed");
-  return html`<div class=${`table ${isRoomy ? "is-roomy" : "is-tight"}`}>
+  return html`<div class=${`table ${layoutClasses[layout]}`}>
     ${ringPicture(play, beside, desk)}
-    <div class="log-room">${logTable(logs, say)}${logKey(play.frame, markMeans, say)}</div>
+    <div class="log-room">${logTable(logs, say)}</div>
+    ${logKey(play.frame, markMeans, say)}
     <div class="side">
       ${messageList(play, desk)}${clientsView(board.requests, say)}${isRoomy ? caption : nothing}
     </div>
@@ -46,19 +47,33 @@ export function playView(play: Play, desk: Desk): TemplateResult {
 /** A film has no story above it, and gives that room to the logs. */
 function entryHeight(nodes: number, isRoomy: boolean, isFilm: boolean): number {
   if (nodes > 3) return isRoomy ? (isFilm ? 27 : 25) : 22;
-  return isFilm && isRoomy ? 36 : 27;
+  return isFilm && isRoomy ? 36 : isRoomy ? 27 : 24;
 }
 
-/** As much as the ring has room for, given the moves of each node. */
-function besideFor(
+/**
+ * On a roomy page, the messages and the caption have a column of their own. On a tight one, the messages stand
+ * beside the ring. More than three nodes send so many that their list is tall, and also stands beside the logs.
+ */
+const layoutClasses = { roomy: "is-roomy", tight: "is-tight", tall: "is-tight is-tall" };
+
+/** The nodes have as much beside them as the ring has room for, given the moves of each node. */
+function arrangementOf(
+  { frame, offers, hasWideMoves }: Play,
   moves: readonly (readonly MoveOffer[])[],
-  canAct: boolean,
   { page }: Desk,
-): Beside {
+): { readonly layout: keyof typeof layoutClasses; readonly beside: Beside } {
+  const { nodes } = frame.board;
   const most = Math.max(0, ...moves.map(({ length }) => length));
-  if (page.width >= 1000 && page.height >= 720 && moves.length <= 5 && most <= 3)
-    return "stateAndMoves";
-  return moves.length <= 3 && canAct && most <= 3 ? "moves" : "nothing";
+  const canAct = offers.length > 0;
+  if (page.width >= 1000 && page.height >= 720 && nodes.length <= 5 && most <= 3)
+    return { layout: "roomy", beside: "stateAndMoves" };
+  if (nodes.length <= 3)
+    return { layout: "tight", beside: canAct && most <= 3 ? "moves" : "nothing" };
+  const fitsRing = nodes.length <= 5 && most <= 2 && hasWideMoves !== true;
+  const hasShortLogs = nodes.every(({ log }) => log.length <= 7);
+  return page.width >= 660 && fitsRing && hasShortLogs
+    ? { layout: "tall", beside: canAct ? "moves" : "nothing" }
+    : { layout: "tight", beside: "nothing" };
 }
 
 function captionView(play: Play, say: Say): TemplateResult {

@@ -11,6 +11,8 @@ export interface Play {
   /** How many moves have led to this frame. */
   readonly moves: number;
   readonly isFilm: boolean;
+  /** See `PuzzleScreen`. */
+  readonly hasWideMoves?: boolean;
   /** A win marks the entries that the goal is about, and not those that the last move has changed. */
   readonly isWon?: boolean;
 }

@@ -10,14 +10,14 @@ export function puzzleView(
   screen: PracticeScreen,
   desk: Desk,
 ): TemplateResult {
-  const { title, frame, offers, made, win } = puzzle;
+  const { title, frame, offers, made, win, hasWideMoves } = puzzle;
   return html`
     <div class="title">
       <h1 data-name="title" tabindex="-1">${title}</h1>
       ${toolsView(puzzle, desk)}
     </div>
     ${win === null ? briefView(puzzle, desk) : winView(win, puzzle, screen, desk)}
-    ${playView({ frame, offers, numbers: desk.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, desk)}
+    ${playView({ frame, offers, hasWideMoves, numbers: desk.state.numbers, moves: made.length, isFilm: false, isWon: win !== null }, desk)}
   `;
 }
 

@@ -9,15 +9,10 @@ import {
 } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
 import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
-import {
-  ringPlan,
-  tokenLength,
-  tokenRadius,
-  type Beside,
-  type RingPlan,
-  type Xy,
-} from "../ring-plan.ts";
+import type { Xy } from "../plane.ts";
+import { ringPlan, type Beside, type RingPlan } from "../ring-plan.ts";
 import { hasSpot, spotKey } from "../spots.ts";
+import { pileShift, tokenLength, tokenRadius } from "../token-places.ts";
 import { isDelivery, sendMove, moveButtons, offersAt } from "./controls.ts";
 import type { Desk } from "./desk.ts";
 import { messageClasses, type Play } from "./play.ts";
@@ -97,12 +92,7 @@ function besideView(
   const { say } = desk;
   const { frame } = play;
   const spot: Spot = { kind: "node", node: node.id };
-  const { side, style } = placeBeside(
-    plan.nodes.get(node.id) ?? plan.centre,
-    plan,
-    beside,
-    desk.ring.width,
-  );
+  const { side, style } = placeBeside(node, plan, desk.ring.width);
   const voters = votersWords(node, frame.board, say);
   const state = html`<p class="standing" aria-hidden="true">${roleWord(node, say)}</p>
     <p class="vote" title=${voters}>
@@ -122,17 +112,17 @@ function besideView(
   </li>`;
 }
 
-function placeBeside({ x, y }: Xy, { centre, radius }: RingPlan, beside: Beside, width: number) {
+function placeBeside({ id }: BoardNode, plan: RingPlan, width: number) {
+  const { centre, radius } = plan;
+  const room = plan.buttons.get(id);
+  if (room !== undefined) {
+    const style = `left: ${room.x}px; top: ${room.y}px; width: ${room.width}px; height: ${room.height}px`;
+    return { side: room.side, style };
+  }
+  const { x, y } = plan.nodes.get(id) ?? centre;
   const away = radius * 1.3 + 5;
   const isLeft = x < centre.x - 1;
   const isTop = !isLeft && x < centre.x + 1 && y <= centre.y;
-  if (beside === "moves") {
-    if (isTop) return { side: "middle", style: "left: 0; right: 0; top: 0" };
-    const top = `top: ${y + radius * 1.16 + 3}px`;
-    return isLeft
-      ? { side: "right", style: `left: 0; right: 51%; ${top}` }
-      : { side: "left", style: `left: 51%; right: 0; ${top}` };
-  }
   if (isTop) return { side: "top", style: `left: ${x + away}px; right: 0; top: ${y - 26}px` };
   return isLeft
     ? { side: "left", style: `left: 0; right: ${width - x + away}px; top: ${y - 30}px` }
@@ -142,13 +132,13 @@ function placeBeside({ x, y }: Xy, { centre, radius }: RingPlan, beside: Beside,
 function wayView(
   message: BoardMessage,
   play: Play,
-  { ways, tokens }: RingPlan,
+  { ways, inFront }: RingPlan,
 ): TemplateResult | typeof nothing {
   const way = ways.get(message.key);
   if (way === undefined) return nothing;
   const { from, to, degrees } = way;
   return svg`<g
-    class=${`way ${messageClasses(message, play)}${tokens.has(message.key) ? "" : " is-behind"}${tokens.size > 6 ? " is-one-of-many" : ""}`}
+    class=${`way ${messageClasses(message, play)}${inFront.has(message.key) ? "" : " is-behind"}${inFront.size > 6 ? " is-one-of-many" : ""}`}
     data-spot=${spotKey({ kind: "message", key: message.key })}
     .style=${termStyle(message.term)}
   >
@@ -181,7 +171,7 @@ function tokenView(
     @click=${delivery === undefined ? nothing : () => sendMove(delivery, desk)}
   >
     <title>${[delivery?.description ?? message.says, ...others].join("\n")}</title>
-    ${token.others === 0 ? nothing : svg`<g class="pile" transform="translate(3 -3)">${capsule("capsule", tokenRadius - 0.7)}</g>`}
+    ${token.others === 0 ? nothing : svg`<g class="pile" transform=${`translate(${pileShift} ${-pileShift})`}>${capsule("capsule", tokenRadius - 0.7)}</g>`}
     ${capsule("halo", tokenRadius + 2.5)}${capsule("capsule", tokenRadius - 0.7)}
     <text class="number-text" x=${-half * 0.85} y="4.2">${play.numbers.get(message.key)?.number}</text>
     ${token.isLong ? svg`<text class="term-text mono" x=${half * 0.95} y="3.8">${token.others === 0 ? `t${message.term}` : `+${token.others}`}</text>` : nothing}

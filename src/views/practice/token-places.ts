@@ -1,0 +1,158 @@
+import {
+  distanceBetween,
+  distanceToBox,
+  distanceToLine,
+  pointsAlong,
+  type Rectangle,
+  type Xy,
+} from "./plane.ts";
+
+/** The arrow from the sender to the receiver. */
+export interface MessageWay {
+  readonly from: Xy;
+  readonly to: Xy;
+  readonly degrees: number;
+}
+
+/** A waiting message in the picture: its number, and beside the number its term or the count of others. */
+export interface MessageToken {
+  readonly at: Xy;
+  /** How many other messages of its link it stands for. */
+  readonly others: number;
+  /** False if it has room only for the number, because the ring is so full. */
+  readonly isLong: boolean;
+}
+
+/** The radius of a token's round ends. */
+export const tokenRadius = 10;
+/** The distance between the middles of a number and of its term. */
+export const tokenLength = 19;
+/** How far the token behind it looks out, up and to the right, if a token stands for others. */
+export const pileShift = 3;
+
+/** The messages that wait on one arrow. */
+interface Link {
+  readonly way: MessageWay;
+  readonly keys: readonly string[];
+}
+
+interface Disc {
+  readonly at: Xy;
+  readonly radius: number;
+}
+
+/** The ring without its messages. */
+interface Ground {
+  readonly width: number;
+  readonly height: number;
+  /** How much the tokens are magnified. */
+  readonly scale: number;
+  readonly nodes: readonly Disc[];
+  readonly buttons: readonly Rectangle[];
+  /** A large ring stays clear even if a token lies where its arrow crosses another. */
+  readonly mayCoverLines: boolean;
+}
+
+interface WantedToken extends Omit<MessageToken, "at"> {
+  readonly key: string;
+  readonly way: MessageWay;
+}
+
+/**
+ * The tokens for the last messages of each link, by their keys. A token lies on its own arrow and on nothing
+ * else. Where that needs it, the tokens lose their terms, and then their counts too. A message that still has
+ * no place gets no token; the last links are served first.
+ */
+export function tokensOn(
+  links: readonly Link[],
+  perLink: number,
+  ground: Ground,
+): ReadonlyMap<string, MessageToken> {
+  const wanted = links.toReversed().flatMap(({ way, keys }) =>
+    keys.slice(-perLink).map((key, place) => {
+      return { key, way, others: place === 0 ? Math.max(0, keys.length - perLink) : 0 };
+    }),
+  );
+  const withLength = (isLong: (others: number) => boolean) =>
+    wanted.map((token) => ({ ...token, isLong: isLong(token.others) }));
+  const short = withLength(() => false);
+  for (const tokens of [withLength(() => true), withLength((others) => others > 0), short]) {
+    const placed = placedInOrder(tokens, ground, false);
+    if (placed.size === wanted.length) return placed;
+    // The tokens that have found no place choose first.
+    const hasPlace = ({ key }: WantedToken) => Number(placed.has(key));
+    const order = tokens.toSorted((one, other) => hasPlace(one) - hasPlace(other));
+    const again = placedInOrder(order, ground, false);
+    if (again.size === wanted.length) return again;
+  }
+  return placedInOrder(short, ground, ground.mayCoverLines);
+}
+
+function placedInOrder(wanted: readonly WantedToken[], ground: Ground, mayCoverLines: boolean) {
+  const ways = [...new Set(wanted.map(({ way }) => way))];
+  const taken = [...ground.nodes, ...ways.map(headOf)];
+  const tokens = new Map<string, MessageToken>();
+  for (const token of wanted) {
+    const { key, way, others, isLong } = token;
+    const placeBeside = (lines: readonly MessageWay[]) =>
+      placesOn(way).find((at) =>
+        discsOf(at, token, ground).every((disc) => isFree(disc, taken, lines, ground)),
+      );
+    const at =
+      placeBeside(ways.filter((each) => each !== way)) ??
+      (mayCoverLines ? placeBeside([]) : undefined);
+    if (at === undefined) continue;
+    taken.push(...discsOf(at, token, ground));
+    tokens.set(key, { at, others, isLong });
+  }
+  return tokens;
+}
+
+function headOf({ from, to }: MessageWay): Disc {
+  return { at: pointsAlong(to, from)(5, 0), radius: 5 };
+}
+
+/** How far to the right of its arrow a token may stand. At the last distance it still touches the arrow. */
+const shifts = [0, 4, -4, 8, -8, 11];
+
+/** The shares of the way, from the best one on. Nearer to the sender, the tokens of its links would form a heap. */
+const steps = Array.from({ length: 32 }, (_, at) => at / 32).toSorted(
+  (one, other) => Math.abs(one - 0.4) - Math.abs(other - 0.4),
+);
+
+/** From the best place on. */
+function placesOn({ from, to }: MessageWay): readonly Xy[] {
+  const [length, point] = [distanceBetween(from, to), pointsAlong(from, to)];
+  return shifts.flatMap((shift) => steps.map((step) => point(length * step, shift)));
+}
+
+/** The free pixels that a token wants around it. */
+const leastGap = 2;
+
+function isFree(
+  { at, radius }: Disc,
+  taken: readonly Disc[],
+  lines: readonly MessageWay[],
+  { width, height, buttons }: Ground,
+): boolean {
+  const room = radius + leastGap;
+  return (
+    Math.min(at.x, at.y, width - at.x, height - at.y) >= room &&
+    taken.every((disc) => distanceBetween(at, disc.at) >= disc.radius + room) &&
+    buttons.every((box) => distanceToBox(at, box) >= room) &&
+    lines.every(({ from, to }) => distanceToLine(at, from, to) >= room)
+  );
+}
+
+function discsOf(
+  { x, y }: Xy,
+  { isLong, others }: WantedToken,
+  { scale }: Ground,
+): readonly Disc[] {
+  const middles = isLong ? [-tokenLength / 2, 0, tokenLength / 2] : [0];
+  const shift = others > 0 ? pileShift / 2 : 0;
+  return middles.map((dx) => ({
+    at: { x: x + (dx + shift) * scale, y: y - shift * scale },
+    radius: (tokenRadius + shift * Math.SQRT2) * scale,
+  }));
+}

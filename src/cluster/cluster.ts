@@ -30,3 +30,6 @@ export interface Member {
   /** Such as `127.0.0.1:8000`. The names of the node's files begin with it. */
   readonly address: string;
 }
+
+/** The folder, inside that of a live cluster, that holds all runs of the cluster. */
+export const storyFolderName = "kept-runs";

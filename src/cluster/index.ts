@@ -31,3 +31,4 @@ export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
 export { encodingOf, textOfBytes, textOfUserFile, type Encoding } from "./text-of-bytes.ts";
 export { counted } from "./counted.ts";
+export { storyFolderName } from "./cluster.ts";

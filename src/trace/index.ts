@@ -43,6 +43,7 @@ export { endOfString, readJson } from "./json.ts";
 export {
   cutLinksAmong,
   disturbanceOf,
+  isSplit,
   linkName,
   linksAfter,
   wholeLinks,

@@ -99,3 +99,15 @@ function touches(one: LinkEnds, other: LinkEnds): boolean {
   const isFrom = one.from === null || other.from === null || one.from === other.from;
   return isFrom && (one.to === null || other.to === null || one.to === other.to);
 }
+
+/** Whether some nodes cannot reach the others. A link that works in one direction still joins two nodes. */
+export function isSplit(nodes: ReadonlySet<NodeId>, { cutLinks }: Links): boolean {
+  const reached = new Set([...nodes].slice(0, 1));
+  for (const one of reached) {
+    for (const other of nodes) {
+      const isCut = cutLinks.has(linkName(one, other)) && cutLinks.has(linkName(other, one));
+      if (!isCut) reached.add(other);
+    }
+  }
+  return reached.size < nodes.size;
+}

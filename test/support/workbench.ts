@@ -2,7 +2,7 @@
  * A real VS Code with the extension under development. Tests control it from outside, only by clicks and
  * keys, so they go on when the window is reloaded. Tests inside the extension host cannot do that.
  */
-import { access, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { access, mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
@@ -118,6 +118,19 @@ export class Workbench {
     await crashed;
     await old.close();
     this.#page = await this.#browser.newPage({ viewport, locale: "en-US" });
+    await this.#go();
+  }
+
+  /** Kills the extension host, so that it can write nothing more, and loads the window again. */
+  async killExtensionHost(): Promise<void> {
+    const logs = join(this.#home, "data", "data", "logs");
+    const [newest = ""] = (await readdir(logs, { recursive: true }))
+      .filter((name) => name.endsWith("remoteexthost.log"))
+      .toSorted((one, other) => other.localeCompare(one, "en", { numeric: true }));
+    const log = await readFile(join(logs, newest), "utf8");
+    const processId = /Extension host with pid (\d+) started/.exec(log)?.[1];
+    if (processId === undefined) throw new Error(`${newest} names no process`);
+    process.kill(Number(processId), "SIGKILL");
     await this.#go();
   }
 

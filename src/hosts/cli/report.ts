@@ -17,6 +17,7 @@ files, the rules of Raft that are broken, and questions to answer.
 
 FOLDER_OR_RUN is a saved run (a .rafttrace file), a folder with node files from Raft Lab or
 raftos, or an HTML report. A run shows more, because node files do not record messages.
+If the folder has kept-runs, the report is about all runs of its cluster.
 The name and the answers in an HTML report are kept. A raft-practice.json in the folder adds
 the puzzles and practice questions; name that file itself for a report about them alone.
 

@@ -1,5 +1,6 @@
 import { lstat, mkdir, readdir, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { storyFolderName } from "../../cluster/index.ts";
 import { isPresence, renamePatiently } from "../../platform/node/index.ts";
 
 const folderName = "earlier";
@@ -18,7 +19,7 @@ const ours =
   /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
 
 /**
- * Moves the files of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is
+ * Moves the files and the runs of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is
  * lost. If the folder holds no such files, creates no `earlier` folder.
  *
  * We move `cluster.json` first. If the process ends in the middle, the folder then holds no cluster, and
@@ -26,7 +27,11 @@ const ours =
  */
 export async function moveToEarlier(folder: string, signal?: AbortSignal): Promise<void> {
   const names = (await readdir(folder, { withFileTypes: true }))
-    .filter((entry) => entry.isFile() && ours.test(entry.name))
+    .filter((entry) =>
+      entry.isDirectory()
+        ? entry.name === storyFolderName
+        : entry.isFile() && ours.test(entry.name),
+    )
     .map(({ name }) => name)
     .toSorted((one, other) => Number(other === "cluster.json") - Number(one === "cluster.json"));
   if (names.length === 0) return;

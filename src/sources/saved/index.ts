@@ -5,6 +5,7 @@ export {
   carriedRun,
   carryLimits,
   htmlOfReport,
+  isCarriedRun,
   lackHtml,
   lacksFiles,
   lineEndsIn,
@@ -14,5 +15,17 @@ export {
 export { earlierCopies } from "./node/earlier-work.ts";
 export { isReportAt, openRun } from "./node/open-run.ts";
 export { RunKeeper } from "./node/run-keeper.ts";
+export { storyIn } from "./node/story-folder.ts";
+export { StoryKeeper } from "./node/story-keeper.ts";
 export { openRunIn, type OpenedRun } from "./reading/index.ts";
 export { aboutOf, saveRun, type RunAbout } from "./save-run.ts";
+export { openStory, type OpenedPart, type OpenedStory } from "./story/open-story.ts";
+export {
+  clusterNamedIn,
+  milestonesIn,
+  partNamed,
+  partsToDrop,
+  storyAmong,
+  type StoredFile,
+  type StoryFile,
+} from "./story/story-files.ts";

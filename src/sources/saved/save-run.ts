@@ -149,12 +149,14 @@ function noteOf(finding: Finding, isObserved: boolean): readonly Note[] {
   return [{ seq, lines: (encoder) => encoder.finding(told) }];
 }
 
-/** The text of the next events, after everything that the encoder has written before. */
+/** The text of the next events, after everything that the encoder has written before. `findings` are about them. */
 export function writtenEvents(
   events: readonly TraceEvent[],
   encoder: TraceEncoder,
+  findings: readonly Finding[] = [],
 ): Iterable<WrittenPiece> {
-  return inPieces([], events, encoder);
+  const notes = findings.flatMap((finding) => noteOf(finding, true));
+  return inPieces([], events, encoder, notes);
 }
 
 function* inPieces(

@@ -4,7 +4,7 @@ import { entriesIn } from "./evidence/entries.ts";
 import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
 import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
 import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
-import { foundInRun } from "./evidence/run.ts";
+import { foundInRuns, type RunInFile } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
 
@@ -15,18 +15,25 @@ export interface Evidence {
   /** The path of that folder inside the submission; "" if it is the submission's own folder. */
   readonly folder: string;
   readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
+  /** The runs that the cluster has kept with its node files, oldest first. */
+  readonly story?: readonly RunInFile[];
 }
 
 export type JudgedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
 /** Compares a submission with what the task asks of a cluster. */
-export function judgeEvidence({ lab, folder, run }: Evidence, task: Task): JudgedSubmission {
+export function judgeEvidence(
+  { lab, folder, run, story = [] }: Evidence,
+  task: Task,
+): JudgedSubmission {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task);
-  const ofRun = run?.opened.kind === "run" ? foundInRun(run.opened, run.file, task) : undefined;
+  const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
+  const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);
-    const { share, reason, place, shortfall } = together(id, file, ofRun?.[id]);
+    const ofCluster = file === undefined ? ofStory?.[id] : together(id, file, ofStory?.[id]);
+    const { share, reason, place, shortfall } = together(id, ofCluster, ofRun?.[id]);
     return {
       id,
       verdict: share === null ? "notJudged" : share >= 1 ? "met" : "missed",

@@ -154,7 +154,8 @@ async function markCluster(
       const held = page === null ? files : await filesOfReport(page, budget);
       const read = await readFiles(held, { needsRun, forms, budget });
       problems.push(...read.problems);
-      if (read.lab !== null || read.run !== null) candidates.push(candidateOf(read, page, task));
+      const hasRuns = read.run !== null || (read.story ?? []).length > 0;
+      if (read.lab !== null || hasRuns) candidates.push(candidateOf(read, page, task));
     } catch (error) {
       problems.push(problemText(error));
     }

@@ -1,17 +1,10 @@
 import { clusterCommit, type Moment } from "../../run/history/index.ts";
-import {
-  lastIndex,
-  membersIn,
-  sameEntry,
-  slice,
-  type Log,
-  type LogIndex,
-  type NodeId,
-} from "../../raft/index.ts";
+import { lastIndex, membersIn, sameEntry, slice, type Log, type NodeId } from "../../raft/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { namesText } from "./names.ts";
+import { type KnownCommit } from "./parts.ts";
 import { partsOf } from "./reach.ts";
 import type { Election, Story, Succession } from "./story.ts";
 
@@ -175,7 +168,7 @@ export function successionText(story: Story, told: Succession, words: Words): st
 }
 
 /** Says how long the logs of the nodes are, and whether they agree. */
-export function logsCaption(moment: Moment, known: KnownCommits, words: Words): string {
+export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): string {
   const { say } = words;
   const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
@@ -201,18 +194,19 @@ export function logsCaption(moment: Moment, known: KnownCommits, words: Words): 
   );
   if (others.length === 1) texts.push(say("The log of {0} has different entries.", differing));
   if (others.length > 1) texts.push(say("The logs of {0} have different entries.", differing));
-  const commit = clusterCommit(moment);
   const committed =
-    isSame && commit >= last
+    isSame && commit.index >= last
       ? [say("All entries are committed.")]
-      : commitTexts(commit, known, words);
-  return [...texts, ...(known === "notAtAll" ? [] : committed)].join(" ");
+      : commitTexts(commit, words);
+  // The picture shows what the nodes know.
+  const forgotten =
+    commit.index > clusterCommit(moment)
+      ? [say("After their start, the nodes must learn this again.")]
+      : [];
+  return [...texts, ...(commit.known === "notAtAll" ? [] : [...committed, ...forgotten])].join(" ");
 }
 
-/** How much the source tells about commits: everything, a part (node files), or nothing. */
-export type KnownCommits = "wholly" | "partly" | "notAtAll";
-
-function commitTexts(commit: LogIndex, known: KnownCommits, { say }: Words): readonly string[] {
+function commitTexts({ index: commit, known }: KnownCommit, { say }: Words): readonly string[] {
   if (commit === 0) return known === "wholly" ? [say("No entry is known to be committed.")] : [];
   if (known === "partly") return [say("Entries are committed at least up to index {0}.", commit)];
   return [say("Entries up to index {0} are committed.", commit)];

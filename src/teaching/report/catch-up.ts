@@ -1,12 +1,12 @@
-import { lastIndex, termAt, type LogIndex, type Message, type NodeId } from "../../raft/index.ts";
-import { clusterCommit } from "../../run/history/index.ts";
+import { lastIndex, termAt, type LogIndex, type Message } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText, type Say } from "../../views/wording/index.ts";
 import { logsCaption } from "./captions.ts";
 import type { Block, Section } from "./model.ts";
-import { paragraph, type Telling } from "./run-sections.ts";
-import { successionToTell, type Fall, type Story } from "./story.ts";
+import { commitAt, whenText, type KnownCommit, type PartMoment, type ToldPart } from "./parts.ts";
+import { figureOf, paragraph, type Telling } from "./run-sections.ts";
+import { isUnbroken, restartAfter, successionToTell, type Deed, type Story } from "./story.ts";
 
 /** At most this many events after a restart are searched for the end of the catching up. */
 const patience = 20_000;
@@ -17,45 +17,60 @@ const mostSteps = 14;
  * came back, or else the first other node that did.
  */
 export function catchUpSection(telling: Telling): Section {
-  const { story, figures, words } = telling;
+  const { story, words } = telling;
   const { say, nameOf } = words;
-  const { history } = story;
-  const found = history.isObserved ? undefined : returnToTell(story);
+  const found = story.history.isObserved ? undefined : returnToTell(story);
   if (found === undefined) return stillDownSection(telling);
-  const { node, restart, goal } = found;
+  const { restart, goal } = found;
+  const { node, part } = restart;
   const name = nameOf(node);
-  const seq = restart.seq + 1;
-  const then = history.moment(seq);
-  const own = then.view.nodes.get(node);
+  const own = part.history.moment(restart.seq).view.nodes.get(node);
   const { rows, end } = stepsOf(found, story, words);
+  const facts = [
+    name,
+    whenText(restart, say),
+    own?.currentTerm ?? 0,
+    own ? lastIndex(own.log) : 0,
+    goal.index,
+  ];
   const texts = [
-    say(
-      "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries up to index {4}.",
-      name,
-      timeText(restart.time, 10),
-      own?.currentTerm ?? 0,
-      own === undefined ? 0 : lastIndex(own.log),
-      goal,
-    ),
+    goal.known === "wholly"
+      ? say(
+          "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries up to index {4}.",
+          ...facts,
+        )
+      : say(
+          "{0} restarts at {1}, in term {2}. The last index in its log is {3}, but the cluster has committed entries at least up to index {4}.",
+          ...facts,
+        ),
     end === undefined
       ? say("{0} does not catch up completely in this part of the run.", name)
       : say("{0} catches up in {1}.", name, timeText(end.time - restart.time, 10)),
   ];
-  const caption = `${say("The logs when {0} restarts.", name)} ${logsCaption(then, "wholly", words)}`;
+  const seq = allStartedAt(restart, story);
+  const logs = logsCaption(part.history.moment(seq), commitAt({ part, seq }), words);
+  const caption = `${say("The logs when {0} restarts.", name)} ${logs}`;
   return {
     heading: say("How {0} catches up", name),
     blocks: [
       paragraph(texts.join(" ")),
-      figures.draw({ kind: "logs", seq, caption }),
+      figureOf(telling, part, { kind: "logs", seq, caption }),
       ...stepsTable(rows, name, say),
     ],
   };
 }
 
+/** If the node starts with the whole cluster, the moment at which the last node has started. */
+function allStartedAt({ part, seq }: Deed, { starts }: Story): number {
+  const together = part.from === 0 ? starts.filter((each) => each.part === part) : [];
+  return Math.max(seq, together[part.members.length - 1]?.seq ?? 0);
+}
+
 function stillDownSection({ story, words: { say, nameOf } }: Telling): Section {
   const fall = successionToTell(story)?.fall;
   const isDown = fall && !story.history.isObserved && restartAfter(fall, story) === undefined;
-  if (!fall || !isDown) return { heading: "", blocks: [] };
+  // The restart may be in a gap.
+  if (!fall || !isDown || fall.part.gaps < story.gaps) return { heading: "", blocks: [] };
   const name = nameOf(fall.node);
   return {
     heading: say("{0} stays down", name),
@@ -65,49 +80,71 @@ function stillDownSection({ story, words: { say, nameOf } }: Telling): Section {
 
 /** A node that restarts without some of the committed entries. */
 interface Return {
-  readonly node: NodeId;
-  readonly restart: TraceEvent;
+  readonly restart: Deed;
   /** The last entry that was committed when the node restarted. */
-  readonly goal: LogIndex;
+  readonly goal: KnownCommit;
 }
 
+/** A run may end before the node has caught up. Then it does so in a later run. */
 function returnToTell(story: Story): Return | undefined {
-  const { history, falls } = story;
-  const ofLeader = successionToTell(story)?.fall;
-  for (const fall of ofLeader ? [ofLeader, ...falls] : falls) {
-    const restart = restartAfter(fall, story);
-    if (restart === undefined) continue;
-    const found = { node: fall.node, restart, goal: clusterCommit(history.moment(restart.seq)) };
-    if (!hasCaughtUp(found, restart, story)) return found;
+  const fall = successionToTell(story)?.fall;
+  const ofLeader = fall ? restartAfter(fall, story) : undefined;
+  const returns = [...(ofLeader ? [ofLeader] : []), ...story.starts]
+    .filter((start) => !isNewcomer(start))
+    .map((restart) => ({ restart, goal: commitAt({ ...restart, seq: restart.seq - 1 }) }));
+  let first: Return | undefined;
+  for (const found of returns) {
+    const { node, part } = found.restart;
+    const last = partsFrom(part, story).at(-1) ?? part;
+    if (hasCaughtUp(found, found.restart) || node !== (first?.restart.node ?? node)) continue;
+    if (story.parts.length === 1 || hasCaughtUp(found, { part: last, seq: last.to })) return found;
+    first ??= found;
   }
-  return undefined;
+  return first;
 }
 
-function restartAfter({ node, seq }: Fall, { incidents }: Story): TraceEvent | undefined {
-  return incidents.find((each) => each.kind === "started" && each.node === node && each.seq >= seq);
+/** A part, and those that go on from it in the same run. */
+function partsFrom(first: ToldPart, { parts }: Story): readonly ToldPart[] {
+  return parts.slice(parts.indexOf(first)).filter((part) => isUnbroken(first, part));
 }
 
-/** Whether the node has the committed entry `goal` after an event, and so all entries before it (§5.3). */
-function hasCaughtUp({ node, goal }: Return, { seq }: TraceEvent, { history }: Story): boolean {
-  if (goal === 0) return true;
-  const { nodes } = history.moment(seq + 1).view;
+/** Whether a node starts for the first time, after it was added to the cluster. */
+function isNewcomer({ node, part, seq }: Deed): boolean {
+  const isAdded = part.history.newcomer(node) !== undefined;
+  return isAdded && !part.history.moment(seq - 1).view.nodes.has(node);
+}
+
+/** Whether the node has the committed entry `goal` at a moment, and so all entries before it (§5.3). */
+function hasCaughtUp(
+  { restart: { node }, goal: { index } }: Return,
+  { part, seq }: PartMoment,
+): boolean {
+  if (index === 0) return true;
+  const { nodes } = part.history.moment(seq).view;
   const own = nodes.get(node);
-  if (own === undefined || lastIndex(own.log) < goal) return false;
-  const witness = [...nodes.values()].find(({ commitIndex }) => commitIndex >= goal);
-  const [mine, theirs] = [termAt(own.log, goal), witness && termAt(witness.log, goal)];
+  if (own === undefined || lastIndex(own.log) < index) return false;
+  const witness = [...nodes.values()].find(({ commitIndex }) => commitIndex >= index);
+  const theirs = witness
+    ? termAt(witness.log, index)
+    : index === part.committedBefore
+      ? part.committedTerm
+      : undefined;
+  const mine = termAt(own.log, index);
   return mine === undefined || theirs === undefined || mine === theirs;
 }
 
 /** What the node receives and does, up to the answer by which the leader learns that it has caught up. */
 function stepsOf(found: Return, story: Story, words: Words) {
-  const { node, restart } = found;
-  const { history, to } = story;
+  const { node, seq } = found.restart;
+  const events = partsFrom(found.restart.part, story).flatMap((part) =>
+    part.history.events(seq, Math.min(part.to, seq + patience)).map((event) => ({ part, event })),
+  );
   const rows: (readonly string[])[] = [];
   let end: TraceEvent | undefined;
-  for (const event of history.events(restart.seq + 1, Math.min(to, restart.seq + patience))) {
+  for (const { part, event } of events) {
     if (event.node !== node) continue;
     if (event.kind === "crashed" || event.kind === "failed") break;
-    const message = event.kind === "received" ? history.journey(event.id)?.message : undefined;
+    const message = event.kind === "received" ? part.history.journey(event.id)?.message : undefined;
     // Requests that were sent before the leader knew only repeat what the table has shown.
     const text =
       message === undefined
@@ -117,7 +154,8 @@ function stepsOf(found: Return, story: Story, words: Words) {
           : receivedText(message, words);
     if (text !== undefined) rows.push([timeText(event.time, 10), text]);
     const isChange = event.kind === "appended" || event.kind === "restored";
-    if (end === undefined && isChange && hasCaughtUp(found, event, story)) end = event;
+    if (end === undefined && isChange && hasCaughtUp(found, { part, seq: event.seq + 1 }))
+      end = event;
     if (end !== undefined && event.kind === "sent" && text !== undefined) break;
   }
   return { rows, end };

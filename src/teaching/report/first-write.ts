@@ -1,10 +1,12 @@
 import type { LogIndex, NodeId } from "../../raft/index.ts";
 import type { ActionId, TraceEvent } from "../../trace/index.ts";
+import type { ToldPart } from "./parts.ts";
 import type { Story } from "./story.ts";
 
 /** An entry that a client asked for, and the events that brought it to every node. */
 export interface Write {
   readonly index: LogIndex;
+  readonly part: ToldPart;
   /** The numbers (`seq`) of the events about this entry, oldest first. */
   readonly events: readonly number[];
 }
@@ -16,7 +18,16 @@ const pieceSize = 1024;
 const patience = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
-export function firstWrite({ history, from, to }: Story): Write | undefined {
+export function firstWrite({ parts }: Story): Write | undefined {
+  for (const part of parts) {
+    const write = firstWriteIn(part);
+    if (write !== undefined) return write;
+  }
+  return undefined;
+}
+
+function firstWriteIn(part: ToldPart): Write | undefined {
+  const { history, from, to } = part;
   let asked: Requested | undefined;
   for (let at = from; at < to; at += pieceSize) {
     for (const event of history.events(at, Math.min(at + pieceSize, to))) {
@@ -26,7 +37,7 @@ export function firstWrite({ history, from, to }: Story): Write | undefined {
       const index = event.first + place;
       if (place < 0 || history.commitOf(index) === undefined) continue;
       const events = history.events(asked.seq, Math.min(to, asked.seq + patience));
-      return { index, events: aboutEntry(index, asked, events) };
+      return { index, part, events: aboutEntry(index, asked, events) };
     }
   }
   return undefined;

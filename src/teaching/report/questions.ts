@@ -1,18 +1,27 @@
 import { visible } from "../../cluster/index.ts";
-import { clusterCommit } from "../../run/history/index.ts";
 import {
   isJoint,
   lastIndex,
   majorityOf,
   simpleConfiguration,
   type Configuration,
+  type LogIndex,
 } from "../../raft/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import { isObserved, leaderIn } from "../../trace/index.ts";
+import { leaderIn, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Section } from "./model.ts";
-import { leadsAlready, successionToTell, wonElections, type Story } from "./story.ts";
+import { commitAt } from "./parts.ts";
+import {
+  findingsOf,
+  leadsAlready,
+  restartAfter,
+  successionToTell,
+  wonElections,
+  type Fall,
+  type Story,
+} from "./story.ts";
 
 const mostQuestions = 6;
 
@@ -41,15 +50,15 @@ export function questionsOf(story: Story, words: Words): readonly string[] {
   ].slice(0, mostQuestions);
 }
 
-function aboutFindings({ history, from, to }: Story, { say }: Words): readonly string[] {
-  const isFound = history.findings.some(({ at }) => at.seq >= from && at.seq < to);
+function aboutFindings(story: Story, { say }: Words): readonly string[] {
+  const isFound = findingsOf(story).length > 0;
   return isFound ? [say("What has to change so that no rule is broken?")] : [];
 }
 
 function aboutFirstElection(story: Story, { say, nameOf }: Words): readonly string[] {
   const [first] = wonElections(story);
-  if (first === undefined) return [say("Why was no leader elected?")];
-  if (leadsAlready(story, first)) return [];
+  if (first === undefined) return story.gaps === 0 ? [say("Why was no leader elected?")] : [];
+  if (leadsAlready(first)) return [];
   const { term, leader, candidates } = first;
   const rival = candidates.find(({ node }) => node !== leader.node);
   return rival === undefined
@@ -70,7 +79,8 @@ function aboutFirstElection(story: Story, { say, nameOf }: Words): readonly stri
       ];
 }
 
-function aboutSuccession(story: Story, { say, nameOf }: Words): readonly string[] {
+function aboutSuccession(story: Story, words: Words): readonly string[] {
+  const { say } = words;
   const told = successionToTell(story);
   if (told === undefined) return [];
   const { before, next, fall } = told;
@@ -81,39 +91,54 @@ function aboutSuccession(story: Story, { say, nameOf }: Words): readonly string[
     lost === undefined ? [] : [say("Why did nobody win the election in term {0}?", lost.term)];
   if (fall === null) return questions;
   const took = timeText(next.leader.time - fall.time, 10);
-  questions.push(
-    say(
-      "The cluster had no leader for {0}. What happens to a client's request during such a gap?",
-      took,
-    ),
-  );
-  const { node, seq } = fall;
-  const { history, to } = story;
-  const [then, now] = [history.moment(seq), history.moment(to)];
-  const [before1, after] = [then.view.nodes.get(node), now.view.nodes.get(node)];
-  const isBack = after?.life.kind === "running";
-  if (isBack && before1 !== undefined && lastIndex(after.log) > lastIndex(before1.log)) {
-    const missed = lastIndex(before1.log) + 1;
-    questions.push(
-      say(
-        "{0} was down when entry {1} was written. How did it get this entry?",
-        nameOf(node),
-        missed,
-      ),
-    );
-  }
-  return questions;
+  return [
+    ...questions,
+    told.across === "nothing"
+      ? say(
+          "The cluster had no leader for {0}. What happens to a client's request during such a gap?",
+          took,
+        )
+      : say("What happens to a client's request while the cluster has no leader?"),
+    ...aboutCatchUp(story, fall, words),
+  ];
 }
 
-function aboutPartition({ parted, history }: Story, { say, nameOf }: Words): readonly string[] {
+/** Asks about the first entry that the crashed leader lacked when it restarted, and has now. */
+function aboutCatchUp(story: Story, fall: Fall, { say, nameOf }: Words): readonly string[] {
+  const { node } = fall;
+  const restart = restartAfter(fall, story);
+  const now = story.history.moment(story.to).view.nodes.get(node);
+  if (restart === undefined || now?.life.kind !== "running") return [];
+  const { nodes } = restart.part.history.moment(restart.seq).view;
+  const missed = lastIndex(nodes.get(node)?.log ?? now.log) + 1;
+  const written = Math.max(restart.part.committedBefore, longestIn(nodes.values()));
+  if (missed > Math.min(written, lastIndex(now.log))) return [];
+  const before = longestIn(fall.part.history.moment(fall.seq).view.nodes.values());
+  return [
+    fall.part.gaps === restart.part.gaps && missed > before
+      ? say(
+          "{0} was down when entry {1} was written. How did it get this entry?",
+          nameOf(node),
+          missed,
+        )
+      : say("{0} restarted without entry {1}. How did it get this entry?", nameOf(node), missed),
+  ];
+}
+
+function longestIn(nodes: Iterable<NodeView>): LogIndex {
+  return Math.max(0, ...Array.from(nodes, ({ log }) => lastIndex(log)));
+}
+
+function aboutPartition(story: Story, { say, nameOf }: Words): readonly string[] {
+  const { parted } = story;
   if (parted === null) return [];
-  const { view } = history.moment(parted);
+  const { view } = parted.part.history.moment(parted.seq);
   const leaders = [...view.nodes.values()].filter(({ life, role }) => {
     return life.kind === "running" && role === "leader";
   });
   const [old] = leaders.toSorted((one, other) => one.currentTerm - other.currentTerm);
   // If a rule is broken, the old leader may well have done harm.
-  if (leaders.length < 2 || old === undefined || history.findings.length > 0) {
+  if (leaders.length < 2 || old === undefined || findingsOf(story).length > 0) {
     return [say("Which nodes could still elect a leader during the partition, and why?")];
   }
   return [
@@ -123,13 +148,13 @@ function aboutPartition({ parted, history }: Story, { say, nameOf }: Words): rea
 
 function aboutEntries(story: Story, { say }: Words): readonly string[] {
   const { history, to } = story;
-  const moment = history.moment(to);
-  if (isObserved(moment)) return [];
-  const last = Math.max(0, ...[...moment.view.nodes.values()].map(({ log }) => lastIndex(log)));
-  const commit = clusterCommit(moment);
-  if (last > commit) return [say("Why is entry {0} not committed?", commit + 1)];
+  const { index: commit, known } = commitAt({ part: story.last, seq: to });
+  if (known === "notAtAll") return [];
+  const isSure = known === "wholly" && story.gaps === story.last.gaps;
+  const last = longestIn(history.moment(to).view.nodes.values());
+  if (last > commit && isSure) return [say("Why is entry {0} not committed?", commit + 1)];
   // The question is about an early entry, so that it stays the same when the student submits more.
-  const index = firstWrite(story)?.index ?? last;
+  const index = firstWrite(story)?.index ?? commit;
   return index === 0 ? [] : [say("How did the leader know that it could commit entry {0}?", index)];
 }
 

@@ -1,10 +1,10 @@
-import type { Member } from "../../cluster/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
 import { outputExcerptOf, inColumns, isImportant, type ReportOutputLine } from "./node-output.ts";
 import type { OutputExcerpt, ExcerptLine, OutputColumns } from "./model.ts";
+import { orderOf, type PartMoment, type ToldPart } from "./parts.ts";
 import type { Story } from "./story.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -21,33 +21,23 @@ const ofClients: ReadonlySet<TraceEvent["kind"]> = new Set([
 ]);
 
 interface LineAtMoment {
-  readonly seq: number;
+  /** The moment before the line's event, as `orderOf` counts it. */
+  readonly order: number;
+  readonly run: number;
+  /** True if the columns leave the line out. */
+  readonly isOfCrowd: boolean;
   readonly line: ReportOutputLine;
 }
 
-/** The output of all nodes of a run. The report shows excerpts from it. */
+/** The output of all nodes of a story. The report shows excerpts from it. */
 export class QuotedOutput {
   readonly #lines: readonly LineAtMoment[];
   readonly #words: Words;
-  /** The events whose lines the columns leave out. */
-  readonly #crowd: ReadonlySet<number>;
   readonly #shown = new Set<string>();
 
-  /** `members` are the members of the cluster before the first event. */
-  constructor({ history, from, to }: Story, members: readonly Member[], words: Words) {
-    const reader = new NodeOutputLines(history, members, { keep: Infinity });
-    reader.read(() => false);
-    const lines = reader.between(reader.start, reader.end);
+  constructor({ parts }: Story, words: Words) {
     this.#words = words;
-    this.#crowd = crowdIn(history);
-    this.#lines = lines.flatMap((told) => {
-      const { seq, time, node, term, role, sign } = told;
-      if (seq < from || seq >= to) return [];
-      const standing = words.say("term {0}, {1}", term, roleText(role, words.say));
-      const text = sign === "down" ? withoutPaths(told.text) : told.text;
-      const line = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };
-      return [{ seq, line: { ...line, isImportant: isImportant(told) } }];
-    });
+    this.#lines = parts.flatMap((part) => linesOf(part, words));
   }
 
   /** How many lines there are, and how many of them the report shows. */
@@ -55,25 +45,28 @@ export class QuotedOutput {
     return { all: this.#lines.length, shown: this.#shown.size };
   }
 
-  /** The output between two moments, with a column for each of these nodes. */
+  /** The output of one run, with a column for each of these nodes. It may be only that before or after a moment. */
   columns(
     nodes: readonly string[],
-    from: number,
-    to: number,
+    run: number,
     caption: string,
+    { from, to }: { readonly from?: PartMoment; readonly to?: PartMoment } = {},
   ): readonly OutputColumns[] {
+    const [first, end] = [from ? orderOf(from) : 0, to ? orderOf(to) : Infinity];
     const lines = this.#lines
-      .filter(({ seq }) => seq >= from && seq < to && !this.#crowd.has(seq))
+      .filter(
+        (each) => each.run === run && each.order >= first && each.order < end && !each.isOfCrowd,
+      )
       .map(({ line }) => line);
     const blocks = inColumns(nodes, lines, caption, this.#words);
     for (const { columns } of blocks) for (const column of columns) this.#count(column.lines);
     return blocks;
   }
 
-  /** The output about these events, in order of time. */
-  of(events: readonly number[], caption: string): readonly OutputExcerpt[] {
-    const wanted = new Set(events);
-    const lines = this.#lines.filter(({ seq }) => wanted.has(seq)).map(({ line }) => line);
+  /** The output about these events of a part, in order of time. */
+  of(part: ToldPart, events: readonly number[], caption: string): readonly OutputExcerpt[] {
+    const wanted = new Set(events.map((seq) => orderOf({ part, seq })));
+    const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
     const excerpt = outputExcerptOf(lines, mostLines, this.#words);
     this.#count(excerpt);
@@ -86,6 +79,22 @@ export class QuotedOutput {
       if (line.kind === "line") this.#shown.add([line.time, line.node, line.text].join(" "));
     }
   }
+}
+
+function linesOf(part: ToldPart, words: Words): readonly LineAtMoment[] {
+  const { history, members, from, to, run } = part;
+  const reader = new NodeOutputLines(history, members, { keep: Infinity });
+  reader.read(() => false);
+  const crowd = crowdIn(history);
+  return reader.between(reader.start, reader.end).flatMap((told) => {
+    const { seq, time, node, term, role, sign } = told;
+    if (seq < from || seq >= to) return [];
+    const standing = words.say("term {0}, {1}", term, roleText(role, words.say));
+    const text = sign === "down" ? withoutPaths(told.text) : told.text;
+    const said = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };
+    const line = { ...said, isImportant: isImportant(told) };
+    return [{ order: orderOf({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];
+  });
 }
 
 /** The events about the clients of a student's nodes, if they are too many to show. */

@@ -1,4 +1,5 @@
 import type { Member } from "../../cluster/index.ts";
+import { clusterCommit } from "../../run/history/index.ts";
 import type { FolderView, LabFolder } from "../../sources/files/index.ts";
 import type { Problem, Severity } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
@@ -43,7 +44,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     },
     { heading: say("The entries"), blocks: entriesBlocks(lab, figures, words) },
     filesSection(filesIn(view), words),
-    { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, words) },
+    contradictionsSection(lab, words),
     ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection(leftOut, words),
     questionsSection(questions.length > 0 ? questions : questionsOf(lab, words), words),
@@ -104,10 +105,11 @@ function entriesBlocks(lab: LabFolder, figures: Figures, words: Words): readonly
   if (lab.logs().length === 0) return [];
   const { history } = figures;
   const seq = history.count;
-  const caption = logsCaption(history.moment(seq), "partly", words);
+  const commit = { index: clusterCommit(history.moment(seq)), known: "partly" } as const;
+  const caption = logsCaption(history.moment(seq), commit, words);
   return [
     figures.draw({ kind: "logs", seq, caption }),
-    ...entriesTable({ history, to: seq, elections: [] }, "partly", words),
+    ...entriesTable({ history, to: seq, elections: [], parts: [] }, commit, words),
   ];
 }
 
@@ -127,9 +129,21 @@ function withoutMirrored(all: readonly Problem[]): readonly Problem[] {
   });
 }
 
-function problemsBlocks(lab: LabFolder, { say }: Words): readonly Block[] {
+export function contradictionsSection(lab: LabFolder, { say }: Pick<Words, "say">): Section {
+  return { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, say) };
+}
+
+export function hasContradictions(lab: LabFolder): boolean {
+  return problemsIn(lab).length > 0;
+}
+
+function problemsIn(lab: LabFolder): readonly Problem[] {
   const isTold = ({ severity }: Problem): boolean => severity === "error" || severity === "warning";
-  const all = [...lab.allProblems().values()].flat().filter(isTold);
+  return [...lab.allProblems().values()].flat().filter(isTold);
+}
+
+function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
+  const all = problemsIn(lab);
   if (all.length === 0)
     return [paragraph(say("Raft Lab found no contradictions between the files."))];
   const rank: Readonly<Record<Severity, number>> = {

@@ -1,5 +1,6 @@
 import type { RuleVerdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
+import type { NodeId } from "../../raft/index.ts";
 import type { History } from "../../run/history/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { namesOf, type Words } from "../../views/wording/sentences/index.ts";
@@ -8,6 +9,7 @@ import { timeText, unseenText } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
+import { startsWithPast, whenText, type RunPart, type ToldPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
 import { questionsOf, questionsSection } from "./questions.ts";
 import {
@@ -21,7 +23,7 @@ import {
   successionSection,
   type Telling,
 } from "./run-sections.ts";
-import { storyOf } from "./story.ts";
+import { storyOf, type Story } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
 import { QuotedOutput } from "./quoted-output.ts";
@@ -41,6 +43,13 @@ export interface RunToReport {
   readonly problem: string | null;
   /** Sentences about what the source of the run could not read or judge. */
   readonly missing?: readonly string[];
+  /** All runs that the cluster has kept in its folder. The fields above are then those of the last part. */
+  readonly kept?: {
+    readonly parts: readonly RunPart[];
+    /** True if something came after the last part. */
+    readonly lacksEnd: boolean;
+    readonly contradictions: readonly Section[];
+  };
 }
 
 export interface ReportOptions {
@@ -60,18 +69,18 @@ export interface ReportOptions {
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const { title, name, say, draw, questions = [], showsTour = false, leftOut = [] } = options;
-  const { history, members: first, about } = run;
-  const words = { say, nameOf: namesOf(first, history) };
-  const story = storyOf(history);
+  const { history, members: first, about, kept } = run;
+  const story = storyOf(partsToTell(run), kept?.lacksEnd ?? false);
+  const words = { say, nameOf: namesIn(story) };
   const members = history.membersAt(story.to, first);
   const figures = new Figures({ history, members: first, words, draw });
-  const nodeOutputs = new QuotedOutput(story, first, words);
+  const nodeOutputs = new QuotedOutput(story, words);
   const telling: Telling = { story, members, nodeOutputs, figures, words };
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
     ...(showsTour ? [tourSection(figures, say)] : []),
-    clusterSection(telling, about?.run ?? null),
+    clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
     successionSection(telling),
     catchUpSection(telling),
@@ -80,6 +89,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     entriesSection(telling),
     filesSection(files, words),
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
+    ...(kept?.contradictions ?? []),
     ...(options.practice === undefined ? [] : [options.practice]),
     leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
     questionsSection(questions.length > 0 ? questions : questionsOf(story, words), words),
@@ -94,6 +104,58 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   };
 }
 
+function namesIn({ parts }: Story): Words["nameOf"] {
+  const newcomer = (node: NodeId) =>
+    parts.flatMap(({ history }) => history.newcomer(node) ?? [])[0];
+  return namesOf(
+    parts.flatMap(({ members }) => members),
+    { newcomer },
+  );
+}
+
+/** A live cluster may have run before its first run that we have. In any other run, the nodes are new. */
+function partsToTell({ history, members, about, kept }: RunToReport): readonly RunPart[] {
+  const [first = { history, members, run: 1, isAfterGap: false }, ...later] = kept?.parts ?? [];
+  const hasPast =
+    about?.run?.kind === "live" && (first.history.start.seq > 0 || startsWithPast(first.history));
+  return [{ ...first, isAfterGap: first.isAfterGap || hasPast }, ...later];
+}
+
+const mostGaps = 6;
+
+/** Says where the story has gaps. */
+function gapTexts({ parts, last, gaps }: Story, say: Words["say"]): readonly string[] {
+  const when = (part: ToldPart, seq: number) => {
+    return whenText({ part, time: part.history.timeAt(seq) }, say);
+  };
+  const texts = parts.flatMap((part, at) => {
+    const before = parts[at - 1];
+    if (!part.isAfterGap) return [];
+    if (before !== undefined) {
+      const [from, to] = [when(before, before.to), when(part, part.from)];
+      return say("What happened between {0} and {1} was not kept.", from, to);
+    }
+    return part.from === 0
+      ? say("The cluster has run before, but those runs are missing here.")
+      : say(
+          "The report begins at {0}. It does not show the earlier part of the run.",
+          when(part, part.from),
+        );
+  });
+  return [
+    ...texts.slice(0, mostGaps),
+    ...(texts.length > mostGaps ? [say("There are more such gaps.")] : []),
+    ...(gaps > last.gaps
+      ? [
+          say(
+            "What happened after {0} was not kept. The report ends there, but it shows the node files as they are now.",
+            when(last, last.to),
+          ),
+        ]
+      : []),
+  ];
+}
+
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
   { about, problem, missing = [] }: RunToReport,
@@ -106,7 +168,8 @@ function leftOutTexts(
   texts.push(...missing);
   if (about?.run?.kind === "ownNodes") texts.push(unseenText(say));
   const { start } = story.history;
-  if (start.seq > 0 && story.from === start.seq) {
+  texts.push(...gapTexts(story, say));
+  if (story.gaps === 0 && story.parts.length === 1 && start.seq > 0 && story.from === start.seq) {
     const time = timeText(start.time, 10);
     texts.push(
       say("The report begins at {0}. It does not show the earlier part of the run.", time),

@@ -4,24 +4,29 @@ import type { FolderView } from "../../sources/files/index.ts";
 import { isOfLinks, isSameWork, linksText } from "../../views/presenter/index.ts";
 import { eventText, type Words } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
-import type { TraceAbout, TraceEvent } from "../../trace/index.ts";
+import type { TraceAbout } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
 import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
-import type { Block, Section } from "./model.ts";
+import type { Block, Figure, Section } from "./model.ts";
 import { comparisonsOf, type StoredNodeFiles } from "./node-files.ts";
-import type { Figures, PictureSpan } from "./pictures.ts";
+import { commitAt, inRunText, orderOf, whenText, type PartMoment, type ToldPart } from "./parts.ts";
+import type { Figures, PictureSpan, PictureToDraw } from "./pictures.ts";
 import {
   fallWithoutHeir,
+  isFirstElection,
   leadsAlready,
   settledAt,
   successionToTell,
   wonElections,
   type Deed,
+  type Incident,
   type Story,
+  type Succession,
+  type Won,
 } from "./story.ts";
-import { electionsTable, entriesTable, membersTable } from "./tables.ts";
+import { electionsTable, entriesTable, membersTable, withRuns } from "./tables.ts";
 import type { QuotedOutput } from "./quoted-output.ts";
 import { withoutPaths } from "./without-paths.ts";
 
@@ -44,6 +49,7 @@ const longestSpan = 18_000;
 export function clusterSection(
   { story, members, words }: Telling,
   run: TraceAbout["run"],
+  isKept: boolean,
 ): Section {
   const { say } = words;
   const { timing } = story.history.moment(story.to);
@@ -61,7 +67,11 @@ export function clusterSection(
   }
   const { history, from, to } = story;
   const lasted = history.timeAt(to) - history.timeAt(from + 1);
-  texts.push(say("The run lasts {0}.", timeText(lasted, 100)));
+  // A kept story ends with the last work, and not with the run.
+  if (!isKept) texts.push(say("The run lasts {0}.", timeText(lasted, 100)));
+  if (story.last.namesRun) {
+    texts.push(say("Each start of the cluster begins a new run, whose time counts from 0."));
+  }
   const blocks: readonly Block[] = [
     { kind: "paragraph", text: texts.filter((text) => text !== "").join(" ") },
     membersTable(story, members, words),
@@ -93,32 +103,57 @@ function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): st
   }
 }
 
-export function firstElectionSection({ story, figures, words }: Telling): Section {
+/** Draws a moment of a part. */
+export function figureOf(
+  { figures, words }: Telling,
+  part: ToldPart,
+  picture: PictureToDraw,
+): Figure {
+  const caption = inRunText(part, picture.caption, words.say);
+  return figures.of(part).draw({ ...picture, caption });
+}
+
+function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figure {
+  const caption = clusterCaption(part.history.moment(seq), telling.words);
+  return figureOf(telling, part, { kind: "cluster", seq, caption });
+}
+
+/** The messages of an election from `start` on, if the story has them, and the cluster after it. */
+function electionFigures(
+  telling: Telling,
+  won: Won,
+  start: Deed = won.candidates[0] ?? won.leader,
+  caption: string = electionText(won, telling.words),
+): readonly Figure[] {
+  if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
+  const { part } = won.leader;
+  const seq = settledAt(won);
+  const span = reportSpanOf(part.history, start.part === part ? start : part.history.start, seq);
+  return [
+    figureOf(telling, part, { kind: "time", seq, span, caption }),
+    clusterFigure(telling, { part, seq }),
+  ];
+}
+
+export function firstElectionSection(telling: Telling): Section {
+  const { story, words } = telling;
   const { say } = words;
   const heading = say("The first election");
   const [first] = wonElections(story);
   if (first === undefined) {
-    return { heading, blocks: [paragraph(say("No leader was elected in this run."))] };
+    const text =
+      story.gaps === 0
+        ? say("No leader was elected in this run.")
+        : say("No leader is elected in the part of the cluster's past that was kept.");
+    return { heading, blocks: [paragraph(text)] };
   }
-  if (leadsAlready(story, first)) {
-    const { from, history } = story;
-    const text = say("The beginning of the run was not kept, so the first election is missing.");
-    const caption = clusterCaption(history.moment(from), words);
-    return {
-      heading: say("The first leader"),
-      blocks: [paragraph(text), figures.draw({ kind: "cluster", seq: from, caption })],
-    };
-  }
-  const settled = settledAt(story, first);
-  const moment = story.history.moment(settled);
-  const span = reportSpanOf(story.history, first.candidates[0] ?? first.leader, settled);
-  return {
-    heading,
-    blocks: [
-      figures.draw({ kind: "time", seq: settled, span, caption: electionText(first, words) }),
-      figures.draw({ kind: "cluster", seq: settled, caption: clusterCaption(moment, words) }),
-    ],
-  };
+  const figures = electionFigures(telling, first);
+  if (isFirstElection(first)) return { heading, blocks: figures };
+  const text =
+    leadsAlready(first) && story.parts.length === 1
+      ? say("The beginning of the run was not kept, so the first election is missing.")
+      : say("An earlier part of the cluster's past is missing, and it may have had other leaders.");
+  return { heading: say("The earliest known leader"), blocks: [paragraph(text), ...figures] };
 }
 
 /**
@@ -126,13 +161,12 @@ export function firstElectionSection({ story, figures, words }: Telling): Sectio
  * elected.
  */
 export function successionSection(telling: Telling): Section {
-  const { story, figures, words } = telling;
+  const { story, words } = telling;
   const { say, nameOf } = words;
   const told = successionToTell(story);
   if (told === undefined) return withoutSuccession(telling);
+  if (told.across !== "nothing") return interruptedSuccession(telling, told);
   const { before, next, fall } = told;
-  const { history } = story;
-  const settled = settledAt(story, next);
   const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
   const start =
     fall ?? story.elections.find(({ term }) => term > before.term)?.candidates[0] ?? next.leader;
@@ -149,7 +183,7 @@ export function successionSection(telling: Telling): Section {
           name,
           before.term,
         )
-      : say("{0} crashes at {1}.", name, timeText(fall.time, 10));
+      : say("{0} crashes at {1}.", name, whenText(fall, say));
   const second = say("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
@@ -157,89 +191,132 @@ export function successionSection(telling: Telling): Section {
       : terms === 2
         ? say("No candidate wins the term in between.")
         : say("No candidate wins the {0} terms in between.", terms - 1);
-  const span = reportSpanOf(history, start, settled);
-  const reasons = whyTexts(telling, before.leader.seq, next.leader.seq);
+  const reasons = whyTexts(telling, before.leader, next.leader);
   return {
     heading,
     blocks: [
       paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
-      figures.draw({
-        kind: "time",
-        seq: settled,
-        span,
-        caption: successionText(story, told, words),
-      }),
-      figures.draw({
-        kind: "cluster",
-        seq: settled,
-        caption: clusterCaption(history.moment(settled), words),
-      }),
+      ...electionFigures(telling, next, start, successionText(story, told, words)),
     ],
   };
 }
 
-function withoutSuccession({ story, figures, words }: Telling): Section {
+/** A change of the leader across a start of the cluster, or across a gap. Its duration means nothing. */
+function interruptedSuccession(
+  telling: Telling,
+  { before, next, fall, across }: Succession,
+): Section {
+  const { say, nameOf } = telling.words;
+  const [name, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const texts = [
+    fall === null
+      ? say("{0} was the leader of term {1}.", name, before.term)
+      : say("{0}, the leader of term {1}, crashes at {2}.", name, before.term, whenText(fall, say)),
+    across === "gap"
+      ? say("A part of what happens next is missing.")
+      : say("The cluster is stopped before another leader is elected, and is started again."),
+    leadsAlready(next)
+      ? say("Later, {0} is the leader of term {1}.", heir, next.term)
+      : say("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, say)),
+  ];
+  const headings =
+    across === "gap"
+      ? [say("A later leader"), say("The crash of {0} and a later leader", name)]
+      : [say("The next leader"), say("The crash of {0} and the next election", name)];
+  return {
+    heading: headings[fall === null ? 0 : 1] ?? "",
+    blocks: [paragraph(texts.join(" ")), ...electionFigures(telling, next)],
+  };
+}
+
+function withoutSuccession(telling: Telling): Section {
+  const { story, words } = telling;
   const { say, nameOf } = words;
   const fall = fallWithoutHeir(story);
+  const last = wonElections(story).at(-1);
   if (fall === undefined) {
-    const text = say("The leader does not change for the rest of the run.");
-    const isLed = wonElections(story).length > 0;
-    return { heading: say("After the election"), blocks: isLed ? [paragraph(text)] : [] };
+    const text =
+      story.gaps > 0
+        ? say("The part of the cluster's past that was kept shows no other leader.")
+        : story.last.namesRun
+          ? say("No other leader is elected after that.")
+          : say("The leader does not change for the rest of the run.");
+    return { heading: say("After the election"), blocks: last ? [paragraph(text)] : [] };
   }
-  const { history, to } = story;
-  const text = say(
-    "The leader, {0}, crashes at {1}. No new leader is elected after that.",
-    nameOf(fall.node),
-    timeText(fall.time, 10),
-  );
-  const caption = clusterCaption(history.moment(to), words);
+  const [name, when] = [nameOf(fall.node), whenText(fall, say)];
+  const text =
+    last?.gaps === story.gaps
+      ? say("The leader, {0}, crashes at {1}. No new leader is elected after that.", name, when)
+      : say("The leader, {0}, crashes at {1}. A part of what happens next is missing.", name, when);
+  const part = story.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
   return {
-    heading: say("The crash of {0}", nameOf(fall.node)),
-    blocks: [paragraph(text), figures.draw({ kind: "cluster", seq: to, caption })],
+    heading: say("The crash of {0}", name),
+    blocks: [paragraph(text), clusterFigure(telling, { part, seq: part.to })],
   };
 }
 
 /**
- * Shows each node's output before and after the crash of the leader. If the cluster was stopped and started
- * since, only the files on disk have that crash.
+ * Shows each node's output before and after the crash of the leader. If the story lacks that crash, the files on
+ * disk may have it.
  */
 export function outputSection(
   { story, members, nodeOutputs, words }: Telling,
   files: FolderView | null,
 ): Section {
   const { say, nameOf } = words;
-  const { from, to } = story;
+  const { to, parts } = story;
   const heading = say("Node output");
   const nodes = [
     ...new Set([...members.map(({ id }) => id), ...story.history.moment(to).view.nodes.keys()]),
   ].map(nameOf);
-  const fall = successionToTell(story)?.fall ?? fallWithoutHeir(story);
+  const told = successionToTell(story);
+  const fall = told?.fall ?? fallWithoutHeir(story);
+  const ofRun = (part: ToldPart) =>
+    nodeOutputs.columns(nodes, part.run, inRunText(part, say("The output of each node"), say));
   if (fall !== undefined) {
-    const name = nameOf(fall.node);
-    const before = nodeOutputs.columns(nodes, from, fall.seq, say("Before {0} crashes", name));
-    const after = nodeOutputs.columns(nodes, fall.seq, to, say("After {0} crashes", name));
-    return { heading, blocks: [...before, ...after] };
+    const { part, node } = fall;
+    const captioned = (text: string) => inRunText(part, text, say);
+    const [before, after] = [
+      say("Before {0} crashes", nameOf(node)),
+      say("After {0} crashes", nameOf(node)),
+    ];
+    const heir = told?.fall === fall ? told.next.leader.part : part;
+    const blocks = [
+      ...nodeOutputs.columns(nodes, part.run, captioned(before), { to: fall }),
+      ...nodeOutputs.columns(nodes, part.run, captioned(after), { from: fall }),
+      ...(heir.run === part.run ? [] : ofRun(heir)),
+    ];
+    return { heading, blocks };
   }
   if (files !== null && showsCrash(files, words)) {
-    const text = say("This output comes from the node files, which go further back than the run.");
+    const text =
+      parts.length === 1 && story.gaps === story.last.gaps
+        ? say("This output comes from the node files, which go further back than the run.")
+        : say(
+            "This output comes from the node files, which show more than the runs that were kept.",
+          );
     return { heading, blocks: [paragraph(text), ...outputIn(files, words)] };
   }
-  return { heading, blocks: nodeOutputs.columns(nodes, from, to, say("The output of each node")) };
+  const [first = story.last] = parts;
+  return {
+    heading,
+    blocks: [...ofRun(first), ...(first.run === story.last.run ? [] : ofRun(story.last))],
+  };
 }
 
 const mostReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
-function whyTexts({ story, words }: Telling, from: number, to: number): readonly string[] {
+function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly string[] {
   const deeds = story.elections
     .flatMap(({ candidates, leader }) => [...candidates, ...(leader === null ? [] : [leader])])
-    .filter(({ seq }) => seq > from && seq <= to)
-    .toSorted((one, other) => one.seq - other.seq);
+    .filter((deed) => orderOf(deed) > orderOf(from) && orderOf(deed) <= orderOf(to))
+    .toSorted((one, other) => orderOf(one) - orderOf(other));
   const shown =
     deeds.length <= mostReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - mostReasons)];
-  return shown.flatMap(({ seq }) => {
-    const [why] = stepTexts(story.history.stepBehind(seq), words);
+  return shown.flatMap(({ part, seq }) => {
+    const [why] = stepTexts(part.history.stepBehind(seq), words);
     if (why === undefined) return [];
     return [
       why.section === "" ? why.text : words.say("{0} (Raft paper {1})", why.text, why.section),
@@ -250,15 +327,14 @@ function whyTexts({ story, words }: Telling, from: number, to: number): readonly
 const mostIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
-export function historySection({ story, figures, words }: Telling): Section {
+export function historySection(telling: Telling): Section {
+  const { story, words } = telling;
   const { say } = words;
-  const { parted, history } = story;
+  const { parted } = story;
   const groups = inGroups(story.incidents);
-  const rows = groups.slice(0, mostIncidents).map((group) => {
-    const [first] = group;
-    const text = isOfLinks(group) ? linksText(group, words) : eventText(first, words);
-    return [timeText(first.time, 10), first.kind === "failed" ? withoutPaths(text) : text];
-  });
+  const shown = groups.slice(0, mostIncidents);
+  const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, words)]);
+  const parts = shown.map(([{ part }]) => part);
   const columns = [
     { title: say("Time"), looks: "number" },
     { title: say("What happens") },
@@ -269,52 +345,56 @@ export function historySection({ story, figures, words }: Telling): Section {
     heading: say("Elections and faults"),
     blocks: [
       ...electionsTable(story, words),
-      ...(rows.length === 0 ? [] : [{ kind: "table", caption, columns, rows } as const]),
-      ...(left > 0 ? [paragraph(say("The table leaves out {0} later events.", left))] : []),
-      ...(parted === null
+      ...(rows.length === 0
         ? []
-        : [
-            figures.draw({
-              kind: "cluster",
-              seq: parted,
-              caption: clusterCaption(history.moment(parted), words),
-            }),
-          ]),
+        : [withRuns({ kind: "table", caption, columns, rows }, parts, words)]),
+      ...(left > 0 ? [paragraph(say("The table leaves out {0} later events.", left))] : []),
+      ...(parted === null ? [] : [clusterFigure(telling, parted)]),
     ],
   };
 }
 
-type Group = readonly [TraceEvent, ...TraceEvent[]];
+type Group = readonly [Incident, ...Incident[]];
+
+function groupText(group: Group, words: Words): string {
+  const [{ event, isFreshStart }] = group;
+  if (isFreshStart) return words.say("The cluster starts again, with all its nodes and links");
+  const events = group.map((each) => each.event);
+  const text = isOfLinks(events) ? linksText(events, words) : eventText(event, words);
+  return event.kind === "failed" ? withoutPaths(text) : text;
+}
 
 /**
  * Groups the events that one action causes. For example, several links that are cut together make one row.
  */
-function inGroups(events: readonly TraceEvent[]): readonly Group[] {
-  const groups: [TraceEvent, ...TraceEvent[]][] = [];
-  for (const event of events) {
+function inGroups(incidents: readonly Incident[]): readonly Group[] {
+  const groups: [Incident, ...Incident[]][] = [];
+  for (const incident of incidents) {
     const group = groups.at(-1);
     const before = group?.at(-1);
-    if (group !== undefined && before !== undefined && isSameWork(before, event)) group.push(event);
-    else groups.push([event]);
+    const isSame =
+      before?.part.run === incident.part.run && isSameWork(before.event, incident.event);
+    if (group !== undefined && isSame) group.push(incident);
+    else groups.push([incident]);
   }
   return groups;
 }
 
-export function entriesSection({ story, nodeOutputs, figures, words }: Telling): Section {
+export function entriesSection(telling: Telling): Section {
+  const { story, nodeOutputs, words } = telling;
   const { say } = words;
-  const { history, to } = story;
-  const moment = history.moment(to);
-  const known = history.isObserved ? "notAtAll" : "wholly";
-  const caption = logsCaption(moment, known, words);
+  const { history, to, last } = story;
+  const commit = commitAt({ part: last, seq: to });
+  const caption = logsCaption(history.moment(to), commit, words);
   const write = firstWrite(story);
+  const about =
+    write && inRunText(write.part, say("Node output about entry {0}", write.index), say);
   return {
     heading: say("The entries"),
     blocks: [
-      figures.draw({ kind: "logs", seq: to, caption }),
-      ...entriesTable(story, known, words),
-      ...(write === undefined
-        ? []
-        : nodeOutputs.of(write.events, say("Node output about entry {0}", write.index))),
+      figureOf(telling, last, { kind: "logs", seq: to, caption }),
+      ...entriesTable(story, commit, words),
+      ...(write && about ? nodeOutputs.of(write.part, write.events, about) : []),
     ],
   };
 }

@@ -1,13 +1,20 @@
 import type { Chapter, History } from "../../run/history/index.ts";
-import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import {
+  invariant,
+  type LogIndex,
+  type Millis,
+  type NodeId,
+  type Role,
+  type Term,
+} from "../../raft/index.ts";
 import { leaderIn, type Failure, type MessageId, type TraceEvent } from "../../trace/index.ts";
+import { orderOf, toldParts, type PartMoment, type RunPart, type ToldPart } from "./parts.ts";
 import { partsOf } from "./reach.ts";
 
 /** Something that happened at a node; `seq` is the first moment that shows it. */
-export interface Deed {
+export interface Deed extends PartMoment {
   readonly node: NodeId;
   readonly time: Millis;
-  readonly seq: number;
 }
 
 /** The election of one term: its candidates and its winner. */
@@ -18,32 +25,47 @@ export interface Election {
   readonly votes: readonly NodeId[];
   /** Null if no candidate won. */
   readonly leader: Deed | null;
+  /** The number of gaps before the last part in which the winner is known to be the newest leader. */
+  readonly gaps: number;
 }
 
 /** A node went down. */
 export interface Fall extends Deed {
   readonly wasLeader: boolean;
+  /** The term of the node, if it was leader. */
+  readonly term: Term | undefined;
   /** Why the node failed; null if somebody crashed it on purpose. */
   readonly failure: Failure | null;
 }
 
+/** An event, and the part that has it. */
+export interface Incident {
+  readonly part: ToldPart;
+  readonly event: TraceEvent;
+  /** True if the event stands for a start of the whole cluster, which ends all faults of the run before. */
+  readonly isFreshStart?: true;
+}
+
 /**
- * The part of a run that the report tells: it begins and ends at the moments `from` and `to`. The other
- * fields are the events that decide what its sections say.
+ * What the report tells: one run, or all runs of a cluster. `history`, `from` and `to` are those of its last part.
+ * The other fields are the events that decide what its sections say.
  */
-export interface Story {
-  readonly history: History;
-  readonly from: number;
-  readonly to: number;
+export interface Story extends Pick<ToldPart, "history" | "from" | "to"> {
+  readonly parts: readonly ToldPart[];
+  readonly last: ToldPart;
+  /** The number of gaps: before the first part, between the parts, and after the last one. */
+  readonly gaps: number;
   /** If the run is a recording of tests, the one test that the report is about; undefined for other runs. */
   readonly test: Chapter | undefined;
   /** In order of their terms. If a node leads already when the story begins, its term comes first. */
   readonly elections: readonly Election[];
   readonly falls: readonly Fall[];
+  /** Each start of a node, in order. */
+  readonly starts: readonly Deed[];
   /** Faults, restarts and changes of the members, in order. */
-  readonly incidents: readonly TraceEvent[];
+  readonly incidents: readonly Incident[];
   /** A moment at which the network is in several parts; null if it never is. */
-  readonly parted: number | null;
+  readonly parted: PartMoment | null;
   /** For each node that installed a snapshot of the leader: the last entry that the snapshot contains. */
   readonly installed: ReadonlyMap<NodeId, LogIndex>;
   /**
@@ -55,16 +77,22 @@ export interface Story {
 
 const pieceSize = 4096;
 
-/** Reads the run once. If it is a recording of several tests, the story is about one of them. */
-export function storyOf(history: History): Story {
-  const test = testToTell(history);
-  const from = Math.max(test?.seq ?? 0, history.start.seq);
-  const to = test?.end?.seq ?? history.count;
-  const reader = new Reader(history, from);
-  for (let at = from; at < to; at += pieceSize) {
-    for (const event of history.events(at, Math.min(at + pieceSize, to))) reader.take(event);
-  }
-  return { history, from, to, test, ...reader.told(to) };
+/** Reads the parts once, oldest first. If a run is a recording of several tests, the story is about one of them. */
+export function storyOf(runs: readonly RunPart[], lacksEnd: boolean): Story {
+  const parts = toldParts(runs, (history) => {
+    const test = testToTell(history);
+    return {
+      from: Math.max(test?.seq ?? 0, history.start.seq),
+      to: test?.end?.seq ?? history.count,
+    };
+  });
+  const last = parts.at(-1);
+  invariant(last !== undefined, "a story has a part");
+  const { history, from, to } = last;
+  const reader = new Reader(parts[0] ?? last);
+  for (const part of parts) reader.read(part);
+  const gaps = last.gaps + (lacksEnd ? 1 : 0);
+  return { parts, last, gaps, history, from, to, test: testToTell(history), ...reader.told(gaps) };
 }
 
 /**
@@ -85,41 +113,98 @@ interface Contest {
   readonly grants: { readonly voter: NodeId; readonly candidate: NodeId }[];
   leader: Deed | null;
   votes: readonly NodeId[];
+  gaps: number;
 }
 
 class Reader {
   readonly #elections = new Map<Term, Contest>();
   readonly #roles = new Map<NodeId, Role["kind"]>();
+  /** The term in which each node last became leader. */
+  readonly #led = new Map<NodeId, Term>();
   readonly #falls: Fall[] = [];
-  readonly #incidents: TraceEvent[] = [];
+  readonly #starts: Deed[] = [];
+  readonly #incidents: Incident[] = [];
   readonly #installed = new Map<NodeId, LogIndex>();
   readonly #applied = new Map<NodeId, LogIndex>();
-  readonly #history: History;
+  #part: ToldPart;
   /** True when the network was in several parts and is whole again. */
   #isWhole = false;
-  #parted: number | null = null;
+  #parted: PartMoment | null = null;
 
-  constructor(history: History, from: number) {
-    this.#history = history;
-    const { view, time } = history.moment(from);
-    for (const { id, role, lastApplied } of view.nodes.values()) {
-      this.#roles.set(id, role);
-      this.#applied.set(id, lastApplied);
+  constructor(first: ToldPart) {
+    this.#part = first;
+  }
+
+  read(part: ToldPart): void {
+    const { history, from, to } = part;
+    const before = this.#part;
+    this.#part = part;
+    if (part.run !== before.run || part.gaps !== before.gaps) this.#breakOff(before);
+    this.#begin(part === before);
+    for (let at = from; at < to; at += pieceSize) {
+      for (const event of history.events(at, Math.min(at + pieceSize, to))) this.#take(event);
+    }
+    this.#look(to);
+  }
+
+  /** No election goes on from the part before. */
+  #breakOff(before: ToldPart): void {
+    for (const election of this.#elections.values()) election.grants.length = 0;
+    const part = this.#part;
+    const { nodes, cutLinks } = before.history.moment(before.to).view;
+    const hadFault =
+      cutLinks.size > 0 || [...nodes.values()].some(({ life }) => life.kind !== "running");
+    const event = part.history.eventBefore(1);
+    if (hadFault && event !== undefined) this.#incidents.push({ part, event, isFreshStart: true });
+  }
+
+  #begin(isFirst: boolean): void {
+    const part = this.#part;
+    const { view, time } = part.history.moment(part.from);
+    const nodes = [...view.nodes.values()];
+    this.#roles.clear();
+    for (const { id, role, life, lastApplied, currentTerm } of nodes) {
+      this.#roles.set(id, life.kind === "running" ? role : "follower");
+      this.#led.set(id, currentTerm);
+      this.#apply(id, lastApplied);
     }
     const leader = leaderIn(view);
     if (leader === undefined) return;
-    this.#election(leader.currentTerm).leader = { node: leader.id, time, seq: from };
+    // If another node is in a newer term, that term may have had a leader in a gap.
+    const isNewest = nodes.every(({ currentTerm }) => currentTerm <= leader.currentTerm);
+    const election = this.#election(leader.currentTerm);
+    if (election.leader === null) {
+      election.candidates = [];
+      election.leader = { node: leader.id, time, seq: part.from, part };
+      election.gaps = -1;
+    }
+    if (isNewest || isFirst) election.gaps = part.gaps;
   }
 
-  /** `to` is the moment at which the story ends. */
-  told(to: number): Omit<Story, "history" | "from" | "to" | "test"> {
-    this.#look(to);
-    const elections = [...this.#elections]
-      .map(([term, { candidates, votes, leader }]) => ({ term, candidates, votes, leader }))
+  /** `gaps` is the number of all gaps of the story. */
+  told(gaps: number): Omit<Story, "parts" | "last" | "gaps" | "history" | "from" | "to" | "test"> {
+    const all = [...this.#elections]
+      .map(([term, each]): Election => {
+        return {
+          term,
+          candidates: each.candidates,
+          votes: each.votes,
+          leader: each.leader,
+          gaps: each.gaps,
+        };
+      })
       .toSorted((one, other) => one.term - other.term);
+    // A term without a winner may have had one in a gap.
+    const elections = all.filter(({ leader }, at) => {
+      if (leader !== null || gaps === 0) return true;
+      const before = all.slice(0, at).findLast((each) => each.leader !== null);
+      const next = all.slice(at).find((each) => each.leader !== null);
+      return (before?.gaps ?? 0) === (next?.leader?.part.gaps ?? gaps);
+    });
     return {
       elections,
       falls: this.#falls,
+      starts: this.#starts,
       incidents: this.#incidents,
       parted: this.#parted,
       installed: this.#installed,
@@ -127,12 +212,12 @@ class Reader {
     };
   }
 
-  take(event: TraceEvent): void {
+  #take(event: TraceEvent): void {
     if (event.node === null) {
       this.#takeOfCluster(event);
       return;
     }
-    const deed = { node: event.node, time: event.time, seq: event.seq + 1 };
+    const deed = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
     switch (event.kind) {
       case "received":
         this.#hear(event.id);
@@ -146,13 +231,15 @@ class Reader {
       case "failed": {
         const wasLeader = this.#roles.get(event.node) === "leader";
         const failure = event.kind === "failed" ? event.failure : null;
-        this.#falls.push({ ...deed, wasLeader, failure });
+        const term = wasLeader ? this.#led.get(event.node) : undefined;
+        this.#falls.push({ ...deed, wasLeader, term, failure });
         this.#roles.set(event.node, "follower");
         this.#tell(event);
         return;
       }
       case "started":
       case "appeared":
+        if (event.kind === "started") this.#starts.push(deed);
         // The first start of a node is no incident. Only a restart is one.
         if (this.#roles.has(event.node)) this.#tell(event);
         this.#roles.set(event.node, "follower");
@@ -180,20 +267,20 @@ class Reader {
 
   #tell(event: TraceEvent): void {
     this.#look(event.seq);
-    this.#incidents.push(event);
+    this.#incidents.push({ part: this.#part, event });
   }
 
   /** Remembers the last moment of the first partition, because that moment shows the most. */
   #look(seq: number): void {
     if (this.#isWhole) return;
-    const isParted = partsOf(this.#history.moment(seq).view).length > 1;
-    if (isParted) this.#parted = seq;
+    const isParted = partsOf(this.#part.history.moment(seq).view).length > 1;
+    if (isParted) this.#parted = { part: this.#part, seq };
     else if (this.#parted !== null) this.#isWhole = true;
   }
 
   /** Counts a vote when it arrives at the candidate. */
   #hear(id: MessageId): void {
-    const message = this.#history.journey(id)?.message;
+    const message = this.#part.history.journey(id)?.message;
     if (message?.kind !== "RequestVoteReply" || !message.voteGranted) return;
     const { from: voter, to: candidate, term } = message;
     this.#election(term).grants.push({ voter, candidate });
@@ -207,16 +294,25 @@ class Reader {
 
   #elect(term: Term, leader: Deed): void {
     const election = this.#election(term);
+    const { part } = leader;
+    this.#led.set(leader.node, term);
     if (election.leader !== null) return;
     election.leader = leader;
+    election.gaps = part.gaps;
     // Otherwise an election could begin with a node that went down long before the others stood.
     election.candidates = election.candidates.filter(
-      ({ node, seq }) => !this.#falls.some((fall) => fall.node === node && fall.seq > seq),
+      (each) =>
+        isUnbroken(each.part, part) &&
+        !this.#falls.some((fall) => fall.node === each.node && orderOf(fall) > orderOf(each)),
     );
+    // If the election began in a gap, some of its votes may have arrived there.
+    const hasAllVotes =
+      part.history.isObserved || election.candidates.some(({ node }) => node === leader.node);
     // A recording may lack the moment at which the node became a candidate.
     if (election.candidates.length === 0) election.candidates.push(leader);
     const voters = election.grants.filter(({ candidate }) => candidate === leader.node);
-    election.votes = [...new Set([leader.node, ...voters.map(({ voter }) => voter)])];
+    if (hasAllVotes)
+      election.votes = [...new Set([leader.node, ...voters.map(({ voter }) => voter)])];
   }
 
   #apply(node: NodeId, index: LogIndex): void {
@@ -226,7 +322,7 @@ class Reader {
   #election(term: Term): Contest {
     let election = this.#elections.get(term);
     if (election === undefined) {
-      election = { candidates: [], grants: [], leader: null, votes: [] };
+      election = { candidates: [], grants: [], leader: null, votes: [], gaps: 0 };
       this.#elections.set(term, election);
     }
     return election;
@@ -252,9 +348,19 @@ export interface Won extends Election {
   readonly leader: Deed;
 }
 
-/** Whether this node led already when the story begins. Its election is then not part of the recording. */
-export function leadsAlready({ from }: Story, { leader }: Won): boolean {
-  return leader.seq === from;
+/** Whether two parts are of the same run, and nothing is missing between them. */
+export function isUnbroken(one: ToldPart, other: ToldPart): boolean {
+  return one.run === other.run && one.gaps === other.gaps;
+}
+
+/** Whether this node led already when its part begins. Its election is then not part of the recording. */
+export function leadsAlready({ leader }: Won): boolean {
+  return leader.seq === leader.part.from;
+}
+
+/** Whether the story shows this election, and no leader can have been elected before it. */
+export function isFirstElection(won: Won): boolean {
+  return !leadsAlready(won) && (won.leader.part.gaps === 0 || won.term === 1);
 }
 
 /** A change of the leader: another node leads, or the same node was elected again. */
@@ -263,30 +369,56 @@ export interface Succession {
   readonly next: Won;
   /** The crash that ended the time of the earlier leader; null if it did not crash. */
   readonly fall: Fall | null;
+  /** What lies between the two: a start of the whole cluster, or a gap, which may hide other leaders. */
+  readonly across: "nothing" | "start" | "gap";
 }
 
 /**
- * The first crash of a leader that another election followed. Without one, the first change of the leader.
+ * The first crash of a leader that another election followed. Without one, the first change of the leader. A
+ * change within one run comes before one that is interrupted.
  */
 export function successionToTell(story: Story): Succession | undefined {
   const won = wonElections(story);
   const successions = won.slice(1).map((next, place): Succession => {
     const before = won[place] ?? next;
-    const fall = story.falls.find(({ node, wasLeader, seq }) => {
-      return (
-        wasLeader && node === before.leader.node && seq > before.leader.seq && seq < next.leader.seq
-      );
+    const fall = story.falls.find((each) => {
+      const isSameLeader =
+        each.node === before.leader.node && (story.parts.length === 1 || each.term === before.term);
+      const isBetween =
+        orderOf(each) > orderOf(before.leader) && orderOf(each) < orderOf(next.leader);
+      return each.wasLeader && isSameLeader && isBetween;
     });
-    return { before, next, fall: fall ?? null };
+    const { gaps, run } = next.leader.part;
+    const isSameRun = (fall ?? before.leader).part.run === run;
+    const across = before.gaps !== gaps ? "gap" : isSameRun ? "nothing" : "start";
+    return { before, next, fall: fall ?? null, across };
   });
-  return successions.find(({ fall }) => fall !== null) ?? successions[0];
+  const direct = successions.filter(({ across }) => across === "nothing");
+  const crashed = [...direct, ...successions].find(({ fall }) => fall !== null);
+  // A leader that only a new start has replaced says less than a crash after which none was elected yet.
+  const other = fallWithoutHeir(story) === undefined ? successions[0] : undefined;
+  return crashed ?? direct[0] ?? other;
 }
 
-/** The crash of a leader after which no node was elected; undefined if there is none. */
+/** The crash of a leader after which the story shows no election; undefined if there is none. */
 export function fallWithoutHeir(story: Story): Fall | undefined {
   const last = wonElections(story).at(-1);
   return story.falls.find(
-    ({ wasLeader, seq }) => wasLeader && last !== undefined && seq > last.leader.seq,
+    (fall) => fall.wasLeader && last !== undefined && orderOf(fall) > orderOf(last.leader),
+  );
+}
+
+/** The first start of a node after it went down. */
+export function restartAfter(fall: Fall, { starts }: Story): Deed | undefined {
+  return starts.find((each) => each.node === fall.node && orderOf(each) > orderOf(fall));
+}
+
+/** The findings of all parts, in order. */
+export function findingsOf({ parts }: Story) {
+  return parts.flatMap((part) =>
+    part.history.findings
+      .filter(({ at }) => at.seq >= part.from && at.seq < part.to)
+      .map((finding) => ({ part, finding })),
   );
 }
 
@@ -294,7 +426,8 @@ export function fallWithoutHeir(story: Story): Fall | undefined {
  * The first moment at which all other running nodes know the new leader. If a fault or another election comes
  * before that, it is the moment at which the leader was elected.
  */
-export function settledAt({ history, to }: Story, { leader }: Won): number {
+export function settledAt({ leader }: Won): number {
+  const { history, to } = leader.part;
   const { view } = history.moment(leader.seq);
   const others = [...view.nodes.values()].filter(
     ({ id, life }) => id !== leader.node && life.kind === "running",

@@ -1,8 +1,14 @@
-import { clusterCommit } from "../../run/history/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
-import { isObserved } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
-import { leadsAlready, successionToTell, wonElections, type Story } from "./story.ts";
+import { commitAt } from "./parts.ts";
+import {
+  findingsOf,
+  isFirstElection,
+  leadsAlready,
+  successionToTell,
+  wonElections,
+  type Story,
+} from "./story.ts";
 
 /** A summary of the run, for teachers who read many reports. `missing` says what was not judged. */
 export function summaryOf(story: Story, missing: readonly string[], words: Words): string {
@@ -10,6 +16,7 @@ export function summaryOf(story: Story, missing: readonly string[], words: Words
     ...leaderTexts(story, words),
     ...entryTexts(story, words),
     ...ruleTexts(story, words),
+    ...(story.gaps > 0 ? [words.say("A part of the cluster's past is missing.")] : []),
     ...(missing.length === 0 ? [] : [words.say("Not everything could be judged.")]),
   ].join(" ");
 }
@@ -17,18 +24,26 @@ export function summaryOf(story: Story, missing: readonly string[], words: Words
 function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   const won = wonElections(story);
   const [first] = won;
-  if (first === undefined) return [say("No leader is elected.")];
+  if (first === undefined) return story.gaps === 0 ? [say("No leader is elected.")] : [];
   const name = nameOf(first.leader.node);
   const texts = [
-    leadsAlready(story, first)
-      ? say("{0} is the leader when the run begins.", name)
-      : say("{0} wins the first election.", name),
+    isFirstElection(first)
+      ? say("{0} wins the first election.", name)
+      : leadsAlready(first) && story.parts.length === 1
+        ? say("{0} is the leader when the run begins.", name)
+        : say("{0} is the leader of term {1}.", name, first.term),
   ];
   const told = successionToTell(story);
   if (told?.fall === null || told === undefined) return texts;
   const { before, next, fall } = told;
   const took = timeText(next.leader.time - fall.time, 10);
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  if (told.across !== "nothing") {
+    return [
+      ...texts,
+      say("{0} crashes as leader, and {1} is the leader of term {2}.", old, heir, next.term),
+    ];
+  }
   const then =
     old === heir
       ? say("{0} crashes as leader and is elected again {1} later.", old, took)
@@ -36,16 +51,18 @@ function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   return [...texts, then];
 }
 
-function entryTexts({ history, to }: Story, { say }: Words): readonly string[] {
-  const moment = history.moment(to);
-  if (isObserved(moment)) return [];
-  const count = clusterCommit(moment);
+function entryTexts({ last, to, gaps }: Story, { say }: Words): readonly string[] {
+  const { index: count, known } = commitAt({ part: last, seq: to });
+  if (known === "notAtAll") return [];
+  if (known === "partly" || gaps > last.gaps) {
+    return count === 0 ? [] : [say("Entries are committed at least up to index {0}.", count)];
+  }
   if (count === 0) return [say("No entry is committed.")];
   return [count === 1 ? say("One entry is committed.") : say("{0} entries are committed.", count)];
 }
 
-function ruleTexts({ history, from, to }: Story, { say }: Words): readonly string[] {
-  const found = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+function ruleTexts(story: Story, { say }: Words): readonly string[] {
+  const found = findingsOf(story).map(({ finding }) => finding);
   if (found.length === 0) return [say("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");
   const count = new Set(proved.map(({ code }) => code)).size;

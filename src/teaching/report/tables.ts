@@ -1,14 +1,13 @@
 import type { RuleVerdict } from "../../rules/checks/index.ts";
 import type { Member } from "../../cluster/index.ts";
-import { clusterCommit } from "../../run/history/index.ts";
-import { lastIndex, type LogIndex } from "../../raft/index.ts";
+import { lastIndex, type LogIndex, type Term } from "../../raft/index.ts";
 import { findingLines } from "../../views/presenter/index.ts";
 import { entryText, type Words } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
-import type { KnownCommits } from "./captions.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
-import type { Election, Story } from "./story.ts";
+import { runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
+import { findingsOf, type Election, type Story } from "./story.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
 const mostRows = 24;
@@ -54,19 +53,23 @@ export function electionsTable({ elections }: Story, words: Words): readonly Blo
   const won = held.filter(({ leader }) => leader !== null);
   const told = held.length <= mostRows ? held : won.slice(-mostRows);
   if (told.length === 0) return [];
-  const table: Table = {
-    kind: "table",
-    caption: say("Elections"),
-    columns: [
-      { title: say("Term"), looks: "number" },
-      { title: say("Candidates") },
-      { title: say("Leader") },
-      { title: say("Votes"), looks: "number" },
-      { title: say("Start"), looks: "number" },
-      { title: say("Duration"), looks: "number" },
-    ],
-    rows: told.map((election) => electionRow(election, words)),
-  };
+  const table = withRuns(
+    {
+      kind: "table",
+      caption: say("Elections"),
+      columns: [
+        { title: say("Term"), looks: "number" },
+        { title: say("Candidates") },
+        { title: say("Leader") },
+        { title: say("Votes"), looks: "number" },
+        { title: say("Start"), looks: "number" },
+        { title: say("Duration"), looks: "number" },
+      ],
+      rows: told.map((election) => electionRow(election, words)),
+    },
+    told.map(({ candidates, leader }) => (leader ?? candidates[0])?.part),
+    words,
+  );
   if (told.length === held.length) return [table];
   const count = held.length - told.length;
   const text =
@@ -74,6 +77,21 @@ export function electionsTable({ elections }: Story, words: Words): readonly Blo
       ? words.say("The table leaves out {0} terms in which no node was elected.", count)
       : leftOutText(count, words);
   return [table, { kind: "paragraph", text }];
+}
+
+/** Adds a first column with the run of each row, if the story has several runs. */
+export function withRuns(
+  table: Table,
+  parts: readonly (ToldPart | undefined)[],
+  { say }: Words,
+): Table {
+  const cells = parts.map((part) => (part === undefined ? "" : runCell(part)));
+  if (cells.every((cell) => cell === "")) return table;
+  return {
+    ...table,
+    columns: [{ title: say("Run"), looks: "number" }, ...table.columns],
+    rows: table.rows.map((row, at) => [cells[at] ?? "", ...row]),
+  };
 }
 
 function leftOutText(count: number, { say }: Words): string {
@@ -100,8 +118,8 @@ function electionRow({ term, candidates, votes, leader }: Election, words: Words
 
 /** For each entry: the leader that wrote it, the time of its commit, and the number of nodes that hold it. */
 export function entriesTable(
-  story: Pick<Story, "history" | "to" | "elections">,
-  known: KnownCommits,
+  story: Pick<Story, "history" | "to" | "elections" | "parts">,
+  { index: commit, known }: KnownCommit,
   words: Words,
 ): readonly Block[] {
   const { say } = words;
@@ -112,14 +130,10 @@ export function entriesTable(
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
   if (last < first) return [];
   const leaders = new Map(story.elections.map(({ term, leader }) => [term, leader?.node]));
-  const commit = clusterCommit(moment);
   const { shown, hidden } = indicesToTell(first, last);
-  const committed = (index: LogIndex): string => {
+  const committed = (index: LogIndex, term: Term): string => {
     if (index > commit) return known === "wholly" ? say("no") : "";
-    const found = history.commitOf(index);
-    return known === "partly" || found === undefined
-      ? say("yes")
-      : timeText(history.timeAt(found.seq), 10);
+    return commitTime(index, term, story.parts, words) ?? say("yes");
   };
   const rows = shown.flatMap((index) => {
     const { entry, copies } = history.standingOf(index, moment);
@@ -132,7 +146,7 @@ export function entriesTable(
         String(entry.term),
         entryText(entry, words),
         by === undefined ? "" : words.nameOf(by),
-        committed(index),
+        committed(index, entry.term),
         say("{0} of {1}", holders.length, copies.length),
       ],
     ];
@@ -158,6 +172,21 @@ export function entriesTable(
     ...hiddenText(hidden, words),
     ...(hasNoOp ? [{ kind: "paragraph", text: noOpText(words) } as const] : []),
   ];
+}
+
+/** When an entry of this term was first committed; undefined if no part surely shows it. */
+function commitTime(
+  index: LogIndex,
+  term: Term,
+  parts: readonly ToldPart[],
+  { say }: Words,
+): string | undefined {
+  const part = parts.findLast(({ committedBefore }) => committedBefore < index);
+  const found = part?.history.commitOf(index);
+  // After a start, a new leader commits all entries again. The first time may be in a gap.
+  if (part === undefined || found === undefined || (part.gaps > 0 && found.term !== term))
+    return undefined;
+  return whenText({ part, time: part.history.timeAt(found.seq) }, say);
 }
 
 /** Tells readers who have counted what they submitted why there are more entries. */
@@ -200,12 +229,12 @@ const mostFindings = 12;
 
 /** Lists the rules that the run breaks, and why each of them matters. */
 export function findingsBlocks(
-  { history, from, to }: Story,
+  story: Story,
   verdicts: ReadonlyMap<string, RuleVerdict>,
   words: Words,
 ): readonly Block[] {
   const { say } = words;
-  const inTest = history.findings.filter(({ at }) => at.seq >= from && at.seq < to);
+  const inTest = findingsOf(story);
   const judged = [...verdicts.values()];
   const holding = judged.filter(({ kind }) => kind === "holds").length;
   const unknown = judged.filter(({ kind }) => kind === "notJudged").length;
@@ -213,7 +242,12 @@ export function findingsBlocks(
     inTest.length === 0
       ? holding === 0
         ? say("Raft Lab found no broken rule.")
-        : say("Raft Lab checked {0} rules after every event and found none broken.", holding)
+        : story.gaps > 0
+          ? say(
+              "Raft Lab checked {0} rules after every event that was kept, and found none broken.",
+              holding,
+            )
+          : say("Raft Lab checked {0} rules after every event and found none broken.", holding)
       : inTest.length === 1
         ? say("Raft Lab has one finding.")
         : say("Raft Lab has {0} findings.", inTest.length),
@@ -231,15 +265,16 @@ export function findingsBlocks(
       { title: say("Why it matters") },
       { title: say("Raft paper") },
     ],
-    rows: findingLines(inTest.slice(0, mostFindings), words).map((line) => {
-      const time = timeText(history.timeAt(line.seq), 10);
-      return [
-        time,
-        line.isHint === true ? say("Likely: {0}", line.text) : line.text,
-        line.details,
-        line.section,
-      ];
-    }),
+    rows: inTest
+      .slice(0, mostFindings)
+      .flatMap(({ part, finding }) =>
+        findingLines([finding], words).map((line) => [
+          whenText({ part, time: part.history.timeAt(line.seq) }, say),
+          line.isHint === true ? say("Likely: {0}", line.text) : line.text,
+          line.details,
+          line.section,
+        ]),
+      ),
   };
   const left = inTest.length - mostFindings;
   if (left <= 0) return [paragraph, table];

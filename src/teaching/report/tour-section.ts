@@ -1,5 +1,5 @@
 import { resultOf } from "../../cluster/index.ts";
-import { History } from "../../run/history/index.ts";
+import { clusterCommit, History } from "../../run/history/index.ts";
 import { namesOf } from "../../views/wording/sentences/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { recordTour } from "../tour/index.ts";
@@ -23,7 +23,7 @@ export function tourSection(figures: Figures, say: Say): Section {
   const caption = [
     say("The last step of the tour."),
     clusterCaption(moment, words),
-    logsCaption(moment, "wholly", words),
+    logsCaption(moment, { index: clusterCommit(moment), known: "wholly" }, words),
   ].join(" ");
   return {
     heading: say("The end of the guided tour"),

@@ -1,4 +1,5 @@
 import { Uri, workspace } from "vscode";
+import { storyIn } from "../../../sources/saved/index.ts";
 import { answersFileName } from "../../../teaching/answers/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
@@ -9,17 +10,19 @@ import type { Parts } from "../window/parts.ts";
 import type { ReportSubject } from "./report-source.ts";
 
 /**
- * What the lab's report is about: the user's cluster in this window, else its last run, else its files, else a
- * simulation, else the user's practice alone. Undefined if there is none of these.
+ * What the lab's report is about: all runs of the user's cluster, else its run in this window, else its last run,
+ * else its files, else a simulation, else the user's practice alone. Undefined if there is none of these.
  */
 export async function labSubject(parts: Parts): Promise<ReportSubject | undefined> {
   const { extension, lab, lastRun } = parts;
   const { latestStarted } = lab;
+  const files = latestStarted?.files;
+  await Promise.all([lastRun.keepStory(), files?.settled()]);
+  const folder = files ? Uri.file(files.folder) : await labFolder(parts);
+  const story = folder ? await storyIn(folder.fsPath).catch(() => []) : [];
+  if (folder !== undefined && story.length > 0) return { kind: "file", uri: folder, isStory: true };
   // At rest the panel forgets the lab after an hour or two of heartbeats. The kept run leaves those out.
   if (latestStarted?.history.start.seq === 0) return { kind: "run", run: latestStarted.run };
-  const files = latestStarted?.files;
-  await files?.settled();
-  const folder = files ? Uri.file(files.folder) : await labFolder(parts);
   const { last } = keptRuns(extension);
   await lastRun.settled();
   if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };

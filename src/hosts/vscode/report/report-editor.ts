@@ -11,7 +11,7 @@ import {
 } from "vscode";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { carriedFiles, carriedRun, carryLimits } from "../../../sources/saved/index.ts";
+import { carriedFiles, isCarriedRun, carryLimits } from "../../../sources/saved/index.ts";
 import {
   fieldsIn,
   findBrowser,
@@ -157,7 +157,7 @@ export class ReportEditor {
       fields: fieldsIn(html).map(({ kind, label, repeats, text }) => {
         return { key: { kind, label, repeats }, text };
       }),
-      actions: this.#actions(carried.some(({ name }) => name === carriedRun)),
+      actions: this.#actions(carried.some(isCarriedRun)),
       isReadOnly: this.#file === undefined,
       carries: carried.length > 0,
       strings: pageStrings(),

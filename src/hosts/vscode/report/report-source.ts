@@ -59,13 +59,17 @@ export async function sourceOf(
 /** What a user wants a report about. */
 export type ReportSubject =
   | { readonly kind: "run"; readonly run: Run }
-  /** `folder` is where the nodes of a saved run have their files now. */
-  | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri };
+  /**
+   * `folder` is where the nodes of a saved run have their files now. With `isStory`, `uri` is the folder of the
+   * user's cluster, and has its runs.
+   */
+  | { readonly kind: "file"; readonly uri: Uri; readonly folder?: Uri; readonly isStory?: true };
 
-/** Asks what the report is to be about. */
+/** Asks what the report is to be about. `ofLab` is the subject of the lab's own report. */
 export async function chooseSubject(
-  { extension, lastRun, panel }: Parts,
+  { extension, lab, lastRun, panel }: Parts,
   hasPractised: boolean,
+  ofLab?: ReportSubject,
 ): Promise<ReportSubject | undefined> {
   const { run: onPanel } = panel;
   const shown = onPanel && {
@@ -86,7 +90,6 @@ export async function chooseSubject(
     () => true,
     () => false,
   );
-  // A student who closes VS Code in the middle of a lab has its first half in this run.
   const before = {
     label: l10n.t("The run before"),
     detail: l10n.t("What happened before the cluster was last started"),
@@ -131,10 +134,22 @@ export async function chooseSubject(
     choose: () => Promise.resolve({ kind: "file", uri } as const),
   }));
   const first = shown ?? (hasLastRun(extension) ? last : hasPractised ? practice : nothingYet);
+  const whole = {
+    label: l10n.t("Your cluster"),
+    detail: l10n.t("All its runs, from its first start"),
+    choose: () => Promise.resolve(ofLab),
+  };
+  // The story has everything that the last runs of the same cluster have.
+  const showsOther =
+    shown !== undefined && ofLab !== undefined && onPanel !== lab.latestStarted?.run;
+  const own =
+    ofLab?.kind === "file" && ofLab.isStory === true
+      ? [...(showsOther ? [shown] : []), whole]
+      : [first, ...earlier];
   const chosen = await pickOne({
     title: l10n.t("Write Lab Report"),
     placeholder: l10n.t("What is the report about?"),
-    items: [first, ...earlier, ...(hasPrevious ? [before] : []), run, folder],
+    items: [...own, ...(hasPrevious ? [before] : []), run, folder],
     active: undefined,
   });
   return await chosen?.choose();

@@ -80,14 +80,15 @@ async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): P
 
 async function writeByHand(parts: Writing): Promise<Answer> {
   const answers = ownAnswers();
-  const subject = await chooseSubject(parts, answers !== undefined && (await isThere(answers)));
+  const hasPractised = answers !== undefined && (await isThere(answers));
+  const subject = await chooseSubject(parts, hasPractised, await labSubject(parts));
   const out = subject && (await chosenFile());
   if (subject === undefined || out === undefined) return undefined;
   // The dialog has asked before it replaces the file. It has not asked about a folder of pictures beside
   // the file.
   const replaces = await isThere(out);
   // Any other subject may be somebody else's work.
-  const isOwn = subject.kind === "run" && subject.run === parts.lab.run;
+  const isOwn = subject.kind === "run" ? subject.run === parts.lab.run : subject.isStory === true;
   const wanted = { subject, out, replaces, ...(isOwn && ownWork(parts)) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;

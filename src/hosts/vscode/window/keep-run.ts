@@ -1,7 +1,8 @@
 import { l10n, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { RunKeeper } from "../../../sources/saved/index.ts";
+import { RunKeeper, StoryKeeper } from "../../../sources/saved/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
+import { notify } from "../ui/notifications.ts";
 
 /** The extension in whose storage runs are kept, and the output that is told of failures. */
 export interface Keeping {
@@ -32,18 +33,37 @@ export function keepRun(
       const { diagnoses = [], missing = [] } = run.description;
       return { diagnoses, missing };
     },
-    failed: (error) => {
-      channel.warn(
-        l10n.t(
-          "This run is no longer being saved, but the cluster keeps running. {0}",
-          errorText(error),
-        ),
-      );
-    },
+    failed: (error) => channel.warn(unsavedText(error)),
   });
   // The file of the run before must be complete before it makes room for this one.
   void before.then(() => keeper.keep());
   return keeper;
+}
+
+/** Adds the run to the story in the cluster's folder. Undefined for a cluster without files. */
+export function keepStory(
+  { cluster, history, run, files }: RunningCluster,
+  { channel }: Keeping,
+): StoryKeeper | undefined {
+  if (files === null) return undefined;
+  return new StoryKeeper({
+    cluster,
+    history,
+    folder: files.folder,
+    about: { members: cluster.members, date: Date.now(), run: run.description.about },
+    failed: (error) => {
+      // The report and the marks rest on the story, so the user must know.
+      channel.warn(unsavedText(error));
+      notify("warning", unsavedText(error), []);
+    },
+  });
+}
+
+function unsavedText(error: unknown): string {
+  return l10n.t(
+    "This run is no longer being saved, but the cluster keeps running. {0}",
+    errorText(error),
+  );
 }
 
 export interface KeptRuns {

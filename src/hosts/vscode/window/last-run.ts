@@ -1,13 +1,15 @@
 import type { Disposable, ExtensionContext, Memento } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import { keepRun, type Keeping, type KeptRun } from "./keep-run.ts";
+import type { StoryKeeper } from "../../../sources/saved/index.ts";
+import { keepRun, keepStory, type Keeping, type KeptRun } from "./keep-run.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";
 
-/** Saves the run of each cluster that is started, until the cluster is stopped. */
+/** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its story. */
 export class LastRun implements Disposable {
   #kept: KeptRun | undefined;
+  #story: StoryKeeper | undefined;
   #closing = Promise.resolve();
 
   constructor({ lab, ...parts }: Keeping & { readonly lab: Lab }) {
@@ -19,14 +21,17 @@ export class LastRun implements Disposable {
     if (started.kind !== "running" || this.#kept !== undefined) return;
     const { running } = started;
     this.#kept = keepRun(running, parts, this.#closing);
+    this.#story = keepStory(running, parts);
     void mementoOf(parts.extension).update(rememberedRun, true);
     void mementoOf(parts.extension).update(rememberedKind, running.isOwnProgram);
   }
 
   dispose(): void {
-    const kept = this.#kept;
+    const [kept, story] = [this.#kept, this.#story];
     this.#kept = undefined;
-    if (kept !== undefined) this.#closing = kept.close();
+    this.#story = undefined;
+    if (kept !== undefined)
+      this.#closing = Promise.all([kept.close(), story?.close()]).then(() => {});
   }
 
   /**
@@ -35,7 +40,13 @@ export class LastRun implements Disposable {
    */
   async settled(): Promise<void> {
     await this.#closing;
-    await this.#kept?.settled();
+    await Promise.all([this.#kept?.settled(), this.#story?.keep()]);
+  }
+
+  /** Resolves when the story in the cluster's folder ends with the newest work. */
+  async keepStory(): Promise<void> {
+    await this.#closing;
+    await this.#story?.keepNewest();
   }
 
   /** Resolves as `settled` does, after the newest events were written, too. */

@@ -21,6 +21,11 @@ export class CannotUnpack extends Error {
 /** The name under which a report carries its run. */
 export const carriedRun = "run.rafttrace";
 
+/** Whether a carried file is the report's run, or a part of its cluster's story. */
+export function isCarriedRun({ name }: Pick<CarriedFile, "name">): boolean {
+  return name.endsWith(".rafttrace");
+}
+
 /** Every reader of a report has these limits. docs/formats.md lists them, too. */
 export const carryLimits = {
   /** The report itself, and one of its files after unpacking. */
@@ -31,7 +36,7 @@ export const carryLimits = {
   lines: 1_000_000,
   /** All files of a report as they stand in its HTML. Many course sites refuse uploads over 10 MB. */
   pageBytes: 8 * 1024 * 1024,
-  /** The files of a hundred nodes, their cluster.json, and the run. */
+  /** The files of a hundred nodes, their cluster.json, and the run. A live cluster with its story has fewer. */
   files: 402,
 } as const;
 

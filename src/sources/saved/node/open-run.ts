@@ -5,7 +5,7 @@ import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
 import {
   CannotUnpack,
   carriedFiles,
-  carriedRun,
+  isCarriedRun,
   carryLimits,
   reportTooLarge,
 } from "./carried-files.ts";
@@ -55,7 +55,7 @@ export async function isReportAt(path: string): Promise<boolean> {
 
 async function openCarried(path: string, options: OpenRunOptions): Promise<OpenedRun> {
   const page = await readRegular(await realpath(path), carryLimits.fileBytes);
-  const carried = page && carriedFiles(page).find(({ name }) => name === carriedRun);
+  const carried = page && carriedFiles(page).find(isCarriedRun);
   if (carried === undefined) {
     const text = page ? "It is not a lab report that contains a run." : reportTooLarge;
     return { kind: "refused", problem: { kind: "foreign", line: 1, text } };

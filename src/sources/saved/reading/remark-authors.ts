@@ -12,3 +12,6 @@ export const diagnosis = "diagnosis";
 
 /** The author of a remark about something that could not be read or judged. */
 export const gap = "gap";
+
+/** The author of what a part of a cluster's story says about itself. */
+export const story = "story";

@@ -82,6 +82,8 @@ class Reading {
   readonly #missing: string[] = [];
   /** True if the file has a finding that proves two votes of a node in one term. */
   #hasTwoVotes = false;
+  /** The texts of what the checks have found in the newest event. */
+  readonly #foundNow = new Set<string>();
   #lines = 0;
   #problem: RunProblem | undefined;
 
@@ -155,9 +157,10 @@ class Reading {
     }
   }
 
-  /** Notes a finding that was made while another program was recorded, or its logs were read. */
+  /** Notes a finding that was made while the run was recorded, unless the checks have found it again. */
   #find(finding: TraceFinding | undefined): void {
     if (finding === undefined || this.#checker === undefined) return;
+    if (this.#foundNow.has(finding.text)) return;
     const imported = importedFinding(finding, this.#count - 1, finding.because);
     this.#hasTwoVotes ||= imported.rule === oneVote && imported.certainty === "proved";
     this.#into.note(imported);
@@ -186,6 +189,7 @@ class Reading {
   #follow(event: TraceEvent): void {
     const checker = (this.#checker ??= this.#begin(event));
     if (event.kind === "started") this.#seeNode(event);
+    if (this.#foundNow.size > 0) this.#foundNow.clear();
     try {
       this.#into.take(event);
       this.#count = event.seq + 1;
@@ -217,7 +221,11 @@ class Reading {
     for (const state of from?.states.values() ?? []) this.#seeNode(state);
     // The file of an observed run has the findings of its source, which knew more than the trace tells. So
     // our checks add no findings to it: they only say whether they hold.
-    const note = isObserved ? () => {} : (finding: Finding) => this.#into.note(finding);
+    const note = (finding: Finding): void => {
+      if (isObserved) return;
+      this.#foundNow.add(finding.text);
+      this.#into.note(finding);
+    };
     return new Checker(checks, note, recorded, from);
   }
 

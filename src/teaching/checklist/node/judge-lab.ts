@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
-import { carryLimits, openRun } from "../../../sources/saved/index.ts";
+import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import {
@@ -25,7 +25,7 @@ export interface LabPlaces {
   readonly workspace: string | null;
   /** The folder of the nodes. */
   readonly folder: string;
-  /** The newest run of these nodes. */
+  /** The newest run in this workspace. It counts only if the folder has kept no runs of its own. */
   readonly run: string;
   readonly report: string;
   /** True if the run is one of a student's own nodes. Then it is the only evidence. */
@@ -37,12 +37,18 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   const { task, taskFile } = await taskIn(places.workspace);
   const { isOwnProgram = false } = places;
   const lab = isOwnProgram ? null : await labIn(places.folder);
-  // The files show everything but a partition, and a run takes longer to read.
-  const needsRun = lab !== null && task.requirements.some(({ id }) => id === "partition");
-  const opened = needsRun || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
+  const ofFiles = judgeEvidence({ lab, folder: "", run: null }, task).requirements;
+  // As in the marking, the runs are read only if they can add something, because that takes longer.
+  const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");
+  const { parts } = await openStory(needsRuns ? await storyIn(places.folder) : []);
+  const story = parts.map(({ file, opened }) => ({ file: file.name, opened }));
+  // The files show everything but a partition.
+  const needsLast =
+    needsRuns && story.length === 0 && task.requirements.some(({ id }) => id === "partition");
+  const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
   const requirements = [
-    ...judgeEvidence({ lab, folder: "", run }, task).requirements,
+    ...judgeEvidence({ lab, folder: "", run, story }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
   const report = await reportAt(places.report, task);

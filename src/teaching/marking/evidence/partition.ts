@@ -1,12 +1,27 @@
-import type { NodeId } from "../../../raft/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
-import { linkName, linksAfter, wholeLinks, type Links } from "../../../trace/index.ts";
+import { isSplit, linksAfter, wholeLinks, type Links } from "../../../trace/index.ts";
 import { met, missed, partly, type RequirementEvidence } from "./found.ts";
 
 type History = Extract<OpenedRun, { readonly kind: "run" }>["history"];
 
-/** Whether the nodes were once split into sides without a link between them, and were then joined again. */
-export function partitionIn(history: History): RequirementEvidence {
+/**
+ * Whether the nodes were once split into sides without a link between them, and were then joined again. A cluster
+ * that is started again has all its links, so that heals it, too. `histories` are of one cluster, oldest first.
+ */
+export function partitionIn(histories: readonly History[]): RequirementEvidence {
+  const found = histories.map(partitionOf);
+  const first = found.findIndex((each) => each !== "none");
+  if (first === -1) {
+    const where = histories.length > 1 ? "these runs" : "this run";
+    return missed(`The network was not partitioned in ${where}.`);
+  }
+  return found.slice(first).every((each) => each === "split") &&
+    !histories.slice(first + 1).some(isFromStart)
+    ? partly(1 / 2, "The network was partitioned, but not healed.")
+    : met("The network was partitioned and then healed.");
+}
+
+function partitionOf(history: History): "none" | "split" | "healed" {
   const { start, count } = history;
   const { view } = history.moment(start.seq);
   const nodes = new Set(view.nodes.keys());
@@ -24,22 +39,12 @@ export function partitionIn(history: History): RequirementEvidence {
       links = linksAfter(before, event);
       if (links.cutLinks === before.cutLinks) continue;
       if (isSplit(nodes, links)) wasSplit = true;
-      else if (wasSplit) return met("The network was partitioned and then healed.");
+      else if (wasSplit) return "healed";
     }
   }
-  return wasSplit
-    ? partly(1 / 2, "The network was partitioned, but not healed.")
-    : missed("The network was not partitioned in this run.");
+  return wasSplit ? "split" : "none";
 }
 
-/** A link that works in one direction still joins two nodes. */
-function isSplit(nodes: ReadonlySet<NodeId>, { cutLinks }: Links): boolean {
-  const reached = new Set([...nodes].slice(0, 1));
-  for (const one of reached) {
-    for (const other of nodes) {
-      const isCut = cutLinks.has(linkName(one, other)) && cutLinks.has(linkName(other, one));
-      if (!isCut) reached.add(other);
-    }
-  }
-  return reached.size < nodes.size;
+function isFromStart({ start }: History): boolean {
+  return start.seq === 0;
 }

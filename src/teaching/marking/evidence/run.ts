@@ -10,33 +10,47 @@ import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
 
-/** Judges each requirement by a saved run. `file` is the path of the run. */
-export function foundInRun(
-  run: Run,
-  file: string,
+/** A saved run, or a part of a cluster's story, and the path of its file. */
+export interface RunInFile {
+  readonly file: string;
+  readonly opened: Run;
+}
+
+/** Judges each requirement by the runs of one cluster, oldest first. Undefined if there are none. */
+export function foundInRuns(
+  runs: readonly RunInFile[],
   wanted: Wanted,
-): Readonly<Record<ClusterRequirementId, RequirementEvidence>> {
-  const place = { file, line: null };
+): Readonly<Record<ClusterRequirementId, RequirementEvidence>> | undefined {
+  const last = runs.at(-1);
+  if (last === undefined) return undefined;
+  const run = last.opened;
+  const placeOf = ({ file }: RunInFile = last) => ({ file, line: null });
   const named = (node: NodeId): string => {
     return run.members.find(({ id }) => id === node)?.name ?? node.replace(/^n(?=\d+$)/, "node");
   };
-  const leaders = leadersOf(run);
-  const broken = brokenIn(run);
+  const leaders = leadersOf(runs);
+  const broken = runs.flatMap((each) => {
+    return brokenIn(each.opened).map((found) => ({ ...found, place: placeOf(each) }));
+  });
+  const histories = runs.map(({ opened }) => opened.history);
+  const parted = runs.find(({ opened }) => partitionIn([opened.history]).share !== 0);
   const rule = (
     isAbout: (id: string) => boolean,
     otherwise: RequirementEvidence,
   ): RequirementEvidence => {
     const found = broken.find(({ id }) => isAbout(id));
-    return { ...(found === undefined ? otherwise : missed(found.text)), place };
+    return found === undefined
+      ? { ...otherwise, place: placeOf() }
+      : missed(found.text, found.place);
   };
   return {
     leader:
       leaders.first === null
-        ? missed("No leader was elected in the saved run.", place)
-        : met(`${named(leaders.first)} was leader in the saved run.`, place),
-    crash: crashFound(leaders, named, place),
-    partition: { ...partitionIn(run.history), place },
-    entries: entriesFound(run, wanted, named, place),
+        ? missed("No leader was elected in the saved run.", placeOf())
+        : met(`${named(leaders.first)} was leader in the saved run.`, placeOf(leaders.ledIn)),
+    crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
+    partition: { ...partitionIn(histories), place: placeOf(parted) },
+    entries: entriesFound(run, wanted, named, placeOf()),
     agree: rule((id) => aboutLogs.has(id), unbrokenAgreement(run)),
     rules: rule((id) => !aboutLogs.has(id), unbrokenRules(run, leaders)),
   };
@@ -93,33 +107,42 @@ interface Leaders {
   /** The leader that crashed, and the next leader after it. */
   readonly crashed: NodeId | null;
   readonly next: NodeId | null;
+  /** The runs that show the first leader, and the crash. */
+  readonly ledIn?: RunInFile;
+  readonly crashedIn?: RunInFile;
 }
 
-function leadersOf({ history }: Run): Leaders {
-  const { start, count } = history;
-  const { nodes } = history.moment(start.seq).view;
-  const leading = new Set<NodeId>();
-  for (const { id, role } of nodes.values()) if (role === "leader") leading.add(id);
-  let [first = null] = leading;
-  let other: NodeId | null = null;
-  let crashed: NodeId | null = null;
-  for (const event of history.events(start.seq, count)) {
-    if (event.kind === "testBegan") {
-      // Each test has a new cluster.
-      leading.clear();
-      [first, other, crashed] = [null, null, null];
-    } else if (event.kind === "roleChanged" && event.role === "leader") {
-      const { node } = event;
+const noLeaders: Leaders = { first: null, other: null, crashed: null, next: null };
+
+function leadersOf(runs: readonly RunInFile[]): Leaders {
+  let found = noLeaders;
+  for (const run of runs) {
+    const { history } = run.opened;
+    const leading = new Set<NodeId>();
+    const lead = (node: NodeId): void => {
       leading.add(node);
-      first ??= node;
-      if (node !== first) other = node;
-      if (crashed !== null && node !== crashed) return { first, other, crashed, next: node };
-    } else if (event.kind === "roleChanged") leading.delete(event.node);
-    else if (event.kind === "crashed" || event.kind === "failed") {
-      if (leading.delete(event.node)) crashed = event.node;
+      if (found.first === null) found = { ...found, first: node, ledIn: run };
+    };
+    for (const { id, role, life } of history.moment(history.start.seq).view.nodes.values()) {
+      if (role === "leader" && life.kind === "running") lead(id);
+    }
+    for (const event of history.events(history.start.seq, history.count)) {
+      if (event.kind === "testBegan") {
+        // Each test has a new cluster.
+        leading.clear();
+        found = noLeaders;
+      } else if (event.kind === "roleChanged" && event.role === "leader") {
+        const { node } = event;
+        lead(node);
+        if (node !== found.first) found = { ...found, other: node };
+        if (found.crashed !== null && node !== found.crashed) return { ...found, next: node };
+      } else if (event.kind === "roleChanged") leading.delete(event.node);
+      else if (event.kind === "crashed" || event.kind === "failed") {
+        if (leading.delete(event.node)) found = { ...found, crashed: event.node, crashedIn: run };
+      }
     }
   }
-  return { first, other, crashed, next: null };
+  return found;
 }
 
 function crashFound(

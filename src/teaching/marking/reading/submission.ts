@@ -1,4 +1,4 @@
-import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
+import { storyFolderName, textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
 import { beginsAsLog, copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
@@ -8,7 +8,13 @@ import {
   type LineForm,
 } from "../../../sources/logs/index.ts";
 import { isOfLab, linesFileName, readLineForms } from "../../../sources/files/node/index.ts";
-import { openRunIn } from "../../../sources/saved/index.ts";
+import {
+  clusterNamedIn,
+  openRunIn,
+  openStory,
+  partNamed,
+  storyAmong,
+} from "../../../sources/saved/index.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../judge.ts";
 import {
@@ -67,9 +73,14 @@ export async function readFiles(
     problems.push(`Raft Lab cannot read any line of ${someOf([...texts.keys()])}.`);
   }
   const evidence = { lab, folder: chosen.path, run: null };
+  const readsRuns = lab === null || needsRun(evidence);
+  const story = readsRuns ? await readStory(files, chosen, problems) : [];
+  // The parts of another cluster's story say nothing about these node files.
+  const isSaved = (file: HeldFile) => partNamed(heldFileName(file)) === undefined;
   return {
     ...evidence,
-    run: lab === null || needsRun(evidence) ? await readRun(files, problems) : null,
+    story,
+    run: readsRuns ? await readRun(files.filter(isSaved), problems) : null,
     problems,
     remarks: [
       ...(lab === null || count < 2 ? [] : [choiceText(chosen.path, count)]),
@@ -247,6 +258,22 @@ function labOf(texts: ReadonlyMap<string, string>, forms: readonly LineForm[]): 
   for (const [name, text] of texts) lab.set(name, text, isOfLab(name) ? undefined : "labLog");
   for (const log of lab.view().labLogs) if (!isLogOfRaft(log)) lab.delete(log.file);
   return lab.judged.length > 0 ? lab : null;
+}
+
+/** Reads the story of the cluster whose node files are judged. Without node files, it reads the only story. */
+async function readStory(
+  files: readonly HeldFile[],
+  { lab, path, texts }: ReadFolder,
+  problems: string[],
+): Promise<NonNullable<Evidence["story"]>> {
+  const cluster = clusterNamedIn(texts.get("cluster.json") ?? "");
+  const beside = [path, pathIn(path, storyFolderName)];
+  const candidates = files
+    .filter((file) => lab === null || cluster !== undefined || beside.includes(folderOf(file)))
+    .map((file) => ({ ...file, name: heldFileName(file) }));
+  const story = await openStory(storyAmong(candidates, cluster));
+  problems.push(...story.problems);
+  return story.parts.map(({ file, opened }) => ({ file: file.path, opened }));
 }
 
 /** Reads the largest saved run that can be read, because it usually tells the most. */

@@ -8,7 +8,10 @@ import {
   carryLimits,
   lackHtml,
   lineEndsIn,
+  milestonesIn,
+  partsToDrop,
   type CarriedFile,
+  type OpenedPart,
 } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { answersFileName, holdsAllOf, readAnswers } from "../../answers/index.ts";
@@ -23,12 +26,18 @@ export interface Carried {
   readonly leftOut: readonly string[];
 }
 
+interface ToCarry extends Originals {
+  readonly answers?: string | undefined;
+  /** The story of the cluster, if there is no single run. */
+  readonly parts?: readonly OpenedPart[];
+}
+
 /**
  * Packs the answers, the node files and the run, as far as they fit. The node files go all or not at all, because
  * a part of them could look like a broken rule. The limit for the answers is far below the room.
  */
 export async function carry(
-  { files, run, hasOtherLogs, answers }: Originals & { readonly answers?: string | undefined },
+  { files, run, hasOtherLogs, answers, parts = [] }: ToCarry,
   say: Say,
   room: number = carryLimits.pageBytes,
 ): Promise<Carried> {
@@ -43,7 +52,10 @@ export async function carry(
       : text === null
         ? null
         : await packed(new Map([[carriedRun, runWithoutPaths(text)]]), left);
+  const ofStory = await packedStory(parts, left);
   const leftOut = [
+    ofStory.length < parts.length &&
+      say("Not all runs fit into this report. Hand in the cluster's folder, too."),
     ofNodes === null &&
       say("The node files are too large to be packed into this report. Hand them in separately."),
     ofRun === null &&
@@ -54,12 +66,30 @@ export async function carry(
   // Otherwise the marking would take this for a report that was written without a cluster.
   const lack = answers !== undefined && leftOut.length > 0 ? [lackHtml] : [];
   return {
-    elements: [...(ofRun ?? []), ...(ofNodes ?? []), ...ofAnswers, ...lack],
+    elements: [...(ofRun ?? []), ...ofStory, ...(ofNodes ?? []), ...ofAnswers, ...lack],
     leftOut,
   };
 }
 
 /** Null if the files need more than `room` characters, or if a reader would refuse them. */
+/** Packs the parts that fit, at least those with the milestones or none. Open Run shows the first of them. */
+async function packedStory(parts: readonly OpenedPart[], room: number): Promise<readonly string[]> {
+  const all = [];
+  for (const { file, content } of parts) {
+    const text = runWithoutPaths(textOfBytes(content));
+    const element = await carriedHtml(file.name, Buffer.from(text));
+    all.push({ element, bytes: element.length, milestones: milestonesIn(content) });
+  }
+  const dropped = partsToDrop(all, { bytes: room, parts: Infinity });
+  const kept = all.filter((part) => !dropped.includes(part));
+  const first = kept.find(({ milestones }) => milestones.includes("crash")) ?? kept.at(-1);
+  const elements = kept
+    .toSorted((one, other) => Number(other === first) - Number(one === first))
+    .map(({ element }) => element);
+  return lengthOf(elements) > room ? [] : elements;
+}
+
+/** Null if the files need more than `room` characters. */
 async function packed(
   files: ReadonlyMap<string, string>,
   room: number,

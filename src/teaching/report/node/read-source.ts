@@ -16,9 +16,14 @@ import {
   carriedFiles,
   carriedRun,
   carryLimits,
+  clusterNamedIn,
+  isCarriedRun,
   openRun,
   openRunIn,
+  storyAmong,
+  storyIn,
   type OpenedRun,
+  type StoryFile,
 } from "../../../sources/saved/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
 import { readAnswersAt, type FoundAnswers } from "../../answers/node/index.ts";
@@ -30,6 +35,8 @@ export type ReportSource =
   | {
       readonly kind: "source";
       readonly run: Omit<RunToReport, "files"> | null;
+      /** The runs that a cluster has kept with its node files. They are not read yet. */
+      readonly story?: readonly StoryFile[];
       /** The node files. With a run, there may be none. */
       readonly lab: LabFolder;
       readonly originals: Originals;
@@ -63,7 +70,7 @@ export interface ReadingOptions {
 }
 
 /**
- * Reads a saved run, a file with answers, or the node files and the answers in a folder. `folder` is where the
+ * Reads a saved run, a file with answers, or the node files, runs and answers in a folder. `folder` is where the
  * nodes of a saved run have their files now. The promise rejects only if `signal` is aborted.
  */
 export function readSource(
@@ -91,12 +98,19 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
       return { kind: "unreadable", reason: "The report carries no run and no node files." };
     }
     const files = new Map<string, string>();
-    for (const { name, unpack } of carried) files.set(name, textOfBytes(await unpack()));
+    const parts = carried.filter((file) => isCarriedRun(file) && file.name !== carriedRun);
+    for (const file of carried) {
+      if (!parts.includes(file)) files.set(file.name, textOfBytes(await file.unpack()));
+    }
     const [run, text] = [files.get(carriedRun), files.get(answersFileName)];
     files.delete(carriedRun);
     files.delete(answersFileName);
     const answers = text === undefined ? null : { text, read: readAnswers(text) };
-    if (run === undefined) return withAnswers(sourceOfFiles(labOf(files), files), answers);
+    if (run === undefined) {
+      const stored = parts.map((part) => ({ ...part, read: part.unpack }));
+      const story = storyAmong(stored, clusterNamedIn(files.get("cluster.json") ?? ""));
+      return withAnswers({ ...sourceOfFiles(labOf(files), files), story }, answers);
+    }
     const opened = await openRunIn(Buffer.from(run), options);
     return withAnswers(
       sourceOfRun(opened, files, () => Promise.resolve(run)),
@@ -135,7 +149,7 @@ function sourceOfFiles(
   lab: LabFolder,
   files: ReadonlyMap<string, string>,
   remarks: readonly string[] = [],
-): ReportSource {
+): Extract<ReportSource, { readonly kind: "source" }> {
   return { kind: "source", run: null, lab, originals: originalsOf(files, lab, null), remarks };
 }
 
@@ -153,7 +167,10 @@ async function readFolder(path: string, options: ReadingOptions): Promise<Report
   const remarks = remarksOn(found);
   for (const remark of remarks) options.remarked?.(remark);
   const answers = await readAnswersAt(join(path, answersFileName));
-  if (lab.judged.length > 0) return withAnswers(sourceOfFiles(lab, found.texts, remarks), answers);
+  if (lab.judged.length > 0) {
+    const story = await storyIn(path);
+    return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), story }, answers);
+  }
   const runs = (await readdir(path)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);
 }

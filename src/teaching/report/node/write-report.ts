@@ -12,6 +12,7 @@ import { reportFormOf } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
 import { pathExists } from "../../../platform/node/index.ts";
+import { openStory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import type { Report } from "../model.ts";
@@ -19,9 +20,9 @@ import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
 import { practicePart } from "../practice-section.ts";
-import { reportOfFiles } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
+import { reportOfStory } from "../report-of-story.ts";
 import { hasTour, toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
@@ -162,7 +163,9 @@ async function make(
   const isHtml = extname(out).toLowerCase() === ".html";
   const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
   const answers = own ?? found.answers;
-  const originals = { ...found.originals, answers: answers?.text ?? undefined };
+  const story = await openStory(found.story ?? [], reading);
+  const { parts } = story;
+  const originals = { ...found.originals, parts, answers: answers?.text ?? undefined };
   const carried = isHtml ? await carry(originals, say) : { elements: [], leftOut: [] };
   const practice = answers && practicePart(answers.read, request.practice, say);
   const old = isHtml ? await readReportFile(out) : null;
@@ -178,7 +181,7 @@ async function make(
       request.hasTakenTour === true ||
       [page, old && textOfUserFile(old)].some((each) => hasTour(each ?? "")),
     ...(practice && { practice: practice.section }),
-    leftOut: [...carried.leftOut, ...found.remarks],
+    leftOut: [...story.problems, ...carried.leftOut, ...found.remarks],
     say,
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
@@ -188,7 +191,7 @@ async function make(
       ? reportOfRun({ ...run, files: lab.view() }, options)
       : lab.judged.length === 0 && practice !== undefined
         ? reportOfPractice(options)
-        : reportOfFiles(lab, options);
+        : reportOfStory(story, lab, options);
   const report = practice?.name ? { ...made, likelyName: practice.name } : made;
   progress(0.9);
   // Drawing blocks this thread. Waiting here lets a cancellation arrive that was sent meanwhile.

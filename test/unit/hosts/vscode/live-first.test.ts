@@ -31,12 +31,13 @@ function extension(shows: Shows) {
     },
   });
   Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
+  Object.assign(vscode.workspace, { getConfiguration: () => ({ get: nothing }) });
   const parts = {
     host: Reflect.apply(vscodeHost, undefined, []),
     lab,
     panel,
     channel: { info: nothing, show: nothing },
-    lastRun: { settled: nothing, keepForgotten: nothing },
+    lastRun: { settled: nothing, keepForgotten: nothing, keepStory: nothing },
     extension: {
       extension: { id: "" },
       extensionUri: {},

@@ -11,7 +11,8 @@ const vscode = await import("vscode");
 const { chooseSubject } = await import("../../../../../src/hosts/vscode/report/report-source.ts");
 const { labSubject } = await import("../../../../../src/hosts/vscode/report/lab-subject.ts");
 
-const lastRun = { settled: () => Promise.resolve(), keepForgotten: () => Promise.resolve() };
+const nothing = () => Promise.resolve();
+const lastRun = { settled: nothing, keepForgotten: nothing, keepStory: nothing };
 const panelFrom = (seq: number) => ({
   run: { description: { about: null }, history: { start: { seq } } },
 });

@@ -1,0 +1,36 @@
+import { lstat, readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { storyFolderName, textOfBytes } from "../../../cluster/index.ts";
+import { find, readRegular } from "../../../platform/node/index.ts";
+import {
+  clusterNamedIn,
+  partNamed,
+  storyAmong,
+  type StoredFile,
+  type StoryFile,
+} from "../story/story-files.ts";
+import { carryLimits } from "./carried-files.ts";
+
+/** The parts of the story of the cluster in a folder, oldest first. Nothing of them is read yet. */
+export async function storyIn(folder: string): Promise<readonly StoryFile[]> {
+  const stories = join(folder, storyFolderName);
+  // We do not follow a link, because it could lead out of the workspace.
+  const found = await find(lstat(stories));
+  if (found.kind !== "found" || !found.value.isDirectory()) return [];
+  const files: StoredFile[] = [];
+  for (const name of await readdir(stories)) {
+    const path = join(stories, name);
+    const file = partNamed(name) && (await find(lstat(path)));
+    if (file?.kind !== "found") continue;
+    const read = async () => (await readRegular(path, carryLimits.fileBytes)) ?? new Uint8Array();
+    files.push({ name, bytes: file.value.size, read });
+  }
+  return storyAmong(files, await clusterIn(folder));
+}
+
+/** What the parts call the cluster in a folder; undefined if the folder holds none. */
+export async function clusterIn(folder: string): Promise<string | undefined> {
+  const found = await find(readRegular(join(folder, "cluster.json"), carryLimits.fileBytes));
+  const bytes = found.kind === "found" ? found.value : undefined;
+  return bytes && clusterNamedIn(textOfBytes(bytes));
+}

@@ -1,0 +1,66 @@
+import { lastIndex, type NodeId } from "../../../raft/index.ts";
+import { clusterCommit, type History } from "../../../run/history/index.ts";
+import { isSplit, type TraceEvent } from "../../../trace/index.ts";
+import type { Milestone } from "./story-files.ts";
+
+/** Finds the first event of each milestone in a run. */
+export class MilestoneFinder {
+  readonly #history: History;
+  readonly #found = new Map<Milestone, number>();
+  readonly #leading = new Set<NodeId>();
+  #crashed: NodeId | undefined;
+
+  constructor(history: History) {
+    this.#history = history;
+  }
+
+  /** The `seq` of the event of each milestone so far, oldest first. */
+  get found(): ReadonlyMap<Milestone, number> {
+    return this.#found;
+  }
+
+  /** Takes the events in order. The history must have them already. */
+  take(event: TraceEvent): void {
+    const milestone = this.#milestoneOf(event);
+    if (milestone !== undefined && !this.#found.has(milestone))
+      this.#found.set(milestone, event.seq);
+    if (this.#history.findings[0]?.at.seq === event.seq) this.#found.set("finding", event.seq);
+  }
+
+  #milestoneOf(event: TraceEvent): Milestone | undefined {
+    switch (event.kind) {
+      case "roleChanged":
+        this.#leading.delete(event.node);
+        if (event.role !== "leader") return undefined;
+        this.#leading.add(event.node);
+        return (this.#crashed ?? event.node) === event.node ? "election" : "successor";
+      case "crashed":
+      case "failed":
+        if (!this.#leading.delete(event.node)) return undefined;
+        this.#crashed = event.node;
+        return "crash";
+      case "answered":
+        return event.answer.kind === "committed" ? "commit" : undefined;
+      case "started": {
+        const moment = this.#history.moment(event.seq + 1);
+        const ends = [...moment.view.nodes.values()].map(({ log }) => lastIndex(log));
+        // When the whole cluster starts, no node knows yet what is committed.
+        const isBehind =
+          event.action === null
+            ? Math.min(...ends) < Math.max(...ends)
+            : lastIndex(event.saved.log) < clusterCommit(moment);
+        return isBehind ? "catchUp" : undefined;
+      }
+      case "linkCut":
+      case "linkHealed":
+      case "partitioned":
+      case "allHealed": {
+        const { view } = this.#history.moment(event.seq + 1);
+        if (isSplit(new Set(view.nodes.keys()), view)) return "partition";
+        return this.#found.has("partition") ? "heal" : undefined;
+      }
+      default:
+        return undefined;
+    }
+  }
+}

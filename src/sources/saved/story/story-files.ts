@@ -1,0 +1,131 @@
+import { grouped } from "../../../platform/index.ts";
+import { readJson, TraceEncoder } from "../../../trace/index.ts";
+import { story } from "../reading/remark-authors.ts";
+
+// A cluster's story is all its runs. Each run is stored in parts, and each part is a saved run of its own.
+
+/** A file that may be a part of a story: on disk, in a zip, or in a report. */
+export interface StoredFile {
+  /** The name without a folder. */
+  readonly name: string;
+  readonly bytes: number;
+  readonly read: () => Promise<Uint8Array>;
+}
+
+/** Where a part belongs. Both numbers count from 1. */
+export interface PartName {
+  readonly run: number;
+  readonly part: number;
+  /** The beginning of the cluster's id. */
+  readonly cluster: string;
+}
+
+export type StoryFile<File extends StoredFile = StoredFile> = File & PartName;
+
+export const storyLimits = {
+  /** The events of one part. The state of the cluster, with which a part begins, does not count. */
+  partBytes: 1024 * 1024,
+  /** All parts. Only those that `partsToDrop` never drops can exceed it. */
+  bytes: 16 * 1024 * 1024,
+  parts: 128,
+};
+
+export function partFileName({ run, part, cluster }: PartName): string {
+  return `run${run}-part${part}-${cluster}.rafttrace`;
+}
+
+export function partNamed(name: string): PartName | undefined {
+  const [, run, part, cluster] =
+    /^run(\d{1,9})-part(\d{1,9})-([\w-]{8})\.rafttrace$/.exec(name) ?? [];
+  return cluster === undefined ? undefined : { run: Number(run), part: Number(part), cluster };
+}
+
+/** What the parts call the cluster of this `cluster.json`; undefined if the text names no cluster. */
+export function clusterNamedIn(text: string): string | undefined {
+  const json = readJson(text, text.length);
+  const value = json.kind === "json" ? json.value : null;
+  const id = typeof value === "object" && value !== null && "cluster" in value && value.cluster;
+  return typeof id === "string" ? /^[\w-]{8}/.exec(id)?.[0] : undefined;
+}
+
+/**
+ * The parts of one cluster's story, oldest first. If the cluster is not known, the parts must all be of the same
+ * one.
+ */
+export function storyAmong<File extends StoredFile>(
+  files: readonly File[],
+  cluster: string | undefined,
+): readonly StoryFile<File>[] {
+  const byName = new Map(files.map((file) => [file.name, file]));
+  const parts = [...byName.values()].flatMap((file) => {
+    const named = partNamed(file.name);
+    return named === undefined ? [] : [{ ...file, ...named }];
+  });
+  const stories = grouped(parts, (part) => part.cluster);
+  const [only] = stories.size === 1 ? stories.values() : [];
+  const own = cluster === undefined ? only : stories.get(cluster);
+  return (own ?? []).toSorted((one, other) => one.run - other.run || one.part - other.part);
+}
+
+/** The moments that earn points, or that a report shows. */
+export const milestones = [
+  "election",
+  "crash",
+  "successor",
+  "commit",
+  "catchUp",
+  "partition",
+  "heal",
+  "finding",
+] as const;
+
+export type Milestone = (typeof milestones)[number];
+
+/**
+ * What a part says about itself. `afterGap`: more than heartbeats is missing before it. `goesOn`: the run has a
+ * next part. `stopped`: the cluster was stopped. A part with neither of the last two was cut off, or is still
+ * being written.
+ */
+export type PartNote = "version 1" | "afterGap" | "goesOn" | "stopped" | Milestone;
+
+/** A note as a remark, without its newline. */
+export function noteLine(note: PartNote): string {
+  return [...new TraceEncoder().remark({ by: story, text: note, details: "" })].join("");
+}
+
+/** A client's command cannot look like a note, because its quotes are escaped. */
+export function hasNote(part: Uint8Array, note: PartNote): boolean {
+  return Buffer.from(part.buffer, part.byteOffset, part.length).includes(noteLine(note));
+}
+
+export function milestonesIn(part: Uint8Array): readonly Milestone[] {
+  return milestones.filter((milestone) => hasNote(part, milestone));
+}
+
+export interface WeighedPart {
+  readonly bytes: number;
+  readonly milestones: readonly Milestone[];
+}
+
+/**
+ * The oldest parts that a story must lose to fit the limits. It keeps its first and its newest part, and for each
+ * milestone the first part that has it and the part after that one, which shows how it ended.
+ */
+export function partsToDrop<Part extends WeighedPart>(
+  parts: readonly Part[],
+  limits: Pick<typeof storyLimits, "bytes" | "parts">,
+): readonly Part[] {
+  const firsts = milestones
+    .map((milestone) => parts.findIndex((part) => part.milestones.includes(milestone)))
+    .filter((at) => at >= 0);
+  const kept = new Set([0, parts.length - 1, ...firsts.flatMap((at) => [at, at + 1])]);
+  const dropped: Part[] = [];
+  let bytes = parts.reduce((sum, part) => sum + part.bytes, 0);
+  for (const [at, part] of parts.entries()) {
+    if (bytes <= limits.bytes && parts.length - dropped.length <= limits.parts) break;
+    if (kept.has(at)) continue;
+    dropped.push(part);
+    bytes -= part.bytes;
+  }
+  return dropped;
+}

@@ -1,0 +1,121 @@
+import type { Member } from "../../cluster/index.ts";
+import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../raft/index.ts";
+import { clusterCommit, type History } from "../../run/history/index.ts";
+import { timeText, type Say } from "../../views/wording/index.ts";
+
+/** A run, or a piece of a long one. A cluster that is started again begins a new run, at the time 0. */
+export interface RunPart {
+  readonly history: History;
+  /** The members of the cluster before the first event. */
+  readonly members: readonly Member[];
+  /** The number of the run, from 1. */
+  readonly run: number;
+  /** True if more than heartbeats may be missing before this part. */
+  readonly isAfterGap: boolean;
+}
+
+/** A part as the report tells it: from the moment `from` to the moment `to`. */
+export interface ToldPart extends RunPart {
+  readonly from: number;
+  readonly to: number;
+  /** Add this to a moment of the part to compare it with those of other parts. */
+  readonly offset: number;
+  /** The number of gaps before it. If two parts have the same number, nothing is missing between them. */
+  readonly gaps: number;
+  /** The last entry that the earlier parts show as committed. */
+  readonly committedBefore: LogIndex;
+  /** The term of that entry, if a log still had it. */
+  readonly committedTerm: Term | undefined;
+  /** True if the story has several runs, so that a time must name its run. */
+  readonly namesRun: boolean;
+}
+
+/** A moment of a story. */
+export interface PartMoment {
+  readonly part: ToldPart;
+  readonly seq: number;
+}
+
+/** Puts the parts of one cluster, oldest first, in their places. `spanOf` says what is told of each. */
+export function toldParts(
+  parts: readonly RunPart[],
+  spanOf: (history: History) => Pick<ToldPart, "from" | "to">,
+): readonly ToldPart[] {
+  const namesRun = parts.some(({ run }) => run !== parts[0]?.run);
+  let [offset, gaps, committedBefore] = [0, 0, 0];
+  let committedTerm: Term | undefined;
+  return parts.map((part) => {
+    const { history, isAfterGap } = part;
+    if (isAfterGap) gaps++;
+    const told = {
+      ...part,
+      ...spanOf(history),
+      offset,
+      gaps,
+      committedBefore,
+      committedTerm,
+      namesRun,
+    };
+    offset += history.count + 1;
+    for (const { commitIndex, log } of history.moment(told.to).view.nodes.values()) {
+      if (commitIndex <= committedBefore) continue;
+      [committedBefore, committedTerm] = [commitIndex, termAt(log, commitIndex)];
+    }
+    return told;
+  });
+}
+
+/** Whether the nodes of a run start with a term or entries, so that their cluster has run before. */
+export function startsWithPast(history: History): boolean {
+  const started = new Set<string>();
+  // The nodes start together, long before the first election.
+  for (const event of history.events(0, 1024)) {
+    if (event.kind !== "started" || event.action !== null || started.has(event.node)) continue;
+    if (event.saved.currentTerm > 0 || lastIndex(event.saved.log) > 0) return true;
+    started.add(event.node);
+  }
+  return false;
+}
+
+/** A number by which the moments of all parts are in order. */
+export function orderOf({ part, seq }: PartMoment): number {
+  return part.offset + seq;
+}
+
+/** How much a source tells about commits: everything, a part (node files), or nothing. */
+export type KnownCommits = "wholly" | "partly" | "notAtAll";
+
+/** The last entry that is committed, as far as it is known. */
+export interface KnownCommit {
+  readonly index: LogIndex;
+  readonly known: KnownCommits;
+}
+
+/** The nodes of a cluster that was started again know no commit until they have a leader. The story does. */
+export function commitAt({ part, seq }: PartMoment): KnownCommit {
+  const { history, committedBefore, gaps } = part;
+  const own = clusterCommit(history.moment(seq));
+  const index = Math.max(own, committedBefore);
+  if (history.isObserved) return { index, known: "notAtAll" };
+  const mayBeMore = gaps > 0 && (own === 0 || own < committedBefore);
+  return { index, known: mayBeMore ? "partly" : "wholly" };
+}
+
+/** A time for a sentence, with its run if there are several. */
+export function whenText(
+  { part, time }: { readonly part: ToldPart; readonly time: Millis },
+  say: Say,
+): string {
+  const text = timeText(time, 10);
+  return part.namesRun ? say("{0} of run {1}", text, part.run) : text;
+}
+
+/** A caption, with its run if there are several. */
+export function inRunText({ namesRun, run }: ToldPart, caption: string, say: Say): string {
+  return namesRun ? say("Run {0}: {1}", run, caption) : caption;
+}
+
+/** The cell of a table's column Run. It is empty if there is only one run. */
+export function runCell({ namesRun, run }: ToldPart): string {
+  return namesRun ? String(run) : "";
+}

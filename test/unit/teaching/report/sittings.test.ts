@@ -204,7 +204,8 @@ test("starting over takes the runs away, and those of another cluster never coun
 async function play(lab: Sittings, below: (count: number) => number): Promise<boolean> {
   for (let sittings = 1 + below(4); sittings > 0; sittings--) {
     await lab.start();
-    for (let steps = below(8); steps > 0; steps--) {
+    // Some sittings end before their first election. Their nodes know nothing of the earlier commits.
+    for (let steps = below(4) === 0 ? 0 : 2 + below(7); steps > 0; steps--) {
       const node = `n${1 + below(3)}`;
       const others = ["n1", "n2", "n3"].filter((each) => each !== node);
       const down = [...lab.history.view.nodes.values()].find(({ life }) => life.kind !== "running");
@@ -417,4 +418,25 @@ test("a report says so if the newest run is lost, or an older one from before th
   const { text } = await lab.report();
   assert.match(text, /The cluster has run before/);
   assert.doesNotMatch(text, /first election|does not change/);
+});
+
+test("a crash just before a reload has its next leader in the next run", async (context) => {
+  const lab = await Sittings.open(context, 9);
+  await lab.start();
+  const crashed = await lab.elect();
+  await lab.submit();
+  await lab.run(1, { kind: "crash", node: crashed });
+  await lab.stop();
+  await lab.start();
+  const early = await lab.report();
+  assert.match(early.report.summary, /2 entries are committed/);
+  assert.match(early.text, /crashes at [^"]* of run 1\. No new leader is elected after that/);
+  const heir = named(await lab.elect());
+  await lab.stop();
+  const { text } = await lab.report();
+  assert.match(
+    text,
+    new RegExp(`is started again\\. ${heir} is elected in term \\d+, at [^"]* of run 2`),
+  );
+  assert.doesNotMatch(text, /takes over|had no leader for/);
 });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Bug } from "./bug.ts";
 
 const root = join(import.meta.dirname, "../..");
-const copied = [
+export const copied = [
   "src",
   "tools/hunt",
   "tools/paper",
@@ -20,6 +20,7 @@ const copied = [
   "test/unit/sources/scenario",
   "test/unit/trace",
   "test/unit/run/history",
+  "test/unit/views/wording",
   "scenarios",
   "docs",
 ];

@@ -7,7 +7,7 @@ import type { Catcher } from "../sabotage/bug.ts";
 import { bugs } from "../sabotage/bugs.ts";
 import { impossible } from "../sabotage/impossible.ts";
 import { mutantsIn, withMutant } from "../sabotage/mutant.ts";
-import { scenarioTests } from "../sabotage/copy.ts";
+import { copied, scenarioTests } from "../sabotage/copy.ts";
 
 // `npm run sabotage` plants the bugs. These tests make sure that it would notice if a bug were not
 // caught.
@@ -54,6 +54,8 @@ test("what must notice a bug is a check, a scenario or a sentence that there is"
       const text = readFileSync(join(root, "test/unit", catcher.file), "utf8");
       const calls = text.replaceAll(/\b(?:test|longTest)\(\s*/g, "test(");
       assert(calls.includes(`test("${catcher.name}"`), `no test says that ${catcher.name}`);
+      const isCopied = copied.some((part) => `test/unit/${catcher.file}`.startsWith(`${part}/`));
+      assert(isCopied, `the copy in which bugs are planted lacks ${catcher.file}`);
     } else if (catcher.kind === "file") {
       assert(files.includes(`${catcher.name}.raft`), `there is no scenario ${catcher.name}`);
     } else {

@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import { sayIn } from "../../views/wording/index.ts";
 import { isRightAnswer, questionKinds, questionOf, type QuestionKind } from "../questions/index.ts";
 import { questionSeed, tidyName } from "./names.ts";
@@ -68,9 +69,14 @@ export function nextQuestionNumber({ questions }: PracticeAnswers, kind: Questio
 
 /** Makes the question again from the name, the kind and the number, and judges the picks. */
 export function isAnsweredRight(kind: QuestionKind, { name, number, picks }: GivenAnswer): boolean {
-  return isRightAnswer(questionOf(kind, questionSeed(name, kind, number), english), picks);
+  if (verdicts.size > 2 * answerLimits.answers * questionKinds.length) verdicts.clear();
+  return getOrInsert(verdicts, JSON.stringify([kind, name, number, picks]), () =>
+    isRightAnswer(questionOf(kind, questionSeed(name, kind, number), english), picks),
+  );
 }
 
+/** Making a question takes milliseconds, and `answersToKeep` may ask about 200 of them without a pause. */
+const verdicts = new Map<string, boolean>();
 const english = sayIn({});
 
 /** Only the first answer to a number counts, so a second one changes nothing. At the limit, the numbers go on. */

@@ -1,5 +1,10 @@
 import { Pace } from "../../platform/index.ts";
-import { isAnsweredRight, type PracticeAnswers, type PracticeTask } from "../answers/index.ts";
+import {
+  answerLimits,
+  isAnsweredRight,
+  type PracticeAnswers,
+  type PracticeTask,
+} from "../answers/index.ts";
 import { isPuzzleId, isWonBy, levelOf, readLevel, type Level } from "../puzzles/index.ts";
 import { questionKinds, type QuestionKind } from "../questions/index.ts";
 import { rightAnswersNeeded, CourseStanding, type PracticeSetting } from "./standing.ts";
@@ -35,12 +40,17 @@ export class Examiner {
     }
     const right = new Map<QuestionKind, number>();
     for (const kind of questionKinds) {
+      const given = answers.questions.get(kind) ?? [];
+      const needed = rightAnswersNeeded(kind, setting.task);
+      // At the limit, storing the next answer needs all verdicts at once. Here they are made in slices.
+      const isFull = given.length >= answerLimits.answers;
       let count = 0;
-      for (const answer of answers.questions.get(kind) ?? []) {
-        if (count === rightAnswersNeeded(kind, setting.task)) break;
-        if (await holds([kind, answer], () => isAnsweredRight(kind, answer))) count++;
+      for (const answer of given) {
+        if (count >= needed && !isFull) break;
+        if (pace.isOver) await pace.rest();
+        if (isAnsweredRight(kind, answer)) count++;
       }
-      right.set(kind, count);
+      right.set(kind, Math.min(count, needed));
     }
     this.#verdicts = verdicts;
     return new CourseStanding(setting, answers, { ownLevels, won, right });

@@ -224,7 +224,8 @@ async function play(lab: Sittings, below: (count: number) => number): Promise<bo
     await lab.stop();
   }
   const parts = await partsOf(lab);
-  const victim = parts[below(parts.length)] ?? "";
+  // Most sentences depend on the beginning, so it is harmed most often.
+  const victim = parts[below(2) * below(parts.length)] ?? "";
   const harm = below(4);
   if (harm === 0) await rm(victim);
   if (harm === 1) await truncate(victim, below((await stat(victim)).size - 100));

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { execFile, spawn, type ChildProcessWithoutNullStreams } from "node:child_process";
 import { once } from "node:events";
-import { rmSync } from "node:fs";
 import { chmod, mkdir, readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
@@ -107,12 +106,10 @@ test("a folder without the right to write is refused", withModes, async (t) => {
 });
 
 test("a run whose folder is removed meanwhile is reported, and saved elsewhere", async (t) => {
-  const folder = await folderWith(t, { "runs/old": "" });
-  const { code, out, err } = await raftLab(
-    folder,
-    brokenRun("--out", "runs/a.rafttrace"),
-    (child) => child.stdout.once("data", () => rmSync(join(folder, "runs"), { recursive: true })),
-  );
+  const folder = await folderWith(t, {});
+  await mkdir(join(folder, "runs"));
+  const words = [...brokenRun("--out", "runs/a.rafttrace"), "removing", join(folder, "runs")];
+  const { code, out, err } = await raftLab(folder, words);
   assert.equal(code, 2);
   assert.match(out, /^\d+ messages: [1-9]\d* errors?/m);
   const [, other = ""] =

@@ -1,8 +1,9 @@
 /**
  * A node on Maelstrom's wire that is just enough of a Raft: the first node is elected once, and then answers
  * all clients from its own memory. With `unelected`, it leads although all refuse their votes.
- * With `exiting`, each node asks for votes and exits.
+ * With `exiting`, each node asks for votes and exits. With `removing FOLDER`, it first removes that folder.
  */
+import { rmSync } from "node:fs";
 import { createInterface } from "node:readline";
 import * as v from "valibot";
 
@@ -11,6 +12,9 @@ const messageSchema = v.object({
   dest: v.string(),
   body: v.looseObject({ type: v.string(), node_ids: v.optional(v.array(v.string()), []) }),
 });
+
+const [, folder] = process.argv.slice(process.argv.indexOf("removing"));
+if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
 
 const isWilling = !process.argv.includes("unelected");
 const values = new Map<unknown, unknown>();

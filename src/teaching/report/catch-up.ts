@@ -136,9 +136,14 @@ function hasCaughtUp(
 /** What the node receives and does, up to the answer by which the leader learns that it has caught up. */
 function stepsOf(found: Return, story: Story, words: Words) {
   const { node, seq } = found.restart;
-  const events = partsFrom(found.restart.part, story).flatMap((part) =>
-    part.history.events(seq, Math.min(part.to, seq + patience)).map((event) => ({ part, event })),
-  );
+  // The rests between parts are not kept, so they do not count.
+  let left = patience;
+  const events = partsFrom(found.restart.part, story).flatMap((part) => {
+    const from = Math.max(seq, part.from);
+    const read = part.history.events(from, Math.min(part.to, from + left));
+    left -= read.length;
+    return read.map((event) => ({ part, event }));
+  });
   const rows: (readonly string[])[] = [];
   let end: TraceEvent | undefined;
   for (const { part, event } of events) {

@@ -2,6 +2,7 @@ import { promisify } from "node:util";
 import { createGunzip, gzip } from "node:zlib";
 import { textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
 import { pageInMhtml, reportFormOf } from "../../text/index.ts";
+import { partNamed } from "../story/story-files.ts";
 
 /** A file that an HTML report carries in packed form. */
 export interface CarriedFile {
@@ -82,7 +83,7 @@ export function lacksFiles(page: Uint8Array): boolean {
 /** The files that a page carries; empty if it carries none. Nothing is unpacked yet. */
 export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
   const html = htmlOfReport(page);
-  const used = { bytes: 0, lines: 0 };
+  const used = { bytes: 0, lines: { runs: 0, others: 0 } };
   const files: CarriedFile[] = [];
   // Text of the page may hold the marker, too. But there it does not stand between `<` and `>`.
   for (let start = html.indexOf("<"); start !== -1 && files.length < carryLimits.files;) {
@@ -99,7 +100,7 @@ export function carriedFiles(page: Uint8Array): readonly CarriedFile[] {
 /** What the files of one report have taken of the limits so far. */
 interface Used {
   bytes: number;
-  lines: number;
+  readonly lines: Record<"runs" | "others", number>;
 }
 
 function fileOf(tag: string, packed: string, used: Used): CarriedFile {
@@ -119,9 +120,10 @@ function fileOf(tag: string, packed: string, used: Used): CarriedFile {
     if (used.bytes + bytes > carryLimits.allBytes) throw beyond(name, "200 MB");
     used.bytes += bytes;
     const content = await unpacked(name, packed, bytes);
-    const lines = lineEndsIn(content) + (name === carriedRun ? 0 : used.lines);
+    const kind = name === carriedRun || partNamed(name) !== undefined ? "runs" : "others";
+    const lines = lineEndsIn(content) + used.lines[kind];
     if (lines > carryLimits.lines) throw beyond(name, "1,000,000 lines");
-    if (name !== carriedRun) used.lines = lines;
+    used.lines[kind] = lines;
     return content;
   };
   let unpacking: Promise<Uint8Array> | undefined;

@@ -1,14 +1,16 @@
 import { lstat, mkdir, rm } from "node:fs/promises";
 import { join } from "node:path";
+import * as timers from "node:timers/promises";
 import { storyFolderName, type Cluster, type Unsubscribe } from "../../../cluster/index.ts";
 import {
   find,
-  isAbsence,
+  holdOver,
   isPresence,
   openRegular,
   removeLeftovers,
   writeAtEnd,
   writeAtomically,
+  type FolderHold,
 } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
@@ -36,7 +38,7 @@ export interface StoryKeeperOptions {
   readonly folder: string;
   readonly about: RunAbout;
   readonly limits?: Partial<typeof usualLimits>;
-  /** Is called once, if a file could not be written. After that, nothing more is saved. */
+  /** Is called once, if a file could not be written in several tries. After that, nothing more is saved. */
   readonly failed: (error: unknown) => void;
 }
 
@@ -50,6 +52,9 @@ const usualLimits = {
 
 /** One write takes the events of this time. A killed process loses no more. */
 const waitMillis = 100;
+
+/** A virus scanner or a sync client may hold a file for a moment. So a failed write is tried again. */
+const retryMillis = [100, 400, 1500];
 
 /** This many events before and after some work are written with it. */
 const margin = 64;
@@ -68,6 +73,8 @@ interface OpenPart {
   readonly begun: number;
   written: number;
   bytes: number;
+  /** True after a failed write. */
+  isTorn?: boolean;
   /** The size at which it is full. */
   readonly limit: number;
 }
@@ -81,6 +88,7 @@ export class StoryKeeper {
   readonly #limits: typeof usualLimits;
   readonly #unsubscribe: Unsubscribe;
   readonly #finder: MilestoneFinder;
+  readonly #hold: FolderHold | undefined;
   /** The milestones in the parts that will not change any more, by file name. */
   readonly #milestones = new Map<string, readonly Milestone[]>();
   #name: PartName | undefined;
@@ -101,6 +109,7 @@ export class StoryKeeper {
     this.#options = options;
     this.#limits = { ...usualLimits, ...options.limits };
     this.#finder = new MilestoneFinder(options.history);
+    this.#hold = holdOver(join(options.folder, storyFolderName));
     this.#unsubscribe = options.cluster.subscribe((event) => {
       if (!isWork(event)) return;
       this.#firstWork ??= event.seq;
@@ -137,15 +146,29 @@ export class StoryKeeper {
   }
 
   #inTurn(step: () => Promise<void>): Promise<void> {
-    this.#writing = this.#writing
-      .then(() => (this.#isEnded ? undefined : step()))
-      .catch((error: unknown) => {
-        // The file was deleted during the write. The next write begins it again.
-        if (isAbsence(error)) return;
-        this.#end();
-        this.#options.failed(error);
-      });
-    return this.#writing;
+    return (this.#writing = this.#writing.then(() => this.#patiently(step)));
+  }
+
+  async #patiently(step: () => Promise<void>): Promise<void> {
+    for (let tries = 0; !this.#isEnded; tries++) {
+      try {
+        return await step();
+      } catch (error) {
+        if (this.#part !== undefined) this.#part.isTorn = true;
+        const wait = retryMillis[tries];
+        if (wait !== undefined) await timers.setTimeout(wait);
+        else {
+          this.#end();
+          this.#options.failed(error);
+        }
+      }
+    }
+  }
+
+  /** Ends if another process has taken the folder. The cluster tells the user of that. */
+  async #mayWrite(): Promise<boolean> {
+    await this.#hold?.confirm()?.catch(() => this.#end());
+    return !this.#isEnded;
   }
 
   #end(): void {
@@ -160,7 +183,7 @@ export class StoryKeeper {
     this.#look();
     const lastWork = this.#lastWork;
     const end = Math.min(this.#seen, lastWork + margin);
-    while (!this.#isEnded && this.#firstWork !== undefined && this.#firstWork < end) {
+    while (this.#firstWork !== undefined && this.#firstWork < end && (await this.#mayWrite())) {
       const part = this.#part;
       if (part !== undefined && this.#canTake(part, this.#firstWork)) {
         await this.#append(part, end);
@@ -178,8 +201,13 @@ export class StoryKeeper {
     const [part, name] = [this.#part, this.#name];
     if (part === undefined || name === undefined) return;
     const found = await find(lstat(part.path));
-    if (found.kind === "found" && found.value.size === part.bytes) return;
+    if (found.kind === "found" && found.value.size === part.bytes && !part.isTorn) return;
     this.#part = undefined;
+    // The file has moments that the history has forgotten. It stays, and the next part follows it.
+    if (found.kind === "found" && this.#options.history.start.seq > part.from) {
+      this.#hasSkipped = true;
+      return;
+    }
     this.#name = { ...name, part: name.part - 1 };
     this.#hasSkipped = part.isAfterGap;
     this.#done = part.from;
@@ -288,7 +316,7 @@ export class StoryKeeper {
 
   async #note(note: PartNote): Promise<void> {
     const part = this.#part;
-    if (part === undefined) return;
+    if (part === undefined || !(await this.#mayWrite())) return;
     const file = await openRegular(part.path, "append");
     try {
       await writeAtEnd(file, linesOf([note]));

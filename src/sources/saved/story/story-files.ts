@@ -56,7 +56,9 @@ export function storyAmong<File extends StoredFile>(
   files: readonly File[],
   cluster: string | undefined,
 ): readonly StoryFile<File>[] {
-  const byName = new Map(files.map((file) => [file.name, file]));
+  // A part only grows. So of several copies, such as those in a backup, the largest is the newest.
+  const bySize = files.toSorted((one, other) => one.bytes - other.bytes);
+  const byName = new Map(bySize.map((file) => [file.name, file]));
   const parts = [...byName.values()].flatMap((file) => {
     const named = partNamed(file.name);
     return named === undefined ? [] : [{ ...file, ...named }];

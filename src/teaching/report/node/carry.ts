@@ -9,6 +9,7 @@ import {
   lackHtml,
   lineEndsIn,
   milestonesIn,
+  partNamed,
   partsToDrop,
   type CarriedFile,
   type OpenedPart,
@@ -71,7 +72,6 @@ export async function carry(
   };
 }
 
-/** Null if the files need more than `room` characters, or if a reader would refuse them. */
 /** Packs the parts that fit, at least those with the milestones or none. Open Run shows the first of them. */
 async function packedStory(parts: readonly OpenedPart[], room: number): Promise<readonly string[]> {
   const all = [];
@@ -89,7 +89,7 @@ async function packedStory(parts: readonly OpenedPart[], room: number): Promise<
   return lengthOf(elements) > room ? [] : elements;
 }
 
-/** Null if the files need more than `room` characters. */
+/** Null if the files need more than `room` characters, or if a reader would refuse them. */
 async function packed(
   files: ReadonlyMap<string, string>,
   room: number,
@@ -110,10 +110,13 @@ function lengthOf(elements: readonly string[]): number {
   return elements.reduce((sum, { length }) => sum + length, 0);
 }
 
-/** Whether the run and the node output in a new report go on from those in an old one. */
+/** Whether the runs and the node output in a new report go on from those in an old one. */
 export async function continues(html: string, old: string): Promise<boolean> {
   const files = carriedFiles(Buffer.from(html));
-  for (const before of carriedFiles(Buffer.from(old))) {
+  const oldFiles = carriedFiles(Buffer.from(old));
+  const reached = new Set(await milestonesOf(files));
+  if (!(await milestonesOf(oldFiles)).every((each) => reached.has(each))) return false;
+  for (const before of oldFiles) {
     const { name } = before;
     if (name !== carriedRun && kindOf(name) !== "nodeOutput") continue;
     const now = files.find((each) => each.name === name);
@@ -124,6 +127,18 @@ export async function continues(html: string, old: string): Promise<boolean> {
     if (!parts.every((part) => later.includes(part))) return false;
   }
   return true;
+}
+
+/** The milestones in the carried parts of a story, each with its cluster. */
+async function milestonesOf(files: readonly CarriedFile[]): Promise<readonly string[]> {
+  const found: string[] = [];
+  for (const file of files) {
+    const cluster = partNamed(file.name)?.cluster;
+    if (cluster === undefined) continue;
+    const content = Buffer.from((await textOf(file)) ?? "");
+    found.push(...milestonesIn(content).map((milestone) => `${cluster} ${milestone}`));
+  }
+  return found;
 }
 
 /** Whether a new report has all the moves and answers that an old one carries. */

@@ -1,6 +1,8 @@
 import assert from "node:assert/strict";
 import {
   copyFile,
+  cp,
+  mkdir,
   readdir,
   readFile,
   rename,
@@ -12,6 +14,7 @@ import {
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
+import { nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
@@ -19,7 +22,7 @@ import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
 import { storyIn } from "../../../../src/sources/saved/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission } from "../../../../src/teaching/marking/index.ts";
-import { carry } from "../../../../src/teaching/report/node/carry.ts";
+import { carry, continues } from "../../../../src/teaching/report/node/carry.ts";
 import { toHtml } from "../../../../src/teaching/report/to-html.ts";
 import { timeText } from "../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
@@ -188,8 +191,7 @@ test("runs that are deleted while the cluster runs are written again", async (co
 test("starting over takes the runs away, and those of another cluster never count", async (context) => {
   const lab = await Sittings.open(context, 7);
   await lab.start();
-  await lab.run(500, { kind: "partition", groups: [["n1"], ["n2", "n3"]] });
-  await lab.run(500, { kind: "healAll" });
+  await partitionAndHeal(lab);
   await lab.stop();
   assert.equal((await pointsOf(lab))["partition"], 2);
   const [part = ""] = await partsOf(lab);
@@ -198,6 +200,77 @@ test("starting over takes the runs away, and those of another cluster never coun
   assert.equal((await pointsOf(lab))["partition"], 0);
   await moveToEarlier(lab.folder);
   assert(!(await readdir(lab.folder)).includes("kept-runs"));
+});
+
+async function partitionAndHeal(lab: Sittings): Promise<void> {
+  await lab.run(500, { kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+  await lab.run(500, { kind: "healAll" });
+}
+
+test("nothing is written into a folder that another process has taken", async (context) => {
+  const lab = await Sittings.open(context, 10);
+  let isLost = false;
+  const confirm = () => (isLost ? Promise.reject(new Error("lost")) : undefined);
+  setHold(lab.folder, { confirm, look: async () => confirm(), told: nobodyListens });
+  context.after(() => setHold(lab.folder, undefined));
+  await lab.start();
+  await lab.elect();
+  const sizes = async () => (await storyIn(lab.folder)).map(({ bytes }) => bytes);
+  const before = await sizes();
+  isLost = true;
+  await partitionAndHeal(lab);
+  await lab.stop();
+  assert.deepEqual(await sizes(), before);
+});
+
+test("a write that fails once loses nothing", async (context) => {
+  const lab = await Sittings.open(context, 11);
+  let failures = 0;
+  // The keeper asks the hold before each write, so this makes a write fail.
+  const confirm = () => (failures-- > 0 ? assert.fail("the file is busy") : undefined);
+  setHold(lab.folder, { confirm, look: async () => {}, told: nobodyListens });
+  context.after(() => setHold(lab.folder, undefined));
+  await lab.start();
+  await lab.elect();
+  failures = 1;
+  await partitionAndHeal(lab);
+  await lab.stop();
+  assert(failures < 0);
+  assert.equal((await pointsOf(lab))["partition"], 2);
+  assert.doesNotMatch((await lab.report()).text, /missing|not kept/);
+});
+
+test("an older copy of the runs in a backup takes no points away", async (context) => {
+  const lab = await Sittings.open(context, 12);
+  await lab.start();
+  await lab.elect();
+  for (const name of ["a-backup", "z-backup"]) {
+    await mkdir(join(lab.folder, name));
+    await cp(join(lab.folder, "kept-runs"), join(lab.folder, name), { recursive: true });
+  }
+  await partitionAndHeal(lab);
+  await lab.stop();
+  assert.equal((await pointsOf(lab))["partition"], 2);
+});
+
+test("a report does not go on from one whose partition it lacks", async (context) => {
+  const lab = await Sittings.open(context, 13);
+  const page = async () => {
+    const { source, story, report } = await lab.report();
+    const { elements } = await carry({ ...source.originals, parts: story.parts }, inEnglish);
+    return toHtml(report, elements);
+  };
+  await lab.start();
+  await partitionAndHeal(lab);
+  await lab.stop();
+  const old = await page();
+  const [first = ""] = await partsOf(lab);
+  await lab.start();
+  await lab.elect();
+  await lab.stop();
+  assert(await continues(await page(), old));
+  await rm(first);
+  assert(!(await continues(await page(), old)));
 });
 
 /** Plays random sittings. Answers whether a file was lost or torn. */

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
+import { drawsFewer } from "../support/drawn.ts";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -12,8 +13,8 @@ import type { PreviewTheme } from "./themes.ts";
 
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
 const wide = [[1400, 900]] as const;
-const allSizes = [[400, 800], [800, 900], [1000, 800], ...wide] as const;
 const ends = [[400, 800], ...wide] as const;
+const allSizes = drawsFewer ? ends : ([[400, 800], [800, 900], [1000, 800], ...wide] as const);
 interface Look {
   readonly sample: string;
   readonly selection?: Selection;

@@ -45,12 +45,14 @@ const forTest = [
   nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),
   nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
   {
-    ...nodeTests("recorder", "timed", ["--test-concurrency=2", ...testsBelow("test/recorder")]),
+    ...nodeTests("recorder", "timed", ["--test-concurrency=1", ...testsBelow("test/recorder")]),
     needs: ["go"],
+    sharing: "besideWindow",
   },
   {
     ...nodeTests("own-nodes", "timed", ["--test-concurrency=2", ...testsBelow("test/own-nodes")]),
     needs: ["python"],
+    sharing: "besideWindow",
   },
   inVsCode("vscode", "newest", { hasRecordings: true }),
   journey("journey", "newest", testsBelow("test/window")),
@@ -59,7 +61,7 @@ const forTest = [
     "--test-name-pattern=^by clicks: a leader, its crash",
     "test/window/journey.test.ts",
   ]),
-  onWindows("windows:short", ["--short"]),
+  { ...onWindows("windows:short", ["--short"]), sharing: "besideWindow" },
   { ...script("package"), kind: "timed", after: ["build"] },
   {
     ...inVsCode("packaged", "newest", { flags: ["--vsix"] }),
@@ -82,9 +84,10 @@ const forTest = [
  */
 const forRelease = [
   {
-    ...nodeTests("series", "timed", ["--test-concurrency=2", ...testsWithSeries()]),
+    ...nodeTests("series", "timed", ["--test-concurrency=1", ...testsWithSeries()]),
     environment: { RAFT_LAB_TESTS: "whole" },
-    needs: ["go"],
+    needs: ["go", "chromium", "server newest"],
+    after: ["build"],
   },
   seeds("seeds:1000", 1000),
   {
@@ -176,9 +179,11 @@ function seeds(name, count) {
  * @returns {Stage}
  */
 function journey(name, version, parameters) {
+  const tests = nodeTests(name, "timed", ["--test-concurrency=1", ...parameters]);
   return {
-    ...nodeTests(name, "timed", ["--test-concurrency=1", ...parameters]),
-    environment: { RAFT_LAB_VSCODE_VERSION: version },
+    ...tests,
+    sharing: "window",
+    environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },
     needs: ["chromium", `server ${version}`, "go", "python"],
     after: ["build"],
   };
@@ -198,6 +203,7 @@ function inVsCode(name, version, { flags = [], hasRecordings = false }) {
   return {
     name,
     kind: "timed",
+    sharing: "window",
     command: ["node", "test/vscode/run.ts", "--version", version, ...flags],
     report: `${version}.json`,
     needs: [

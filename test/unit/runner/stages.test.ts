@@ -40,13 +40,14 @@ test("a release runs the stages of npm test and eight more, which can also run a
 });
 
 test("a series that npm test cuts short runs whole in a release", () => {
-  const [short, whole] = [chosenStages(["unit:pure"]), chosenStages(["series"])];
-  const file = "test/unit/hunt/seeds.test.ts";
-  assert(filesIn(short).includes(file) && filesIn(whole).includes(file));
-  assert.deepEqual(
-    [...short, ...whole].map(({ environment }) => environment?.["RAFT_LAB_TESTS"]),
-    ["fewer", "whole"],
-  );
+  const modesOf = (file: string, choice: "test" | "added") =>
+    chosenStages(choice)
+      .filter(({ command }) => command.includes(file))
+      .map(({ environment }) => environment?.["RAFT_LAB_TESTS"]);
+  for (const file of ["test/unit/hunt/seeds.test.ts", "test/window/sittings.test.ts"]) {
+    assert.deepEqual(modesOf(file, "test"), ["fewer"], file);
+    assert(modesOf(file, "added").includes("whole"), file);
+  }
 });
 
 test("a stage that is named runs with the stages that it needs, and with no other", () => {

@@ -37,7 +37,7 @@ export const storedAs: Readonly<
 
 /** The oldest version of the format that can hold the run. A run in virtual time has newer events. */
 export function versionFor(about: About): number {
-  return about.kind === "recording" && about.seed !== undefined ? 3 : storedAs[about.kind].version;
+  return about.kind === "recording" && about.seed !== undefined ? 4 : storedAs[about.kind].version;
 }
 
 /** The seed of a simulation; null for other runs, and if a saved run does not have it. */

@@ -14,9 +14,10 @@ import { versionFor } from "./about.ts";
 // event. In version 2, a line can also have another record (schema-records.ts): for example what the
 // trace is about, or a later moment than event 0 at which it begins. A long record takes several lines
 // (records.ts). Version 3 adds runs that were read from logs, tests in virtual time with their prints
-// and variables, and runs of a student's own nodes.
+// and variables, and runs of a student's own nodes. Version 4 adds to a test in virtual time the lines of
+// the student's code that ran.
 
-const version = 3;
+const version = 4;
 
 /** The first line of a trace that has only events. Every release can read such a trace. */
 export const traceHeader = `{"rafttrace":1}`;

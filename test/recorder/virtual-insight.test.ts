@@ -160,7 +160,7 @@ test("a diagnosis quotes the variables that it is about", async () => {
 test("a saved run has the prints, the variables and the seed", async () => {
   const path = join(root, "run.rafttrace");
   await saveRun(seen.run.history, path, aboutOf(seen.run));
-  assert((await readFile(path, "utf8")).startsWith('{"rafttrace":3}\n'));
+  assert((await readFile(path, "utf8")).startsWith('{"rafttrace":4}\n'));
   const opened = await openRun(path);
   assert(opened.kind === "run" && opened.problem === null);
   const about = { kind: "recording", test: seed.test, seed: seedText(seed) };

@@ -230,11 +230,11 @@ test("an event that comes again or too late is a problem and not read", () => {
 });
 
 test("a trace of another version is not read", () => {
-  for (const version of [0, 4]) {
+  for (const version of [0, 5]) {
     const decoded = decodeTrace(`{"rafttrace":${version},"more":[]}\n${woke(0)}\nwhatever\n`);
     assert.deepEqual(decoded.events, []);
     assert.deepEqual(problems(decoded), [
-      `1: a trace of version ${version}, and this version of Raft Lab reads 1 to 3`,
+      `1: a trace of version ${version}, and this version of Raft Lab reads 1 to 4`,
     ]);
   }
 });

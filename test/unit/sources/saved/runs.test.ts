@@ -133,8 +133,8 @@ test("a file that holds no run is refused with a sentence", async (context) => {
     "foreign: Line 1 does not begin a run that Raft Lab has saved.",
   );
   assert.equal(
-    await refusal(path, '{"rafttrace":4}\n{"kind":"better"}\n'),
-    "newer: Line 1 begins a trace of version 4, and this version of Raft Lab reads 1 to 3.",
+    await refusal(path, '{"rafttrace":5}\n{"kind":"better"}\n'),
+    "newer: Line 1 begins a trace of version 5, and this version of Raft Lab reads 1 to 4.",
   );
   assert.equal(await refusal(path, '{"rafttrace":2}\n'), "empty: The file contains no events.");
   assert.match(

@@ -41,7 +41,10 @@ const loadOtherBundles: Plugin = {
   },
 };
 
-/** Puts our files of Go and Python into each bundle that reads them, so that a bundle stays one file. */
+/**
+ * Puts our files of Go and Python, and the parser for Go, into each bundle that reads them, so that a bundle
+ * stays one file.
+ */
 const holdForeignCode: Plugin = {
   name: "hold-foreign-code",
   setup(setup) {
@@ -59,6 +62,19 @@ const holdForeignCode: Plugin = {
     setup.onLoad({ filter: /[/\\]raftos[/\\]shim-text\.ts$/ }, async ({ path }) => {
       const text = await readFile(join(dirname(path), "sitecustomize.py"), "utf8");
       return inPlaceOf(path, `export const shimText = async () => ${JSON.stringify(text)};`);
+    });
+    setup.onLoad({ filter: /[/\\]lab[/\\]parser-code\.ts$/ }, ({ path }) => {
+      const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";
+        import grammar from "tree-sitter-go/tree-sitter-go.wasm";
+        export const parserCode = async () => ({ runtime, grammar });`;
+      return inPlaceOf(path, contents);
+    });
+    setup.onLoad({ filter: /\.wasm$/ }, async ({ path }) => {
+      return { contents: await readFile(path), loader: "binary" };
+    });
+    // The entry for `import` needs import.meta, which our bundles do not have.
+    setup.onResolve({ filter: /^web-tree-sitter$/ }, () => {
+      return { path: join(root, "node_modules/web-tree-sitter/web-tree-sitter.cjs") };
     });
   },
 };

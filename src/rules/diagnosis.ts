@@ -3,8 +3,10 @@ import type { ExportedFinding, SourcePlace } from "./finding.ts";
 /** Why a test of an observed program has failed. It is plain data, and every view shows the same one. */
 export interface Diagnosis {
   readonly test: string;
-  /** What went wrong first; null if no finding explains the failure. */
+  /** What has stopped the test; null if no finding explains the failure. */
   readonly cause: Cause | null;
+  /** Another mistake that came before, and its moment. It may or may not have led to the failure. */
+  readonly earlier?: (Cause & { readonly seq: number }) | undefined;
   /** The moment that shows the cause, else the first finding, else the end of the test, as a number of events. */
   readonly seq: number;
   /** Why the test failed in the tester's words; empty if the tester gave no reason. */

@@ -13,22 +13,23 @@ const sourcePlaceSchema = v.object({
   code: v.string(),
 });
 
+const causeSchema = v.object({
+  check: v.string(),
+  text: v.string(),
+  isHint: v.boolean(),
+  section: v.string(),
+  method: v.nullable(v.string()),
+  node: v.nullable(countSchema),
+  seconds: v.number(),
+  repeats: countSchema,
+  places: list(sourcePlaceSchema),
+});
+
 /** A `Diagnosis`, as a saved run stores it. */
 const diagnosisSchema = v.object({
   test: v.string(),
-  cause: v.nullable(
-    v.object({
-      check: v.string(),
-      text: v.string(),
-      isHint: v.boolean(),
-      section: v.string(),
-      method: v.nullable(v.string()),
-      node: v.nullable(countSchema),
-      seconds: v.number(),
-      repeats: countSchema,
-      places: list(sourcePlaceSchema),
-    }),
-  ),
+  cause: v.nullable(causeSchema),
+  earlier: v.optional(v.object({ ...causeSchema.entries, seq: countSchema })),
   seq: countSchema,
   complaint: v.string(),
   lastEvents: list(v.string()),

@@ -66,7 +66,7 @@ test("record prints the output of go test, then the findings, and returns the ex
   );
   assert.match(
     wrong.out,
-    /\nTestRejoin2B failed\. The first cause:\nerror .*\n {7}.*raft\.go:\d+.*\n(?: {7}.*\n)* {7}The test ended with: config\.go/,
+    /\nTestRejoin2B failed\. The first mistake:\nerror .*\n {7}.*raft\.go:\d+.*\n(?: {7}.*\n)* {7}The test ended with: config\.go/,
   );
   assert.match(wrong.out, / Failed: TestRejoin2B\.\n$/);
   assert.deepEqual(await readdir(folder), []);

@@ -4,6 +4,7 @@ import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./model/facts.ts";
 import { patience } from "./model/recent-past.ts";
 import { observedDetectors } from "./observed-checker.ts";
+import { isAboutSafety } from "./safety.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
 export interface RepeatedFinding {
@@ -76,7 +77,7 @@ export function firstCause(
   const suspects = findings.filter((finding) => canHarm(finding, restarts));
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
-  const ending = highest(proved.filter(hasEndedTest));
+  const ending = endingFault(proved);
   if (ending !== undefined) {
     return earliest(suspects.filter((finding) => leadsToPanic(finding, ending))) ?? ending;
   }
@@ -86,6 +87,17 @@ export function firstCause(
   if (cause !== undefined && leadsTo(cause, effect)) return cause;
   const hint = highest(likely.filter((each) => leadsTo(each, effect)));
   return hint ?? cause ?? (isCause(effect) ? effect : undefined);
+}
+
+/** The panic, hang or data race for which Go has failed the test. */
+export function endingFault(findings: readonly Finding[]): Finding | undefined {
+  return highest(findings.filter((each) => each.certainty === "proved" && hasEndedTest(each)));
+}
+
+/** The hint that says best why the cluster has made no progress. */
+export function stallAmong(findings: readonly Finding[]): Finding | undefined {
+  const stalls = findings.filter((each) => each.certainty === "likely" && !isAboutSafety(each));
+  return causeOfStall([], stalls);
 }
 
 /** No finding shows two leaders or a lost entry, so only a mistake that can stop a cluster explains the test. */

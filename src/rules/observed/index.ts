@@ -31,3 +31,4 @@ export type {
 } from "./model/program-faults.ts";
 export type { LogOf } from "./model/observed-cluster.ts";
 export { isAboutSafety } from "./safety.ts";
+export { twoAnswers } from "./two-answers.ts";

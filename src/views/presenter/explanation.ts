@@ -2,7 +2,14 @@ import { shortened, type Member } from "../../cluster/index.ts";
 import { detailsOf, type Diagnosis, type Finding } from "../../rules/index.ts";
 import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
-import { escapeMarkdown, timeText, causeText, diagnosisText, placeText } from "../wording/index.ts";
+import {
+  escapeMarkdown,
+  timeText,
+  causeText,
+  diagnosisText,
+  earlierLabel,
+  placeText,
+} from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
 import { messageFields, inNames, namesOf, type Words } from "../wording/sentences/index.ts";
@@ -94,7 +101,7 @@ function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History
 
 /** The cause comes before the tester's complaint, which is only its last effect. */
 function diagnosedText(
-  { test: name, cause, complaint, lastEvents }: Diagnosis,
+  { test: name, cause, earlier, complaint, lastEvents }: Diagnosis,
   { test, verdict }: Matter,
   { say }: Words,
 ): readonly string[] {
@@ -104,14 +111,23 @@ function diagnosedText(
       ? say("The test {0} failed.", inLine(name))
       : say("The test {0} failed after {1}.", inLine(name), time);
   const ending = complaint === "" ? [] : [say("The test ended with:"), `> ${inLine(complaint)}`];
+  const second =
+    earlier === undefined
+      ? []
+      : [
+          `**${earlierLabel(earlier, say)}** ${inLine(causeText(earlier, say))}`,
+          ...listOf(earlier.places.map((place) => placeText(place, say))),
+        ];
   if (cause === null) {
-    return [how, `**${say("The cause is not known.")}**`, ...listOf(lastEvents), ...ending];
+    const unknown = `**${say("The cause is not known.")}**`;
+    return [how, unknown, ...listOf(lastEvents), ...ending, ...second];
   }
   const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
   const what = `**${label}** ${inLine(causeText(cause, say) + paper)}`;
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
-  return [how, what, ...listOf(cause.places.map((place) => placeText(place, say))), ...ending];
+  const places = listOf(cause.places.map((place) => placeText(place, say)));
+  return [how, what, ...places, ...ending, ...second];
 }
 
 function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {

@@ -3,20 +3,23 @@ import type { Cause, Diagnosis, SourcePlace } from "../../rules/index.ts";
 import type { Say } from "./say.ts";
 
 /** Says in one line which test has failed, and why. */
-export function diagnosisText({ test, cause }: Diagnosis, say: Say): string {
+export function diagnosisText(diagnosis: Diagnosis, say: Say): string {
+  const { test, cause } = diagnosis;
   if (cause === null) return say("{0} failed, and the cause is not known.", test);
-  return say("{0} failed. {1} {2}", test, causeHeading(cause, say), causeText(cause, say));
+  return say("{0} failed. {1} {2}", test, causeHeading(diagnosis, say), causeText(cause, say));
 }
 
-/** What stands before the cause, after a sentence about its test. */
-export function causeHeading({ isHint }: Cause, say: Say): string {
-  return isHint ? say("The likely cause:") : say("The first cause:");
-}
-
-/** What stands before the cause in a view that names the test already. */
-export function causeLabel({ cause }: Diagnosis, say: Say): string {
+/** What stands before the cause. A broken rule is surely a mistake, but not surely why the test has failed. */
+export function causeHeading({ cause, earlier }: Diagnosis, say: Say): string {
   if (cause === null) return say("The cause is not known.");
-  return cause.isHint ? say("Likely cause:") : say("First cause:");
+  if (earlier === undefined) {
+    return cause.isHint ? say("The likely cause:") : say("The first mistake:");
+  }
+  return cause.isHint ? say("What probably stopped the test:") : say("What stopped the test:");
+}
+
+export function earlierLabel({ isHint }: Cause, say: Say): string {
+  return isHint ? say("Probably an earlier mistake:") : say("An earlier mistake:");
 }
 
 export function causeText({ text, repeats }: Cause, say: Say): string {

@@ -7,9 +7,9 @@ export { unseenText } from "./unseen-text.ts";
 export type { CitedSentence, Outlook } from "./cited-sentence.ts";
 export {
   causeHeading,
-  causeLabel,
   causeText,
   diagnosisText,
+  earlierLabel,
   endingText,
   placeText,
   repeatsText,

@@ -13,6 +13,7 @@ import { shownJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
   diagnosisText,
+  earlierLabel,
   endingText,
   placeText,
   repeatsText,
@@ -29,13 +30,13 @@ export interface ReportedTest {
 type Listed = Omit<Cause, "node"> & { readonly test: string };
 
 /**
- * The text that follows the output of the tests: the findings that are no first cause, the diagnosis of each
+ * The text that follows the output of the tests: the findings that no diagnosis names, the diagnosis of each
  * failed test, and a summary. The end of a long output is read first, so the diagnoses come late.
  */
 export function recordingText(recorded: RecordedTests, chapters: readonly ReportedTest[]): string {
   const { findings, diagnoses, missing, exitCode } = recorded;
   const others = listedFindings(findings, chapters).filter((each) => !isCause(each, diagnoses));
-  const hasCause = diagnoses.some(({ cause }) => cause !== null);
+  const hasCause = diagnoses.some(({ cause, earlier }) => Boolean(cause ?? earlier));
   const lines = [
     ...(hasCause && others.length > 0 ? ["Other findings:"] : []),
     ...others.flatMap((each) => listedLines({ ...each, places: each.places.slice(0, 1) })),
@@ -76,26 +77,33 @@ export function listedFindings(
 }
 
 function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[]): boolean {
-  const { cause } = diagnoses.find((each) => each.test === test) ?? {};
-  return cause?.check === check && cause.places[0]?.line === places[0]?.line;
+  const { cause, earlier } = diagnoses.find((each) => each.test === test) ?? {};
+  return [cause, earlier].some((each) => {
+    return each?.check === check && each.places[0]?.line === places[0]?.line;
+  });
 }
 
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
-  const { test, cause, lastEvents } = diagnosis;
+  const { test, cause, earlier, lastEvents } = diagnosis;
   const complaint = endingText(diagnosis, inEnglish);
   const ending = complaint === undefined ? [] : [indented(complaint)];
+  const second =
+    earlier === undefined
+      ? []
+      : [earlierLabel(earlier, inEnglish), ...listedLines({ ...earlier, test })];
   if (cause === null) {
     const events = lastEvents.length === 0 ? "" : " The last events:";
     return [
       oneLine(diagnosisText(diagnosis, inEnglish)) + events,
       ...lastEvents.map(indented),
       ...ending,
+      ...second,
     ];
   }
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
-  const head = `${oneLine(test)} ${what}. ${causeHeading(cause, inEnglish)}`;
-  return [head, ...listedLines({ ...cause, test }), ...ending];
+  const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
+  return [head, ...listedLines({ ...cause, test }), ...ending, ...second];
 }
 
 export function listedLines(finding: Listed): readonly string[] {

@@ -105,10 +105,10 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
   const others = listedFindings(findings, [])
     .filter(({ check, isHint }) => check !== cause?.check || isHint !== cause.isHint)
     .flatMap(listedLines);
-  if (cause === null) return [others];
+  if (diagnosis === undefined || cause === null) return [others];
   return [
     others.length === 0 ? [] : ["Other findings:", ...others],
-    [causeHeading(cause, inEnglish), ...listedLines({ ...cause, test: "" })],
+    [causeHeading(diagnosis, inEnglish), ...listedLines({ ...cause, test: "" })],
   ];
 }
 

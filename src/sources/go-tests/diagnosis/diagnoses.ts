@@ -1,9 +1,16 @@
-import { book, exportedFinding, type Diagnosis, type Finding } from "../../../rules/index.ts";
+import {
+  book,
+  exportedFinding,
+  type Cause,
+  type Diagnosis,
+  type Finding,
+} from "../../../rules/index.ts";
 import {
   firstCause,
   isOnlyEffect,
   isPanicOnIndex,
   repeatsIn,
+  twoAnswers,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { showsLowIndex } from "./index-origins.ts";
@@ -115,8 +122,10 @@ export class Diagnoses {
       const proved = test.findings.filter(({ certainty }) => certainty === "proved");
       // A hint is the cause only if it explains a panic. Nothing else has failed that it could explain.
       const suspects = proved.some(isPanicOnIndex) ? test.findings : proved;
-      const cause = firstCause(suspects, test.events.restarts) ?? proved[0];
-      return cause === undefined ? [] : [diagnosisOf(test, "", cause)];
+      const answers = twoAnswers(suspects, test.events.restarts, []);
+      const onlyRule = { cause: answers.earlier ?? proved[0], earlier: undefined };
+      const chosen = answers.cause === undefined ? onlyRule : answers;
+      return chosen.cause === undefined ? [] : [diagnosisOf(test, "", chosen)];
     });
   }
 
@@ -189,19 +198,25 @@ function placesOf({ statements }: FoundMistake) {
 function diagnosisOf(
   test: FollowedTest,
   complaint: string,
-  finding = firstCause(test.findings, test.events.restarts),
+  { cause, earlier } = twoAnswers(test.findings, test.events.restarts, complaintsIn(complaint)),
 ): Diagnosis {
-  const { began, events, findings, lastMoment } = test;
-  if (finding === undefined) {
-    const lastEvents = [...events.sentences, ...test.lastQuotes];
-    const wrong = findings.find(({ certainty }) => certainty === "proved");
-    const seq = wrong === undefined ? lastMoment : wrong.at.seq + 1;
-    return { test: began.name, cause: null, seq, complaint, lastEvents };
+  const { began, events, lastMoment } = test;
+  const second = earlier && { earlier: { ...causeOf(earlier, test), seq: earlier.at.seq + 1 } };
+  const known = { test: began.name, ...second, complaint };
+  if (cause !== undefined) {
+    return { ...known, cause: causeOf(cause, test), seq: cause.at.seq + 1, lastEvents: [] };
   }
+  const lastEvents = [...events.sentences, ...test.lastQuotes];
+  const effect = test.findings.find((each) => each.certainty === "proved" && isOnlyEffect(each));
+  const seq = effect === undefined ? lastMoment : effect.at.seq + 1;
+  return { ...known, cause: null, seq, lastEvents };
+}
+
+function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): Cause {
   const { at, code, places = [] } = finding;
   const alike = findings.filter((each) => each.code === code && each !== finding);
-  const quote = test.quotes.get(finding);
-  const cause = {
+  const quote = quotes.get(finding);
+  return {
     ...exportedFinding(finding),
     ...(quote !== undefined && { text: `${finding.text}. ${quote}` }),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
@@ -209,5 +224,4 @@ function diagnosisOf(
     repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,
     places,
   };
-  return { test: began.name, cause, seq: at.seq + 1, complaint, lastEvents: [] };
 }

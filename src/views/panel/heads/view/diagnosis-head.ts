@@ -1,6 +1,13 @@
 import { html, type TemplateResult } from "lit";
 import type { Diagnosis, SourcePlace } from "../../../../rules/index.ts";
-import { causeLabel, causeText, endingText, placeText, type Say } from "../../../wording/index.ts";
+import {
+  causeHeading,
+  causeText,
+  earlierLabel,
+  endingText,
+  placeText,
+  type Say,
+} from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /**
@@ -33,18 +40,25 @@ function diagnosisPart(
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
-  const { test, cause, lastEvents } = diagnosis;
+  const { test, cause, earlier, lastEvents } = diagnosis;
   const ending = endingText(diagnosis, say);
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
   return html`<div class="diagnosis">
     <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
     <div>
       <p class="diagnosis-cause">
-        ${test === title ? null : say("{0} failed.", test)} <b>${causeLabel(diagnosis, say)}</b>
+        ${test === title ? null : say("{0} failed.", test)} <b>${causeHeading(diagnosis, say)}</b>
         ${cause && causeText(cause, say)}
       </p>
       ${cause?.places.map((place) => placeLine(place, say, surroundings))}
       ${ending === undefined ? null : html`<p class="muted">${ending}</p>`}
+      ${
+        earlier &&
+        html`<p class="diagnosis-cause">
+            <b>${earlierLabel(earlier, say)}</b> ${causeText(earlier, say)}
+          </p>
+          ${earlier.places.slice(0, 1).map((place) => placeLine(place, say, surroundings))}`
+      }
       ${
         lastEvents.length === 0
           ? null

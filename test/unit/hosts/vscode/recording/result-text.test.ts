@@ -40,7 +40,7 @@ test("the user is told about a broken rule even if the test has passed", () => {
 
 test("a failed test is told with its diagnosis, whatever else was found", () => {
   assert.deepEqual(said({ findings: [finding], exitCode: 1, diagnoses: [diagnosis] }), [
-    "TestReElection3A failed. The first cause: node 2 votes twice (and at least 4 more times) (probably at raft.go:12, in RequestVote) | Show Problems | Explain",
+    "TestReElection3A failed. The first mistake: node 2 votes twice (and at least 4 more times) (probably at raft.go:12, in RequestVote) | Show Problems | Explain",
   ]);
   assert.deepEqual(said({ exitCode: 1, run: 7, diagnoses: [undiagnosed, diagnosis] }, true), [
     "In run 7: 2 tests failed. TestBackup3B failed, and the cause is not known. | Show Problems | Explain",

@@ -18,3 +18,4 @@ export {
   type SourcePlace,
 } from "./finding.ts";
 export type { Cause, Diagnosis } from "./diagnosis.ts";
+export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";

@@ -11,6 +11,16 @@ export type {
   SnapshotDigest,
   TesterComplaint,
 } from "./model/facts.ts";
+export type {
+  ClusterReading,
+  Coverage,
+  FactSubject,
+  Exercised,
+  ReadingFact,
+  ReadingName,
+  UnreadMessage,
+} from "./model/readings.ts";
+export { joinCoverage, noCoverage } from "./coverage.ts";
 export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";

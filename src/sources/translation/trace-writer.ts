@@ -123,6 +123,8 @@ export class TraceWriter {
       }
       case "snapshotTaken":
         return this.#states.of(fact.node).log.noteSnapshot(fact.index);
+      case "read":
+      case "unread":
       case "started":
       case "snapshotDeclined":
       case "snapshotSaved":

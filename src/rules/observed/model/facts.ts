@@ -1,6 +1,7 @@
 import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProgramFault } from "./program-faults.ts";
+import type { ReadingFact } from "./readings.ts";
 
 /**
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
@@ -33,6 +34,7 @@ export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
   /** In this order: the call is sent; its handler begins; its handler answers; the caller gets the result. */
   | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
   | ServiceFact
+  | ReadingFact
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
   | {
       readonly kind: "applied";

@@ -1,6 +1,10 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
-import { ObservedChecker, type ProgramFault } from "../../../rules/observed/index.ts";
+import {
+  ObservedChecker,
+  type Coverage,
+  type ProgramFault,
+} from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import {
   TraceWriter,
@@ -97,6 +101,10 @@ export class RecordingReader {
       ...this.#insight.missing,
       ...(this.#isDamaged ? [damage] : []),
     ];
+  }
+
+  get coverage(): Coverage {
+    return this.#rules.coverage;
   }
 
   /** Why the rules have got some saved states without their logs, as sentences for the user. */

@@ -5,7 +5,7 @@ export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
 export { isWrong } from "./request/recording.ts";
-export { failureIn } from "./output/tester-output.ts";
+export { TestFailures, testMarkIn, type TestMark } from "./output/test-failures.ts";
 export type { RecordedTests, RecordOptions } from "./request/recording.ts";
 export {
   recordingSource,

@@ -1,4 +1,4 @@
-import { failureIn } from "../../../sources/go-tests/index.ts";
+import { TestFailures } from "../../../sources/go-tests/index.ts";
 
 /** A place that a line of `go test` names, such as `config.go:602`; `line` counts from 1. */
 export interface NamedPlace {
@@ -25,8 +25,12 @@ const lastLines = 20;
  */
 export function failureOf(test: string, output: string): string {
   const told = output.trimEnd();
-  const failure = failureIn(told, test);
-  return (failure.length === 0 ? told.split(/\r?\n/).slice(-lastLines) : failure).join("\n");
+  const failures = new TestFailures();
+  failures.add(`${told}\n`);
+  const failure = failures.all.get(test);
+  if (failure === undefined) return told.split(/\r?\n/).slice(-lastLines).join("\n");
+  const { head, fatal, logged } = failure;
+  return [head, ...(fatal === undefined ? [] : [fatal]), ...logged].join("\n");
 }
 
 /** Hands on text as whole lines, even if it arrives in pieces. */

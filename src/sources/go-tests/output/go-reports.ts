@@ -1,4 +1,5 @@
 import { framesIn, goroutineHead, type StackFrame } from "./goroutines.ts";
+import { testMarkIn } from "./test-failures.ts";
 
 /** What Go's runtime has printed about a fault of the program. */
 export type GoReport =
@@ -59,8 +60,8 @@ export class GoReports {
   }
 
   #take(line: string): void {
-    const failed = /^--- FAIL: (\w+)/.exec(line)?.[1];
-    if (failed !== undefined) for (const each of this.#found) each.test ??= failed;
+    const mark = testMarkIn(line);
+    if (mark?.kind === "failed") for (const each of this.#found) each.test ??= mark.test;
     const type = /labgob error: lower-case field \S{1,100} of (\w{1,100}) /.exec(line)?.[1];
     if (type !== undefined && this.#lowerCase.size < mostLowerCase) this.#lowerCase.add(type);
     this.#readRace(line);

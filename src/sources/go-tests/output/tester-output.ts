@@ -1,21 +1,11 @@
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
-import { standstillIn } from "./standstill.ts";
+import { goroutineHead } from "./goroutines.ts";
+import { standstillIn, type Standstill } from "./standstill.ts";
+import { TestFailures, testMarkIn } from "./test-failures.ts";
 
-/** We keep only the last characters of the output, at least this many. The tester's reasons are at the end. */
+/** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
 const keptLength = 64 * 1024;
 const longestVerdict = 500;
-
-/**
- * The line in which Go says that a test failed, and the lines below it about that test; empty if Go does
- * not say so.
- */
-export function failureIn(output: string, test: string): readonly string[] {
-  const lines = output.split(/\r?\n/);
-  const at = lines.findIndex((line) => line.trimStart().startsWith(`--- FAIL: ${test} `));
-  if (at === -1) return [];
-  const end = lines.findIndex((line, place) => place > at && !/^[ \t]/.test(line));
-  return lines.slice(at, end === -1 ? lines.length : end);
-}
 
 /** The complaints of the lab's tester in its verdict on a test. */
 export function complaintsIn(verdict: string): readonly TesterComplaint[] {
@@ -69,42 +59,31 @@ function lastThatFit(lines: readonly string[]): readonly string[] {
 /** Keeps the output of `go test`, and finds in it why a test failed. */
 export class TesterOutput {
   #text = "";
-  /** The verdict on each failed test. It stays when the student's prints push it out of the text. */
-  readonly #verdicts = new Map<string, string>();
+  readonly #failures = new TestFailures();
 
   add(text: string): void {
+    this.#failures.add(text);
     this.#text += text;
-    if (this.#text.length < 2 * keptLength) return;
-    for (const test of this.#failedInText) this.#verdicts.set(test, this.verdictOf(test) ?? "");
-    this.#text = this.#text.slice(-keptLength);
+    if (this.#text.length >= 2 * keptLength) this.#text = this.#text.slice(-keptLength);
   }
 
   /** The names of the tests that have failed, according to Go. */
   get failed(): ReadonlySet<string> {
-    return new Set([...this.#verdicts.keys(), ...this.#failedInText]);
-  }
-
-  get #failedInText(): readonly string[] {
-    return [...this.#text.matchAll(/^--- FAIL: (\w+)/gm)].map(([, name = ""]) => name);
+    return new Set(this.#failures.all.keys());
   }
 
   /** Why the test failed, in the tester's words; undefined if these have not been printed yet. */
   verdictOf(test: string): string | undefined {
-    const [kept, now] = [this.#verdicts.get(test), this.#verdictInText(test)];
-    // Either of them may have been cut.
-    return (now?.length ?? -1) > (kept?.length ?? -1) ? now : kept;
+    const failure = this.#failures.all.get(test);
+    if (failure === undefined) return undefined;
+    const told = failure.logged.map((line) => line.trim());
+    const reasons = failure.fatal === undefined ? lastThatFit(told) : [failure.fatal, ...told];
+    return reasons.join("\n").slice(0, longestVerdict);
   }
 
-  #verdictInText(test: string): string | undefined {
-    const [first, ...lines] = failureIn(this.#text, test);
-    if (first === undefined) return undefined;
-    const told = lines.map((line) => line.trim());
-    const begin = this.#text.indexOf(first);
-    // Since 2025 the tester prints its reason before Go prints that the test failed.
-    const before = Math.max(this.#text.lastIndexOf("\n--- FAIL: ", begin - 2), 0);
-    const fatal = [...this.#text.slice(before, begin).matchAll(/^Fatal: (.*)$/gm)].at(-1)?.[1];
-    const reasons = fatal === undefined ? lastThatFit(told) : [fatal, ...told];
-    return reasons.join("\n").slice(0, longestVerdict);
+  /** Why virtual time has ended the program; undefined if it has not. */
+  get standstill(): Standstill | undefined {
+    return standstillIn(this.#lastLines);
   }
 
   /**
@@ -112,16 +91,29 @@ export class TesterOutput {
    * panic, or why virtual time has ended it.
    */
   get lastWords(): string {
-    const lines = this.#text.split("\n").filter((line) => {
-      return line !== "" && !/^(?:exit status|FAIL|ok)\b/.test(line);
-    });
-    const standstill = standstillIn(lines);
-    if (standstill !== undefined) return standstill.words.slice(0, longestVerdict);
-    const panic = lines.findIndex((line) => /^(?:panic|fatal error):/.test(line));
-    return (panic === -1 ? lines.slice(-1) : lines.slice(panic, panic + 1))
-      .join("\n")
-      .slice(0, longestVerdict);
+    const lines = this.#lastLines;
+    const words = this.standstill?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
+    return words.slice(0, longestVerdict);
   }
+
+  get #lastLines(): readonly string[] {
+    return this.#text.split("\n").filter((line) => {
+      const isOfGo =
+        /^(?:exit status|FAIL|ok)\b/.test(line) || testMarkIn(line)?.kind === "running";
+      return line !== "" && !isOfGo;
+    });
+  }
+}
+
+/** After a print without a line end, a panic begins within a line. Only its stack tells it from a print. */
+function panicIn(lines: readonly string[]): string | undefined {
+  for (const [at, line] of lines.entries()) {
+    const begin = line.search(/(?:panic|fatal error):/);
+    if (begin === -1) continue;
+    const hasStack = lines.slice(at + 1, at + 4).some((next) => goroutineHead(next) !== undefined);
+    if (begin === 0 || hasStack) return line.slice(begin);
+  }
+  return undefined;
 }
 
 /** Students who rename a variable often change the tester's words with it, so case does not matter. */

@@ -81,3 +81,33 @@ test("the last words of a test that virtual time has ended are the reason, and n
   output.add("lab/raft.(*Raft).Start(0xc000)\n\t/lab/raft/raft.go:292 +0x1d\n\nexit status 2\n");
   assert.equal(output.lastWords, "deadlock: the test has waited for 35 s");
 });
+
+test("a print without a line end hides neither a failure nor its reason", () => {
+  const output = outputOf(
+    "node 1 votes--- FAIL: TestCount2B (1.00s)\n    config.go:9: too many RPCs\n",
+    ".".repeat(10_000),
+    "Fatal: one(99) failed to reach agreement\n",
+    `${".".repeat(10_000)}--- FAIL: TestRPCBytes3B (10.04s)\n`,
+  );
+  assert.deepEqual([...output.failed], ["TestCount2B", "TestRPCBytes3B"]);
+  assert.equal(output.verdictOf("TestCount2B"), "config.go:9: too many RPCs");
+  assert.equal(output.verdictOf("TestRPCBytes3B"), "one(99) failed to reach agreement");
+});
+
+test("a print without a line end does not hide a panic, and a print about a panic is none", () => {
+  const stack = "\n\ngoroutine 7 [running]:\nmain.main()\nexit status 2\n";
+  assert.equal(outputOf(`node 1 votespanic: no log${stack}`).lastWords, "panic: no log");
+  assert.equal(outputOf("no panic: all is well\napply error\n").lastWords, "apply error");
+});
+
+test("with -v, the reason is what the test has logged before Go says that it failed", () => {
+  const output = outputOf(
+    "=== RUN   TestA\n    config.go:5: fine\n--- PASS: TestA (1.00s)\n=== RUN   TestB\n",
+    "node 1 votes    config.go:9: too many RPCs\n        for 10 entries\n",
+    "12:00:00 raft.go:7: killed\n  ... so is node 2\n".repeat(5000),
+    "--- FAIL: TestB (2.00s)\n    a print\n=== RUN   TestC\n--- FAIL: TestC (0.00s)\n",
+  );
+  assert.deepEqual([...output.failed], ["TestB", "TestC"]);
+  assert.equal(output.verdictOf("TestB"), "config.go:9: too many RPCs\nfor 10 entries");
+  assert.equal(output.verdictOf("TestC"), "");
+});

@@ -77,7 +77,8 @@ async function inRealTime(
   into: RunInput,
   signal: AbortSignal,
 ): Promise<TestsResult | undefined> {
-  const tests = { folder, go, group, isRace, run };
+  // The marks of `-v` show to which test a line of the output belongs.
+  const tests = { folder, go, group, isRace, run, isVerbose: true };
   if (repeat !== null)
     return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, tell, into);
   const onOutput = (text: string) => tell({ kind: "output", text });

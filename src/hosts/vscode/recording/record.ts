@@ -57,7 +57,7 @@ export async function record(
 ): Promise<TestRecorded | undefined> {
   const { extension, problems, testRun, signal, tell } = recorder;
   const { tests, isRace, repeat, search, seed, go, group } = order;
-  const report = await TestReport.of(testRun, tests);
+  const report = await TestReport.of(testRun, tests, isPlain(order));
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
   const source = inThread<RecordingNews, TestsResult | undefined>(
@@ -94,8 +94,8 @@ export async function record(
     clearTimeout(building);
     show.end(told?.exitCode ?? null);
   }
-  for (const text of told?.missing ?? []) report.remark(text);
   await report.end(told ?? null);
+  for (const text of told?.missing ?? []) report.remark(text);
   await problems.diagnose(told?.diagnoses ?? [], tests, run);
   return told;
 }
@@ -104,7 +104,10 @@ function hear(news: RecordingNews, report: TestReport, { tell, progress }: Recor
   if (news.kind === "output") return report.print(news.text);
   if (news.kind === "passed") return tell(l10n.t("{0} runs passed", news.runs));
   if (news.kind === "notice") report.remark(news.notice.text);
-  if (news.kind === "seed") report.remark(l10n.t("This is seed {0}.", seedText(news.seed)));
+  if (news.kind === "seed") {
+    report.enter(news.seed.test);
+    report.remark(l10n.t("This is seed {0}.", seedText(news.seed)));
+  }
   progress.hear(news);
 }
 

@@ -1,6 +1,6 @@
 import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { TestsResult } from "../../../sources/go-tests/index.ts";
+import { testMarkIn, type TestMark, type TestsResult } from "../../../sources/go-tests/index.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import { failureOf, WholeLines, failurePlaceIn } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
@@ -12,25 +12,53 @@ import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
 /** How many characters of the output are kept to find out why a test failed. */
 const mostLookedAt = 100_000;
 
+type Ending = Exclude<TestMark, { readonly kind: "running" }>;
+
 /** Reports the tests of one `go test` to the Test Explorer. */
 export class TestReport {
   readonly #run: TestRun;
   readonly #tests: readonly LabTest[];
   readonly #files: ReadonlyMap<string, Uri>;
-  readonly #lines = new WholeLines((line) => this.#print(line));
+  readonly #lines = new WholeLines((line) => this.#take(line));
+  readonly #isOnce: boolean;
+  readonly #begun = new Set<string>();
+  readonly #endings = new Map<string, Ending>();
+  /** The test to which the output belongs. */
+  #current: LabTest | undefined;
   #output = "";
 
-  private constructor(run: TestRun, tests: readonly LabTest[], files: ReadonlyMap<string, Uri>) {
+  private constructor(
+    run: TestRun,
+    tests: readonly LabTest[],
+    files: ReadonlyMap<string, Uri>,
+    isOnce: boolean,
+  ) {
     this.#run = run;
     this.#tests = tests;
     this.#files = files;
-    for (const { item } of tests) run.started(item);
+    this.#isOnce = isOnce;
+    for (const { item } of tests) {
+      if (isOnce) run.enqueued(item);
+      else run.started(item);
+    }
   }
 
-  static async of(run: TestRun, tests: readonly LabTest[]): Promise<TestReport> {
+  /**
+   * `isOnce` if the tests run once, one after the other. In a search or a repetition they take turns, so all of
+   * them are running until the end.
+   */
+  static async of(run: TestRun, tests: readonly LabTest[], isOnce: boolean): Promise<TestReport> {
     const folder = tests[0]?.lab.uri;
     const files = folder === undefined ? [] : await goFilesOf(folder);
-    return new TestReport(run, tests, new Map(files.map(({ name, uri }) => [name, uri])));
+    return new TestReport(run, tests, new Map(files.map(({ name, uri }) => [name, uri])), isOnce);
+  }
+
+  /** The output that follows belongs to this test. */
+  enter(name: string): void {
+    this.#current = this.#tests.find((each) => each.name === name);
+    if (this.#current === undefined || this.#begun.has(name)) return;
+    this.#begun.add(name);
+    if (this.#isOnce) this.#run.started(this.#current.item);
   }
 
   /** Takes the output of `go test`. */
@@ -48,28 +76,60 @@ export class TestReport {
   /** `result` is null if the tests were stopped. */
   async end(result: TestsResult | null): Promise<void> {
     this.#lines.end();
+    this.#current = undefined;
     for (const test of this.#tests) {
-      if (result === null || !isJudged(test.name, result)) this.#run.skipped(test.item);
-      else await this.#judge(test, result);
+      if (result === null) this.#stop(test);
+      else if (isJudged(test.name, result)) await this.#judge(test, result);
+      else this.#run.skipped(test.item);
     }
+  }
+
+  #take(line: string): void {
+    const mark = testMarkIn(line);
+    if (mark?.kind === "running") this.enter(mark.test);
+    this.#print(line);
+    if (mark === undefined || mark.kind === "running") return;
+    this.#endings.set(mark.test, mark);
+    const item = this.#tests.find(({ name }) => name === mark.test)?.item;
+    // The complaint or a panic may follow a failure.
+    if (mark.kind !== "failed") this.#current = undefined;
+    if (!this.#isOnce || item === undefined) return;
+    // The message comes with the diagnosis, after the last test.
+    if (mark.kind === "failed") this.#run.failed(item, [], mark.millis);
+    else if (mark.kind === "passed") this.#run.passed(item, mark.millis);
+    else this.#run.skipped(item);
+  }
+
+  /** A test that has ended keeps its result. */
+  #stop({ item, name }: LabTest): void {
+    const ending = this.#isOnce ? this.#endings.get(name) : undefined;
+    if (ending === undefined) this.#run.skipped(item);
+    else if (ending.kind === "failed")
+      this.#run.failed(item, this.#messageFor(name), ending.millis);
   }
 
   async #judge({ item, name, lab }: LabTest, result: TestsResult): Promise<void> {
     const told = result.tests.find((each) => each.name === name);
+    const ending = this.#endings.get(name);
+    const outcome = ending?.kind ?? told?.outcome;
+    const millis = ending?.millis ?? told?.millis;
     const diagnosis = result.diagnoses.find(({ test }) => test === name);
     if (diagnosis !== undefined) {
       const lines = [l10n.t("{0} failed.", name), ...diagnosisLines(diagnosis)];
-      this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`);
-      this.#run.failed(item, await this.#messageWith(diagnosis, lab), told?.millis);
-    } else if (told === undefined && result.exitCode === 0) this.#run.skipped(item);
-    // The test has no outcome: the program was not built, or it ended before the test did.
-    else if (told === undefined) this.#run.errored(item, this.#messageFor(name));
-    else if (told.outcome !== "passed") this.#run.failed(item, this.#messageFor(name), told.millis);
+      this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`, undefined, item);
+      this.#run.failed(item, await this.#messageWith(diagnosis, lab), millis);
+    } else if (outcome === undefined) {
+      const hasEndedEarlier = this.#begun.size > 0 && !this.#begun.has(name);
+      if (result.exitCode === 0 || hasEndedEarlier) this.#run.skipped(item);
+      // The program was not built, or it ended in the middle of this test.
+      else this.#run.errored(item, this.#messageFor(name));
+    } else if (outcome === "skipped") this.#run.skipped(item);
+    else if (outcome !== "passed") this.#run.failed(item, this.#messageFor(name), millis);
     // A seed that breaks a rule has failed, although the tester passes.
     else if (isVirtual(result) && !hasSeedPassed(result)) {
       const text = recordingFailureText({ name, recorded: result, isRepeated: false });
-      this.#run.failed(item, new TestMessage(text), told.millis);
-    } else this.#run.passed(item, told.millis);
+      this.#run.failed(item, new TestMessage(text), millis);
+    } else this.#run.passed(item, millis);
   }
 
   /** The message is shown at the line of the cause. Without one, it is shown where the tester complains. */
@@ -92,7 +152,7 @@ export class TestReport {
   }
 
   #print(line: string): void {
-    this.#run.appendOutput(`${line}\r\n`, this.#locationIn(line));
+    this.#run.appendOutput(`${line}\r\n`, this.#locationIn(line), this.#current?.item);
   }
 
   #locationIn(line: string): Location | undefined {

@@ -9,6 +9,8 @@ export interface RecordOptions {
   /** Which tests to run, as for `go test -run`. */
   readonly run: string;
   readonly isRace?: boolean;
+  /** Runs `go test -v`, which marks in the output where each test begins and ends. A seed ignores it. */
+  readonly isVerbose?: boolean;
   /** Runs the seed's test in virtual time, in place of `run`, and records its prints and variables, too. */
   readonly seed?: RunnableSeed;
   /** In a sharded lab, the group whose events make the trace; the first one by default. */

@@ -64,8 +64,8 @@ export class Builds {
     lab: GoLab,
     options: RecordOptions,
   ): Promise<Build | undefined> {
-    const { environment = {}, go, isRace, run, signal } = options;
-    const key = JSON.stringify([lab, environment, go, isRace, run]);
+    const { environment = {}, go, isRace, isVerbose, run, signal } = options;
+    const key = JSON.stringify([lab, environment, go, isRace, isVerbose, run]);
     if (latest?.key === key && latest.state === (await stateOf(latest.sources))) return latest;
     const order = { environment, go, signal, onOutput() {} };
     const sources = await sourcesOf(lab, order);

@@ -80,15 +80,16 @@ export function buildFlags({ isRace = false }: RecordOptions, overlay: string | 
 /** Runs `go test`, and answers its exit code; null if it was stopped. */
 export function goTest(
   lab: GoLab,
-  { run }: RecordOptions,
+  { run, isVerbose = false }: RecordOptions,
   flags: readonly string[],
   order: TestOrder,
 ): Promise<number | null> {
   const environment = { ...order.environment, ...lab.environment };
   // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
   const vet = lab.edition === 2018 ? ["-vet=off"] : [];
+  const verbose = isVerbose ? ["-v"] : [];
   // Without `-count=1`, Go may show an old result from its cache and record nothing.
-  return runGo(["test", "-count=1", "-run", run, ...vet, ...flags], lab.folder, {
+  return runGo(["test", "-count=1", "-run", run, ...vet, ...verbose, ...flags], lab.folder, {
     ...order,
     environment,
   });

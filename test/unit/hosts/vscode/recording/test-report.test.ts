@@ -25,7 +25,7 @@ async function marksAfter(result: TestsResult): Promise<readonly string[]> {
   const report: Awaited<ReturnType<typeof TestReport.of>> = await Reflect.apply(
     TestReport.of.bind(TestReport),
     undefined,
-    [run, tests],
+    [run, tests, false],
   );
   await report.end(result);
   return marks;
@@ -47,4 +47,54 @@ test("a seed that passes takes the mark of the failure away, even if harsh fault
   assert.deepEqual(await marksAfter(passedWith({ notices })), ["passed", "skipped"]);
   const tests = [{ name: seed.test, outcome: "unfinished", millis: 900 }] as const;
   assert.deepEqual(await marksAfter({ ...passedWith({ notices }), tests }), ["skipped", "skipped"]);
+});
+
+/** A report on three tests that run once. `told` has its calls since the last look. */
+async function runOnce() {
+  vscodeCalls(vscode);
+  const calls: string[] = [];
+  const note =
+    (mark: string) =>
+    (item: string, ...more: readonly unknown[]) =>
+      calls.push([mark, item, ...more.filter((each) => typeof each === "number")].join(" "));
+  const marks = ["enqueued", "started", "passed", "failed", "errored", "skipped"];
+  const run = {
+    ...Object.fromEntries(marks.map((mark) => [mark, note(mark)])),
+    appendOutput: (text: string, _: unknown, item = "all") => calls.push(`${item}: ${text.trim()}`),
+  };
+  const tests = ["TestA", "TestB", "TestC"].map((name) => ({ name, item: name, lab: {} }));
+  const report: Awaited<ReturnType<typeof TestReport.of>> = await Reflect.apply(
+    TestReport.of.bind(TestReport),
+    undefined,
+    [run, tests, true],
+  );
+  return { report, told: () => calls.splice(0) };
+}
+
+test("a test is queued until it begins, and ends with its own duration and output", async () => {
+  const { report, told } = await runOnce();
+  assert.deepEqual(told(), ["enqueued TestA", "enqueued TestB", "enqueued TestC"]);
+  report.print("=== RUN   TestA\nnode 1 votes");
+  assert.deepEqual(told(), ["started TestA", "TestA: === RUN   TestA"]);
+  report.print("--- PASS: TestA (1.25s)\nlate\n=== RUN   TestB\n--- FAIL: TestB (2.00s)\n");
+  assert.deepEqual(told(), [
+    "TestA: node 1 votes--- PASS: TestA (1.25s)",
+    "passed TestA 1250",
+    "all: late",
+    "started TestB",
+    "TestB: === RUN   TestB",
+    "TestB: --- FAIL: TestB (2.00s)",
+    "failed TestB 2000",
+  ]);
+  await report.end(null);
+  assert.deepEqual(told(), ["failed TestB 2000", "skipped TestC"]);
+});
+
+test("if the program ends in one test, the later tests have not failed", async () => {
+  const { report, told } = await runOnce();
+  report.print("=== RUN   TestA\nexit status 1\n");
+  told();
+  const { virtual: _, ...result } = passedWith({});
+  await report.end({ ...result, exitCode: 1, tests: [] });
+  assert.deepEqual(told(), ["errored TestA", "skipped TestB", "skipped TestC"]);
 });

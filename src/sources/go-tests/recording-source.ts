@@ -105,9 +105,9 @@ async function inVirtualTime(
     return { ...told(result.recorded, virtual.search?.seeds ?? 1), virtual };
   // The tests measure time, so they fail if they use all of the processor's threads.
   const atOnce = Math.max(1, Math.floor(availableParallelism() / 2));
-  const isRepeated = search !== undefined && !result.isFutile;
+  const isRepeated = search !== undefined && !result.isOnce;
   const repeat = isRepeated ? { times: search.seeds, millis: search.millis, atOnce } : null;
-  const real = await inRealTime({ ...task, repeat }, tell, into, signal);
+  const real = await inRealTime({ ...task, run: result.run, repeat }, tell, into, signal);
   return real && { ...real, virtual };
 }
 

@@ -4,7 +4,12 @@ import { goEnvironment } from "./running/go-environment.ts";
 import { labIn } from "./lab/lab.ts";
 import { oneRunSource, recordingDescription } from "./one-run-source.ts";
 import { keepSeedRun, keptRun } from "./search/past-runs.ts";
-import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
+import {
+  hasBrokenRule,
+  isWrong,
+  type RecordedTests,
+  type RecordOptions,
+} from "./request/recording.ts";
 import { replayNotice } from "./search/replay-notice.ts";
 import type {
   Search,
@@ -22,6 +27,7 @@ import {
   countedNotice,
   harshNotice,
   lostFailureNotice,
+  neverWaitsNotice,
   nothingFoundNotice,
   otherGoNotice,
   realTimeNotice,
@@ -46,11 +52,18 @@ export interface VirtualTask extends Pick<
 export type VirtualResult =
   /** If it was stopped, its exit code is null. */
   | { readonly kind: "ran"; readonly recorded: RecordedTests; readonly virtual: VirtualOutcome }
-  /**
-   * Nothing has run, and the caller must use real time. `isFutile` if the code cannot be built or no test is
-   * chosen: then one run is enough, in which Go says what is wrong.
-   */
-  | { readonly kind: "realTime"; readonly isFutile: boolean; readonly virtual: VirtualOutcome }
+  /** Nothing was fed, and the caller must use real time. */
+  | {
+      readonly kind: "realTime";
+      /** The tests to run, as for `go test -run`. */
+      readonly run: string;
+      /**
+       * False if the runs take the place of the search. One run is enough if a loop never waits, or for Go to
+       * say what is wrong with the code or the pattern.
+       */
+      readonly isOnce: boolean;
+      readonly virtual: VirtualOutcome;
+    }
   /** The seed is for none of the chosen tests, or does not say for which. */
   | { readonly kind: "whichTest"; readonly tests: readonly string[] };
 
@@ -113,21 +126,21 @@ class VirtualRun {
       const [test, other] = tests.filter((each) => each === (seed.test ?? each));
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
       if ((seed.identity ?? program.identity) !== program.identity) this.#say(otherGoNotice);
-      return this.#ran(await this.#replay(wholeSeedOf(program, { ...seed, test }, isRace)));
+      return this.#replay(wholeSeedOf(program, { ...seed, test }, isRace));
     }
     const [test] = tests;
     if (test === undefined) return this.#realTime(true);
     if (aim.kind === "once" && tests.length === 1) {
       const drawn = { number: drawnNumber(), faults: "own", test } as const;
-      return this.#ran(await this.#replay(wholeSeedOf(program, drawn, isRace)));
+      return this.#replay(wholeSeedOf(program, drawn, isRace));
     }
-    return this.#ran(await this.#search({ lab, program, isRace, environment, tests }, aim));
+    return this.#search({ lab, program, isRace, environment, tests }, aim);
   }
 
   async #search(
     ground: Ground,
     aim: Exclude<VirtualTask["aim"], { readonly kind: "seed" }>,
-  ): Promise<RecordedTests> {
+  ): Promise<VirtualResult> {
     const { signal } = this.#options;
     const tally = new SeedTally(ground.tests);
     const begin = performance.now();
@@ -138,8 +151,10 @@ class VirtualRun {
       return count;
     };
     const failures: TriedSeed[] = [];
+    const loops = new Map<string, string>();
     const onTried = (tried: TriedSeed): void => {
-      tally.add(tried);
+      if (tried.endlessLoop === null) tally.add(tried);
+      else loops.set(tried.seed.test, tried.endlessLoop);
       if (tried.hasFailed) failures.push(tried);
       this.#task.onTried?.(tried);
     };
@@ -155,24 +170,41 @@ class VirtualRun {
     this.#count = tell();
     for (const each of failures) await keepSeedRun(ground.lab.folder, each.seed, each);
     const { failure } = tally;
+    const [loop] = loops.values();
+    if (loop !== undefined) {
+      const tests = ground.tests.filter((test) => loops.has(test));
+      if (failure === undefined && !signal.aborted) return this.#realTimeFor(tests, loop);
+      this.#say(neverWaitsNotice(loop, tests, false));
+    }
     if (failure === undefined) {
       this.#say(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
-      return { ...tally.passed, missing: [...ground.program.missing, ...tally.passed.missing] };
+      const missing = [...ground.program.missing, ...tally.passed.missing];
+      return this.#ran({ ...tally.passed, missing });
     }
     return this.#replay(failure.seed, failure);
   }
 
   /** Records a seed, and compares the run with `found` of the search, or else with the seed's last run. */
-  async #replay(seed: WholeSeed, found?: TriedSeed): Promise<RecordedTests> {
+  async #replay(seed: WholeSeed, found?: TriedSeed): Promise<VirtualResult> {
     const { signal, ...options } = this.#options;
     const before = found ?? (await keptRun(options.folder, seed));
     this.#seed = seed;
     this.#task.onNews({ kind: "seed", seed });
     let schedule = "";
     const onSchedule = (text: string) => void (schedule = text);
-    const source = oneRunSource({ ...options, seed, names: [seed.test], onSchedule }, this.#builds);
-    const recorded = await source.feed(this.#into, signal);
-    if (signal.aborted) return recorded;
+    const record = (more: Pick<RecordOptions, "onEndlessLoop">) => {
+      const order = { ...options, ...more, seed, names: [seed.test], onSchedule };
+      return oneRunSource(order, this.#builds).feed(this.#into, signal);
+    };
+    const loops: string[] = [];
+    let recorded = await record(found ? {} : { onEndlessLoop: (loop) => void loops.push(loop) });
+    const [loop] = loops;
+    if (loop !== undefined && !signal.aborted) {
+      if (!hasBrokenRule(recorded)) return this.#realTimeFor([seed.test], loop);
+      // The rule was broken before the clock stood still, so this run counts.
+      recorded = await record({});
+    }
+    if (signal.aborted) return this.#ran(recorded);
     const now = { schedule, hasFailed: isWrong(recorded) };
     // A seed that passes after a change is still compared with its failure.
     if (now.hasFailed || before?.hasFailed !== true) await keepSeedRun(options.folder, seed, now);
@@ -192,7 +224,7 @@ class VirtualRun {
       .slice(earlier)
       .filter(({ about }) => isAskedFor || about !== "sameRun");
     this.#into.describe({ remarks: news.map(({ text }) => text) });
-    return recorded;
+    return this.#ran(recorded);
   }
 
   #say(notice: VirtualNotice): void {
@@ -200,8 +232,17 @@ class VirtualRun {
     this.#task.onNews({ kind: "notice", notice });
   }
 
-  #realTime(isFutile: boolean): VirtualResult {
-    return { kind: "realTime", isFutile, virtual: this.#outcome };
+  #realTime(isOnce: boolean, run = this.#options.run): VirtualResult {
+    const virtual = { seed: null, search: null, notices: this.#notices };
+    return { kind: "realTime", run, isOnce, virtual };
+  }
+
+  /** A loop that waits for a deadline without sleeping never ends in virtual time, but it does in real time. */
+  #realTimeFor(tests: readonly string[], loop: string): VirtualResult {
+    const notice = neverWaitsNotice(loop, tests, true);
+    this.#say(notice);
+    this.#into.describe({ diagnoses: [], verdict: { outcome: null }, remarks: [notice.text] });
+    return this.#realTime(true, `^(${tests.join("|")})$`);
   }
 
   #ran(recorded: RecordedTests): VirtualResult {

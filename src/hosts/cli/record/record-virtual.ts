@@ -24,7 +24,14 @@ import { isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 export type VirtualEnd =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
   /** The tests must run in real time. `json` has the fields that the report gets besides its own. */
-  | { readonly kind: "realTime"; readonly json: object; readonly isOnce: boolean };
+  | {
+      readonly kind: "realTime";
+      readonly run: string;
+      readonly isOnce: boolean;
+      readonly json: object;
+      /** Sentences to repeat in the summary. */
+      readonly notes: readonly string[];
+    };
 
 /** Runs `raft-lab record --virtual`, and prints its report. */
 export async function recordVirtual(
@@ -61,7 +68,10 @@ export async function recordVirtual(
   );
   if (result.kind === "whichTest") throw new UsageError(whichText(seed, result.tests));
   const json = { virtual: virtualJson(result.virtual, seeds) };
-  if (result.kind === "realTime") return { kind: "realTime", json, isOnce: result.isFutile };
+  if (result.kind === "realTime") {
+    const loops = result.virtual.notices.filter(({ about }) => about === "neverWaits");
+    return { ...result, json, notes: loops.map(({ text }) => text) };
+  }
   const { recorded, virtual } = result;
   const report = virtual.seed === null ? "" : recordingText(recorded, fed.chapters);
   terminal.out(

@@ -47,7 +47,8 @@ this machine.
   --format FORM      text or json; with json, the output of the tests goes to stderr
 
 The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
-With --virtual, it is also 1 if a rule is broken although the test passes.
+With --virtual, it is also 1 if a rule is broken although the test passes. If a loop never
+waits, virtual time stands still: that test then runs once in real time, and that run counts.
 It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
 It is 130 if you stop the command; it then still reports and saves what it has recorded.
 `;
@@ -73,7 +74,8 @@ async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   const virtual = asked.isVirtual ? await recordVirtual(asked, go, terminal, signal) : undefined;
   if (virtual?.kind === "reported") return finish(virtual.recording, virtual.exitCode);
   const times = virtual?.isOnce === true ? 1 : (asked.times ?? 1);
-  const recording = await recordUntilFailure({ ...asked, times }, go, terminal, signal);
+  const run = virtual?.run ?? asked.run;
+  const recording = await recordUntilFailure({ ...asked, run, times }, go, terminal, signal);
   if (recording === undefined) return stopped;
   const { result, chapters } = recording;
   terminal.out(

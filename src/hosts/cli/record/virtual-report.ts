@@ -14,11 +14,12 @@ const offeredSeeds = "1000";
 
 /** Whether a notice is about how the tests will run. The others are about the result, and end the report. */
 export function isToldAtOnce({ about }: VirtualNotice): boolean {
-  return about === "realTime" || about === "otherGo";
+  return about === "realTime" || about === "neverWaits" || about === "otherGo";
 }
 
 /** One of several tests that run once. */
-export function seedLine({ seed, hasFailed, isJudged }: TriedSeed): string {
+export function seedLine({ seed, hasFailed, endlessLoop, isJudged }: TriedSeed): string {
+  if (endlessLoop !== null) return `stuck   ${seed.test}, seed ${seedText(seed)}\n`;
   const note = hasFailed || isJudged ? "" : " (only the tester judged it to the end)";
   return `${hasFailed ? "FAILED" : "passed"}  ${seed.test}, seed ${seedText(seed)}${note}\n`;
 }

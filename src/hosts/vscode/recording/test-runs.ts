@@ -154,8 +154,11 @@ export class TestRuns {
       if (again === undefined) return;
       await (hasSeedPassed(recorded) ? this.#failing.forget(again) : this.#failing.remember(again));
     } else {
-      // Without virtual time, a search repeats the tests in real time.
-      tellResult({ name, recorded, isRepeated: repeat !== null || search !== undefined, isShown });
+      // Without virtual time, a search repeats the tests in real time. After an endless loop, one test runs once.
+      const hasLooped = recorded.virtual?.notices.some(({ about }) => about === "neverWaits");
+      const isRepeated = repeat !== null || (search !== undefined && hasLooped !== true);
+      const ran = hasLooped === true ? recorded.tests[0]?.name : undefined;
+      tellResult({ name: ran ?? name, recorded, isRepeated, isShown });
     }
   }
 }

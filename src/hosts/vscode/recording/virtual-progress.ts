@@ -42,7 +42,11 @@ export class VirtualProgress {
         this.#seed = news.seed;
         return this.#tell(l10n.t("recording seed {0}", seedName(news.seed)));
       case "notice":
-        if (news.notice.about === "realTime") this.#tell(l10n.t("running in real time"));
+        if (isAboutRealTime(news.notice)) {
+          this.#seed = undefined;
+          this.#count = undefined;
+          this.#tell(l10n.t("running in real time"));
+        }
         if (isToldAtOnce(news.notice)) notify("warning", news.notice.text, [offerTestOutput()]);
         return undefined;
       default:
@@ -52,8 +56,12 @@ export class VirtualProgress {
 }
 
 /** These notices change what the user waits for, so they do not wait for the result. */
-function isToldAtOnce({ about }: VirtualNotice): boolean {
-  return about === "realTime" || about === "packageVariables";
+function isToldAtOnce(notice: VirtualNotice): boolean {
+  return isAboutRealTime(notice) || notice.about === "packageVariables";
+}
+
+function isAboutRealTime({ about }: VirtualNotice): boolean {
+  return about === "realTime" || about === "neverWaits";
 }
 
 /** The beginning of a seed's text, such as `4711h`. It is enough where the test is named too. */

@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import type {
   RacingAccess,
   EndlessLoop,
@@ -38,6 +39,14 @@ export class FaultFinder {
   /** Whether a node hangs, and the test will not end by itself. */
   get isHopeless(): boolean {
     return this.#watch?.isHopeless ?? false;
+  }
+
+  /** The loop that has stopped virtual time, such as `the loop in tick (raft.go:425)`; null if none has. */
+  get endlessLoop(): string | null {
+    const standstill = standstillIn(this.#reports.lastLines);
+    if (standstill?.kind !== "endless loop") return null;
+    const at = this.#loopIn(standstill.frames)?.at;
+    return at === undefined ? "a loop" : `the loop in ${at.name} (${basename(at.file)}:${at.line})`;
   }
 
   read(output: string): void {

@@ -204,7 +204,7 @@ function isInGroup({ member }: PlacedLife): boolean {
 /** Whether the node may only lack the processor. */
 function mayBeStarved({ blockage, isCircle }: Stall<PlacedLife>): boolean {
   if (blockage.kind === "abandoned") return !isCircle;
-  return blockage.kind === "held" && blockage.wait.kind === "work";
+  return (blockage.kind === "held" || blockage.kind === "alone") && blockage.wait.kind === "work";
 }
 
 /**

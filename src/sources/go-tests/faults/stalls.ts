@@ -328,7 +328,7 @@ function isApplier({ own }: Worker<unknown>): boolean {
   return /Raft\)\.(?:CondInstall)?Snapshot$/.test(own.at(-1)?.name ?? "");
 }
 
-/** A call of the tester waits for a channel. Nodes that have an event loop in place of a lock hang this way. */
+/** A call of the tester loops, or waits for a channel. Nodes that have an event loop in place of a lock hang so. */
 function channelStall<Owner extends RecordedLife>(
   caller: Worker<Owner>,
   workers: readonly Worker<Owner>[],
@@ -336,14 +336,16 @@ function channelStall<Owner extends RecordedLife>(
 ): Stall<Owner> | undefined {
   const { life, own, id } = caller;
   const wait = waitOf(caller, code);
-  if (!["send", "receive", "select"].includes(wait.kind)) return undefined;
+  const isLooping = isTest(caller) && isAtWork(caller) && wait.kind === "work";
+  if (!isLooping && !["send", "receive", "select"].includes(wait.kind)) return undefined;
   if (life === undefined && !isTest(caller)) return undefined;
   const waiter = code.lineOf(own[0]);
   const isOfNode = (each: Worker<Owner>) => each.life === life;
   const tester = isTest(caller) ? caller : workers.find((each) => isOfNode(each) && isTest(each));
   const stall = {
     life,
-    waiters: [`${id}:${waiter.line}`],
+    // A goroutine that loops is at another line in each look.
+    waiters: [`${id}:${isLooping ? own.at(-1)?.name : waiter.line}`],
     testerWaitsIn: tester && testersCall(tester, code),
   };
   const sender = isApplier(caller)

@@ -91,7 +91,7 @@ func raftlabStacks(room *[]byte) []byte {
 	}
 }
 
-// Reports whether a goroutine waits for a lock, or a call of the tester or a service waits for a channel.
+// Reports whether a goroutine waits for a lock, or a call of the tester or a service computes or waits for a channel.
 func raftlabMayHang(stacks []byte, hasService bool) bool {
 	for _, stack := range raftlabBytes.Split(stacks, []byte("\\n\\n")) {
 		has := func(text string) bool { return raftlabBytes.Contains(stack, []byte(text)) }
@@ -99,7 +99,7 @@ func raftlabMayHang(stacks []byte, hasService bool) bool {
 			return true
 		}
 		isCall := has("Snapshot(") || has("testing.tRunner(") && (has("Raft).") || has(".Make("))
-		if isCall && (has("[chan ") || has("[select")) {
+		if isCall && (has("[chan ") || has("[select") || has("[runn")) {
 			return true
 		}
 	}

@@ -1,6 +1,6 @@
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
 import { goroutineHead } from "./goroutines.ts";
-import { standstillIn, type Standstill } from "./standstill.ts";
+import { standstillIn } from "./standstill.ts";
 import { TestFailures, testMarkIn } from "./test-failures.ts";
 
 /** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
@@ -81,18 +81,13 @@ export class TesterOutput {
     return reasons.join("\n").slice(0, longestVerdict);
   }
 
-  /** Why virtual time has ended the program; undefined if it has not. */
-  get standstill(): Standstill | undefined {
-    return standstillIn(this.#lastLines);
-  }
-
   /**
    * The last line that the program printed before it ended in the middle of a test, or the line of its
    * panic, or why virtual time has ended it.
    */
   get lastWords(): string {
     const lines = this.#lastLines;
-    const words = this.standstill?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
+    const words = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
     return words.slice(0, longestVerdict);
   }
 

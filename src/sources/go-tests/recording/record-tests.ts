@@ -53,6 +53,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
         : await readStudentCode([lab.raftFolder, ...lab.serviceFolders], lab.folder);
     const diagnoses = new Diagnoses(code, withService);
     const faults = new FaultFinder(await readStackSource(lab));
+    let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const reader = readerFor(lab, options.group, {
       faults,
       source: {
@@ -63,13 +64,13 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       onEvent: (event) => {
         tests.take(event);
         diagnoses.take(event);
-        options.onEvent?.(event);
+        listener.onEvent?.(event);
       },
       onFinding: (found) => {
         if (!isReported(found, seed?.faults ?? "own")) return;
         const finding = diagnoses.note(found);
         findings.push(finding);
-        options.onFinding?.(finding);
+        listener.onFinding?.(finding);
       },
       verdictOf: (test) => output.verdictOf(test),
       corrections: await findCorrections(lab.folder),
@@ -98,6 +99,14 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     }).finally(() => {
       isOver = true;
     });
+    if (options.onEndlessLoop !== undefined) {
+      await run;
+      const loop = faults.endlessLoop;
+      if (loop !== null) {
+        listener = {};
+        options.onEndlessLoop(loop);
+      }
+    }
     const reading = followFile(
       recording,
       () => isOver,

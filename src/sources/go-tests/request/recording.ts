@@ -34,6 +34,11 @@ export interface RecordOptions {
   readonly onBuilding?: (progress: BuildProgress) => void;
   /** Gets the fingerprint of the seed's schedule, after the run. */
   readonly onSchedule?: (schedule: string) => void;
+  /**
+   * Gets the name of a loop that has stopped virtual time. Such a run is then not passed to `onEvent` and
+   * `onFinding`, so that a run in real time can take its place.
+   */
+  readonly onEndlessLoop?: (loop: string) => void;
   /** The reading of the recording waits for this, so that `onEvent` is not called faster than it can work. */
   readonly rest?: () => Promise<void> | undefined;
 }
@@ -45,8 +50,12 @@ export interface RecordedTest {
 }
 
 /** Whether a test failed or a rule was broken. If a rule is broken, a test passes only by luck. */
-export function isWrong({ exitCode, findings }: RecordedTests): boolean {
-  return exitCode !== 0 || findings.some(({ certainty }) => certainty === "proved");
+export function isWrong(recorded: RecordedTests): boolean {
+  return recorded.exitCode !== 0 || hasBrokenRule(recorded);
+}
+
+export function hasBrokenRule({ findings }: RecordedTests): boolean {
+  return findings.some(({ certainty }) => certainty === "proved");
 }
 
 export interface RecordedTests {

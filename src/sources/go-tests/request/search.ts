@@ -33,6 +33,8 @@ export interface VirtualNotice {
   readonly about:
     /** Virtual time is unavailable, so the tests run in real time. */
     | "realTime"
+    /** A loop that never waits has stopped virtual time, so only real time can judge its test. */
+    | "neverWaits"
     /** The seed was made with another Go, system or patch. */
     | "otherGo"
     /** The run is the same as the last one of this seed that failed, or it differs. */

@@ -48,6 +48,8 @@ export interface TriedSeed {
   readonly seed: WholeSeed;
   /** Whether the tester has failed it, or a rule is broken. */
   readonly hasFailed: boolean;
+  /** Names the loop that has stopped virtual time before a rule was broken. Such a seed has no result. */
+  readonly endlessLoop: string | null;
   /** Whether a rule has given a hint. That alone is no failure. */
   readonly hasHint: boolean;
   /** Whether the rules have judged the whole run. */
@@ -59,6 +61,10 @@ export interface TriedSeed {
   readonly missing: readonly string[];
   /** The fingerprint of its schedule if it has failed; otherwise empty. */
   readonly schedule: string;
+}
+
+export function endsSearch({ hasFailed, endlessLoop }: TriedSeed): boolean {
+  return hasFailed || endlessLoop !== null;
 }
 
 /**
@@ -85,7 +91,7 @@ export async function searchJob(
     await rm(folder, { recursive: true, force: true });
     if (tried === undefined) return;
     link.say(tried);
-    if (tried.hasFailed && plan.kind === "share") return;
+    if (endsSearch(tried) && plan.kind === "share") return;
   }
 }
 
@@ -168,14 +174,16 @@ async function trySeed(
   );
   if (signal.aborted) return undefined;
   reader.end(exitCode === 0 ? null : output.lastWords);
-  const hasFailed =
-    seen.isBroken || (exitCode !== 0 && !hasGivenUp(seed.test, seed.faults, output));
+  const endlessLoop = seen.isBroken ? null : faults.endlessLoop;
+  const isRefused = exitCode !== 0 && !hasGivenUp(seed.test, seed.faults, output);
+  const hasFailed = seen.isBroken || (isRefused && endlessLoop === null);
   const { messages, missing, isWhole } = reader;
   return {
     seed,
     hasFailed,
+    endlessLoop,
     hasHint: seen.hasHint,
-    isJudged: isWhole && messages > 0,
+    isJudged: isWhole && messages > 0 && endlessLoop === null,
     millis: seen.to - seen.from,
     messages,
     missing,

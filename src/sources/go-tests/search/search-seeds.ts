@@ -3,7 +3,7 @@ import { rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
-import { searchJob, type SearchLane, type TriedSeed } from "./search-job.ts";
+import { endsSearch, searchJob, type SearchLane, type TriedSeed } from "./search-job.ts";
 
 /** What all lanes of a search have in common. */
 export type Ground = Pick<SearchLane, "environment" | "isRace" | "lab" | "program" | "tests">;
@@ -19,7 +19,7 @@ export interface SearchListener {
  */
 const patienceMillis = 3000;
 
-/** Tries seeds on all cores. It ends with the first seed that fails; that one is the last that is reported. */
+/** Tries seeds on all cores. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
   ground: Ground,
   search: Search,
@@ -35,7 +35,7 @@ export async function searchSeeds(
     signal: AbortSignal.any([signal, found.signal]),
     onTried(tried) {
       onTried(tried);
-      if (tried.hasFailed) found.abort();
+      if (endsSearch(tried)) found.abort();
     },
   });
 }

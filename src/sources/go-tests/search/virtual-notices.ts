@@ -7,6 +7,23 @@ export function realTimeNotice(why: string): VirtualNotice {
   return { about: "realTime", text: `${why} So the tests run in real time.` };
 }
 
+/** Says that `loop` has stopped virtual time in these tests, and whether they now run in real time. */
+export function neverWaitsNotice(
+  loop: string,
+  tests: readonly string[],
+  isRun: boolean,
+): VirtualNotice {
+  const names = tests.length > 3 ? `${tests.length} tests` : tests.join(", ");
+  const sentences = [
+    `Virtual time cannot run ${names}: ${loop} never waits, so the clock stands still.`,
+    isRun
+      ? "So the result is that of one run in real time."
+      : "Only a run in real time can judge that.",
+    "If the loop waits for something, add a time.Sleep to it. If not, it may never end.",
+  ];
+  return { about: "neverWaits", text: sentences.join(" ") };
+}
+
 export const otherGoNotice: VirtualNotice = {
   about: "otherGo",
   text: "This seed was made with another version of Go or of Raft Lab, or on another system. So it may give another run here.",

@@ -36,6 +36,7 @@ test("a test that passed says so if the rules have not judged all of it", () => 
   const tried = {
     seed,
     hasFailed: false,
+    endlessLoop: null,
     hasHint: false,
     millis: 0,
     messages: 0,

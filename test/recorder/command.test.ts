@@ -53,7 +53,7 @@ test("record prints the output of go test, then the findings, and returns the ex
   assert.equal(right.code, 0);
   assert.match(
     right.out,
-    /^PASS\nok {2}\tstandin\/raft\t[\d.]+s\n\n\d+ messages in 1 test: 0 errors, 0 hints\.\n$/,
+    /^PASS\nok {2}\tstandin\/raft\t[\d.]+s\n\nTestBasicAgree2B passed: 0 errors, 0 hints\.\nExercised: \d+ messages, \d+ elections?, \d+ commits, no restart, no snapshot\.\n$/,
   );
 
   const rule = "conflict-is-removed";
@@ -68,7 +68,7 @@ test("record prints the output of go test, then the findings, and returns the ex
     wrong.out,
     /\nTestRejoin2B failed\. The first mistake:\nerror .*\n {7}.*raft\.go:\d+.*\n(?: {7}.*\n)* {7}The test ended with: config\.go/,
   );
-  assert.match(wrong.out, / Failed: TestRejoin2B\.\n$/);
+  assert.match(wrong.out, /\n\nTestRejoin2B failed: \d+ errors?, \d+ hints?\.\nExercised: .*\n$/);
   assert.deepEqual(await readdir(folder), []);
 });
 
@@ -202,8 +202,7 @@ test("record sees a test pass although GOFLAGS asks for coverage, and prints its
   assert.equal(tests[0].outcome, "passed");
   assert.match(missing[0], /^Coverage is not measured/);
   const text = await run(await emptyFolder(t), words, { flags: "-covermode=count" });
-  assert(text.out.includes(`${missing[0]}\n`), text.out);
-  assert.match(text.out, /0 hints\. Not everything was recorded or checked: see above\.\n$/);
+  assert(text.out.endsWith(`no snapshot.\n${missing[0]}\n`), text.out);
 });
 
 test("record does not report a clean run if no test has the name", async (t) => {

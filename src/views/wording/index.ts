@@ -14,3 +14,5 @@ export {
   placeText,
   repeatsText,
 } from "./diagnosis-words.ts";
+export { recordingSummary } from "./recording-summary.ts";
+export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./summary.ts";

@@ -17,7 +17,7 @@ import { UsageError } from "../failure.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { RecordAsked } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
-import { recordingJson, recordingText } from "./recording-report.ts";
+import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
 import { isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 
@@ -73,7 +73,8 @@ export async function recordVirtual(
     return { ...result, json, notes: loops.map(({ text }) => text) };
   }
   const { recorded, virtual } = result;
-  const report = virtual.seed === null ? "" : recordingText(recorded, fed.chapters);
+  const search = virtual.seed === null ? virtual.search : null;
+  const report = recordingText(recorded, fed.chapters) + summaryText(recorded, search);
   terminal.out(
     isJson
       ? recordingJson(recorded, fed.chapters, json)

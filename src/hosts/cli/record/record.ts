@@ -14,7 +14,7 @@ import {
 import { readRecordArguments, recordOptions, type RecordAsked } from "./record-arguments.ts";
 import { recordVirtual } from "./record-virtual.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
-import { recordingJson, recordingText } from "./recording-report.ts";
+import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import { refuseUnwritable } from "../out-file.ts";
 import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
@@ -79,7 +79,7 @@ async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   if (recording === undefined) return stopped;
   const { result, chapters } = recording;
   terminal.out(
-    asked.isJson ? recordingJson(result, chapters, virtual?.json) : recordingText(result, chapters),
+    asked.isJson ? recordingJson(result, chapters, virtual?.json) : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
   );
   // With --virtual a broken rule is a failure, also where the tests had to run in real time.
   const isBroken = asked.isVirtual && result.exitCode === 0 && isWrong(result);

@@ -1,4 +1,3 @@
-import { counted } from "../../../cluster/index.ts";
 import {
   exportedFinding,
   type Cause,
@@ -8,7 +7,7 @@ import {
 } from "../../../rules/index.ts";
 import { repeatsIn } from "../../../rules/observed/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
-import type { RecordedTests } from "../../../sources/go-tests/index.ts";
+import type { RecordedTests, SearchCount } from "../../../sources/go-tests/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
@@ -16,7 +15,9 @@ import {
   earlierLabel,
   endingText,
   placeText,
+  recordingSummary,
   repeatsText,
+  verdictLines,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
@@ -34,21 +35,15 @@ type Listed = Omit<Cause, "node"> & { readonly test: string };
  * failed test, and a summary. The end of a long output is read first, so the diagnoses come late.
  */
 export function recordingText(recorded: RecordedTests, chapters: readonly ReportedTest[]): string {
-  const { findings, diagnoses, missing, exitCode } = recorded;
+  const { findings, diagnoses, exitCode } = recorded;
   const others = listedFindings(findings, chapters).filter((each) => !isCause(each, diagnoses));
   const hasCause = diagnoses.some(({ cause, earlier }) => Boolean(cause ?? earlier));
   const lines = [
     ...(hasCause && others.length > 0 ? ["Other findings:"] : []),
     ...others.flatMap((each) => listedLines({ ...each, places: each.places.slice(0, 1) })),
-    ...missing.map((sentence) => oneLine(sentence)),
   ];
-  const summary = summaryOf(recorded);
-  const parts =
-    diagnoses.length === 0
-      ? [[...lines, summary]]
-      : [lines, ...diagnoses.map((each) => diagnosisLines(each, exitCode === 0)), [summary]];
-  const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
-  return `\n${texts.join("\n\n")}\n`;
+  const parts = [lines, ...diagnoses.map((each) => diagnosisLines(each, exitCode === 0))];
+  return parts.map((part) => (part.length === 0 ? "" : `\n${part.join("\n")}\n`)).join("");
 }
 
 /** The result as JSON, for other programs. It leaves out the trace. `more` has further fields. */
@@ -133,19 +128,16 @@ function indented(text: string): string {
   return `       ${oneLine(text)}`;
 }
 
-function summaryOf(recorded: RecordedTests): string {
-  const { findings, tests, messages, diagnoses, exitCode, missing } = recorded;
-  const names = diagnoses.map(({ test }) => oneLine(test)).join(", ");
-  const failed = names === "" ? "" : ` Failed: ${names}.`;
-  if (tests.length === 0) {
-    return names === "" ? "No test ran, so nothing was checked." : `Nothing was checked.${failed}`;
-  }
-  const errors = findings.filter(({ certainty }) => certainty === "proved").length;
-  const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
-  const isOutside = names === "" && exitCode !== 0 && exitCode !== null;
-  const ending = isOutside ? " go test failed, but not during a test." : failed;
-  const gaps = missing.length === 0 ? "" : " Not everything was recorded or checked: see above.";
-  return `${counted(messages, "message")} in ${counted(tests.length, "test")}: ${counts}.${gaps}${ending}`;
+/** The end of each report. `search` is one without a failure, and `notes` come after the recording's own. */
+export function summaryText(
+  recorded: RecordedTests,
+  search: SearchCount | null = null,
+  notes: readonly string[] = [],
+): string {
+  const findings = recorded.findings.map(exportedFinding);
+  const summary = recordingSummary({ ...recorded, findings }, search, inEnglish);
+  const lines = [...verdictLines(summary, inEnglish), ...notes];
+  return `\n${lines.map((line) => `${line.startsWith("  ") ? "  " : ""}${oneLine(line.trim())}\n`).join("")}`;
 }
 
 function momentOf({ at }: Finding, chapters: readonly ReportedTest[]) {

@@ -31,8 +31,6 @@ export function virtualText(
   virtual: VirtualOutcome,
 ): string {
   const lines = [
-    // The report of a recorded seed has these sentences already.
-    ...(virtual.seed === null ? recorded.missing : []),
     ...virtual.notices.filter((each) => !isToldAtOnce(each)).map(({ text }) => text),
     ...nextSteps(asked, recorded, virtual),
   ];

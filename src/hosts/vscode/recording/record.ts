@@ -10,12 +10,15 @@ import {
   type TestsResult,
 } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import { verdictLines } from "../../../views/wording/index.ts";
+import { say } from "../ui/say.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { threadFor } from "../ui/thread.ts";
 import type { Parts } from "../window/parts.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { runPattern } from "./go-tests.ts";
 import type { Problems } from "./problems.ts";
+import { summaryOfTests } from "./result-text.ts";
 import { TestReport } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
@@ -95,7 +98,7 @@ export async function record(
     show.end(told?.exitCode ?? null);
   }
   await report.end(told ?? null);
-  for (const text of told?.missing ?? []) report.remark(text);
+  if (told !== undefined) report.conclude(verdictLines(summaryOfTests(told), say));
   await problems.diagnose(told?.diagnoses ?? [], tests, run);
   return told;
 }

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { causeText, diagnosisText, placeText } from "../../../views/wording/index.ts";
+import { causeText, diagnosisText, hasGaps, placeText, recordingSummary, verdictBrief, type VerdictSummary } from "../../../views/wording/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";
@@ -27,14 +27,24 @@ export function tellResult(told: RecordingResultText): void {
   }
   if (exitCode !== 0) return notify("warning", recordingFailureText(told), explain);
   if (isRepeated) {
-    return notify("information", l10n.t("{0} did not fail in {1} runs.", name, run), []);
+    const text = l10n.t("{0} did not fail in {1} runs. The last run:", name, run);
+    return notify("information", `${text} ${briefOfTests(recorded)}`, offersForGaps(recorded));
   }
-  const isWhole = recorded.missing.length === 0;
-  sayDone(
-    isWhole
-      ? l10n.t("{0} passed", name)
-      : l10n.t("{0} passed; the test output says what was not checked", name),
-  );
+  sayDone(briefOfTests(recorded));
+}
+
+export function summaryOfTests(recorded: TestRecorded): VerdictSummary {
+  const { seed = null, search = null } = recorded.virtual ?? {};
+  return recordingSummary(recorded, seed === null ? search : null, say);
+}
+
+export function briefOfTests(recorded: TestRecorded): string {
+  const where = l10n.t("The test output says what was not judged.");
+  return verdictBrief(summaryOfTests(recorded), where, say);
+}
+
+export function offersForGaps(recorded: TestRecorded): readonly Offer[] {
+  return hasGaps(summaryOfTests(recorded)) ? [offerTestOutput()] : [];
 }
 
 /** Says why a run has failed, or which rule it breaks. */
@@ -70,11 +80,7 @@ export function recordingFailureText({
     : l10n.t("{0} failed.", name);
   // The last hint is the one about the tester's complaint.
   const hint = findings.at(-1);
-  const why =
-    hint === undefined
-      ? l10n.t("The recorded messages break no rule of Raft.")
-      : l10n.t("A hint: {0}", hint.text);
-  return `${how} ${why}`;
+  return hint === undefined ? how : `${how} ${l10n.t("A hint: {0}", hint.text)}`;
 }
 
 export function offersToExplain(isShown: boolean): readonly Offer[] {

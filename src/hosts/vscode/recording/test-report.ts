@@ -73,6 +73,11 @@ export class TestReport {
     this.#print(`Raft Lab: ${text}`);
   }
 
+  /** Ends the output with the summary, which belongs to no single test. */
+  conclude(lines: readonly string[]): void {
+    this.#run.appendOutput(`\r\n${lines.map((line) => `${line}\r\n`).join("")}`);
+  }
+
   /** `result` is null if the tests were stopped. */
   async end(result: TestsResult | null): Promise<void> {
     this.#lines.end();

@@ -157,8 +157,7 @@ export class TestRuns {
       // Without virtual time, a search repeats the tests in real time. After an endless loop, one test runs once.
       const hasLooped = recorded.virtual?.notices.some(({ about }) => about === "neverWaits");
       const isRepeated = repeat !== null || (search !== undefined && hasLooped !== true);
-      const ran = hasLooped === true ? recorded.tests[0]?.name : undefined;
-      tellResult({ name: ran ?? name, recorded, isRepeated, isShown });
+      tellResult({ name, recorded, isRepeated, isShown });
     }
   }
 }

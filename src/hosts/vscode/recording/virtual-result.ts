@@ -8,7 +8,7 @@ import type {
 } from "../../../sources/go-tests/index.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
-import { recordingFailureText, offersToExplain } from "./result-text.ts";
+import { briefOfTests, offersForGaps, offersToExplain, recordingFailureText } from "./result-text.ts";
 import { seedName, type VirtualProgress } from "./virtual-progress.ts";
 
 /** What was run in virtual time. */
@@ -47,8 +47,8 @@ export function tellVirtualResult(
   const textsAbout = (...kinds: readonly VirtualNotice["about"][]) =>
     notices.filter(({ about }) => kinds.includes(about)).map(({ text }) => text);
   if (seed === null || again === undefined) {
-    const sentences = [`${name}:`, ...textsAbout("nothingFound")];
-    return notify("information", sentences.join(" "), [offerRealRun(same)]);
+    const sentences = [`${name}:`, briefOfTests(recorded), ...textsAbout("nothingFound")];
+    return notify("information", sentences.join(" "), [offerRealRun(same), ...offersForGaps(recorded)]);
   }
   if (hasSeedPassed(recorded)) {
     const sentences = textsAbout("otherGo", search === null ? "seedPassed" : "otherRun");

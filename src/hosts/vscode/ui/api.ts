@@ -1,6 +1,7 @@
 import type { Event } from "vscode";
 import type { Member } from "../../../cluster/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
+import type { Coverage } from "../../../rules/observed/index.ts";
 import type { VirtualOutcome } from "../../../sources/go-tests/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 
@@ -179,6 +180,8 @@ export interface TestRecorded {
   readonly messages: number;
   /** The things that could not be recorded: one sentence for each, with the reason. */
   readonly missing: readonly string[];
+  /** What the nodes have done, and what the rules could not read or judge. */
+  readonly coverage: Coverage;
   readonly findings: readonly {
     readonly check: string;
     readonly text: string;

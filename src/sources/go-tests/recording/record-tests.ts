@@ -134,6 +134,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       tests: tests.list(output.failed),
       messages: reader.messages,
       missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
+      coverage: reader.coverage,
       findings,
       diagnoses: diagnoses.list(output.failed, (test) => output.verdictOf(test)),
     };

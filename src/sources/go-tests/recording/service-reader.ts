@@ -1,4 +1,5 @@
 import type { Finding } from "../../../rules/index.ts";
+import { joinCoverage, noCoverage, type Coverage } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { FaultFinder } from "../faults/fault-finder.ts";
 import { Groups } from "../records/groups.ts";
@@ -37,6 +38,7 @@ export class ServiceReader extends RecordingReader {
   #tests = 0;
   #readers = new Map<string, RecordingReader>();
   #otherMessages = 0;
+  #otherCoverage = noCoverage;
 
   /** `shown` is the group for the trace; undefined if the lab has only one. */
   constructor(
@@ -60,6 +62,14 @@ export class ServiceReader extends RecordingReader {
 
   override get messages(): number {
     return super.messages + this.#otherMessages;
+  }
+
+  override get coverage(): Coverage {
+    const own = super.coverage;
+    const all = joinCoverage([own, this.#otherCoverage]);
+    // Each group has counted the same tests.
+    const { tests, failedTests } = own.exercised;
+    return { ...all, exercised: { ...all.exercised, tests, failedTests } };
   }
 
   override get isHopeless(): boolean {
@@ -124,6 +134,7 @@ export class ServiceReader extends RecordingReader {
     for (const reader of this.#readers.values()) {
       reader.end(words);
       this.#otherMessages += reader.messages;
+      this.#otherCoverage = joinCoverage([this.#otherCoverage, reader.coverage]);
       for (const sentence of reader.unjudged) this.#missing.add(sentence);
     }
     this.#readers = new Map();

@@ -1,4 +1,5 @@
 import type { Diagnosis, Finding } from "../../../rules/index.ts";
+import type { Coverage } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { BuildProgress } from "./search.ts";
 import type { RunnableSeed } from "./seed.ts";
@@ -65,6 +66,8 @@ export interface RecordedTests {
   readonly messages: number;
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];
+  /** What the nodes have done, and what the rules could not read or judge. */
+  readonly coverage: Coverage;
   readonly findings: readonly Finding[];
   /** One for each test that has failed. */
   readonly diagnoses: readonly Diagnosis[];

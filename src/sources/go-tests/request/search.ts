@@ -18,7 +18,7 @@ export interface Search {
 export interface SearchCount {
   /** The seeds that have run to their end, the failing one too. */
   readonly seeds: number;
-  /** The rules have judged the whole run of this many. The others passed the tester, at least. */
+  /** The rules have got the whole recording of this many. The others passed the tester, at least. */
   readonly judged: number;
   /** This many had harsh faults. */
   readonly harsh: number;

@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isPresence, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
+import type { Coverage } from "../../../rules/observed/index.ts";
 import { findCorrections, type Corrections } from "../../translation/index.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "../recording/follow-file.ts";
@@ -52,13 +53,14 @@ export interface TriedSeed {
   readonly endlessLoop: string | null;
   /** Whether a rule has given a hint. That alone is no failure. */
   readonly hasHint: boolean;
-  /** Whether the rules have judged the whole run. */
+  /** Whether the rules have got the whole recording. `coverage` says what they could judge in it. */
   readonly isJudged: boolean;
   /** How long its test has run, in virtual time. */
   readonly millis: Millis;
   readonly messages: number;
   /** Says what the recording lacks, in one sentence for each thing. */
   readonly missing: readonly string[];
+  readonly coverage: Coverage;
   /** The fingerprint of its schedule if it has failed; otherwise empty. */
   readonly schedule: string;
 }
@@ -177,7 +179,7 @@ async function trySeed(
   const endlessLoop = seen.isBroken ? null : faults.endlessLoop;
   const isRefused = exitCode !== 0 && !hasGivenUp(seed.test, seed.faults, output);
   const hasFailed = seen.isBroken || (isRefused && endlessLoop === null);
-  const { messages, missing, isWhole } = reader;
+  const { messages, missing, coverage, isWhole } = reader;
   return {
     seed,
     hasFailed,
@@ -187,6 +189,7 @@ async function trySeed(
     millis: seen.to - seen.from,
     messages,
     missing,
+    coverage,
     schedule: hasFailed ? schedule : "",
   };
 }

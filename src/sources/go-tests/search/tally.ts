@@ -1,4 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
+import { joinCoverage, noCoverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import type { SearchCount } from "../request/search.ts";
 import type { TriedSeed } from "./search-job.ts";
@@ -17,6 +18,7 @@ export class SeedTally {
   readonly #latest = new Map<string, TriedSeed>();
   readonly #missing = new Set<string>();
   readonly #sums = { seeds: 0, judged: 0, harsh: 0, messages: 0 };
+  #coverage = noCoverage;
   #hinted: Hinted | undefined;
 
   constructor(tests: readonly string[]) {
@@ -29,6 +31,7 @@ export class SeedTally {
     this.#sums.judged += Number(isJudged);
     this.#sums.harsh += Number(seed.faults === "harsh");
     this.#sums.messages += messages;
+    this.#coverage = joinCoverage([this.#coverage, tried.coverage]);
     // Under harsh faults a correct Raft, too, may have hints.
     if (tried.hasHint && seed.faults === "own") {
       this.#hinted = { seeds: (this.#hinted?.seeds ?? 0) + 1, first: this.#hinted?.first ?? seed };
@@ -62,7 +65,8 @@ export class SeedTally {
     const tests = this.#tried.map(({ seed, millis }): RecordedTest => {
       return { name: seed.test, outcome: "passed", millis };
     });
-    return { exitCode: 0, tests, messages, missing, findings: [], diagnoses: [] };
+    const coverage = this.#coverage;
+    return { exitCode: 0, tests, messages, missing, coverage, findings: [], diagnoses: [] };
   }
 
   get #tried(): readonly TriedSeed[] {

@@ -64,41 +64,20 @@ export const lostFailureNotice: VirtualNotice = {
   text: "This seed failed during the search, but passed when it was recorded. So the test depends on something besides its seed, such as a file, or it was ended from outside.",
 };
 
-/** What a search without a failure has shown, and what it has not. `tests` are all that were chosen. */
+/** What a search without a failure has not shown. `tests` are all that were chosen. */
 export function nothingFoundNotice(
   count: SearchCount,
   tests: readonly string[],
   hinted?: Hinted,
 ): VirtualNotice {
-  if (count.seeds === 0) return { about: "nothingFound", text: "No seed has run to its end." };
   const left = tests.filter((test) => !count.tests.includes(test));
   const names = left.length > 3 ? `${left.length} of the ${tests.length} tests` : left.join(", ");
   const sentences = [
-    `No failure in ${countText(count)}.`,
-    ...judgedSentences(count),
     ...(left.length === 0 ? [] : [`No seed has run for ${names}.`]),
     ...(hinted === undefined ? [] : [hintedText(hinted)]),
-    "This does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
+    "A search does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
   ];
   return { about: "nothingFound", text: sentences.join(" ") };
-}
-
-function countText({ seeds, tests, millis }: SearchCount): string {
-  const of = tests.length > 1 ? ` of ${tests.length} tests` : "";
-  return `${seedsText(seeds)}${of} (${(millis / 1000).toFixed(1)} s)`;
-}
-
-function judgedSentences({ seeds, judged, harsh }: SearchCount): readonly string[] {
-  const all = seeds === 1 ? "it" : "all of them";
-  const alone = "because the recording was too long or empty";
-  const who =
-    judged === seeds
-      ? `The tester and the rules judged ${all}.`
-      : judged === 0
-        ? `Only the tester judged ${all} to the end, ${alone}.`
-        : `The rules judged ${judged} of them. Only the tester judged the other ${seeds - judged} to the end, ${alone}.`;
-  const faults = `${seedsText(harsh)} had harsher faults than the tester's, under which only safety is judged.`;
-  return harsh === 0 ? [who] : [who, faults];
 }
 
 function hintedText({ seeds, first }: Hinted): string {

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
 import { seedLine, virtualText } from "../../../../../src/hosts/cli/record/virtual-report.ts";
 import type { WholeSeed } from "../../../../../src/sources/go-tests/index.ts";
@@ -9,7 +10,7 @@ const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f
 /** The last two lines of the report. */
 function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string): string {
   const asked = { folder: "raft", run: "3A", isRace: false, group };
-  const result = { exitCode, tests: [], messages: 0, missing: [], findings: [], diagnoses: [] };
+  const result = { exitCode, tests: [], messages: 0, coverage: noCoverage, missing: [], findings: [], diagnoses: [] };
   const search = { seeds: 1, judged: 1, harsh: 0, millis: 1, tests: [] };
   return virtualText(asked, result, { seed: recorded, search, notices: [] }).trim();
 }
@@ -39,7 +40,7 @@ test("a test that passed says so if the rules have not judged all of it", () => 
     endlessLoop: null,
     hasHint: false,
     millis: 0,
-    messages: 0,
+    messages: 0, coverage: noCoverage,
     missing: [],
     schedule: "",
   };

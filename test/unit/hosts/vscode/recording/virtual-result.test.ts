@@ -67,7 +67,9 @@ test("a seed that passes leads to the search", async () => {
 test("a search without a failure leads to a real run", async () => {
   const clean = passedWith({ seed: null, search: countOf(9), notices: noticesOf("nothingFound") });
   assert.deepEqual(await told(() => tellVirtualResult(withoutSeed, clean, false)), {
-    said: ["src/raft: <nothingFound> | Run in Real Time"],
+    said: [
+      "src/raft: No failure in 9 seeds (1.0 s). Exercised: 9 messages, no election, no commit, no restart, no snapshot. <nothingFound> | Run in Real Time",
+    ],
     called: ["raftLab.recordTest", same],
   });
 });

@@ -1,3 +1,4 @@
+import { noCoverage } from "../../../../../src/rules/observed/index.ts";
 import type {
   SearchCount,
   TestsResult,
@@ -30,7 +31,7 @@ export function passedWith(virtual: Partial<VirtualOutcome>) {
     tests: [{ name: seed.test, outcome: "passed", millis: 900 }],
     exitCode: 0,
     run: 1,
-    messages: 9,
+    messages: 9, coverage: noCoverage,
     missing: [],
     findings: [],
     diagnoses: [],

@@ -309,6 +309,14 @@ test("an event loop that sends on applyCh while the service waits for it hangs w
   ]);
 });
 
+test("a call of the tester that loops for half a minute is a hang", () => {
+  const looping = LOOPING;
+  assert.equal(judged(looks(59, [looping])).isHopeless, false);
+  assert.deepEqual(judged(looks(60, [looping])).texts, [
+    "node 1 hangs: Start (@command) keeps running, so the tester's call does not return",
+  ]);
+});
+
 test("a node that goes on between the looks does not hang", () => {
   const applied = { kind: "applied", node: 1, index: 1, command: "", time: 0 } as const;
   assert.deepEqual(judged(looks(50, circle).flatMap((look) => [look, applied])), nothing);

@@ -12,18 +12,11 @@ function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
   return nothingFoundNotice({ ...usual, ...count }, tests).text;
 }
 
-test("a search without a failure says how many seeds ran, and asks for a real run", () => {
+test("a search without a failure asks for a real run", () => {
   assert.equal(
     afterSearch({}),
-    "No failure in 200 seeds (12.3 s). The tester and the rules judged all of them. This does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
+    "A search does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
   );
-});
-
-test("it says how many seeds only the tester judged, and how many had harsh faults", () => {
-  const text = afterSearch({ judged: 150, harsh: 100 });
-  assert.match(text, /The rules judged 150 of them\. Only the tester judged the other 50 /);
-  assert.match(text, /100 seeds had harsher faults .* only safety is judged/);
-  assert.match(afterSearch({ seeds: 1, judged: 0 }), /in 1 seed .* Only the tester judged it /);
 });
 
 test("it names the tests that got no seed", () => {
@@ -43,10 +36,6 @@ test("it does not hide that seeds had hints", () => {
   } as const;
   const { text } = nothingFoundNotice(count, ["TestA"], { seeds: 3, first });
   assert.match(text, /3 seeds had a hint, which alone is no failure: run seed 7-k3f9-A to read it/);
-});
-
-test("a search that was stopped before its first seed ended claims nothing", () => {
-  assert.equal(afterSearch({ seeds: 0, judged: 0, tests: [] }), "No seed has run to its end.");
 });
 
 test("a seed that passes proves nothing, whether or not it failed before", () => {

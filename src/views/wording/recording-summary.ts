@@ -1,0 +1,93 @@
+import type { Coverage } from "../../rules/observed/index.ts";
+import type { Say } from "./say.ts";
+import { exercisedIn, gapsIn, type VerdictGap, type VerdictSummary } from "./summary.ts";
+
+/** The result of recorded tests, as far as their summary needs it. */
+export interface SummedTests {
+  readonly exitCode: number | null;
+  readonly tests: readonly { readonly name: string; readonly outcome: string }[];
+  readonly messages: number;
+  readonly missing: readonly string[];
+  readonly findings: readonly { readonly isHint: boolean }[];
+  readonly diagnoses: readonly { readonly test: string }[];
+  readonly coverage: Coverage;
+}
+
+/** A search in which no seed has failed. */
+export interface SummedSearch {
+  readonly seeds: number;
+  readonly judged: number;
+  readonly harsh: number;
+  readonly millis: number;
+  readonly tests: readonly string[];
+}
+
+/** The summary of recorded tests, or of the `search` whose seeds they add up. */
+export function recordingSummary(
+  recorded: SummedTests,
+  search: SummedSearch | null,
+  say: Say,
+): VerdictSummary {
+  const { tests, messages, missing, coverage } = recorded;
+  const sent = [say("no message"), say("1 message")][messages] ?? say("{0} messages", messages);
+  return {
+    result: search === null ? testsResult(recorded, say) : searchResult(search, say),
+    exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, say)],
+    gaps: [...gapsIn(coverage, say), ...(search === null ? [] : searchGaps(search, say))],
+    notes: missing,
+  };
+}
+
+function testsResult(recorded: SummedTests, say: Say): string {
+  const { exitCode, tests, findings, diagnoses } = recorded;
+  const failed = diagnoses.map(({ test }) => test);
+  if (tests.length === 0) {
+    return failed.length === 0
+      ? say("No test ran, so nothing was checked.")
+      : say("{0} failed, and nothing was checked.", failed.join(", "));
+  }
+  const hints = findings.filter(({ isHint }) => isHint).length;
+  const errors = findings.length - hints;
+  const counts = [
+    errors === 1 ? say("1 error") : say("{0} errors", errors),
+    hints === 1 ? say("1 hint") : say("{0} hints", hints),
+  ].join(", ");
+  // A test that makes several clusters is listed once for each.
+  const names = [...new Set([...tests.map(({ name }) => name), ...failed])];
+  const all = names.length === 1 ? names.join("") : say("{0} tests", names.length);
+  if (exitCode !== 0 && failed.length > 0) {
+    return names.length === 1
+      ? say("{0} failed: {1}.", all, counts)
+      : say("{0} of {1} failed ({2}): {3}.", failed.length, all, failed.join(", "), counts);
+  }
+  if (exitCode === null) return say("You stopped the run after {0} had begun: {1}.", all, counts);
+  if (exitCode !== 0) return say("go test failed, but not during a test: {0}.", counts);
+  if (errors > 0) return say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
+  const last = new Map(tests.map(({ name, outcome }) => [name, outcome]));
+  return [...last.values()].every((outcome) => outcome === "passed")
+    ? say("{0} passed: {1}.", all, counts)
+    : say("No failure in {0}: {1}.", all, counts);
+}
+
+function searchResult({ seeds, tests, millis }: SummedSearch, say: Say): string {
+  if (seeds === 0) return say("No seed has run to its end.");
+  const [all, seconds] = [seedCountText(seeds, say), (millis / 1000).toFixed(1)];
+  return tests.length > 1
+    ? say("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
+    : say("No failure in {0} ({1} s).", all, seconds);
+}
+
+function searchGaps({ seeds, judged, harsh }: SummedSearch, say: Say): readonly VerdictGap[] {
+  const cut = {
+    head: say("Not judged by the rules: the end of {0}.", seedCountText(seeds - judged, say)),
+    text: say("The recording was too long or empty, so only the tester judged it."),
+  };
+  const progress = {
+    head: say("Not judged: progress in {0} with harsh faults.", seedCountText(harsh, say)),
+  };
+  return [...(judged === seeds ? [] : [cut]), ...(harsh === 0 ? [] : [progress])];
+}
+
+function seedCountText(seeds: number, say: Say): string {
+  return seeds === 1 ? say("1 seed") : say("{0} seeds", seeds);
+}

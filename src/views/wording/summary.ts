@@ -1,0 +1,95 @@
+import type { Coverage } from "../../rules/observed/index.ts";
+import type { Say } from "./say.ts";
+
+/** The end of a report on somebody else's program. A result without errors means little without the rest. */
+export interface VerdictSummary {
+  /** One sentence. */
+  readonly result: string;
+  /** What has happened, such as `3 elections` or `no restart`. Empty if nothing was read. */
+  readonly exercised: readonly string[];
+  readonly gaps: readonly VerdictGap[];
+  /** Other sentences that limit the result. */
+  readonly notes: readonly string[];
+}
+
+/** Something that was not read or not judged, or that was only guessed. */
+export interface VerdictGap {
+  /** What and how much, such as `Not read: 3 messages of Sync.` */
+  readonly head: string;
+  /** Why, in whole sentences. */
+  readonly text?: string | undefined;
+  readonly example?: string;
+  /** The line for the user's file, in a whole sentence. */
+  readonly advice?: string | undefined;
+}
+
+/** A student reads the summary after every run. */
+const mostGaps = 4;
+
+/** The summary for a terminal. The lines may quote outside text. */
+export function verdictLines(summary: VerdictSummary, say: Say): readonly string[] {
+  const { result, gaps, notes } = summary;
+  const shown = gaps.slice(0, mostGaps);
+  const more = gaps.slice(mostGaps).map(({ head }) => head);
+  const lines = [
+    ...shown.flatMap(({ head, text, example, advice }) => [
+      text === undefined ? head : `${head} ${text}`,
+      ...(example === undefined ? [] : [`  ${say("For example: {0}", example)}`]),
+      ...(advice === undefined ? [] : [`  ${advice}`]),
+    ]),
+    ...(more.length === 0 ? [] : [[...new Set(more)].join(" ")]),
+  ];
+  const isNew = (note: string) => !shown.some(({ text }) => text && note.startsWith(text));
+  return [result, ...exercisedLine(summary, say), ...lines, ...notes.filter(isNew)];
+}
+
+/** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */
+export function verdictBrief(summary: VerdictSummary, where: string, say: Say): string {
+  const rest = hasGaps(summary) ? [where] : [];
+  return [summary.result, ...exercisedLine(summary, say), ...rest].join(" ");
+}
+
+export function hasGaps({ gaps, notes }: VerdictSummary): boolean {
+  return gaps.length > 0 || notes.length > 0;
+}
+
+function exercisedLine({ exercised }: VerdictSummary, say: Say): readonly string[] {
+  return exercised.length === 0 ? [] : [say("Exercised: {0}.", exercised.join(", "))];
+}
+
+/** What the nodes have done. Zeros are named, because the rules about them had nothing to judge. */
+export function exercisedIn({ exercised }: Coverage, say: Say): readonly string[] {
+  const { elections, commits, restarts, snapshots } = exercised;
+  return [
+    [say("no election"), say("1 election")][elections] ?? say("{0} elections", elections),
+    [say("no commit"), say("1 commit")][commits] ?? say("{0} commits", commits),
+    [say("no restart"), say("1 restart")][restarts] ?? say("{0} restarts", restarts),
+    [say("no snapshot"), say("1 snapshot")][snapshots] ?? say("{0} snapshots", snapshots),
+  ];
+}
+
+/** The unread messages with one example, then the rules that could not judge, then the guesses. */
+export function gapsIn({ unread, unjudged, guesses }: Coverage, say: Say): readonly VerdictGap[] {
+  const [most] = unread.toSorted((one, other) => other.count - one.count);
+  const count = unread.reduce((sum, each) => sum + each.count, 0);
+  const names = [...new Set(unread.map(({ name }) => name))].join(", ");
+  const ofUnread = unjudged.filter(({ text }) => unread.some((each) => each.text === text));
+  const rulesText = (rules: number) =>
+    rules === 1 ? say("Not judged: 1 rule.") : say("Not judged: {0} rules.", rules);
+  const hindered = ofUnread.flatMap(({ rules }) => rules).length;
+  const head = [
+    count === 1
+      ? say("Not read: 1 message ({0}).", names)
+      : say("Not read: {0} messages ({1}).", count, names),
+    ...(hindered === 0 ? [] : [rulesText(hindered)]),
+  ].join(" ");
+  return [
+    ...(most === undefined
+      ? []
+      : [{ head, text: most.text, example: most.example, advice: most.advice }]),
+    ...unjudged
+      .filter((each) => !ofUnread.includes(each))
+      .map(({ rules, text, advice }) => ({ head: rulesText(rules.length), text, advice })),
+    ...guesses.map(({ text, advice }) => ({ head: say("Not certain: some rules rest on a guess."), text, advice })),
+  ];
+}

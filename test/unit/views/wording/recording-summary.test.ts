@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { noCoverage, type Coverage } from "../../../../src/rules/observed/index.ts";
+import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
+import type { SummedSearch, SummedTests } from "../../../../src/views/wording/recording-summary.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+
+const exercised = { ...noCoverage.exercised, elections: 1, commits: 3 };
+const usualLine = "Exercised: 58 messages, 1 election, 3 commits, no restart, no snapshot.";
+
+function linesOf(recorded: Partial<SummedTests>, search?: Partial<SummedSearch>) {
+  const usual = {
+    exitCode: 0,
+    tests: [{ name: "TestA", outcome: "passed" }],
+    messages: 58,
+    missing: [],
+    findings: [],
+    diagnoses: [],
+    coverage: { ...noCoverage, exercised },
+  };
+  const count = { seeds: 200, judged: 200, harsh: 0, millis: 12_340, tests: ["TestA"] };
+  const searched = search === undefined ? null : { ...count, ...search };
+  return verdictLines(recordingSummary({ ...usual, ...recorded }, searched, inEnglish), inEnglish);
+}
+
+const unread = { text: "Raft Lab does not know Sync.", advice: 'Add "Sync": "AppendEntries".' };
+const hindered: Coverage = {
+  ...noCoverage,
+  exercised,
+  unread: [
+    { name: "Ping", count: 1, example: "Ping{}", text: "Raft Lab does not know Ping." },
+    { name: "Sync", count: 4, example: "Sync{T: 1}", ...unread },
+  ],
+  unjudged: [
+    { ...unread, rules: ["log-matching", "entries-are-saved"] },
+    { text: "No field is the vote.", advice: "Name it.", rules: ["one-vote-per-term"] },
+  ],
+};
+
+test("no error stands with what was exercised, and with what was not", () => {
+  assert.deepEqual(linesOf({}), ["TestA passed: 0 errors, 0 hints.", usualLine]);
+  assert.deepEqual(linesOf({}, {}), ["No failure in 200 seeds (12.3 s).", usualLine]);
+});
+
+test("the result says only what the tester and the rules have said", () => {
+  const failed = { exitCode: 1, diagnoses: [{ test: "TestB" }] };
+  const cases: readonly (readonly [Partial<SummedTests>, string])[] = [
+    [{ ...failed, findings: [{ isHint: true }] }, "1 of 2 tests failed (TestB): 0 errors, 1 hint."],
+    [{ ...failed, tests: [] }, "TestB failed, and nothing was checked."],
+    [{ tests: [] }, "No test ran, so nothing was checked."],
+    [{ exitCode: 1 }, "go test failed, but not during a test: 0 errors, 0 hints."],
+    [{ exitCode: null }, "You stopped the run after TestA had begun: 0 errors, 0 hints."],
+    [{ tests: [{ name: "TestA", outcome: "unfinished" }] }, "No failure in TestA: 0 errors, 0 hints."],
+    [
+      { findings: [{ isHint: false }], diagnoses: [{ test: "TestA" }] },
+      "TestA broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",
+    ],
+  ];
+  for (const [recorded, result] of cases) assert.equal(linesOf(recorded)[0], result);
+});
+
+test("what was not read comes with its count, one example and the line for the user's file", () => {
+  assert.deepEqual(linesOf({ coverage: hindered, missing: [unread.text, "No room."] }).slice(2), [
+    "Not read: 5 messages (Ping, Sync). Not judged: 2 rules. Raft Lab does not know Sync.",
+    "  For example: Sync{T: 1}",
+    '  Add "Sync": "AppendEntries".',
+    "Not judged: 1 rule. No field is the vote.",
+    "  Name it.",
+    "No room.",
+  ]);
+});
+
+test("a search whose rules could not judge says so, and claims nothing else", () => {
+  const lines = linesOf({ coverage: hindered }, {});
+  assert.deepEqual(lines.slice(1), linesOf({ coverage: hindered }).slice(1));
+});
+
+test("a search says how many seeds only the tester judged, and how many had harsh faults", () => {
+  assert.deepEqual(linesOf({}, { judged: 150, harsh: 1 }).slice(2), [
+    "Not judged by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester judged it.",
+    "Not judged: progress in 1 seed with harsh faults.",
+  ]);
+});
+
+test("a search that was stopped before its first seed ended claims nothing", () => {
+  const lines = linesOf({ tests: [] }, { seeds: 0, judged: 0, tests: [] });
+  assert.deepEqual(lines, ["No seed has run to its end."]);
+});

@@ -10,7 +10,12 @@ import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
 import { Run } from "../../src/run/index.ts";
-import { findGo, virtualSource } from "../../src/sources/go-tests/index.ts";
+import {
+  findGo,
+  recordingSource,
+  seedIn,
+  virtualSource,
+} from "../../src/sources/go-tests/index.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {};
@@ -18,21 +23,29 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
 /** For each right variant: its test. */
 const right: Readonly<Record<string, string>> = {};
 
-async function searched(variant: string, name: string, seeds: number) {
+async function inVariant<Result>(
+  variant: string,
+  work: (lab: { readonly folder: string; readonly go: string }) => Promise<Result>,
+): Promise<Result> {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   const root = await mkdtemp(join(tmpdir(), "raft-lab-variant-"));
   try {
     await cp(join(import.meta.dirname, "../released/225f3d1/6-go-lab"), root, { recursive: true });
     const changes = join(import.meta.dirname, "verdicts", `${variant}.diff`);
     await promisify(execFile)("git", ["apply", changes], { cwd: root });
-    const search = { seeds, millis: Number.POSITIVE_INFINITY, first: 1, atOnce: 1 };
-    const aim = { kind: "search", search } as const;
-    const folder = join(root, "raft");
-    const source = virtualSource({ folder, go, run: `^${name}$`, aim, onNews: () => {} });
-    return await new Run(source).start(new AbortController().signal);
+    return await work({ folder: join(root, "raft"), go });
   } finally {
     await rm(root, { recursive: true, force: true });
   }
+}
+
+function searched(variant: string, name: string, seeds: number) {
+  return inVariant(variant, async ({ folder, go }) => {
+    const search = { seeds, millis: Number.POSITIVE_INFINITY, first: 1, atOnce: 1 };
+    const aim = { kind: "search", search } as const;
+    const source = virtualSource({ folder, go, run: `^${name}$`, aim, onNews: () => {} });
+    return await new Run(source).start(new AbortController().signal);
+  });
 }
 
 describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
@@ -60,4 +73,41 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert.equal(result.virtual.search?.judged, 2);
     });
   }
+
+  const [spinning, election] = [
+    "right-waits-for-its-deadline-without-sleep",
+    "TestInitialElection2A",
+  ];
+
+  test("a search that meets a loop without a sleep names it, and asks for one run in real time", async () => {
+    const result = await searched(spinning, election, 40);
+    assert(result.kind === "realTime", JSON.stringify(result));
+    assert.deepEqual([result.run, result.isOnce], [`^(${election})$`, true]);
+    assert.match(result.virtual.notices[0]?.text ?? "", /in tick \(raft\.go:425\) never waits/);
+  });
+
+  test("after a seed with such a loop, the run has only the test in real time", async () => {
+    await inVariant(spinning, async (lab) => {
+      const task = {
+        ...lab,
+        run: election,
+        names: [election],
+        repeat: null,
+        keep: 1000,
+        seed: seedIn("1"),
+      };
+      const run = new Run(recordingSource(task, () => {}));
+      const begun: string[] = [];
+      const told = await run.start(new AbortController().signal, {
+        onEvent: (event) => void (event.kind === "testBegan" && begun.push(event.name)),
+      });
+      const { about, diagnoses = [], remarks = [] } = run.description;
+      // Three nodes that never sleep may fail on a busy machine, so the outcome is not fixed.
+      assert.deepEqual(diagnoses, told?.diagnoses);
+      assert(!told?.findings.some(({ text }) => text.includes("never waits")));
+      assert.deepEqual([begun, about], [[election], { kind: "recording", test: election }]);
+      assert.equal(told?.virtual?.seed, null);
+      assert.match(remarks.join(), /that of one run in real time/);
+    });
+  });
 });

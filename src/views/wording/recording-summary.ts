@@ -62,7 +62,8 @@ function testsResult(recorded: SummedTests, say: Say): string {
   }
   if (exitCode === null) return say("You stopped the run after {0} had begun: {1}.", all, counts);
   if (exitCode !== 0) return say("go test failed, but not during a test: {0}.", counts);
-  if (errors > 0) return say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
+  if (errors > 0)
+    return say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
   const last = new Map(tests.map(({ name, outcome }) => [name, outcome]));
   return [...last.values()].every((outcome) => outcome === "passed")
     ? say("{0} passed: {1}.", all, counts)

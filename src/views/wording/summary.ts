@@ -90,6 +90,10 @@ export function gapsIn({ unread, unjudged, guesses }: Coverage, say: Say): reado
     ...unjudged
       .filter((each) => !ofUnread.includes(each))
       .map(({ rules, text, advice }) => ({ head: rulesText(rules.length), text, advice })),
-    ...guesses.map(({ text, advice }) => ({ head: say("Not certain: some rules rest on a guess."), text, advice })),
+    ...guesses.map(({ text, advice }) => ({
+      head: say("Not certain: some rules rest on a guess."),
+      text,
+      advice,
+    })),
   ];
 }

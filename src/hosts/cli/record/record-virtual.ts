@@ -29,7 +29,7 @@ export type VirtualEnd =
       readonly run: string;
       readonly isOnce: boolean;
       readonly json: object;
-      /** Sentences to repeat in the summary. */
+      /** Sentences that end the summary. */
       readonly notes: readonly string[];
     };
 
@@ -70,6 +70,7 @@ export async function recordVirtual(
   const json = { virtual: virtualJson(result.virtual, seeds) };
   if (result.kind === "realTime") {
     const loops = result.virtual.notices.filter(({ about }) => about === "neverWaits");
+    if (loops.length > 0) write("\nVirtual time stands still, so a run in real time follows.\n");
     return { ...result, json, notes: loops.map(({ text }) => text) };
   }
   const { recorded, virtual } = result;

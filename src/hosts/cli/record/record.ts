@@ -79,7 +79,9 @@ async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   if (recording === undefined) return stopped;
   const { result, chapters } = recording;
   terminal.out(
-    asked.isJson ? recordingJson(result, chapters, virtual?.json) : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
+    asked.isJson
+      ? recordingJson(result, chapters, virtual?.json)
+      : recordingText(result, chapters) + summaryText(result, null, virtual?.notes),
   );
   // With --virtual a broken rule is a failure, also where the tests had to run in real time.
   const isBroken = asked.isVirtual && result.exitCode === 0 && isWrong(result);

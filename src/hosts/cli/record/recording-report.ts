@@ -31,8 +31,8 @@ export interface ReportedTest {
 type Listed = Omit<Cause, "node"> & { readonly test: string };
 
 /**
- * The text that follows the output of the tests: the findings that no diagnosis names, the diagnosis of each
- * failed test, and a summary. The end of a long output is read first, so the diagnoses come late.
+ * The text that follows the output of the tests: the findings that no diagnosis names, and the diagnosis of
+ * each failed test. The end of a long output is read first, so the diagnoses come late.
  */
 export function recordingText(recorded: RecordedTests, chapters: readonly ReportedTest[]): string {
   const { findings, diagnoses, exitCode } = recorded;
@@ -137,7 +137,7 @@ export function summaryText(
   const findings = recorded.findings.map(exportedFinding);
   const summary = recordingSummary({ ...recorded, findings }, search, inEnglish);
   const lines = [...verdictLines(summary, inEnglish), ...notes];
-  return `\n${lines.map((line) => `${line.startsWith("  ") ? "  " : ""}${oneLine(line.trim())}\n`).join("")}`;
+  return `\n${lines.map((line) => oneLine(line)).join("\n")}\n`;
 }
 
 function momentOf({ at }: Finding, chapters: readonly ReportedTest[]) {

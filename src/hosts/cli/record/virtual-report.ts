@@ -14,7 +14,7 @@ const offeredSeeds = "1000";
 
 /** Whether a notice is about how the tests will run. The others are about the result, and end the report. */
 export function isToldAtOnce({ about }: VirtualNotice): boolean {
-  return about === "realTime" || about === "neverWaits" || about === "otherGo";
+  return about === "realTime" || about === "otherGo";
 }
 
 /** One of several tests that run once. */

@@ -1,5 +1,13 @@
 import { l10n } from "vscode";
-import { causeText, diagnosisText, hasGaps, placeText, recordingSummary, verdictBrief, type VerdictSummary } from "../../../views/wording/index.ts";
+import {
+  causeText,
+  diagnosisText,
+  hasGaps,
+  placeText,
+  recordingSummary,
+  verdictBrief,
+  type VerdictSummary,
+} from "../../../views/wording/index.ts";
 import type { TestRecorded } from "../ui/api.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";

@@ -8,7 +8,12 @@ import type {
 } from "../../../sources/go-tests/index.ts";
 import { notify, sayDone, type Offer } from "../ui/notifications.ts";
 import type { LabSeed } from "./failing-seeds.ts";
-import { briefOfTests, offersForGaps, offersToExplain, recordingFailureText } from "./result-text.ts";
+import {
+  briefOfTests,
+  offersForGaps,
+  offersToExplain,
+  recordingFailureText,
+} from "./result-text.ts";
 import { seedName, type VirtualProgress } from "./virtual-progress.ts";
 
 /** What was run in virtual time. */
@@ -48,7 +53,10 @@ export function tellVirtualResult(
     notices.filter(({ about }) => kinds.includes(about)).map(({ text }) => text);
   if (seed === null || again === undefined) {
     const sentences = [`${name}:`, briefOfTests(recorded), ...textsAbout("nothingFound")];
-    return notify("information", sentences.join(" "), [offerRealRun(same), ...offersForGaps(recorded)]);
+    return notify("information", sentences.join(" "), [
+      offerRealRun(same),
+      ...offersForGaps(recorded),
+    ]);
   }
   if (hasSeedPassed(recorded)) {
     const sentences = textsAbout("otherGo", search === null ? "seedPassed" : "otherRun");

@@ -118,7 +118,7 @@ export class StackSource {
       const head = code.slice(begin, code.indexOf("\n", begin));
       // The head of a loop may hold other braces, but its body opens with the last one.
       const end = closing(code, begin + head.lastIndexOf("{"));
-      const isCounted = /;|\brange\b/.test(head);
+      const isCounted = /;|\brange\b/.test(head) && !head.replaceAll(" ", "").includes(";{");
       return { head: lineAt(file, begin), lastLine: lineAt(file, end).line, isCounted };
     });
   }

@@ -19,7 +19,7 @@ export function neverWaitsNotice(
     isRun
       ? "So the result is that of one run in real time."
       : "Only a run in real time can judge that.",
-    "If the loop waits for something, add a time.Sleep to it. If not, it may never end.",
+    "Add a time.Sleep if the loop waits for something; otherwise check that it always ends.",
   ];
   return { about: "neverWaits", text: sentences.join(" ") };
 }

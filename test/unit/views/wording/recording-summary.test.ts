@@ -50,7 +50,10 @@ test("the result says only what the tester and the rules have said", () => {
     [{ tests: [] }, "No test ran, so nothing was checked."],
     [{ exitCode: 1 }, "go test failed, but not during a test: 0 errors, 0 hints."],
     [{ exitCode: null }, "You stopped the run after TestA had begun: 0 errors, 0 hints."],
-    [{ tests: [{ name: "TestA", outcome: "unfinished" }] }, "No failure in TestA: 0 errors, 0 hints."],
+    [
+      { tests: [{ name: "TestA", outcome: "unfinished" }] },
+      "No failure in TestA: 0 errors, 0 hints.",
+    ],
     [
       { findings: [{ isHint: false }], diagnoses: [{ test: "TestA" }] },
       "TestA broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",

@@ -10,7 +10,15 @@ const seed: WholeSeed = { number: 7, faults: "own", isRace: true, identity: "k3f
 /** The last two lines of the report. */
 function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string): string {
   const asked = { folder: "raft", run: "3A", isRace: false, group };
-  const result = { exitCode, tests: [], messages: 0, coverage: noCoverage, missing: [], findings: [], diagnoses: [] };
+  const result = {
+    exitCode,
+    tests: [],
+    messages: 0,
+    coverage: noCoverage,
+    missing: [],
+    findings: [],
+    diagnoses: [],
+  };
   const search = { seeds: 1, judged: 1, harsh: 0, millis: 1, tests: [] };
   return virtualText(asked, result, { seed: recorded, search, notices: [] }).trim();
 }
@@ -40,7 +48,8 @@ test("a test that passed says so if the rules have not judged all of it", () => 
     endlessLoop: null,
     hasHint: false,
     millis: 0,
-    messages: 0, coverage: noCoverage,
+    messages: 0,
+    coverage: noCoverage,
     missing: [],
     schedule: "",
   };

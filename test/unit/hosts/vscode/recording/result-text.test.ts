@@ -22,7 +22,15 @@ const finding = {
 /** The notifications about a result, with their buttons. */
 function said(result: Partial<TestRecorded>, isRepeated = false, isShown = true) {
   const calls = vscodeCalls(vscode);
-  const recorded = { tests: [passed], exitCode: 0, run: 1, messages: 9, coverage: noCoverage, missing: [], findings: [] };
+  const recorded = {
+    tests: [passed],
+    exitCode: 0,
+    run: 1,
+    messages: 9,
+    coverage: noCoverage,
+    missing: [],
+    findings: [],
+  };
   tellResult({
     name: "TestRejoin3B",
     recorded: { ...recorded, diagnoses: [], ...result },
@@ -75,8 +83,18 @@ test("after repeated runs, the user is told which run failed, or how many runs p
 test("a test that passes with unchecked calls does not simply pass", () => {
   const calls = vscodeCalls(vscode);
   const missing = ["3 calls of Sync were not checked."];
-  const recorded = { tests: [passed], exitCode: 0, run: 1, messages: 9, coverage: noCoverage, missing };
+  const recorded = {
+    tests: [passed],
+    exitCode: 0,
+    run: 1,
+    messages: 9,
+    coverage: noCoverage,
+    missing,
+  };
   const told = { ...recorded, findings: [], diagnoses: [] };
   tellResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
-  assert.match(calls.texts.join(), /passed: 0 errors, 0 hints\. Exercised: 9 messages, .* says what was not judged/);
+  assert.match(
+    calls.texts.join(),
+    /passed: 0 errors, 0 hints\. Exercised: 9 messages, .* says what was not judged/,
+  );
 });

@@ -310,7 +310,7 @@ test("an event loop that sends on applyCh while the service waits for it hangs w
 });
 
 test("a call of the tester that loops for half a minute is a hang", () => {
-  const looping = LOOPING;
+  const looping = stack(1, "runnable", ["Start command", "testing.tRunner"]);
   assert.equal(judged(looks(59, [looping])).isHopeless, false);
   assert.deepEqual(judged(looks(60, [looping])).texts, [
     "node 1 hangs: Start (@command) keeps running, so the tester's call does not return",

@@ -63,6 +63,8 @@ export type Clue =
       readonly kind: "handler" | "caller";
       readonly method: string;
       readonly mentions?: readonly string[];
+      /** The handler has refused a vote, so the lines that grant one have not run. */
+      readonly isRefused?: true;
     }
   /** The code that runs after the reply to a call has come. If no line fits, the call is the place. */
   | { readonly kind: "reply"; readonly method: string; readonly mentions: readonly string[] }

@@ -141,7 +141,7 @@ export const refusalKeepsTimer = stallDetector(
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
-    const clues = [handlerClue(call, mentions)];
+    const clues = [{ kind: "handler", method: call.method, mentions, isRefused: true }] as const;
     return { text, call, node, at: call.replyEvent, clues };
   },
 );

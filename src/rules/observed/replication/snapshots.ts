@@ -28,7 +28,7 @@ export const saveKeepsSnapshot: ObservedDetector = {
         if (snapshot.size > 0) erased.delete(node);
         else if (index > 0) {
           const text = `node ${node} saves its state with an empty snapshot, which erases its saved snapshot up to entry ${index}: every save must pass the current snapshot`;
-          const clues = [{ kind: "save", mentions: ["nil", "Save"] }] as const;
+          const clues = [{ kind: "save", mentions: [".Save", "nil"] }] as const;
           erased.set(node, { about: "", text, call: null, node, at, clues });
         }
       }

@@ -1,7 +1,8 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Clue } from "../../../rules/index.ts";
-import { blockOf } from "../lab/code-blocks.ts";
-import type { StudentCode, StudentFunction, StudentLine } from "../lab/student-code.ts";
+import { anyMatches, isInBlockOf, statementsAfter } from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
 
 export type JobClue = Exclude<Clue, { readonly kind: "line" | "shape" }>;
 
@@ -13,7 +14,6 @@ const farthest = 3;
 
 /** The functions that do the job which a clue names. The most likely one comes first. */
 export function scopeOf(clue: JobClue, code: StudentCode): Scope {
-  const named = (name: string) => code.functions.filter((each) => each.name === name);
   const having = (pattern: RegExp) => code.functions.filter((each) => pattern.test(each.code));
   switch (clue.kind) {
     case "handler":
@@ -23,20 +23,20 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
     case "reply":
       return replyScope(clue.method, code);
     case "start":
-      return withHelpers(named("Start"), code);
+      return withHelpers(code.start === undefined ? [] : [code.start], code);
     case "snapshot":
-      return withHelpers(named("Snapshot"), code);
+      return withHelpers(code.named("Snapshot"), code);
     case "save":
       // The lab's skeleton has a `persist` that saves nothing yet.
       return withHelpers(
-        [...having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), ...named("persist")],
+        [...having(/\.Save(?:RaftState|StateAndSnapshot)?\(/), ...code.named("persist")],
         code,
       );
     case "restart":
       // `Make` also starts the loops of the node, which are no part of a restart.
       return new Map([
-        ...withHelpers([...having(/\.Decode\(/), ...named("readPersist")], code),
-        ...named("Make").map((make) => [make, 0] as const),
+        ...withHelpers([...having(/\.Decode\(/), ...code.named("readPersist")], code),
+        ...(code.make === undefined ? [] : [[code.make, 0] as const]),
       ]);
     case "apply":
       return withHelpers(appliers(code), code);
@@ -49,12 +49,12 @@ export function scopeOf(clue: JobClue, code: StudentCode): Scope {
 
 /** Matches the lines that are the heart of a job, if the job is often done inside a function for another. */
 export function anchorOf({ kind }: JobClue): RegExp | undefined {
-  if (kind === "apply") return /ApplyMsg|CommandIndex|lastApplied|apply\w{0,12} ?<-/i;
+  if (kind === "apply") return /ApplyMsg|CommandIndex|lastApplied|apply\w{0,12}<-/i;
   return kind === "commit" ? setsCommitIndex : undefined;
 }
 
-export const setsCommandIndex = /\bCommandIndex ?[:=][^=]/;
-export const setsCommitIndex = /\.(?:last)?commit\w{0,12} ?(?:=[^=]|\+\+)/i;
+export const setsCommandIndex = /\bCommandIndex[:=][^=]/;
+export const setsCommitIndex = /\.(?:last)?commit\w{0,12}(?:=[^=]|\+\+)/i;
 
 function handlersOf(method: string, code: StudentCode): readonly StudentFunction[] {
   return code.functions.filter(({ name, type }) => name === method && type !== undefined);
@@ -97,37 +97,59 @@ function callerScope(method: string, code: StudentCode): Scope {
   const parents = roots.flatMap((root) => code.callersOf(root));
   for (const parent of parents) if (!scope.has(parent)) scope.set(parent, 1);
   for (const above of parents.flatMap((parent) => code.callersOf(parent))) {
-    if (!scope.has(above) && above.name !== "Make" && !ofHandler.has(above)) scope.set(above, 2);
+    if (!scope.has(above) && above !== code.make && !ofHandler.has(above)) scope.set(above, 2);
   }
   for (const handler of handlers) scope.delete(handler);
   return scope;
 }
 
-/** The line of a function that makes the call, itself or through the function that wraps the call. */
-export function callLineIn(
+/** The statement of a function that makes the call, itself or through the function that wraps the call. */
+export function callStatementIn(
   owner: StudentFunction,
   method: string,
   code: StudentCode,
-): StudentLine | undefined {
-  const calls = sendersOf(method, code).map(({ name }) => `${name}(`);
-  return owner.lines.slice(1).find((line) => {
-    return namesMethod(line, method) || calls.some((call) => line.code.includes(call));
+): GoStatement | undefined {
+  const senders = sendersOf(method, code);
+  return owner.statements.find((each) => {
+    return namesMethod(each, method) || senders.some(({ name }) => each.calls.includes(name));
   });
 }
 
-/** One function may send several kinds of request. These lines build another one than the clue is about. */
-export function otherRequestsIn(
+/** The statements of a function that have nothing to do with the clue, although they may have its words. */
+export function innocentIn(
   owner: StudentFunction,
   clue: JobClue,
   code: StudentCode,
-): readonly StudentLine[] {
-  if (clue.kind !== "caller") return [];
-  const own = handlersOf(clue.method, code)[0]?.parameters[0]?.type;
+): readonly GoStatement[] {
+  if (clue.kind === "caller") return otherRequestsIn(owner, clue.method, code);
+  if (clue.kind !== "handler" || clue.isRefused !== true) return [];
+  // The function that resets the timer is sound. The mistake is in one of its calls.
+  return /reset/i.test(owner.name) ? owner.statements : withGrantIn(owner);
+}
+
+/** One function may send several kinds of request. These statements build another one than the method's. */
+function otherRequestsIn(owner: StudentFunction, method: string, code: StudentCode) {
+  const own = handlersOf(method, code)[0]?.parameters[0]?.type;
   if (own === undefined) return [];
-  return owner.lines.flatMap((line) => {
-    const type = /\b(\w{1,40}(?:Args|Request|Req))\{/.exec(line.code)?.[1];
-    return type === undefined || type === bare(own) ? [] : [line, ...blockOf(owner, line)];
+  const builders = owner.statements.filter((each) => {
+    const type = /\b(\w{1,40}(?:Args|Request|Req))\{/.exec(each.code)?.[1];
+    return type !== undefined && type !== bare(own);
   });
+  return owner.statements.filter(({ node }) => {
+    return builders.some((each) => each.node.start <= node.start && node.end <= each.node.end);
+  });
+}
+
+/** The statements that run only if the vote is granted. */
+function withGrantIn({ statements }: StudentFunction): readonly GoStatement[] {
+  const grants = statements.filter(({ words }) => /grant\w{0,4}[=:]true$/.test(words));
+  return statements.filter((each) =>
+    grants.some((grant) => {
+      const later = statementsAfter(each);
+      const between = later.slice(0, Math.max(later.indexOf(grant), 0));
+      return isInBlockOf(grant, each) && !anyMatches(between, /^return\b/);
+    }),
+  );
 }
 
 /** Helpers that are further away change the node's role, and set the same variables for another reason. */
@@ -142,11 +164,13 @@ function replyScope(method: string, code: StudentCode): Scope {
 
 /** The functions that name the method in a string, as in `Call("Raft.RequestVote", …)`. */
 function sendersOf(method: string, code: StudentCode): readonly StudentFunction[] {
-  return code.functions.filter(({ lines }) => lines.some((line) => namesMethod(line, method)));
+  return code.functions.filter(({ statements }) =>
+    statements.some((each) => namesMethod(each, method)),
+  );
 }
 
-function namesMethod({ code, text }: StudentLine, method: string): boolean {
-  return code.includes("(") && [`.${method}"`, `"${method}"`].some((name) => text.includes(name));
+export function namesMethod({ calls, strings }: GoStatement, method: string): boolean {
+  return calls.length > 0 && strings.some((text) => `.${text}`.endsWith(`.${method}`));
 }
 
 function takersOf(type: string | undefined, code: StudentCode): readonly StudentFunction[] {
@@ -164,9 +188,9 @@ function bare(type: string): string {
 function appliers({ functions }: StudentCode): readonly StudentFunction[] {
   const signs = [
     setsCommandIndex,
-    /\blastApplied ?(?:\+\+|\+=)/i,
+    /\blastApplied(?:\+\+|\+=)/i,
     /\bApplyMsg\{/,
-    /apply\w{0,12} ?<-/i,
+    /apply\w{0,12}<-/i,
   ];
   // Some programs give the name lastApplied to the end of their log, and raise it when they append.
   const possible = functions.filter(({ code }) => {
@@ -178,9 +202,9 @@ function appliers({ functions }: StudentCode): readonly StudentFunction[] {
 /** The code in which a leader advances its commit index. A follower does so without counting. */
 function committers(code: StudentCode): readonly StudentFunction[] {
   const setters = code.functions.filter((each) => {
-    return each.name !== "Make" && setsCommitIndex.test(each.code);
+    return each !== code.make && setsCommitIndex.test(each.code);
   });
-  const counts = ({ code: body }: StudentFunction) => /match|\/ ?2\b|majority|quorum/i.test(body);
+  const counts = ({ code: body }: StudentFunction) => /match|\/2\b|majority|quorum/i.test(body);
   const isLeaders = (each: StudentFunction) =>
     counts(each) && !/leaderCommit\b[^:]/i.test(each.code);
   const callers = setters.flatMap((setter) => code.callersOf(setter));
@@ -193,7 +217,7 @@ function withHelpers(roots: readonly StudentFunction[], code: StudentCode, most 
   // The loop also visits the functions that it adds, the nearest first.
   for (const [each, distance] of scope) {
     if (distance === most) break;
-    for (const helper of code.calledBy(each)) {
+    for (const helper of code.calledIn(each.statements)) {
       if (!scope.has(helper)) scope.set(helper, distance + 1);
     }
   }

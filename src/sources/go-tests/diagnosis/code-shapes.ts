@@ -1,22 +1,20 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { Clue } from "../../../rules/index.ts";
-import { blockOf, headsAround } from "../lab/code-blocks.ts";
 import { setsCommitIndex, setsCommandIndex } from "./code-jobs.ts";
-import { plainCode } from "../lab/statements.ts";
-import type { StudentCode, StudentFunction, StudentLine } from "../lab/student-code.ts";
+import {
+  anyMatches,
+  goStatementsIn,
+  statementsBefore,
+  statementsInside,
+} from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement } from "../lab/student-function.ts";
 
 export type ShapeClue = Extract<Clue, { readonly kind: "shape" }>;
 
-export interface OwnedLine {
-  readonly owner: StudentFunction;
-  readonly line: StudentLine;
-}
-
 /** The lines that have the shape which a clue names. Most programs have none. */
-export function linesShaped({ shape }: ShapeClue, code: StudentCode): readonly OwnedLine[] {
-  const all = code.functions
-    .filter(({ name }) => name !== "Make")
-    .flatMap((owner) => owner.lines.map((line) => ({ owner, line })));
+export function linesShaped({ shape }: ShapeClue, code: StudentCode): readonly GoStatement[] {
+  const all = goStatementsIn(code).filter(({ owner }) => owner !== code.make);
   switch (shape) {
     case "voteClearedInTerm":
       return all.filter(clearsVoteInTerm);
@@ -27,68 +25,64 @@ export function linesShaped({ shape }: ShapeClue, code: StudentCode): readonly O
     case "heartbeatBeforeCheck":
       return all.filter(splitsBeforeCheck);
     case "noOpAdded":
-      return all.filter(({ line }) => addsNoOp.test(line.code) && !line.code.startsWith("func"));
+      return all.filter((each) => addsNoOp.test(each.code));
     case "entriesAdded":
-      return all.filter(({ line }) => /\.entries/i.test(line.code.split(growsLog)[1] ?? ""));
+      return all.filter((each) => /\.entries/i.test(each.code.split(growsLog)[1] ?? ""));
     default:
       return unreachable(shape);
   }
 }
 
 const addsNoOp = /(?:add|append|start|commit|send)_?no_?op\w{0,20}\(|\.Start\(nil\)/i;
-const growsLog = /\.(?:log|logs|entries) ?= ?append\(/i;
+const growsLog = /\.(?:log|logs|entries)=append\(/i;
 
-const asksForEntries = /entries(?:\) ?(?:[=!]=|>) ?0| ?[=!]= ?nil)/i;
+const asksForEntries = /entries(?:\)(?:[=!]=|>)0|[=!]=nil)/i;
 
 /** Whether a handler treats heartbeats apart before it has looked at PrevLogTerm. */
-function splitsBeforeCheck({ owner, line }: OwnedLine): boolean {
-  if (!asksForEntries.test(line.code) || !/\.success ?=[^=]/i.test(owner.code)) return false;
-  return !owner.lines.some(({ number, code }) => {
-    return number < line.number && plainCode(code).includes("prevlogterm");
-  });
+function splitsBeforeCheck(statement: GoStatement): boolean {
+  const { owner, code } = statement;
+  if (!asksForEntries.test(code) || !/\.success=[^=]/i.test(owner.code)) return false;
+  return !anyMatches(statementsBefore(statement), /prevlogterm/);
 }
 
-const clearsVote = /\.voted?_?For ?= ?(?:-1|\w{0,12}(?:nil|null|none|nobody))/i;
-const comparesTerms = /term(?:\(\))? ?[<>][^=]/i;
-const changesTerm = /(?<!reply)\.\w{0,12}term ?(?:=[^=]|\+\+|\+=|\([^)])/i;
+const clearsVote = /\.voted?_?For=(?:-1|\w{0,12}(?:nil|null|none|nobody))/i;
+const comparesTerms = /term(?:\(\))?[<>][^=]/i;
+const changesTerm = /(?<!reply)\.\w{0,12}term(?:=[^=]|\+\+|\+=|\([^)])/i;
 
-function clearsVoteInTerm({ owner, line }: OwnedLine): boolean {
-  if (!clearsVote.test(line.code) || owner.code.includes(".Decode(")) return false;
-  const heads = headsAround(owner, line);
+function clearsVoteInTerm({ owner, code: own, heads }: GoStatement): boolean {
+  if (!clearsVote.test(own) || owner.code.includes(".Decode(")) return false;
+  if (heads.some(({ code }) => comparesTerms.test(code))) return false;
   const [head] = heads;
-  if (head === undefined || heads.some(({ code }) => comparesTerms.test(code))) return false;
   // The handler runs for each heartbeat, even if it copies the term.
-  if (heads.length === 1 && owner.name === "AppendEntries") return true;
+  if (head === undefined && owner.name === "AppendEntries") return true;
   // A helper may rely on its callers to compare the terms. But no node becomes leader in a new term.
-  if (heads.length === 1 && !/leader|AppendEntries/i.test(owner.name)) return false;
-  return !blockOf(owner, head).some(({ code }) => changesTerm.test(code));
+  if (head === undefined && !/leader|AppendEntries/i.test(owner.name)) return false;
+  const block = head === undefined ? owner.statements : statementsInside(head);
+  return !block.some(({ code }) => changesTerm.test(code));
 }
 
 /** The one applier of a node waits for work. A goroutine that handles a reply has another job. */
-const hasOtherJob = /\.Wait\(|killed\(|Sleep\(|\bfor \{|\bselect\b|reply/i;
+const hasOtherJob = /\.Wait\(|killed\(|Sleep\(|\bfor\{|\bselect\b|reply/i;
 
-function startsGoroutineForEntries({ owner, line }: OwnedLine, code: StudentCode): boolean {
-  if (!/\bgo \w/.test(line.code)) return false;
-  const body = [line, ...blockOf(owner, line)].map((each) => each.code).join("\n");
+function startsGoroutineForEntries(start: GoStatement, code: StudentCode): boolean {
+  if (start.node.type !== "go_statement") return false;
+  const started = [start, ...statementsInside(start)];
+  const body = started.map((each) => each.code).join("\n");
   if (hasOtherJob.test(body)) return false;
-  if (body.includes("<-") && setsCommandIndex.test(owner.code)) return /apply|msg/i.test(body);
-  return calledIn(body, owner, code).some((called) => {
+  if (body.includes("<-") && setsCommandIndex.test(start.owner.code))
+    return /apply|msg/i.test(body);
+  return code.calledIn(started).some((called) => {
     return setsCommandIndex.test(called.code) && !hasOtherJob.test(called.code);
   });
 }
 
-const halves = /\/ ?2\b|\* ?2\b|\b2 ?\*|majority|quorum/i;
+const halves = /\/2\b|\*2\b|\b2\*|majority|quorum/i;
 
 /** If the line sets commitIndex: the condition around it that asks for a majority, itself or through a helper. */
-function majorityTestAround({ owner, line }: OwnedLine, code: StudentCode): OwnedLine | undefined {
-  if (!setsCommitIndex.test(line.code)) return undefined;
-  const test = headsAround(owner, line).find((head) => {
-    const texts = [head, ...calledIn(head.code, owner, code)].map((each) => each.code);
-    return /\bif\b/.test(head.code) && texts.some((text) => halves.test(text));
+function majorityTestAround(statement: GoStatement, code: StudentCode): GoStatement | undefined {
+  if (!setsCommitIndex.test(statement.code)) return undefined;
+  return statement.heads.find((head) => {
+    const texts = [head, ...code.calledIn([head])].map((each) => each.code);
+    return head.node.type === "if_statement" && texts.some((text) => halves.test(text));
   });
-  return test && { owner, line: test };
-}
-
-function calledIn(text: string, owner: StudentFunction, code: StudentCode) {
-  return code.calledBy(owner).filter(({ name }) => text.includes(`${name}(`));
 }

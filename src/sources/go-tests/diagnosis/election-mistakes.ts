@@ -1,16 +1,18 @@
-import { ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
+import { namesMethod } from "./code-jobs.ts";
+import { nameLineOf, ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,
-  conditionsOf,
+  isInBlockOf,
+  isInGoroutine,
+  restOfBlock,
   statementsAfter,
   statementsBefore,
   goStatementsIn,
   statementsInside,
-  statementsOf,
   withCalled,
-  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement } from "../lab/student-function.ts";
 
 const comparesLastTerm =
   /\.lastlogterm(?:[<>]|[=!]=)|(?:[<>]=?|[=!]=)(?!rf\.)\w{1,20}\.lastlogterm/;
@@ -27,13 +29,11 @@ export const electionMistakes: readonly Mistake[] = [
     text: "is empty, so it answers every call with zeros",
     find: (code) =>
       code.functions
-        .filter(({ name, code: body }) => {
-          return /^(?:RequestVote|AppendEntries)$/.test(name) && body.trim() === "{";
+        .filter(({ name, statements }) => {
+          return /^(?:RequestVote|AppendEntries)$/.test(name) && statements.length === 0;
         })
-        .filter(({ name }) =>
-          goStatementsIn(code).some(({ line }) => line.text.includes(`.${name}"`)),
-        )
-        .flatMap((owner) => statementsOf(owner).slice(0, 1)),
+        .filter(({ name }) => goStatementsIn(code).some((each) => namesMethod(each, name)))
+        .map(nameLineOf),
   },
   {
     rule: "newer-term-is-adopted",
@@ -44,11 +44,11 @@ export const electionMistakes: readonly Mistake[] = [
         if (!/^if.{0,200}\.lastlog(?:index|term)/.test(each.words)) return false;
         const adopts = ({ words }: GoStatement) =>
           /^if (?:\w+\.term>rf\.|rf\.\w+<\w+\.term\b)/.test(words);
+        const inside = statementsInside(each);
+        const earlier = withCalled([...statementsBefore(each), each, ...inside], code);
         return (
-          anyMatches(statementsInside(each), /^return\b/) &&
-          !withCalled(statementsBefore(each).slice(1), code).some(({ target }) =>
-            isOwnTerm.test(target),
-          ) &&
+          anyMatches(inside, /^return\b/) &&
+          !earlier.some((other) => isOwnTerm.test(other.target)) &&
           statementsAfter(each).some(adopts)
         );
       }),
@@ -57,7 +57,7 @@ export const electionMistakes: readonly Mistake[] = [
     rule: "majority-makes-leader",
     symptoms: ofNoLeader,
     text: "waits for all replies before it counts the votes, but the call to a node that is cut off returns only after seconds",
-    find: (code) => waitsAfter(/requestvote/, code).filter(countsAfterwards),
+    find: (code) => waitsAfter(/requestvote/i, code).filter(countsOnlyAfterwards),
   },
   {
     rule: "timeout-starts-election",
@@ -70,7 +70,8 @@ export const electionMistakes: readonly Mistake[] = [
     rule: "majority-commits",
     symptoms: ["noAgreement", "leader-sends-heartbeats", "leaderChanges"],
     text: "waits for the replies of all followers, but the call to a node that is cut off returns only after seconds",
-    find: (code) => waitsAfter(/appendentr/, code).filter(({ owner }) => !/vote/i.test(owner.code)),
+    find: (code) =>
+      waitsAfter(/appendentr/i, code).filter(({ owner }) => !/vote/i.test(owner.code)),
   },
   {
     rule: "up-to-date-log-gets-vote",
@@ -79,7 +80,7 @@ export const electionMistakes: readonly Mistake[] = [
     find: (code) =>
       goStatementsIn(code).filter((each) => {
         if (!comparesLastIndex.test(each.words)) return false;
-        const parts = statementsOf(each.owner).flatMap(({ words }) => words.split(/&&|\|\|/));
+        const parts = each.owner.statements.flatMap(({ words }) => words.split(/&&|\|\|/));
         const [only = "", ...others] = parts.filter((part) => comparesLastTerm.test(part));
         return /[<>]/.test(only) && others.length === 0 && each.words.includes(only);
       }),
@@ -90,7 +91,12 @@ export const electionMistakes: readonly Mistake[] = [
     text: "takes over a newer term, but keeps the vote of the old term",
     find: (code) =>
       adoptionsWithout(/vote\w{0,4}[=,(]/, code).filter((each) => {
-        return /vote/i.test(each.owner.name) && !anyMatches(statementsBefore(each), /votefor=[^=]/);
+        const isCleared =
+          anyMatches(statementsBefore(each), /votefor=[^=]/) ||
+          anyMatches(statementsAfter(each), /votefor=(?!=|\w{1,20}\.)/);
+        // A node that notes the term of its vote need not clear the vote.
+        const isDated = anyMatches(each.owner.statements, /rf\.\w{0,12}vote\w{0,6}term/);
+        return /vote/i.test(each.owner.name) && !isCleared && !isDated;
       }),
   },
   {
@@ -99,6 +105,8 @@ export const electionMistakes: readonly Mistake[] = [
     text: "takes over a newer term, but does not become a follower",
     find: (code) =>
       adoptionsWithout(stepsDown, code).filter((each) => {
+        // Code that only a follower runs has no role to change.
+        if (anyMatches(each.heads, /(?:==|case )[\w.]{0,20}follower/)) return false;
         // A node that hears from a leader may become a follower further down, in any term.
         return /vote/i.test(each.owner.name) || !anyMatches(statementsAfter(each), stepsDown);
       }),
@@ -134,16 +142,29 @@ function waitsAfter(method: RegExp, code: StudentCode): readonly GoStatement[] {
   return goStatementsIn(code).filter((each) => {
     const group = /^([\w.]+)\.wait\(\)$/.exec(each.words)?.[1];
     if (group === undefined) return false;
-    // A goroutine that does nothing but wait holds up nobody.
-    const isAside = statementsBefore(each).at(-1)?.words === "go func(){";
-    if (isAside && !countsAfterwards(each)) return false;
-    const before = statementsBefore(each).slice(1);
-    const calls = withCalled(before, code).filter(({ words }) => words.includes(".call("));
+    if (holdsUpNobody(each, code)) return false;
+    const before = statementsBefore(each);
+    const sending = withCalled(before, code);
+    // A call with a time limit returns soon.
+    if (anyMatches(sending, /^case<-.{0,60}(?:time|done\(\))/)) return false;
     return (
       before.some(({ words }) => words.startsWith(`${group}.add(`)) &&
-      calls.some(({ line }) => method.test(line.text.toLowerCase()))
+      sending.some(({ calls, strings }) => calls.includes("Call") && method.test(strings.join()))
     );
   });
+}
+
+/** Whether the wait is the last work of a goroutine that was started for this one round. */
+function holdsUpNobody(wait: GoStatement, code: StudentCode): boolean {
+  const [head] = wait.heads;
+  if (head?.node.type === "go_statement") {
+    return (
+      !anyMatches(withCalled(restOfBlock(wait), code), /commit/) && !countsOnlyAfterwards(wait)
+    );
+  }
+  const calls = code.callsOf(wait.owner);
+  const isLast = head === undefined && statementsAfter(wait).length === 0;
+  return isLast && calls.length > 0 && calls.every(({ node }) => node.type === "go_statement");
 }
 
 /** Whether the line begins a loop that receives a vote in each round, and has more rounds than senders. */
@@ -155,20 +176,22 @@ function awaitsTooMany(head: GoStatement): boolean {
   // A loop with a way out for a lost election need not reach its last round.
   const exits = inside.filter(({ words }) => /^(?:return|break|goto)\b/.test(words));
   if (channel === undefined || exits.length > 1 || !/vote/i.test(head.owner.code)) return false;
-  const all = statementsOf(head.owner);
+  const all = head.owner.statements;
   const sends = all.filter(({ words }) => words.startsWith(`${channel}<-`));
   if (sends.length === 0 || anyMatches(all, /\bclose\(/)) return false;
-  return (
-    bound === "<=" ||
-    sends.every((send) => anyMatches(conditionsOf(send), /^if \w{1,20}!=rf\.me\{/))
-  );
+  return bound === "<=" || sends.every((send) => anyMatches(send.heads, /^if \w{1,20}!=rf\.me\{/));
 }
 
-function countsAfterwards(wait: GoStatement): boolean {
-  const [head] = conditionsOf(wait);
-  const rest = head === undefined ? statementsAfter(wait) : statementsInside(head);
-  const later = rest.filter(({ line }) => line.number > wait.line.number);
-  return anyMatches(later, /\/2\b|\*2\b|\b2\*|majority|quorum/);
+const asksForMajority = /\/2\b|\*2\b|\b2\*|majority|quorum/;
+
+/** A candidate that also counts with each reply wins in time. Its wait only notices a lost election. */
+function countsOnlyAfterwards(wait: GoStatement): boolean {
+  const withEachReply = statementsBefore(wait).filter((each) => {
+    return isInGoroutine(each) && each.heads[0] !== wait.heads[0] && each.words.startsWith("if");
+  });
+  return (
+    anyMatches(restOfBlock(wait), asksForMajority) && !anyMatches(withEachReply, asksForMajority)
+  );
 }
 
 /** The lines that take over a newer term, unless the code that runs with them matches the pattern. */
@@ -177,13 +200,11 @@ function adoptionsWithout(pattern: RegExp, code: StudentCode): readonly GoStatem
     if (!isOwnTerm.test(each.target) || !/^\w+\.term$/.test(each.value)) {
       return false;
     }
-    const heads = conditionsOf(each);
-    const [head] = heads;
+    const [head] = each.heads;
     if (head === undefined || !/term[<>](?!=)/.test(head.words)) return false;
-    const always = statementsOf(each.owner)
-      .slice(1)
-      .filter((other) => conditionsOf(other).every((outer) => heads.includes(outer)))
-      .filter(({ words }) => !/^(?:if|\}else)\b/.test(words));
+    const always = each.owner.statements
+      .filter((other) => isInBlockOf(other, each))
+      .filter(({ words }) => !/^(?:if|else)\b/.test(words));
     return !anyMatches(withCalled([...statementsInside(head), ...always], code), pattern);
   });
 }
@@ -195,16 +216,26 @@ const wrongPairs: readonly (readonly [RegExp, RegExp])[] = [
   [/^[\w.]+(?:log|commit|include)index$/, /^[\w.]+(?:log|current|include)term(?:\(\))?$/],
 ];
 
-function confusesVariables({ words, target, value }: GoStatement): boolean {
+function confusesVariables(statement: GoStatement): boolean {
+  const pairs = pairsIn(statement);
+  return pairs.some(([one = "", other = ""]) => {
+    if (!wrongPairs.some(([left, right]) => left.test(one) && right.test(other))) return false;
+    // If the function also sets or compares the variable in another way, this is a default or a further check.
+    const all = statement.owner.statements.flatMap(pairsIn);
+    const isField = statement.node.parent?.type === "literal_value";
+    return isField || !all.some((pair) => pair[0] === one && pair[1] !== other);
+  });
+}
+
+/** The two sides of an assignment, and of each comparison in both orders. */
+function pairsIn({ words, target, value }: GoStatement): readonly (readonly string[])[] {
   const comparisons = words
-    .replace(/^\}?(?:else )?if ?|\{$/g, "")
+    .replace(/^(?:else )?if ?|\{$/g, "")
     .split(/&&|\|\|/)
     .map((part) => part.replace(/^\(/, "").split(/[<>]=?|[=!]=/))
     .filter((sides) => sides.length === 2)
     .flatMap((sides) => [sides, sides.toReversed()])
     // A local variable with such a name is about the node's own log.
     .filter(([side = ""]) => side.includes("."));
-  return [[target, value], ...comparisons].some(([one = "", other = ""]) => {
-    return wrongPairs.some(([left, right]) => left.test(one) && right.test(other));
-  });
+  return [[target, value], ...comparisons];
 }

@@ -3,9 +3,9 @@ import {
   changesVariable,
   statementsBefore,
   goStatementsIn,
-  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement } from "../lab/student-function.ts";
 
 /** Whether the text of a panic shows an index below 0. */
 export function showsLowIndex(text: string): boolean {
@@ -40,7 +40,7 @@ export function indexOriginsOf(
     const raises = /\+\+|\+=/.test(each.words);
     return isTooLow
       ? !raises && !/len\(|last\w{0,8}\(/.test(each.value)
-      : !lowers && each.owner.name !== "Make";
+      : !lowers && each.owner !== code.make;
   });
   return changes.length <= mostOrigins ? changes : [];
 }

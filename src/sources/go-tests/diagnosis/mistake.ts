@@ -1,7 +1,7 @@
 import type { BookRuleId } from "../../../rules/index.ts";
 import type { TesterComplaint } from "../../../rules/observed/index.ts";
-import type { GoStatement } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
 
 /** What a run has shown: a broken rule, a complaint of the tester, or a panic on an index. That index may be too low or too high. `wrongCandidacy`: a request for votes describes its log wrongly. */
 export type Symptom =
@@ -27,7 +27,14 @@ export interface Mistake {
   readonly isSufficient?: true;
   /** What the first of the lines does wrong. The name of its function comes before these words. */
   readonly text: string;
-  find(code: StudentCode): readonly GoStatement[];
+  find(code: StudentCode): readonly OwnedLine[];
+}
+
+/** A statement, or the line that names a function. */
+export type OwnedLine = Pick<GoStatement, "owner" | "line">;
+
+export function nameLineOf(owner: StudentFunction): OwnedLine {
+  return { owner, line: owner.line };
 }
 
 export const ofNoLeader: readonly Symptom[] = [

@@ -1,15 +1,14 @@
 import { electionMistakes } from "./election-mistakes.ts";
 import { replicationMistakes } from "./replication-mistakes.ts";
-import type { Mistake, Symptom } from "./mistake.ts";
+import type { Mistake, OwnedLine, Symptom } from "./mistake.ts";
 import { stateMistakes } from "./state-mistakes.ts";
-import type { GoStatement } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 
 export interface FoundMistake {
   readonly rule: Mistake["rule"];
   /** A sentence that begins with the function and its line. */
   readonly text: string;
-  readonly statements: readonly GoStatement[];
+  readonly statements: readonly OwnedLine[];
   readonly isSufficient: boolean;
 }
 
@@ -29,7 +28,7 @@ const mostLines = 3;
 /** Looks for well-known mistakes in the source, each at most once, and only when a symptom asks for it. */
 export class Mistakes {
   readonly #code: StudentCode;
-  readonly #found = new Map<Mistake, readonly GoStatement[]>();
+  readonly #found = new Map<Mistake, readonly OwnedLine[]>();
 
   constructor(code: StudentCode) {
     this.#code = code;

@@ -1,17 +1,17 @@
+import { incompleteRequests } from "./incomplete-requests.ts";
 import { ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,
   changesVariable,
-  conditionsOf,
+  isInBlockOf,
   statementsAfter,
   statementsBefore,
   goStatementsIn,
   statementsInside,
-  statementsOf,
   withCalled,
-  type GoStatement,
 } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import type { GoStatement } from "../lab/student-function.ts";
 
 /** The index of the node's last entry at this moment. */
 const endOfLog = /^(?:len\(rf\.log\)-1|[\w.]{0,30}last(?:log)?index\w{0,6}\(&?[\w.]{0,20}\))$/;
@@ -35,13 +35,13 @@ export const replicationMistakes: readonly Mistake[] = [
       "previous-entry-is-checked",
     ],
     text: "builds a request without a term or an index that its handler reads, so Go sends 0 there",
-    find: (code) => goStatementsIn(code).filter((each) => omitsField(each, requestFields, code)),
+    find: (code) => incompleteRequests(requestFields, code),
   },
   {
     rule: "request-describes-own-log",
     symptoms: ["majority-commits"],
     text: "builds a request without LeaderCommit, so Go sends 0 there",
-    find: (code) => goStatementsIn(code).filter((each) => omitsField(each, /^leadercommit/, code)),
+    find: (code) => incompleteRequests(/^leadercommit/, code),
   },
   {
     rule: "log-is-what-was-accepted",
@@ -63,8 +63,10 @@ export const replicationMistakes: readonly Mistake[] = [
         const into = /^copy\(([\w.]+),/.exec(each.words)?.[1];
         if (into === undefined) return false;
         const made = statementsBefore(each).findLast(({ words }) => words.includes(into));
-        const isEmpty = /^make\(\[\]\w+,0[,)]|^\[\]\w+\{\}$/.test(made?.value ?? "");
-        return made?.target === into ? isEmpty : made?.words.startsWith(`var ${into}[]`) === true;
+        // A slice that is empty only in one branch may have a length in the other.
+        if (made === undefined || !isInBlockOf(made, each)) return false;
+        const isEmpty = /^make\(\[\]\w+,0[,)]|^\[\]\w+\{\}$/.test(made.value);
+        return made.target === into ? isEmpty : made.words.startsWith(`var ${into}[]`);
       }),
   },
   {
@@ -76,13 +78,17 @@ export const replicationMistakes: readonly Mistake[] = [
         const raises =
           changesVariable(each, "rf.commitindex") || /^rf\.\w{0,9}commit\w{0,9}\(/.test(each.words);
         if (!raises) return false;
-        if (!anyMatches([each, ...conditionsOf(each)], /\.leadercommit/)) return false;
+        if (!anyMatches([each, ...each.heads], /\.leadercommit/)) return false;
         // A request that begins inside the snapshot, or at the start of the log, needs no check.
-        if (anyMatches(conditionsOf(each), /prevlogindex/)) return false;
-        const checks = statementsOf(each.owner).filter(({ words }) => checksPrevious.test(words));
+        if (anyMatches(each.heads, /prevlogindex/)) return false;
+        // An entry of the leader's own term shows that the logs match up to it.
+        if (anyMatches(each.heads, /\]\.term==|term\([^)]{0,60}\)==/)) return false;
+        const checks = each.owner.statements.filter((other) => {
+          return anyMatches(withCalled([other], code), checksPrevious);
+        });
         const isSkipped = (check: GoStatement) =>
-          check.line.number > each.line.number ||
-          conditionsOf(check).some((head) => isOnlyForEntries(head, each));
+          statementsAfter(each).includes(check) ||
+          check.heads.some((head) => isOnlyForEntries(head, each));
         return checks.length > 0 && checks.every(isSkipped);
       }),
   },
@@ -98,18 +104,22 @@ export const replicationMistakes: readonly Mistake[] = [
     find: (code) =>
       goStatementsIn(code).filter((each) => {
         if (!each.target.endsWith(".success") || each.value !== "false") return false;
-        const [head, ...outer] = conditionsOf(each);
+        const [head, ...outer] = each.heads;
         if (head === undefined || outer.length > 0 || !head.words.startsWith("if")) return false;
         const inside = statementsInside(head);
-        const [closer, ...rest] = statementsAfter(head).slice(inside.length);
+        const rest = statementsAfter(head).slice(inside.length);
         const accepts = rest.find(
           ({ target, value }) => target === each.target && value === "true",
         );
+        // Later code may return because of the reply, or of a flag that is set here.
+        const isNoted =
+          inside.some(({ target }) => /^\w+$/.test(target)) ||
+          anyMatches(rest, /^if.{0,60}\.success/);
         return (
-          !anyMatches(inside, /^(?:return|goto)\b/) &&
-          closer?.words === "}" &&
-          accepts !== undefined &&
-          conditionsOf(accepts).length === 0
+          !anyMatches(inside, /^(?:return|goto|panic)\b/) &&
+          !isNoted &&
+          rest[0]?.words.startsWith("else") === false &&
+          accepts?.heads.length === 0
         );
       }),
   },
@@ -120,12 +130,16 @@ export const replicationMistakes: readonly Mistake[] = [
     text: "takes the follower's progress from the log or from nextIndex as they are when the reply arrives. They may have changed since: it must use PrevLogIndex and the entries of the request",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
-        const isOfNow =
-          /^rf\.(?:next|match)index\[[\w.]+\]\+=len\(/.test(each.words) ||
-          (/^rf\.(?:next|match)index\[(?!rf\.me)/.test(each.target) &&
-            (each.value === "len(rf.log)" || endOfLog.test(each.value.replace(/\+1$/, ""))));
-        const [head] = conditionsOf(each);
-        return isOfNow && /^[^!]*\.success(?:==true)?\{/.test(head?.words ?? "");
+        const [head] = each.heads;
+        if (!/^[^!]*\.success(?:==true)?\{/.test(head?.words ?? "")) return false;
+        if (/^rf\.(?:next|match)index\[[\w.]+\]\+=len\(/.test(each.words)) {
+          const isUnchanged = /nextindex\[\w{1,20}\](?:-1)?[=!]=|[=!]=rf\.nextindex/;
+          return !anyMatches(statementsBefore(each), isUnchanged) && !isOneAtATime(each, code);
+        }
+        return (
+          /^rf\.(?:next|match)index\[(?!rf\.me)/.test(each.target) &&
+          (each.value === "len(rf.log)" || endOfLog.test(each.value.replace(/\+1$/, "")))
+        );
       }),
   },
   {
@@ -145,7 +159,9 @@ export const replicationMistakes: readonly Mistake[] = [
         }
         const before = statementsBefore(each);
         const send = before.findLastIndex(({ words }) => /apply\w{0,12}<-/.test(words));
-        return send !== -1 && anyMatches(before.slice(send), /\.lock\(\)/);
+        const lock = before.findLastIndex(({ words }) => words.includes(".lock()"));
+        // The code may also take the next entries up to commitIndex, under the same lock.
+        return send !== -1 && lock > send && !anyMatches(before.slice(lock), /rf\.commitindex/);
       }),
   },
   {
@@ -155,7 +171,9 @@ export const replicationMistakes: readonly Mistake[] = [
     find: (code) =>
       goStatementsIn(code).filter(({ owner, target, value }) => {
         if (target !== "rf.commitindex" || !/^\w+\.leadercommit\w*$/.test(value)) return false;
-        return !statementsOf(owner).some(({ words, target: other, value: another }) => {
+        // The leader may send no more than the follower has.
+        if (anyMatches(goStatementsIn(code), /leadercommit\w{0,5}[:=]{1,2}min\(/)) return false;
+        return !owner.statements.some(({ words, target: other, value: another }) => {
           const isCapped = other === target && another !== value;
           return isCapped || (words.includes("commit") && /len\(|last(?!appl)|min\(/.test(words));
         });
@@ -168,7 +186,12 @@ export const replicationMistakes: readonly Mistake[] = [
     find: (code) =>
       goStatementsIn(code).filter((each) => {
         if (!each.target.startsWith("rf.nextindex[") || !endOfLog.test(each.value)) return false;
-        return conditionsOf(each)[0]?.words.startsWith("for") === true;
+        // In some programs, nextIndex is the entry before the next one.
+        const isShifted = anyMatches(
+          goStatementsIn(code),
+          /prevlogindex[:=]{1,2}rf\.nextindex\[\w{1,20}\]$/,
+        );
+        return !isShifted && /^for .{0,60}(?:range|;)/.test(each.heads[0]?.words ?? "");
       }),
   },
   {
@@ -179,9 +202,13 @@ export const replicationMistakes: readonly Mistake[] = [
       goStatementsIn(code).filter((each) => {
         const cuts = /^(?:append\()?rf\.log\[0?:[\w.(]{1,40}prevlogindex[^\]]{0,40}\+1/;
         if (each.target !== "rf.log" || !cuts.test(each.value)) return false;
-        return conditionsOf(each).every(({ words }) =>
-          /^if len\(\w+\.entries\)(?:>|!=)0\{/.test(words),
+        // An earlier return may have dealt with the requests that bring nothing new.
+        const isNewsChecked = /entr\w{1,3}(?:\[[^=]{1,40}\])?\.term\b|prevlogindex\+len\(/;
+        const tests = withCalled(statementsBefore(each), code).filter(({ words }) =>
+          words.endsWith("{"),
         );
+        if (anyMatches(tests, isNewsChecked)) return false;
+        return each.heads.every(({ words }) => /^if len\(\w+\.entries\)(?:>|!=)0\{/.test(words));
       }),
   },
 ];
@@ -189,40 +216,22 @@ export const replicationMistakes: readonly Mistake[] = [
 /** Whether the block runs only for requests with entries, and the statement also for others. */
 function isOnlyForEntries(head: GoStatement, statement: GoStatement): boolean {
   const hasEntries = /^if len\(\w+\.entries\)(?:>|!=)0\{|^if \w+\.entries!=nil\{/.test(head.words);
-  return hasEntries && !conditionsOf(statement).includes(head);
+  return hasEntries && !statement.heads.includes(head);
 }
 
 const requestFields = /^(?:term|leaderterm|(?:prev|last)log(?:index|term)|leadercommit\w*)$/;
 
-/** Whether the line begins a literal of a request, with names, that lacks one of these fields. */
-function omitsField(head: GoStatement, fields: RegExp, code: StudentCode): boolean {
-  const type = /\b(\w+)\{/.exec(head.line.code)?.[1];
-  if (type === undefined || !/args|req/i.test(type)) return false;
-  const handler = code.functions.find(({ name, parameters }) => {
-    const isHandler = /^[A-Z]/.test(name) && parameters.length === 2;
-    return isHandler && parameters[0]?.type.replace("*", "") === type;
-  });
-  if (handler === undefined) return false;
-  const inside = statementsInside(head);
-  // The line that closes the literal may have a field, too.
-  const lines = inside.length === 0 ? [] : statementsAfter(head).slice(0, inside.length + 1);
-  const literal = [head, ...lines].map(({ words }) => words).join("\n");
-  if (!/\w:(?!=)/.test(literal)) return false;
-  const request = handler.parameters[0]?.name.toLowerCase();
-  const read = statementsOf(handler)
-    .flatMap(({ words }) => [...words.matchAll(/\b(\w+)\.(\w+)/g)])
-    .flatMap(([, from, field = ""]) => (from === request && fields.test(field) ? [field] : []));
-  const owners = [head.owner, ...code.callersOf(head.owner)];
-  const around = withCalled(owners.flatMap(statementsOf), code).filter(({ words }) => {
-    return !/^(?:rf|reply)\./.test(words);
-  });
-  const named = new Set([...literal.matchAll(/\b(\w+):/g)].map(([, field]) => field));
-  return read.some((field) => {
-    // It is enough that the heartbeats carry the commit index.
-    const mayWait = field.startsWith("leadercommit") && named.has("entries");
-    if (mayWait && goStatementsIn(code).some(({ target }) => target.endsWith(field))) return false;
-    return !named.has(field) && !around.some((each) => changesVariable(each, `.${field}`));
-  });
+/** Whether one loop sends a request, handles its reply, and only then sends the next. */
+function isOneAtATime(statement: GoStatement, code: StudentCode, depth = 2): boolean {
+  const lasting = /^for(?:\{|.{0,20}killed\(|.{0,20}leader)/;
+  const loop = statement.heads.find(({ words }) => lasting.test(words));
+  const inner = [statement, ...statement.heads].filter(
+    (each) => !loop || each.heads.includes(loop),
+  );
+  if (inner.some(({ node }) => node.type === "go_statement")) return false;
+  if (loop !== undefined) return true;
+  const calls = depth === 0 ? [] : code.callsOf(statement.owner);
+  return calls.length > 0 && calls.every((call) => isOneAtATime(call, code, depth - 1));
 }
 
 /** Whether the line starts a count of matchIndex at 0, although the loop does not count the leader. */
@@ -233,14 +242,16 @@ function omitsLeader(start: GoStatement, code: StudentCode): boolean {
   const steps = later.filter(({ words }) => words === `${count}++` || words === `${count}+=1`);
   const [step] = steps;
   const needsMajority = later.some(({ words }) =>
-    [`${count}>len(rf.peers)/2`, `${count}*2>len(rf.peers)`].some((test) => words.includes(test)),
+    [`${count}>len(rf.peers)/2`, `${count}*2>len(rf.peers)`].some((test) => {
+      return words.includes(test) && !words.includes(`${test}-`);
+    }),
   );
   if (step === undefined || steps.length > 1 || !needsMajority) return false;
-  const heads = conditionsOf(step);
+  const { heads } = step;
   if (!anyMatches(heads, /matchindex/)) return false;
   if (anyMatches(heads, /!=rf\.me\b/)) return true;
   // The value that a new leader gives to its own matchIndex does not follow its log.
-  const isOwnSet = code.functions.map(statementsOf).some((lines) => {
+  const isOwnSet = code.functions.some(({ statements: lines }) => {
     return (
       anyMatches(lines, /matchindex\[rf\.me\]/) && !anyMatches(lines, /matchindex\[\w{1,20}\]=0/)
     );

@@ -1,25 +1,33 @@
 import type { Clue, Finding, SourcePlace } from "../../../rules/index.ts";
 import { isPanicOnIndex } from "../../../rules/observed/index.ts";
-import { restOfBlock } from "../lab/code-blocks.ts";
-import { anchorOf, callLineIn, otherRequestsIn, scopeOf, type JobClue } from "./code-jobs.ts";
+import { anchorOf, callStatementIn, innocentIn, scopeOf, type JobClue } from "./code-jobs.ts";
 import { indexOriginsOf, showsLowIndex } from "./index-origins.ts";
 import { linesShaped, type ShapeClue } from "./code-shapes.ts";
-import { changesVariable, plainCode, goStatementsIn, statementsOf } from "../lab/statements.ts";
-import type { StudentCode, StudentFunction, StudentLine } from "../lab/student-code.ts";
+import {
+  changesVariable,
+  goStatementsIn,
+  restOfBlock,
+  statementsBefore,
+} from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import {
+  plainCode,
+  type GoStatement,
+  type StudentFunction,
+  type StudentLine,
+} from "../lab/student-function.ts";
 
 /** A line loses this part of its score for each call that lies between it and the job's own function. */
 const lossPerCall = 0.15;
 
-/** A long function may do several jobs. A line that is further than this from the job's own line counts half. */
-const nearLines = 12;
+/** A long function may do several jobs. A line that is more statements away from the job's own line counts half. */
+const nearStatements = 12;
 
 /** If more lines than this fit equally well, a guess among them would probably be wrong. */
 const mostEqual = 3;
 
-/** A student may have made one mistake in several places. More places than this are not read. */
-const mostShaped = 3;
-
-const mostPlaces = 4;
+/** Each further guess is probably innocent, and costs the student time. */
+const mostGuesses = 2;
 
 /** A line that only makes room for numbers computes none of them. */
 const isAllocation = /make\(\[\]int/;
@@ -56,9 +64,12 @@ function isAboutClearedVote(clue: Clue): boolean {
 
 /** Leaves out the places that add nothing to an earlier one, and guesses that nobody would read. */
 export function distinctPlaces(places: readonly SourcePlace[]): readonly SourcePlace[] {
-  return places
+  const distinct = places
     .filter((place, at) => !places.slice(0, at).some((each) => covers(each, place)))
-    .filter(({ precision }, at) => at < mostPlaces || precision === "exact");
+    // A whole function is worth showing only if nothing better is known.
+    .filter(({ precision }, at) => at === 0 || precision !== "function");
+  const guesses = distinct.filter(({ precision }) => precision !== "exact").slice(0, mostGuesses);
+  return distinct.filter((place) => place.precision === "exact" || guesses.includes(place));
 }
 
 /** The line that panics on an index is rarely the one that has computed it. */
@@ -69,8 +80,8 @@ function originsOf(
 ): readonly SourcePlace[] {
   // If the list is empty, no index would have been right.
   if (!isPanicOnIndex(finding) || /\[0\] with length 0/.test(finding.text)) return [];
-  const stack = goStatementsIn(code).filter(({ owner, line }) => {
-    return places.some((place) => place.file === owner.file && place.line === line.number);
+  const stack = goStatementsIn(code).filter(({ owner, lines }) => {
+    return places.some(({ file, line }) => file === owner.file && lines.includes(line));
   });
   const isTooLow = showsLowIndex(finding.text);
   return indexOriginsOf(stack, isTooLow, code).map(({ owner, line }) => {
@@ -102,22 +113,17 @@ function namedPlace(
   const precision = isGuess ? "probable" : "exact";
   // Raft and the service on top of it may have files of the same name.
   const file = code.files.find((each) => each.endsWith(`${folder}/${name}`)) ?? name;
-  for (const owner of code.functions.filter((each) => each.file === file)) {
-    const line = owner.lines.find((each) => each.number === number);
-    if (line !== undefined) return sourcePlaceAt(owner, line, precision);
-  }
   return {
     file,
     line: number,
     precision,
-    function: "",
+    function: code.functionAt(file, number)?.name ?? "",
     code: shortened(code.textAt(file, number)),
   };
 }
 
 function shapedPlaces(clue: ShapeClue, code: StudentCode): readonly SourcePlace[] {
-  const lines = linesShaped(clue, code).slice(0, mostShaped);
-  return lines.map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
+  return linesShaped(clue, code).map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
 }
 
 function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] {
@@ -125,56 +131,63 @@ function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] 
   const words = (clue.mentions ?? []).map(plainCode);
   const anchor = anchorOf(clue);
   const callIn = (owner: StudentFunction) =>
-    clue.kind === "reply" ? callLineIn(owner, clue.method, code) : undefined;
+    clue.kind === "reply" ? callStatementIn(owner, clue.method, code) : undefined;
   const scored = [...scope].flatMap(([owner, distance]) => {
-    const anchors = owner.lines.filter((line) => anchor?.test(line.code) === true);
+    const { statements } = owner;
     const call = callIn(owner);
-    const lines = call === undefined ? owner.lines.slice(1) : restOfBlock(owner, call);
-    const foreign = otherRequestsIn(owner, clue, code);
-    return lines
-      .filter((line) => !foreign.includes(line))
-      .map((line) => {
-        const isNear = ({ number }: StudentLine) => Math.abs(number - line.number) <= nearLines;
-        const share = anchor === undefined || anchors.some(isNear) ? 1 : 0.5;
-        const fit = scoreOf(plainCode(line.code), words) * (isAllocation.test(line.code) ? 0.5 : 1);
-        const score = fit * share * (1 - lossPerCall) ** distance;
-        return { owner, line, score };
+    const innocent = innocentIn(owner, clue, code);
+    return (call === undefined ? statements : restOfBlock(call))
+      .filter((statement) => !innocent.includes(statement))
+      .map((statement) => {
+        const at = statements.indexOf(statement);
+        const near = statements.slice(Math.max(at - nearStatements, 0), at + nearStatements + 1);
+        const share = anchor === undefined || near.some((each) => anchor.test(each.code)) ? 1 : 0.5;
+        const weight = share * (isAllocation.test(statement.code) ? 0.5 : 1);
+        const fit = scoreOf(statement, words);
+        return { statement, score: fit * weight * (1 - lossPerCall) ** distance };
       });
   });
   const most = scored.reduce((highest, { score }) => Math.max(highest, score), 0);
-  const tied = scored.filter(({ score }) => score === most && score > 0);
+  const tied = scored.flatMap(({ statement, score }) =>
+    score === most && score > 0 ? statement : [],
+  );
   // Of lines that fit equally well, one that changes the node is more suspect than one that only reads.
-  const changing = tied.filter(({ line }) => /^\w+\.[\w.[\]]+ ?=[^=]/.test(line.code.trim()));
+  const changing = tied.filter(({ target }) => target.includes("."));
   const equal = changing.length > 0 ? changing : tied;
   const [best] = equal;
   if (best !== undefined && equal.length <= mostEqual) {
     // If the best line changes the variable that the clue is about, its neighbours that do so are as likely.
     const [variable = ""] = words;
-    const changes = statementsOf(best.owner).filter((each) => {
-      return (
-        changesVariable(each, variable) &&
-        !isAllocation.test(each.line.code) &&
-        scored.some(({ line }) => line === each.line)
-      );
-    });
-    const isChange = changes.some(({ line }) => line === best.line);
-    const others = isChange && changes.length <= mostEqual ? changes : [];
-    const places = [...equal, ...others].map(({ owner, line }) =>
-      sourcePlaceAt(owner, line, "probable"),
-    );
+    const changes = scored
+      .map(({ statement }) => statement)
+      .filter((each) => each.owner === best.owner && !isAllocation.test(each.code))
+      .filter((each) => changesVariable(each, variable));
+    const others = changes.includes(best) && changes.length <= mostEqual ? changes : [];
+    const places = [...equal, ...others]
+      .map(sourceOfValue)
+      .map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
     const isAboutTime = words.includes("sleep") || words.includes("rand");
-    return isAboutTime ? [...places, ...durationsIn(best.line, code)] : places;
+    return isAboutTime ? places.toSpliced(1, 0, ...durationsIn(best, code)) : places;
   }
   const [owner] = best === undefined ? scope.keys() : [best.owner];
-  const call = owner && callIn(owner);
-  if (owner !== undefined && call !== undefined) return [sourcePlaceAt(owner, call, "probable")];
-  const head = owner?.lines[0];
-  return owner && head ? [sourcePlaceAt(owner, head, "function")] : [];
+  if (owner === undefined) return [];
+  const call = callIn(owner);
+  return [sourcePlaceAt(owner, (call ?? owner).line, call ? "probable" : "function")];
+}
+
+/** A field such as `PrevLogTerm: term` only passes a value on. The last assignment to `term` has computed it. */
+function sourceOfValue(statement: GoStatement): GoStatement {
+  const { node, value } = statement;
+  if (node.parent?.type !== "literal_value" || !/^\w+$/.test(value)) return statement;
+  const assignments = statementsBefore(statement).filter(
+    (each) => each.node.parent?.type !== "literal_value",
+  );
+  return assignments.findLast(({ target }) => target === value) ?? statement;
 }
 
 /** A wrong duration is mended where its constant is declared. */
-function durationsIn(line: StudentLine, code: StudentCode): readonly SourcePlace[] {
-  const names = line.code.match(/(?<![\w.])\w+/g) ?? [];
+function durationsIn(statement: GoStatement, code: StudentCode): readonly SourcePlace[] {
+  const names = statement.code.match(/(?<![\w.])\w+/g) ?? [];
   return names
     .filter((name) => /heart|time[or_]|interval|elect|tick|period/i.test(name))
     .flatMap((name) => code.declarationOf(name) ?? [])
@@ -182,7 +195,8 @@ function durationsIn(line: StudentLine, code: StudentCode): readonly SourcePlace
 }
 
 /** Earlier words count more. A line that changes a variable counts a little more than one that reads it. */
-function scoreOf(line: string, words: readonly string[]): number {
+function scoreOf({ code }: GoStatement, words: readonly string[]): number {
+  const line = plainCode(code);
   const change = line.search(/[^=!<>:]=[^=]|\+\+|--/);
   return words.reduce((score, word, at) => {
     const found = line.indexOf(word);

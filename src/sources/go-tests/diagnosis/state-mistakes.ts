@@ -1,19 +1,24 @@
 import type { RestartFlaw } from "../../../rules/observed/index.ts";
 import { restartFlawIn } from "../faults/restart-flaws.ts";
-import { ofStuckEntry, ofWrongEntry, type Mistake, type Symptom } from "./mistake.ts";
+import {
+  nameLineOf,
+  ofStuckEntry,
+  ofWrongEntry,
+  type Mistake,
+  type OwnedLine,
+  type Symptom,
+} from "./mistake.ts";
 import {
   anyMatches,
   changesVariable,
-  conditionsOf,
-  plainCode,
+  isInGoroutine,
   statementsAfter,
   statementsBefore,
   goStatementsIn,
-  statementsOf,
   withCalled,
-  type GoStatement,
 } from "../lab/statements.ts";
-import type { StudentCode, StudentFunction } from "../lab/student-code.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import { plainCode, type GoStatement, type StudentFunction } from "../lab/student-function.ts";
 
 const ofLostVote: readonly Symptom[] = [
   "terms-never-go-back",
@@ -48,7 +53,11 @@ export const stateMistakes: readonly Mistake[] = [
       const all = goStatementsIn(code);
       if (anyMatches(all, /\.decode\(|unmarshal/)) return [];
       const name = anyMatches(all, /\.save\w{0,20}\(/) ? /^readPersist$/ : /^(?:readP|p)ersist$/;
-      return named(name, code).filter(({ words }) => words.startsWith("func"));
+      // The lab's skeleton only returns if there is no saved state.
+      const isEmpty = ({ statements }: StudentFunction) =>
+        statements.every(({ words }) => /^(?:if\b|return$)/.test(words)) &&
+        statements.every(({ calls }) => calls.every((called) => called === "len"));
+      return code.declared.filter((each) => name.test(each.name) && isEmpty(each)).map(nameLineOf);
     },
   },
   {
@@ -64,13 +73,23 @@ export const stateMistakes: readonly Mistake[] = [
     needs: ["restart"],
     text: "overwrites what readPersist has restored. First values must be set before the saved state is read",
     find(code) {
-      const read = named(/^Make$/, code).find(({ words }) => words.includes("readpersist("));
+      const read = readsState(code);
       return (read === undefined ? [] : statementsAfter(read)).filter((each) => {
+        // A node that has restored its state may have returned by now.
+        if (anyMatches(statementsBefore(each), /^return\b/)) return false;
         const isFirstValue = /^(?:0$|-1$|make\(|\[\]|append\(rf\.log,)/.test(each.value);
         const isSaved = /^rf\.(?:currentterm|votefor|log)$/.test(each.target);
-        return isSaved && isFirstValue && conditionsOf(each).length === 0;
+        return isSaved && isFirstValue && each.heads.length === 0;
       });
     },
+  },
+  {
+    rule: "save-keeps-snapshot",
+    symptoms: [],
+    needs: ["restart", "snapshot"],
+    isSufficient: true,
+    text: "does not read the saved snapshot with ReadSnapshot, so after a restart the next save passes an empty one",
+    find: unreadSnapshot,
   },
   {
     rule: "applied-in-order",
@@ -111,9 +130,11 @@ export const stateMistakes: readonly Mistake[] = [
     needs: ["restart", "snapshot"],
     text: "leaves lastApplied at 0 after a restart, but it must begin at the last index of the snapshot",
     find(code) {
-      const starting = withCalled(named(/^Make$/, code).filter(isInline), code);
+      // A program that ignores snapshots has all its entries from the first one on.
+      if (code.named("Snapshot").some(({ statements }) => statements.length === 0)) return [];
+      const starting = withCalled(code.make?.statements.filter(isInline) ?? [], code);
       if (starting.some(raisesLastApplied) || catchesUp(code)) return [];
-      const inMake = starting.filter(({ owner }) => owner.name === "Make");
+      const inMake = starting.filter(({ owner }) => owner === code.make);
       const zero = inMake.filter(({ target }) => target.endsWith("lastapplied"));
       return [...zero, ...inMake.filter(({ words }) => words.includes("readpersist("))];
     },
@@ -158,7 +179,26 @@ export const stateMistakes: readonly Mistake[] = [
 ];
 
 function named(pattern: RegExp, code: StudentCode): readonly GoStatement[] {
-  return code.functions.filter(({ name }) => pattern.test(name)).flatMap(statementsOf);
+  return goStatementsIn(code).filter(({ owner }) => pattern.test(owner.name));
+}
+
+function readsState({ make }: StudentCode): GoStatement | undefined {
+  return make?.statements.findLast(({ words }) => words.includes("readpersist("));
+}
+
+/** The place in Make, if each save passes a field as the snapshot, and nothing fills that field at a restart. */
+function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
+  const all = goStatementsIn(code);
+  const passed = all.flatMap(({ words }) => {
+    return /\.save(?:stateandsnapshot)?\(.{1,200},([^,]{1,60})\)$/.exec(words)?.[1] ?? [];
+  });
+  const field = passed.find((each) => /^rf\.\w+$/.test(each));
+  if (code.make === undefined || field === undefined || passed.includes("nil")) return [];
+  const decoding = all.filter(({ owner }) => owner.code.includes(".Decode("));
+  const isRestored =
+    anyMatches(all, /\.readsnapshot\(/) ||
+    decoding.some(({ target, words }) => target === field || words.includes(`&${field})`));
+  return isRestored ? [] : [readsState(code) ?? nameLineOf(code.make)];
 }
 
 function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly GoStatement[] {
@@ -169,8 +209,8 @@ function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly GoS
   });
 }
 
-function isInline({ words }: GoStatement): boolean {
-  return !words.startsWith("go ");
+function isInline(statement: GoStatement): boolean {
+  return !isInGoroutine(statement);
 }
 
 function installers(code: StudentCode): readonly GoStatement[] {
@@ -207,34 +247,43 @@ function catchesUp(code: StudentCode): boolean {
   return (
     hasSetter ||
     !anyMatches(goStatementsIn(code), /rf\.lastapplied/) ||
-    others.flatMap(statementsOf).some(({ words }) => {
-      const isMoved =
-        /lastapplied[=<](?!=?rf\.commit)|>=?rf\.lastapplied|max\(rf\.lastapplied/.test(words);
-      return isMoved && /include|snap|first|base|start|offset|log\[0\]/.test(words);
-    })
+    others
+      .flatMap(({ statements }) => statements)
+      .some(({ words }) => {
+        const isMoved =
+          /lastapplied[=<](?!=?rf\.commit)|>=?rf\.lastapplied|max\(rf\.lastapplied/.test(words);
+        return isMoved && /include|snap|first|base|start|offset|log\[0\]/.test(words);
+      })
   );
 }
 
 const saves = /persist\w{0,20}\(|\.save\w{0,20}\(/;
 
 function unsaved(field: RegExp, code: StudentCode): readonly GoStatement[] {
-  if (!anyMatches(goStatementsIn(code), /\.encode\(/)) return [];
+  // If nobody calls persist, that is the very mistake.
+  if (!code.declared.some((each) => each.code.includes(".Encode("))) return [];
   const node = code.functions.find(({ name }) => name === "GetState")?.type ?? "Raft";
   const savesIn = (lines: readonly GoStatement[]) => anyMatches(withCalled(lines, code), saves);
   const isSavedAbove = (owner: StudentFunction, depth: number): boolean =>
-    code.callersOf(owner).some((caller) => {
-      const lines = statementsOf(caller).slice(1);
-      const call = lines.find(({ line }) => line.code.includes(`${owner.name}(`));
-      if (call !== undefined && !isInline(call)) return false;
-      return anyMatches(lines, saves) || (depth > 0 && isSavedAbove(caller, depth - 1));
+    code.callsOf(owner).some((call) => {
+      const {
+        owner: caller,
+        node: { type },
+      } = call;
+      if (type === "go_statement") return false;
+      // First values and restored values need no saving.
+      if (caller === code.make || caller.code.includes(".Decode(")) return true;
+      const isSaved =
+        anyMatches(caller.statements, saves) || savesIn(statementsAfter(call).filter(isInline));
+      return isSaved || (depth > 0 && isSavedAbove(caller, depth - 1));
     });
   return goStatementsIn(code).filter((each) => {
     const { owner, target, words } = each;
     if (!field.test(target || words.replace(/\+\+$|\+=1$/, ""))) return false;
     // Make has no receiver, and a log of its own type leaves the saving to the node.
     if (owner.type !== node || owner.code.includes(".Decode(")) return false;
-    const deferred = statementsOf(owner).some((other) => other.words.startsWith("defer func"));
-    const own = statementsOf(owner).filter((other) => deferred || other.words.startsWith("defer"));
+    const deferred = owner.statements.some((other) => other.words.startsWith("defer func"));
+    const own = owner.statements.filter((other) => deferred || other.words.startsWith("defer"));
     return !savesIn([...own, ...statementsAfter(each)]) && !isSavedAbove(owner, 1);
   });
 }
@@ -247,7 +296,7 @@ function misread(code: StudentCode): readonly GoStatement[] {
     });
   const writes = argumentsOf(/\.encode\(&?([\w.]{1,60})/g);
   const reads = argumentsOf(/\.decode\(&?([\w.]{1,60})/g).map(({ at, name }) => {
-    const kept = statementsOf(at.owner).find(({ value }) => value === name);
+    const kept = at.owner.statements.find(({ value }) => value === name);
     return { at, name: kept?.target ?? name };
   });
   const ofOne = <Each extends { at: GoStatement }>(all: readonly Each[], owner: StudentFunction) =>
@@ -256,7 +305,8 @@ function misread(code: StudentCode): readonly GoStatement[] {
   if (reader === undefined) return [];
   const read = ofOne(reads, reader.at.owner);
   return [...new Set(writes.map(({ at }) => at.owner))].flatMap((writer) => {
-    const written = ofOne(writes, writer);
+    // Both branches of an `if` may write the same field.
+    const written = ofOne(writes, writer).filter(({ name }, at, all) => name !== all[at - 1]?.name);
     if (!read.every(({ name }) => written.some((each) => each.name === name))) return [];
     const place = read.findIndex(({ name }, at) => name !== written[at]?.name);
     return [read[place], written[place]].flatMap((each) => each?.at ?? []);
@@ -272,7 +322,7 @@ function mixesPositions(words: string): boolean {
   return [
     /rf\.log\[:?@(?:[+-]1)?:?\]/,
     /(?:if |&&|\|\||min\()(?:@(?:[<>]=?|,)#|#(?:[<>]=?|,)@)[{&|)]/,
-    /^(?:@|lastlogindex)[:=]#,?$/,
+    /^(?:@|lastlogindex)[:=]#$/,
   ].some((pattern) => pattern.test(short));
 }
 
@@ -283,10 +333,13 @@ function withoutOffset(code: StudentCode): readonly GoStatement[] {
   const trims = withCalled(named(/^Snapshot$/, code), code).some(
     ({ target }) => target === "rf.log",
   );
-  const mixed = goStatementsIn(code).filter(({ owner, words, target, value }) => {
+  const mixed = goStatementsIn(code).filter(({ owner, heads, words, target, value }) => {
+    // The code may have checked that there is no snapshot, or have moved the request's index into the slice.
+    if (anyMatches(heads, /(?:include|snap)\w{0,12}(?:==|<=?)(?:0|-1|nil)/)) return false;
+    if (anyMatches(owner.statements, /^\w{1,20}\.prevlogindex-=/)) return false;
     const isReturned =
-      owner.name === "Start" && target === "index" && /^len\(rf\.log\)(?:-1)?$/.test(value);
-    return owner.name !== "Make" && (isReturned || mixesPositions(words));
+      owner === code.start && target === "index" && /^len\(rf\.log\)(?:-1)?$/.test(value);
+    return owner !== code.make && (isReturned || mixesPositions(words));
   });
   return trims && mixed.length <= mostMixed ? mixed : [];
 }

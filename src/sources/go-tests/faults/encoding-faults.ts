@@ -1,7 +1,7 @@
 import type { ProgramLine, HiddenFields, Misfit } from "../../../rules/observed/index.ts";
-import { closing } from "../lab/go-source.ts";
+import { structsIn } from "../lab/go-declarations.ts";
 import type { StackFrame } from "../output/goroutines.ts";
-import { lineAt, type GoSourceFile } from "./stack-source.ts";
+import { callsWithText, type GoSourceFile } from "./stack-source.ts";
 
 /** The mistake behind a panic in the lab's network; undefined for other panics. */
 export function encodingFaultIn(
@@ -37,9 +37,10 @@ export function hiddenFieldsOf(
   const [struct, other] = files
     .filter(({ isStudents }) => isStudents)
     .flatMap((file) => {
-      return [...file.code.matchAll(/\btype[ \t]+(\w+)[ \t]+struct[ \t]*\{/g)]
-        .filter((head) => head[1] === type)
-        .map((head) => fieldsIn(file, head.index + head[0].length));
+      const structs = structsIn(file.syntax.root).filter(({ name }) => name === type);
+      return structs.map(({ fields }) => {
+        return fields.map(({ text, line }) => ({ name: text, file: file.path, line }));
+      });
     });
   // Raft and the service on top of it may have structs of the same name.
   if (struct === undefined || other !== undefined) return undefined;
@@ -47,23 +48,6 @@ export function hiddenFieldsOf(
   return fields.length === 0
     ? undefined
     : { kind: "hiddenFields", type, fields, hasPanicked: false };
-}
-
-/** The fields of the struct whose body begins at this offset. */
-function fieldsIn(file: GoSourceFile, body: number): readonly ProgramLine[] {
-  const first = lineAt(file, body).line;
-  const lines = file.code.slice(body, closing(file.code, body - 1)).split("\n");
-  return lines.flatMap((line, at) => {
-    // In `term, index int`, each name but the last one ends with a comma.
-    const words = line.replaceAll(",", ", ").trim().split(/\s+/);
-    const last = words.findIndex((word) => !word.endsWith(","));
-    const names = last === words.length - 1 ? [] : words.slice(0, last + 1);
-    return names.map((name) => ({
-      name: name.replace(",", ""),
-      file: file.path,
-      line: first + at,
-    }));
-  });
 }
 
 function withoutPackage(type: string): string {
@@ -77,12 +61,8 @@ function onlyCallTaking(type: string, files: readonly GoSourceFile[]): ProgramLi
     .flatMap(({ functions }) => functions)
     .filter(({ parameters }) => parameters[0]?.type === type)
     .map(({ name }) => name);
-  const [call, other] = own.flatMap((file) => {
-    return [...file.text.matchAll(/\.Call\("\w+\.(\w+)"/g)]
-      .filter(
-        (found) => handlers.includes(found[1] ?? "") && file.code.startsWith(".Call(", found.index),
-      )
-      .map(({ index }) => lineAt(file, index));
-  });
-  return other === undefined ? call : undefined;
+  const [call, other] = own
+    .flatMap((file) => callsWithText(file, /\.Call$/))
+    .filter(({ text }) => handlers.some((name) => text.endsWith(`.${name}`)));
+  return other === undefined ? call?.at : undefined;
 }

@@ -1,5 +1,5 @@
 import type { ProgramLine } from "../../../rules/observed/index.ts";
-import { lineAt, type GoSourceFile } from "./stack-source.ts";
+import { callsWithText, type GoSourceFile } from "./stack-source.ts";
 
 /**
  * Finds the student's call of `log.Fatal` that has ended the program. Go prints no stack then, so we look for
@@ -18,7 +18,7 @@ export function fatalCallIn(
       .toSorted((one, other) => other.length - one.length);
     if (best === undefined) continue;
     if (!best.file.isStudents || second?.length === best.length) return undefined;
-    return { message: message.trim(), at: lineAt(best.file, best.at) };
+    return { message: message.trim(), at: best.at };
   }
   return undefined;
 }
@@ -27,12 +27,10 @@ export function fatalCallIn(
 const shortestText = 8;
 
 function callsIn(file: GoSourceFile) {
-  return [...file.code.matchAll(/\blog\.Fatal(?:f|ln)?\(/g)].flatMap((found) => {
-    const rest = file.text.slice(found.index + found[0].length).trimStart();
-    const format = /^"((?:[^"\\\n]|\\.)*)"/.exec(rest)?.[1] ?? "";
-    const pieces = format.split(/%[-+#.\d]{0,8}\w|\\./).map((piece) => piece.trim());
+  return callsWithText(file, /^log\.Fatal(?:f|ln)?$/).flatMap(({ at, text }) => {
+    const pieces = text.split(/%[-+#.\d]{0,8}\w|\\./).map((piece) => piece.trim());
     const { length } = pieces.join("");
-    return length < shortestText ? [] : [{ file, at: found.index, pieces, length }];
+    return length < shortestText ? [] : [{ file, at, pieces, length }];
   });
 }
 

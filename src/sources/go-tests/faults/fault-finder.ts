@@ -136,7 +136,7 @@ export class FaultFinder {
 
   get #restartFlaw(): Panic["restartFlaw"] {
     const own = this.#code.files.filter(({ isStudents }) => isStudents);
-    return restartFlawIn(new StudentCode(new Map(own.map(({ path, text }) => [path, text]))));
+    return restartFlawIn(new StudentCode(new Map(own.map(({ path, syntax }) => [path, syntax]))));
   }
 
   #panicOf(message: string, stack: readonly StackFrame[]): Panic | undefined {
@@ -147,8 +147,7 @@ export class FaultFinder {
     if (top === undefined) return undefined;
     const node = this.#watch?.nodeIn(own);
     const long = own.findIndex((frame, depth) => {
-      const { length: lines } = this.#code.functionOf(frame).split("\n");
-      return depth === mostHelpers || lines > longestHelper;
+      return depth === mostHelpers || this.#code.lengthOf(frame) > longestHelper;
     });
     const callers = own.slice(1, long === -1 ? own.length : long + 1);
     const isLog = /log|entr/i.test(this.#code.statementOf(top));

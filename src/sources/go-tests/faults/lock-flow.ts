@@ -1,9 +1,9 @@
-import { unreachable } from "../../../raft/index.ts";
-import type { Body, LockStep } from "./lock-steps.ts";
+import { childAs, codeOf, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
+import { lockCallsIn, type CodeNames } from "./lock-calls.ts";
 
 /** One way through a function, as far as one lock is concerned. */
 export interface LockPath {
-  /** The offset at which the function has taken the lock; null while the lock is free. */
+  /** The line in which the function has taken the lock; null while the lock is free. */
   readonly taken: number | "byCaller" | null;
   readonly isDeferred: boolean;
 }
@@ -17,14 +17,26 @@ export interface Flow {
 
 export interface Leak {
   readonly taken: number;
-  readonly left: number;
+  readonly left: GoNode;
   readonly by: "return" | "continue";
 }
 
-/** Follows every way through a function. It knows no values, so it also follows ways that cannot happen. */
-export function flowOf({ steps, end }: Body, lock: string, ways: readonly LockPath[]): Flow {
-  const walk = new Walk(lock);
-  walk.leave(walk.through(steps, ways, { broken: [], continued: [] }), end, "return");
+interface Question {
+  readonly lock: string;
+  readonly names: CodeNames;
+  /** The token that the caller asks about. */
+  readonly mark?: GoNode;
+}
+
+/**
+ * Follows every way through a function or a function literal. It knows no values, so it also follows ways
+ * that cannot happen.
+ */
+export function flowOf(owner: GoNode, question: Question, ways: readonly LockPath[]): Flow {
+  const walk = new Walk(question);
+  const body = childAs(owner, "body") ?? owner;
+  const last = walk.through([body], ways, { broken: [], continued: [] });
+  walk.leave(last, body.children.at(-1) ?? body, "return");
   // A function that releases its caller's lock for a while must return with the lock held.
   return { marked: walk.marked, leaks: walk.isLockLent ? [] : walk.leaks };
 }
@@ -32,78 +44,104 @@ export function flowOf({ steps, end }: Body, lock: string, ways: readonly LockPa
 /** Collects the ways that jump out of the innermost loop or switch. */
 interface Jumps {
   readonly broken: LockPath[];
-  readonly continued: { readonly at: number; readonly ways: readonly LockPath[] }[];
+  readonly continued: { readonly at: GoNode; readonly ways: readonly LockPath[] }[];
 }
 
 class Walk {
   readonly marked: LockPath[] = [];
   readonly leaks: Leak[] = [];
   isLockLent = false;
-  readonly #lock: string;
+  readonly #question: Question;
   #hasLocked = false;
 
-  constructor(lock: string) {
-    this.#lock = lock;
+  constructor(question: Question) {
+    this.#question = question;
   }
 
-  through(
-    steps: readonly LockStep[],
-    ways: readonly LockPath[],
-    jumps: Jumps,
-  ): readonly LockPath[] {
-    return steps.reduce((before, step) => distinct(this.#step(step, before, jumps)), ways);
+  through(nodes: readonly GoNode[], ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
+    return nodes.reduce((before, node) => this.#step(node, before, jumps), ways);
   }
 
-  leave(ways: readonly LockPath[], left: number, by: Leak["by"]): void {
+  leave(ways: readonly LockPath[], left: GoNode, by: Leak["by"]): void {
     for (const { taken, isDeferred } of ways) {
       if (typeof taken !== "number" || (isDeferred && by === "return")) continue;
       this.leaks.push({ taken, left, by });
     }
   }
 
-  #step(step: LockStep, ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
-    if ("lock" in step && step.lock !== this.#lock) return ways;
-    switch (step.kind) {
-      case "lock":
-        this.#hasLocked = true;
-        return ways.map((way) => ({ ...way, taken: step.at }));
-      case "unlock":
-        this.isLockLent ||= !this.#hasLocked;
-        return ways.map((way) => ({ ...way, taken: null }));
-      case "deferUnlock":
-        return ways.map((way) => ({ ...way, isDeferred: true }));
-      case "mark":
-        this.marked.push(...ways);
-        return ways;
-      case "return":
-        this.leave(ways, step.at, "return");
-        return [];
-      case "break":
-        jumps.broken.push(...ways);
-        return [];
-      case "continue":
-        jumps.continued.push({ at: step.at, ways });
-        return [];
-      case "stop":
-        return [];
-      case "if":
-        return step.branches.flatMap((branch) => this.through(branch, ways, jumps));
-      case "switch": {
-        const own: Jumps = { ...jumps, broken: [] };
-        return [
-          ...step.branches.flatMap((branch) => this.through(branch, ways, own)),
-          ...own.broken,
-        ];
+  #step(node: GoNode, ways: readonly LockPath[], jumps: Jumps): readonly LockPath[] {
+    if (node === this.#question.mark) this.marked.push(...ways);
+    // The body of a literal runs at another time. The blocks of a statement come after its head.
+    const isLater = ({ type, field }: GoNode) =>
+      type.endsWith("_case") ||
+      field === "consequence" ||
+      field === "alternative" ||
+      (field === "body" && type === "block");
+    const isDeferred = node.type === "defer_statement";
+    const first = node.children.filter(
+      (child) => !isLater(child) && !(isDeferred && child.isNamed),
+    );
+    const after = this.through(first, ways, jumps);
+    const hasLabel = node.children.length > 1;
+    switch (node.type) {
+      case "call_expression":
+        return this.#call(node, after);
+      case "defer_statement": {
+        const releases = this.#callAmong(nodesWithin(node)) === "unlock";
+        return releases ? after.map((way) => ({ ...way, isDeferred: true })) : after;
       }
-      case "loop":
-        return this.#loop(step, ways);
+      case "return_statement":
+        this.leave(after, node, "return");
+        return [];
+      // We do not follow a jump to a label.
+      case "goto_statement":
+        return [];
+      case "break_statement":
+        if (!hasLabel) jumps.broken.push(...after);
+        return [];
+      case "continue_statement":
+        if (!hasLabel) jumps.continued.push({ at: node, ways: after });
+        return [];
+      case "if_statement": {
+        const branches = node.children.filter(isLater);
+        const taken = branches.flatMap((branch) => this.#step(branch, after, jumps));
+        return distinct(branches.length > 1 ? taken : [...taken, ...after]);
+      }
+      case "expression_switch_statement":
+      case "type_switch_statement":
+      case "select_statement": {
+        const cases = node.children.filter(isLater);
+        const own: Jumps = { ...jumps, broken: [] };
+        const taken = cases.flatMap((each) => this.#step(each, after, own));
+        const isTotal =
+          node.type === "select_statement" || cases.some(({ type }) => type === "default_case");
+        return distinct([...taken, ...own.broken, ...(isTotal ? [] : after)]);
+      }
+      case "for_statement":
+        return distinct(this.#loop(node.children.filter(isLater), first.length === 1, after));
       default:
-        return unreachable(step);
+        return after;
     }
   }
 
+  #call(node: GoNode, ways: readonly LockPath[]): readonly LockPath[] {
+    if (endsProgram.test(codeOf(childAs(node, "function")))) return [];
+    const kind = this.#callAmong([node]);
+    if (kind === undefined) return ways;
+    this.#hasLocked ||= kind === "lock";
+    this.isLockLent ||= !this.#hasLocked;
+    return distinct(ways.map((way) => ({ ...way, taken: kind === "lock" ? node.line : null })));
+  }
+
+  /** What the first call among these nodes does to our lock. */
+  #callAmong(nodes: readonly GoNode[]) {
+    const { lock, names } = this.#question;
+    return lockCallsIn(nodes, names).find((call) => call.lock === lock)?.kind;
+  }
+
   #loop(
-    { body, isEndless }: Extract<LockStep, { kind: "loop" }>,
+    body: readonly GoNode[],
+    isEndless: boolean,
     ways: readonly LockPath[],
   ): readonly LockPath[] {
     const jumps: Jumps = { broken: [], continued: [] };
@@ -120,6 +158,8 @@ class Walk {
     return [...jumps.broken, ...(isEndless ? [] : [...ways, ...first, ...second])];
   }
 }
+
+const endsProgram = /^(?:panic$|os\.Exit$|log\.(?:Fatal|Panic))/;
 
 function distinct(ways: readonly LockPath[]): readonly LockPath[] {
   return [...new Map(ways.map((way) => [`${way.taken} ${way.isDeferred}`, way])).values()];

@@ -1,23 +1,29 @@
-import { readdir, readFile } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename } from "node:path";
 import { getOrInsert } from "../../../platform/index.ts";
 import type { ProgramLine, LockLeak } from "../../../rules/observed/index.ts";
-import { closing, codeOnly, goFunctionsIn, type GoFunction } from "../lab/go-source.ts";
+import { functionsDeclaredIn, packageNameIn, type ParsedFunction } from "../lab/go-declarations.ts";
+import { parseFolders } from "../lab/go-package.ts";
+import {
+  childAs,
+  codeOf,
+  isString,
+  joinTokens,
+  namedChildren,
+  nodesAround,
+  nodesWithin,
+  goTokensIn,
+  type GoFiles,
+  type GoNode,
+  type GoSyntax,
+} from "../lab/go-syntax.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import type { GoLab } from "../lab/lab.ts";
+import { lockCallsIn, type LockCall, type CodeNames } from "./lock-calls.ts";
 import { flowOf, type LockPath } from "./lock-flow.ts";
-import { bodiesOf, lockCallsIn, type LockCall, type CodeNames } from "./lock-steps.ts";
 
 /** Reads the Go files of Raft, and those of the service on top of it. */
 export async function readStackSource({ raftFolder, serviceFolders }: GoLab): Promise<StackSource> {
-  const texts = new Map<string, string>();
-  for (const each of [raftFolder, ...serviceFolders]) {
-    for (const name of await readdir(each).catch(() => [])) {
-      const path = join(each, name);
-      if (name.endsWith(".go")) texts.set(path, await readFile(path, "utf8").catch(() => ""));
-    }
-  }
-  return new StackSource(texts);
+  return new StackSource(new Map(await parseFolders([raftFolder, ...serviceFolders])));
 }
 
 /** Whether a goroutine holds a lock. `perhaps`: it does on some ways through its code. */
@@ -34,32 +40,27 @@ export interface Loop {
 
 export interface GoSourceFile {
   readonly path: string;
-  readonly text: string;
-  /** The text without comments and strings. */
-  readonly code: string;
+  readonly syntax: GoSyntax;
   readonly isStudents: boolean;
   readonly packageName: string | undefined;
-  readonly functions: readonly GoFunction[];
-  /** The offset at which each line begins. */
-  readonly lines: readonly number[];
+  readonly functions: readonly ParsedFunction[];
 }
 
 /** Says what the lines in a stack do, and which locks they hold. `StudentCode` finds lines without a stack. */
 export class StackSource {
-  readonly #texts: ReadonlyMap<string, string>;
+  readonly #files: GoFiles;
   #read: ReturnType<typeof read> | undefined;
   /** Thousands of goroutines may have the same stack. */
   readonly #holdings = new Map<string, Holding>();
-  readonly #literals = new Map<string, string>();
+  readonly #places = new Map<string, FramePlace | undefined>();
 
-  /** `texts` has the text of each file, by its path. */
-  constructor(texts: ReadonlyMap<string, string> = new Map()) {
-    this.#texts = texts;
+  constructor(files: GoFiles = new Map()) {
+    this.#files = files;
   }
 
-  /** Most runs have no fault, so the texts are taken apart only when they are needed. */
+  /** Most runs have no fault, so the locks are looked for only when they are needed. */
   get #source() {
-    return (this.#read ??= read(this.#texts));
+    return (this.#read ??= read(this.#files));
   }
 
   get files(): readonly GoSourceFile[] {
@@ -78,7 +79,7 @@ export class StackSource {
 
   lineOf(frame: StackFrame): ProgramLine {
     const file = this.#fileOf(frame);
-    if (file !== undefined) return lineAt(file, endOfLine(file, frame.line));
+    if (file !== undefined) return programLine(file, frame.line);
     return {
       name: frame.name.slice(frame.name.lastIndexOf(".") + 1),
       file: frame.file,
@@ -88,52 +89,49 @@ export class StackSource {
 
   /** The code in the frame's line; empty if we do not have the file. */
   statementOf(frame: StackFrame): string {
-    const file = this.#fileOf(frame);
-    return file?.code.slice(file.lines[frame.line - 1], endOfLine(file, frame.line)) ?? "";
+    return this.#placeOf(frame)?.statement ?? "";
   }
 
   /** The code of the frame's function; empty if we do not have the file. */
   functionOf(frame: StackFrame): string {
-    const file = this.#fileOf(frame);
-    const found = file && functionAt(file, endOfLine(file, frame.line));
-    return found === undefined ? "" : (file?.code.slice(found.body, found.end) ?? "");
+    return this.#placeOf(frame)?.functionCode ?? "";
   }
 
   /** Like `functionOf`, but if the frame is of a function literal, only the code of that literal. */
   bodyOf(frame: StackFrame): string {
-    const file = this.#fileOf(frame);
-    if (file === undefined || !isOfLiteral(frame)) return this.functionOf(frame);
-    const key = `${file.path}:${frame.line}`;
-    return getOrInsert(this.#literals, key, () => literalAt(file, frame.line));
+    return this.#placeOf(frame)?.bodyCode ?? "";
+  }
+
+  /** How many lines the frame's function has, without those that are empty or have only a comment. */
+  lengthOf(frame: StackFrame): number {
+    return new Set(goTokensIn(this.#placeOf(frame)?.owner.node).map(({ line }) => line)).size;
   }
 
   /** The loops of the frame's function, in the order in which they begin. */
   loopsOf(frame: StackFrame): readonly Loop[] {
-    const file = this.#fileOf(frame);
-    const found = file && functionAt(file, endOfLine(file, frame.line));
-    if (file === undefined || found === undefined) return [];
-    const { code } = file;
-    return [...code.slice(found.body, found.end).matchAll(/\bfor\b/g)].map(({ index }) => {
-      const begin = found.body + index;
-      const head = code.slice(begin, code.indexOf("\n", begin));
-      // The head of a loop may hold other braces, but its body opens with the last one.
-      const end = closing(code, begin + head.lastIndexOf("{"));
-      const isCounted = /;|\brange\b/.test(head) && !head.replaceAll(" ", "").includes(";{");
-      return { head: lineAt(file, begin), lastLine: lineAt(file, end).line, isCounted };
+    const place = this.#placeOf(frame);
+    if (place === undefined) return [];
+    const loops = nodesWithin(place.owner.node).filter(({ type }) => type === "for_statement");
+    return loops.map(({ line, lastLine, children }) => {
+      const isCounted = children.some((head) => {
+        return head.type === "range_clause" || childAs(head, "update") !== undefined;
+      });
+      return { head: programLine(place.file, line), lastLine, isCounted };
     });
   }
 
   /** The lock that the frame's line takes. */
   lockTakenBy(frame: StackFrame): string | undefined {
-    const calls = lockCallsIn(this.statementOf(frame), this.#source.namesIn(this.#fileOf(frame)));
+    const place = this.#placeOf(frame);
+    const calls = lockCallsIn(place?.calls ?? [], this.#source.namesIn(place?.file));
     return calls.find(({ kind }) => kind === "lock")?.lock;
   }
 
   /** Whether the frame's function only takes or releases a lock for its caller. */
   isWrapper(frame: StackFrame): boolean {
-    const file = this.#fileOf(frame);
-    const found = file && functionAt(file, endOfLine(file, frame.line));
-    return found !== undefined && this.#source.namesIn(file).wrappers.has(fullNameOf(found));
+    const place = this.#placeOf(frame);
+    if (place === undefined) return false;
+    return this.#source.namesIn(place.file).wrappers.has(fullNameOf(place.owner));
   }
 
   /** Whether a goroutine with this stack holds any of the student's locks. */
@@ -152,21 +150,13 @@ export class StackSource {
     let ways: readonly LockPath[] = [{ taken: null, isDeferred: false }];
     let taken: ProgramLine | undefined;
     for (const frame of frames.toReversed()) {
-      const file = this.#fileOf(frame);
-      const found = file && functionAt(file, endOfLine(file, frame.line));
-      if (file === undefined || found === undefined) continue;
-      const isLiteral = isOfLiteral(frame);
-      const marked = bodiesOf(
-        file.code,
-        found,
-        this.#source.namesIn(file),
-        file.lines[frame.line - 1],
-      )
-        .filter((body) => body.isLiteral === isLiteral)
-        .flatMap((body) => flowOf(body, lock, ways).marked);
+      const place = this.#placeOf(frame);
+      if (place?.mark === undefined || place.body === undefined) continue;
+      const { file, body, mark } = place;
+      const { marked } = flowOf(body, { lock, names: this.#source.namesIn(file), mark }, ways);
       if (marked.length === 0) continue;
       const at = marked.map((way) => way.taken).find((each) => typeof each === "number");
-      if (at !== undefined) taken = lineAt(file, at);
+      if (at !== undefined) taken = programLine(file, at);
       ways = marked.map((way) => ({
         taken: way.taken === null ? null : "byCaller",
         isDeferred: false,
@@ -180,13 +170,14 @@ export class StackSource {
   /** The places at which the student's code can leave the lock taken. */
   leaksOf(lock: string): readonly LockLeak[] {
     const { namesIn } = this.#source;
-    const leaksIn = (file: GoSourceFile, found: GoFunction) =>
-      bodiesOf(file.code, found, namesIn(file))
-        .flatMap((body) => flowOf(body, lock, [{ taken: null, isDeferred: false }]).leaks)
-        .filter(({ left }) => !isAfterKill(file, left))
+    const free = [{ taken: null, isDeferred: false }];
+    const leaksIn = (file: GoSourceFile, { node }: ParsedFunction) =>
+      [...nodesWithin(node).filter(isLiteral), node]
+        .flatMap((body) => flowOf(body, { lock, names: namesIn(file) }, free).leaks)
+        .filter(({ left }) => !isAfterKill(left))
         .map(({ taken, left, by }) => ({
-          taken: lineAt(file, taken),
-          left: lineAt(file, left),
+          taken: programLine(file, taken),
+          left: programLine(file, left.line),
           by,
         }));
     const leaks = this.files
@@ -201,13 +192,52 @@ export class StackSource {
     ];
   }
 
+  #placeOf(frame: StackFrame): FramePlace | undefined {
+    const key = `${frame.file}:${frame.line} ${frame.name}`;
+    return getOrInsert(this.#places, key, () => placeOf(frame, this.#fileOf(frame)));
+  }
+
   #fileOf({ file }: StackFrame): GoSourceFile | undefined {
     return this.#source.files.get(keyOf(file));
   }
 }
 
-function read(texts: ReadonlyMap<string, string>) {
-  const files = new Map([...texts].map(([path, text]) => [keyOf(path), fileOf(path, text)]));
+/** What stands in the line of a frame. */
+interface FramePlace {
+  readonly file: GoSourceFile;
+  readonly owner: ParsedFunction;
+  /** The function or the function literal that the frame runs. */
+  readonly body: GoNode | undefined;
+  /** The first token from the line on that runs. */
+  readonly mark: GoNode | undefined;
+  readonly calls: readonly GoNode[];
+  readonly statement: string;
+  readonly functionCode: string;
+  readonly bodyCode: string;
+}
+
+function placeOf(frame: StackFrame, file: GoSourceFile | undefined): FramePlace | undefined {
+  const owner = file && functionAt(file, frame.line);
+  if (file === undefined || owner === undefined) return undefined;
+  const block = childAs(owner.node, "body");
+  const inLine = nodesWithin(block).filter((node) => hasLine(node, frame.line));
+  const body = isOfLiteral(frame) ? inLine.findLast(isLiteral) : owner.node;
+  return {
+    file,
+    owner,
+    body,
+    mark: goTokensIn(childAs(body, "body")).find(({ line, type }) => {
+      return line >= frame.line && type !== "}" && type !== "else";
+    }),
+    calls: inLine.filter(({ type }) => type === "call_expression"),
+    statement: joinTokens(inLine.filter(({ children }) => children.length === 0)),
+    functionCode: codeOf(block),
+    bodyCode: codeOf(childAs(body, "body")),
+  };
+}
+
+function read(parsed: GoFiles) {
+  const files = new Map([...parsed].map(([path, each]) => [keyOf(path), fileOf(path, each)]));
   const own = [...files.values()].filter(({ isStudents }) => isStudents);
   // Raft and its service may give their receivers the same name, but their locks are different ones.
   const packages = new Set(own.map(({ packageName }) => packageName));
@@ -216,7 +246,7 @@ function read(texts: ReadonlyMap<string, string>) {
   );
   const namesIn = (file: GoSourceFile | undefined) => names.get(file?.packageName) ?? namesOf([]);
   const locks = own.flatMap((file) =>
-    lockCallsIn(file.code, namesIn(file)).map(({ lock }) => lock),
+    lockCallsIn(nodesWithin(file.syntax.root), namesIn(file)).map(({ lock }) => lock),
   );
   return { files, namesIn, locks: [...new Set(locks)] };
 }
@@ -226,26 +256,25 @@ function namesOf(own: readonly GoSourceFile[]): CodeNames {
   const all = own.flatMap(({ functions }) => functions);
   const types = new Map(all.flatMap(({ self, type }) => (self && type ? [[self, type]] : [])));
   const wrappers = new Map<string, LockCall>();
-  for (const { code, functions } of own) {
-    for (const found of functions) {
-      const [first, ...rest] = lockCallsIn(code.slice(found.body, found.end), {
-        types,
-        wrappers: new Map(),
-      });
-      if (first === undefined || rest.some(({ kind }) => kind !== first.kind)) continue;
-      // A function with another name that only takes the lock has forgotten to release it.
-      if (first.kind === "unlock" || /(?<!b)lock|acquire/i.test(found.name))
-        wrappers.set(fullNameOf(found), first);
-    }
+  for (const found of all) {
+    const [first, ...rest] = lockCallsIn(nodesWithin(found.node), { types, wrappers: new Map() });
+    if (first === undefined || rest.some(({ kind }) => kind !== first.kind)) continue;
+    // A function with another name that only takes the lock has forgotten to release it.
+    if (first.kind === "unlock" || /(?<!b)lock|acquire/i.test(found.name))
+      wrappers.set(fullNameOf(found), first);
   }
   return { types, wrappers };
 }
 
-/** Whether only a node that is killed reaches this offset. Many solutions keep the lock then, without harm. */
-function isAfterKill({ code }: GoSourceFile, at: number): boolean {
-  const open = code.lastIndexOf("{", at);
-  const condition = code.slice(code.lastIndexOf("\n", open), open).trim();
-  return /^if \w+\.killed\(\)(?: == true)?$/.test(condition) && !code.slice(open, at).includes("}");
+/** Whether only a node that is killed gets here. Many solutions keep the lock then, without harm. */
+function isAfterKill(node: GoNode): boolean {
+  const block = nodesAround(node).find(({ type }) => type === "block");
+  const condition = block?.field === "consequence" ? childAs(block.parent, "condition") : undefined;
+  return /^\(?\w+\.killed\(\)(?:==true)?\)?$/.test(codeOf(condition));
+}
+
+function isLiteral({ type }: GoNode): boolean {
+  return type === "func_literal";
 }
 
 /** Go names a literal after its function: `ticker.func1`, and `ticker.func1.2` inside that. */
@@ -253,7 +282,7 @@ function isOfLiteral({ name }: StackFrame): boolean {
   return /\.(?:func|gowrap|deferwrap)?\d+$/.test(name);
 }
 
-function fullNameOf({ type, name }: GoFunction): string {
+function fullNameOf({ type, name }: ParsedFunction): string {
   return type === undefined ? name : `${type}.${name}`;
 }
 
@@ -262,47 +291,37 @@ function keyOf(path: string): string {
   return path.split(/[\\/]/).slice(-2).join("/");
 }
 
-function fileOf(path: string, text: string): GoSourceFile {
-  const code = `${codeOnly(text)}\n`;
-  const lines = [0, ...[...code.matchAll(/\n/g)].map(({ index }) => index + 1)];
+function fileOf(path: string, syntax: GoSyntax): GoSourceFile {
+  const functions = functionsDeclaredIn(syntax.root);
   // In Raft's own package, only the tester makes nodes.
-  const makesNodes = /=[ ]?Make\(/.test(code) && !/^func Make\(/m.test(code);
+  const makesNodes =
+    nodesWithin(syntax.root).some(({ field, text }) => field === "function" && text === "Make") &&
+    !functions.some(({ name }) => name === "Make");
   const isTesters =
     makesNodes || /(?:^(?:config|persister|proxy|test)|_test)\.go$/.test(basename(path));
-  const packageName = /^package[ \t]+(\w+)/m.exec(code)?.[1];
-  return {
-    path,
-    text,
-    code,
-    isStudents: !isTesters,
-    packageName,
-    functions: goFunctionsIn(code),
-    lines,
-  };
+  const packageName = packageNameIn(syntax.root);
+  return { path, syntax, isStudents: !isTesters, packageName, functions };
 }
 
-function endOfLine({ lines, code }: GoSourceFile, line: number): number {
-  return (lines[line] ?? code.length) - 1;
+function hasLine(node: GoNode, line: number): boolean {
+  return node.line <= line && line <= node.lastLine;
 }
 
-/** The function that has a part of the line with this offset. */
-function functionAt({ functions, code }: GoSourceFile, at: number): GoFunction | undefined {
-  return functions.find(({ body, end }) => body <= at && at <= code.indexOf("\n", end));
+function functionAt({ functions }: GoSourceFile, line: number): ParsedFunction | undefined {
+  return functions.find(({ node }) => hasLine(node, line));
 }
 
-/** The code of the innermost function literal that has a part of this line; empty if there is none. */
-function literalAt(file: GoSourceFile, line: number): string {
-  const { code, lines } = file;
-  const literals = [...code.slice(0, endOfLine(file, line)).matchAll(/\bfunc\(/g)].map(
-    ({ index }) => {
-      return { index, end: closing(code, code.indexOf("{", index)) };
-    },
-  );
-  const found = literals.findLast(({ end }) => end >= (lines[line - 1] ?? 0));
-  return found === undefined ? "" : code.slice(found.index, found.end);
+export function programLine(file: GoSourceFile, line: number): ProgramLine {
+  return { name: functionAt(file, line)?.name ?? "the code", file: file.path, line };
 }
 
-export function lineAt(file: GoSourceFile, at: number): ProgramLine {
-  const line = file.lines.findLastIndex((begin) => begin <= at) + 1;
-  return { name: functionAt(file, at)?.name ?? "the code", file: file.path, line };
+/** The calls of a file whose function matches the pattern, and whose first argument is a string. */
+export function callsWithText(file: GoSourceFile, called: RegExp) {
+  return nodesWithin(file.syntax.root).flatMap((node) => {
+    const [first] = namedChildren(childAs(node, "arguments"));
+    if (first === undefined || !called.test(codeOf(childAs(node, "function")))) return [];
+    const [text] = goTokensIn(first);
+    if (text === undefined || !isString(text)) return [];
+    return { at: programLine(file, node.line), text: text.text.slice(1, -1) };
+  });
 }

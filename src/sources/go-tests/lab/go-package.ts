@@ -1,6 +1,7 @@
 import { readdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { closing, codeOnly } from "./go-source.ts";
+import { parseGo, type GoSyntax } from "./go-syntax.ts";
 
 /** The Go files of one folder. */
 export interface GoPackage {
@@ -15,8 +16,7 @@ export interface GoPackage {
 
 /** Reads a package. A folder or a file that cannot be read counts as empty. */
 export async function readPackage(folder: string): Promise<GoPackage> {
-  const all = await readdir(folder).catch(() => []);
-  const names = all.filter((name) => /^[^._].*\.go$/.test(name));
+  const names = await goFilesIn(folder);
   const texts = await Promise.all(names.map((name) => goFileText(join(folder, name))));
   const isTest = (at: number): boolean => names[at]?.endsWith("_test.go") === true;
   return {
@@ -25,6 +25,27 @@ export async function readPackage(folder: string): Promise<GoPackage> {
     text: texts.filter((_, at) => !isTest(at)).join("\n"),
     imports: [...new Set(texts.flatMap(importsIn))],
   };
+}
+
+/** Parses the Go files of folders whose names are wanted, and lists them by their paths. */
+export async function parseFolders(
+  folders: Iterable<string>,
+  isWanted: (name: string) => boolean = () => true,
+): Promise<readonly (readonly [path: string, syntax: GoSyntax])[]> {
+  const files: [string, GoSyntax][] = [];
+  for (const folder of folders) {
+    for (const name of (await goFilesIn(folder)).filter(isWanted)) {
+      const path = join(folder, name);
+      files.push([path, await parseGo(await goFileText(path))]);
+    }
+  }
+  return files;
+}
+
+/** Go ignores the files whose names begin with a dot or an underscore. */
+async function goFilesIn(folder: string): Promise<readonly string[]> {
+  const all = await readdir(folder).catch(() => []);
+  return all.filter((name) => /^[^._].*\.go$/.test(name)).toSorted();
 }
 
 /** The text of a file; empty if it cannot be read. */

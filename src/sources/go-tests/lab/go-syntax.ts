@@ -1,5 +1,5 @@
 import type { Parser, TreeCursor } from "web-tree-sitter";
-import { Pace, paced } from "../../../platform/index.ts";
+import { getOrInsert, paced } from "../../../platform/index.ts";
 
 /**
  * A part of a Go file: a declaration, a statement, an expression or a single token. Comments are left out.
@@ -31,33 +31,50 @@ export interface GoSyntax {
   readonly hasErrors: boolean;
 }
 
+/** All readers of a lab share the trees of its files, and a run that is repeated parses only what has changed. */
+const parsed = new Map<string, Promise<GoSyntax>>();
+const mostKept = 64;
+
+let loaded: ReturnType<typeof loadGoParser> | undefined;
+
 /** Parses a Go file, in slices. The first call loads the parser. */
-export async function parseGo(text: string): Promise<GoSyntax> {
-  const parser = (await (loaded ??= loadParser()))();
-  const pace = new Pace();
-  const parseOn = () => parser.parse(text, null, { progressCallback: () => pace.isOver });
-  let tree = parseOn();
-  for (; tree === null; tree = parseOn()) await pace.rest();
-  const cursor = tree.walk();
-  try {
-    const root = await paced(copyOfTree(cursor, text), pace);
-    return { text, root, hasErrors: tree.rootNode.hasError };
-  } finally {
-    // No garbage collector frees the memory of WebAssembly.
-    for (const each of [cursor, tree, parser]) each.delete();
-  }
+export function parseGo(text: string): Promise<GoSyntax> {
+  for (const oldest of [...parsed.keys()].slice(0, -mostKept)) parsed.delete(oldest);
+  return getOrInsert(parsed, text, async () => {
+    const parse = await (loaded ??= loadGoParser());
+    return await paced(parse(text));
+  });
 }
 
-let loaded: Promise<() => Parser> | undefined;
+/** The parsed files of a program, by their paths. */
+export type GoFiles = ReadonlyMap<string, GoSyntax>;
 
-/** Each file gets a parser of its own, because a parser that rests remembers its file. */
-async function loadParser(): Promise<() => Parser> {
+/** Returns a function that parses a file in short steps. */
+export async function loadGoParser(): Promise<(text: string) => Generator<void, GoSyntax>> {
   const { parserCode } = await import("./parser-code.ts");
   const { runtime, grammar } = await parserCode();
   const treeSitter = await import("web-tree-sitter");
   await treeSitter.Parser.init({ wasmBinary: runtime });
   const go = await treeSitter.Language.load(grammar);
-  return () => new treeSitter.Parser().setLanguage(go);
+  // Each file gets a parser of its own, because a parser that pauses remembers its file.
+  return (text) => stepsOfParse(new treeSitter.Parser().setLanguage(go), text);
+}
+
+/** The parser reports its progress after every hundred operations. So many reports make one step. */
+const reportsPerStep = 10;
+
+function* stepsOfParse(parser: Parser, text: string): Generator<void, GoSyntax> {
+  let reports = 0;
+  const options = { progressCallback: () => ++reports % reportsPerStep === 0 };
+  let tree = parser.parse(text, null, options);
+  for (; tree === null; tree = parser.parse(text, null, options)) yield;
+  const cursor = tree.walk();
+  try {
+    return { text, root: yield* copyOfTree(cursor, text), hasErrors: tree.rootNode.hasError };
+  } finally {
+    // No garbage collector frees the memory of WebAssembly.
+    for (const each of [cursor, tree, parser]) each.delete();
+  }
 }
 
 interface GrowingNode extends GoNode {
@@ -73,7 +90,7 @@ function* copyOfTree(cursor: TreeCursor, text: string): Generator<void, GoNode> 
     // The grammar has tokens for the ends of lines, and makes up empty ones where one is missing.
     const isBlank = !node.isNamed && /^[\s\0]*$/.test(node.text);
     if (node.type !== "comment" && !isBlank) parent.children.push(node);
-    if (cursor.gotoFirstChild()) parent = node;
+    if (!isString(node) && cursor.gotoFirstChild()) parent = node;
     else {
       while (parent !== undefined && !cursor.gotoNextSibling()) {
         cursor.gotoParent();
@@ -129,4 +146,29 @@ export function nodesAround(node: GoNode): readonly GoNode[] {
   const found: GoNode[] = [];
   for (let outer = node.parent; outer !== undefined; outer = outer.parent) found.push(outer);
   return found;
+}
+
+export function isString({ type }: GoNode): boolean {
+  return type.endsWith("string_literal");
+}
+
+export function goTokensIn(node: GoNode | undefined): readonly GoNode[] {
+  return nodesWithin(node).filter(({ children }) => children.length === 0);
+}
+
+/** The code of a node, as `joinTokens` writes it. */
+export function codeOf(node: GoNode | undefined): string {
+  return joinTokens(goTokensIn(node));
+}
+
+/** Writes code in one way, whatever its layout: a space only between two words, no last comma, strings empty. */
+export function joinTokens(tokens: readonly (GoNode | string)[]): string {
+  const texts = tokens.map((token) => {
+    if (typeof token === "string") return token;
+    return isString(token) || token.type === "rune_literal" ? '""' : token.text;
+  });
+  return texts
+    .join(" ")
+    .replaceAll(/\B | (?=\W)/g, "")
+    .replaceAll(/,(?=[)\]}])/g, "");
 }

@@ -1,74 +1,33 @@
-import { getOrInsert } from "../../../platform/index.ts";
-import { blockOf, headsAround } from "./code-blocks.ts";
-import type { StudentCode, StudentFunction, StudentLine } from "./student-code.ts";
+import type { StudentCode } from "./student-code.ts";
+import type { GoStatement } from "./student-function.ts";
 
-/** A line of the student's code, written so that one pattern fits many spellings. */
-export interface GoStatement {
-  readonly owner: StudentFunction;
-  readonly line: StudentLine;
-  /** The line as `plainCode` writes it. The receiver of its method is always `rf`. */
-  readonly words: string;
-  /** The two sides of an assignment, or of a field in a literal; both are empty in other lines. */
-  readonly target: string;
-  readonly value: string;
-}
-
-/**
- * Writes the usual spellings of a name in the same way: `next_idx` and `NextIndex` become `nextindex`.
- * Only spaces after a word and before another are kept, so that `go ` finds a goroutine.
- */
-export function plainCode(text: string): string {
-  return text
-    .toLowerCase()
-    .replaceAll(/\s/g, " ")
-    .replaceAll(/_|\B | (?=\W)/g, "")
-    .replaceAll("idx", "index")
-    .replaceAll(/previous|pre(?=log)/g, "prev")
-    .replaceAll(/committed|commited/g, "commit")
-    .replaceAll("voted", "vote")
-    .replaceAll("included", "include");
-}
-
-const known = new WeakMap<StudentFunction, readonly GoStatement[]>();
-
-/** The lines of a function, the first with its name. */
-export function statementsOf(owner: StudentFunction): readonly GoStatement[] {
-  return getOrInsert(known, owner, () => owner.lines.map((line) => statementOf(owner, line)));
-}
-
+/** The statements of all functions that can run. */
 export function goStatementsIn(code: StudentCode): readonly GoStatement[] {
-  return code.functions.flatMap(statementsOf);
+  return code.functions.flatMap(({ statements }) => statements);
 }
 
-function statementOf(owner: StudentFunction, line: StudentLine): GoStatement {
-  const named = line.code.replaceAll(/\b\w+/g, (word) => (word === owner.self ? "rf" : word));
-  const words = plainCode(named)
-    .trim()
-    .replaceAll(/\brf\.(?:logs|logentries|entries)\b/g, "rf.log");
-  const [sides = "", target = ""] = /^([\w.[\]]+)(?::=|=(?!=)|:)/.exec(words) ?? [];
-  const value = target === "" ? "" : words.slice(sides.length).replace(/,$/, "");
-  return { owner, line, words, target, value };
+export function statementsInside(head: GoStatement): readonly GoStatement[] {
+  return head.owner.statements.filter(({ heads }) => heads.includes(head));
 }
 
-/** The statements that open the blocks around this one, the innermost first, without the function's own. */
-export function conditionsOf({ owner, line }: GoStatement): readonly GoStatement[] {
-  const heads = headsAround(owner, line).slice(0, -1);
-  return statementsOf(owner)
-    .filter((each) => heads.includes(each.line))
-    .toReversed();
+export function statementsBefore(statement: GoStatement): readonly GoStatement[] {
+  const { statements } = statement.owner;
+  return statements.slice(0, statements.indexOf(statement));
 }
 
-export function statementsInside({ owner, line }: GoStatement): readonly GoStatement[] {
-  const lines = blockOf(owner, line);
-  return statementsOf(owner).filter((each) => lines.includes(each.line));
+export function statementsAfter(statement: GoStatement): readonly GoStatement[] {
+  const { statements } = statement.owner;
+  return statements.slice(statements.indexOf(statement) + 1);
 }
 
-export function statementsBefore({ owner, line }: GoStatement): readonly GoStatement[] {
-  return statementsOf(owner).filter((each) => each.line.number < line.number);
+/** The statements after this one, up to the end of the block in which it stands. */
+export function restOfBlock(statement: GoStatement): readonly GoStatement[] {
+  return statementsAfter(statement).filter((each) => isInBlockOf(statement, each));
 }
 
-export function statementsAfter({ owner, line }: GoStatement): readonly GoStatement[] {
-  return statementsOf(owner).filter((each) => each.line.number > line.number);
+/** Whether `inner` stands in the same block as the statement, or deeper in that block. */
+export function isInBlockOf(statement: GoStatement, inner: GoStatement): boolean {
+  return statement.heads.every((head) => inner.heads.includes(head));
 }
 
 /** These statements, and those of the functions that they call, up to two calls away. */
@@ -76,10 +35,8 @@ export function withCalled(
   statements: readonly GoStatement[],
   code: StudentCode,
 ): readonly GoStatement[] {
-  const calledBy = (callers: readonly GoStatement[]) => {
-    const text = callers.map(({ line }) => line.code).join("\n");
-    return code.functions.filter(({ name }) => text.includes(`${name}(`)).flatMap(statementsOf);
-  };
+  const calledBy = (callers: readonly GoStatement[]) =>
+    code.calledIn(callers).flatMap((called) => called.statements);
   const near = calledBy(statements);
   return [...new Set([...statements, ...near, ...calledBy(near)])];
 }
@@ -89,8 +46,12 @@ export function anyMatches(statements: readonly GoStatement[], pattern: RegExp):
 }
 
 /** Whether the statement changes a variable whose name has this word. */
-export function changesVariable({ words }: GoStatement, word: string): boolean {
-  if (/^(?:if|for|case|switch|return|func)\b|^\}/.test(words)) return false;
-  const change = words.search(/(?<![=!<>:])=(?!=)|\+\+|--/);
-  return change !== -1 && words.slice(0, change).includes(word);
+export function changesVariable({ node, words }: GoStatement, word: string): boolean {
+  if (!["assignment_statement", "inc_statement", "dec_statement"].includes(node.type)) return false;
+  return words.slice(0, words.search(/=|\+\+|--/)).includes(word);
+}
+
+/** Whether the statement stands in a function literal that `go` starts, or starts a goroutine itself. */
+export function isInGoroutine(statement: GoStatement): boolean {
+  return [statement, ...statement.heads].some(({ node }) => node.type === "go_statement");
 }

@@ -1,29 +1,15 @@
-import { readdir, readFile } from "node:fs/promises";
-import { join, relative, sep } from "node:path";
-import { closing, codeOnly, goFunctionsIn, type GoFunction } from "./go-source.ts";
-
-/** A function that the student has written. */
-export interface StudentFunction extends Pick<GoFunction, "name" | "self" | "type" | "parameters"> {
-  /** The path from the folder of the tests. */
-  readonly file: string;
-  /** The first line is the one with the name of the function. */
-  readonly lines: readonly StudentLine[];
-  /** The body, without comments, strings and statements that only print. */
-  readonly code: string;
-  /** The names of the functions that it calls. */
-  readonly calls: ReadonlySet<string>;
-}
-
-export interface StudentLine {
-  /** Counted from 1. */
-  readonly number: number;
-  readonly text: string;
-  /** The line without comments, strings and statements that only print. */
-  readonly code: string;
-}
-
-/** The types of the lab's tester, whose files lie among the student's. */
-const testerTypes: readonly (string | undefined)[] = ["config", "Persister", "Test", "rfsrv"];
+import { relative, sep } from "node:path";
+import {
+  functionsDeclaredIn,
+  isMakeFunction,
+  isStartMethod,
+  namesDeclaredBy,
+  outsideFunctions,
+  structsIn,
+} from "./go-declarations.ts";
+import { parseFolders } from "./go-package.ts";
+import { childAs, nodesWithin, goTokensIn, type GoFiles, type GoNode } from "./go-syntax.ts";
+import { studentFunctionOf, type GoStatement, type StudentFunction } from "./student-function.ts";
 
 /**
  * Reads the Go files of packages, apart from their tests. A file that cannot be read counts as empty. Their
@@ -33,108 +19,135 @@ export async function readStudentCode(
   folders: readonly string[],
   tests: string,
 ): Promise<StudentCode> {
-  const files = await Promise.all(folders.map((folder) => textsIn(folder, tests)));
-  return new StudentCode(new Map(files.flat()));
-}
-
-async function textsIn(folder: string, tests: string) {
-  const all = await readdir(folder).catch(() => []);
-  const names = all.filter((name) => /^[^._].*\.go$/.test(name) && !name.endsWith("_test.go"));
-  const files = names.toSorted().map(async (name) => {
-    const path = relative(tests, join(folder, name)).replaceAll(sep, "/");
-    return [path, await readFile(join(folder, name), "utf8").catch(() => "")] as const;
-  });
-  return await Promise.all(files);
+  const files = await parseFolders(folders, (name) => !name.endsWith("_test.go"));
+  const pathOf = (path: string) => relative(tests, path).replaceAll(sep, "/");
+  return new StudentCode(new Map(files.map(([path, syntax]) => [pathOf(path), syntax])));
 }
 
 /** The functions of a student's Raft, and which of them calls which. It knows functions by name alone. */
 export class StudentCode {
-  readonly #texts: ReadonlyMap<string, string>;
-  #functions: readonly StudentFunction[] | undefined;
+  readonly #files: GoFiles;
+  #declared: readonly StudentFunction[] | undefined;
+  #used: readonly StudentFunction[] | undefined;
 
-  /** `texts` has the text of each file, by its path. */
-  constructor(texts: ReadonlyMap<string, string>) {
-    this.#texts = texts;
+  constructor(files: GoFiles) {
+    this.#files = files;
   }
 
   get files(): readonly string[] {
-    return [...this.#texts.keys()];
+    return [...this.#files.keys()];
   }
 
-  /** All files, without comments and strings. */
-  get code(): string {
-    return [...this.#texts.values()].map(codeOnly).join("\n");
+  /** The tree of each file. */
+  get roots(): readonly GoNode[] {
+    return [...this.#files.values()].map(({ root }) => root);
   }
 
-  /** Most runs have no finding, so the files are parsed only when somebody asks. */
+  /** All functions. Most runs have no finding, so their statements are read only when somebody asks. */
+  get declared(): readonly StudentFunction[] {
+    return (this.#declared ??= functionsOf(this.#files));
+  }
+
+  /** The functions that can run. Nobody calls the others, so they cannot have caused a failure. */
   get functions(): readonly StudentFunction[] {
-    this.#functions ??= [...this.#texts].flatMap(([file, text]) => functionsOf(file, text));
-    return this.#functions;
+    return (this.#used ??= usedAmong(this.declared, this.roots));
+  }
+
+  get make(): StudentFunction | undefined {
+    return this.named("Make")[0] ?? this.functions.find(isMakeFunction);
+  }
+
+  get start(): StudentFunction | undefined {
+    return this.functions.find(isStartMethod);
+  }
+
+  named(name: string): readonly StudentFunction[] {
+    return this.functions.filter((each) => each.name === name);
+  }
+
+  functionAt(file: string, line: number): StudentFunction | undefined {
+    return this.declared.find((each) => {
+      return each.file === file && each.node.line <= line && line <= each.node.lastLine;
+    });
   }
 
   /** The text of a line, also of one outside all functions; empty if there is no such line. */
   textAt(file: string, line: number): string {
-    return this.#texts.get(file)?.split("\n")[line - 1]?.trim() ?? "";
+    return this.#files.get(file)?.text.split("\n")[line - 1]?.trim() ?? "";
   }
 
   /** The line outside all functions that gives this constant or variable its value. */
   declarationOf(name: string): { readonly file: string; readonly line: number } | undefined {
-    for (const [file, text] of this.#texts) {
-      if (!text.includes(name)) continue;
-      const inside = this.functions
-        .filter((each) => each.file === file)
-        .flatMap((each) => each.lines);
-      const at = codeOnly(text)
-        .split("\n")
-        .findIndex((line, place) => {
-          const declared = /^(?:const |var )?(\w+)/.exec(line.trim())?.[1];
-          return (
-            declared === name &&
-            line.includes("=") &&
-            !inside.some(({ number }) => number === place + 1)
-          );
-        });
-      if (at !== -1) return { file, line: at + 1 };
+    for (const [file, { root }] of this.#files) {
+      const valued = outsideFunctions(root).filter((node) => childAs(node, "value") !== undefined);
+      const found = valued.flatMap(namesDeclaredBy).find(({ text }) => text === name);
+      if (found !== undefined) return { file, line: found.line };
     }
     return undefined;
   }
 
-  calledBy({ calls }: StudentFunction): readonly StudentFunction[] {
-    return this.functions.filter(({ name }) => calls.has(name));
+  calledIn(statements: readonly GoStatement[]): readonly StudentFunction[] {
+    const names = new Set(statements.flatMap(({ calls }) => calls));
+    return this.functions.filter(({ name }) => names.has(name));
   }
 
-  callersOf({ name }: StudentFunction): readonly StudentFunction[] {
-    return this.functions.filter((each) => each.name !== name && each.calls.has(name));
+  /** The statements of other functions that call this one. */
+  callsOf({ name }: StudentFunction): readonly GoStatement[] {
+    return this.functions
+      .filter((each) => each.name !== name)
+      .flatMap(({ statements }) => statements.filter(({ calls }) => calls.includes(name)));
+  }
+
+  callersOf(called: StudentFunction): readonly StudentFunction[] {
+    return [...new Set(this.callsOf(called).map(({ owner }) => owner))];
   }
 }
 
-function functionsOf(file: string, text: string): readonly StudentFunction[] {
-  const code = withoutPrints(codeOnly(text));
-  const [texts, codes] = [text.split("\n"), code.split("\n")];
-  const lineAt = (offset: number): number => code.slice(0, offset).split("\n").length - 1;
-  const own = goFunctionsIn(code).filter(({ type }) => !testerTypes.includes(type));
-  return own.map(({ name, self, type, parameters, body, end }) => {
-    const first = lineAt(code.lastIndexOf("\nfunc", body) + 1);
-    const lines = codes.slice(first, lineAt(end) + 1).map((line, at) => {
-      return { number: first + at + 1, text: texts[first + at]?.trim() ?? "", code: line };
-    });
-    const inside = code.slice(body, end);
-    const calls = new Set([...inside.matchAll(/\b(\w+)\(/g)].map(([, called = ""]) => called));
-    return { file, name, self, type, parameters, lines, code: inside, calls };
+/** The types of the lab's tester, whose files lie among the student's. */
+const testerTypes: readonly (string | undefined)[] = ["config", "Persister", "Test", "rfsrv"];
+
+function functionsOf(files: GoFiles): readonly StudentFunction[] {
+  const all = [...files.values()].flatMap(({ root }) => structsIn(root));
+  const structs = new Map(all.map(({ name, fields }) => [name, fields.map(({ text }) => text)]));
+  return [...files].flatMap(([file, { root, text }]) => {
+    const around = { file, texts: text.split("\n"), structs };
+    const own = functionsDeclaredIn(root).filter(({ type }) => !testerTypes.includes(type));
+    return own.map((each) => studentFunctionOf(each, around));
   });
 }
 
-const printing = /print|debug|trace|^(?:log|logf|logger|dlog|info|infof|warn|warnf|errorf)$/i;
+/** The service or Go's library calls the functions with these names. */
+const calledFromOutside =
+  /^(?:GetState|Kill|(?:CondInstall)?Snapshot|init|String|Error|Len|Less|Swap|Gob(?:En|De)code)$/;
 
-/** A line that prints names the same variables as the line with the mistake, and must not be taken for it. */
-function withoutPrints(code: string): string {
-  const pieces: string[] = [];
-  let done = 0;
-  for (const { 0: head, 1: path = "", index } of code.matchAll(/^[ \t]+([\w.]+)\(/gm)) {
-    if (index < done || !printing.test(path.slice(path.lastIndexOf(".") + 1))) continue;
-    const end = closing(code, index + head.length - 1) + 1;
-    pieces.push(code.slice(done, index), code.slice(index, end).replace(/[^\n]/g, " "));
-    done = end;
+function usedAmong(
+  functions: readonly StudentFunction[],
+  roots: readonly GoNode[],
+): readonly StudentFunction[] {
+  // Without Make, we do not know where the program begins.
+  if (!functions.some(isMakeFunction)) return functions;
+  const own = new Set(functions.map(({ node }) => node));
+  const outside = roots.flatMap((root) => nodesWithin(root, (node) => !own.has(node)));
+  const ofOthers = new Set(outside.filter(isUseOfName).map(({ text }) => text));
+  const isEntry = (each: StudentFunction) =>
+    isMakeFunction(each) || isStartMethod(each) || isHandler(each) || ofOthers.has(each.name);
+  const used = new Set(
+    functions.filter((each) => isEntry(each) || calledFromOutside.test(each.name)),
+  );
+  for (const { node } of used) {
+    // A function may also be passed on as a value, so any use of its name counts.
+    const names = new Set(goTokensIn(childAs(node, "body")).map(({ text }) => text));
+    for (const each of functions) if (names.has(each.name)) used.add(each);
   }
-  return pieces.join("") + code.slice(done);
+  return functions.filter((each) => used.has(each));
+}
+
+function isUseOfName({ type, field }: GoNode): boolean {
+  return type.endsWith("identifier") && field !== "name";
+}
+
+/** Whether the lab's network can call it: it is exported, and takes a request and a pointer to the reply. */
+export function isHandler({ type, name, parameters }: StudentFunction): boolean {
+  const takesReply = parameters.length === 2 && parameters[1]?.type.startsWith("*") === true;
+  return type !== undefined && /^[A-Z]/.test(name) && takesReply;
 }

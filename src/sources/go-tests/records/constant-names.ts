@@ -1,6 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { recogniseVariables } from "../../../trace/index.ts";
-import { closing } from "../lab/go-source.ts";
+import { namesDeclaredBy, outsideFunctions } from "../lab/go-declarations.ts";
+import { childAs, codeOf, namedChildren, nodesWithin, type GoNode } from "../lab/go-syntax.ts";
 import type { RawValue } from "./insight-records.ts";
 
 interface Constant {
@@ -14,15 +15,15 @@ interface Constant {
 
 /** Gives the values of variables the names of the student's constants, such as `Leader` for 2. */
 export class ConstantNames {
-  readonly #code: string;
+  readonly #nodes: readonly GoNode[];
   /** The constants of each declaration. */
   readonly #groups: readonly (readonly Constant[])[];
   readonly #ofVariables = new Map<string, readonly Constant[]>();
 
-  /** `code` has all files of the student's Raft, without comments and strings. */
-  constructor(code: string) {
-    this.#code = code;
-    this.#groups = groupsIn(code);
+  /** `roots` has the tree of each file of the student's Raft. */
+  constructor(roots: readonly GoNode[]) {
+    this.#nodes = roots.flatMap((root) => nodesWithin(root));
+    this.#groups = roots.flatMap(groupsIn);
   }
 
   /** The value keeps its text unless exactly one of the variable's constants has it. */
@@ -38,7 +39,7 @@ export class ConstantNames {
     const all = this.#groups.flat();
     const typed = all.filter((each) => type !== "" && each.type === type);
     const field = name.slice(name.lastIndexOf(".") + 1);
-    const words = wordsBeside(field, this.#code);
+    const words = wordsBeside(field, this.#nodes);
     if (words === undefined) return typed.length > 1 ? typed : [];
     const used = all.filter((each) => words.has(each.name));
     // In `const ( A State = 0; B = 1 )` only the first has the type, which is seldom what its author meant.
@@ -69,46 +70,52 @@ function isIndexOrTerm(name: string): boolean {
  * The names that the code assigns to a field, or compares it with. Undefined if the code counts with the
  * field, so that its values have no names.
  */
-function wordsBeside(field: string, code: string): ReadonlySet<string> | undefined {
+function wordsBeside(field: string, nodes: readonly GoNode[]): ReadonlySet<string> | undefined {
+  const isField = (node: GoNode | undefined) =>
+    (node?.field === "key" ? node : childAs(node, "field"))?.text === field;
   const words = new Set<string>();
-  for (const found of code.matchAll(/\b\w+/g)) {
-    if (found[0] !== field) continue;
-    const end = found.index + field.length;
-    const after = code.slice(end, end + 100).replaceAll(/[ \t]/g, "");
-    const isField = code.charAt(found.index - 1) === ".";
-    if (isField && /^(?:\+\+|--|[-+]=)/.test(after)) return undefined;
-    const before = code.slice(Math.max(found.index - 24, 0), found.index);
-    // In `rf.role, rf.votedFor = Candidate, rf.me` the first value is not the field's.
-    if (/, ?\w{1,20}\.$/.test(before) && /^=(?!=)/.test(after)) continue;
-    const isAddress = /&\w{1,20}\.$/.test(before);
-    const sign = (isField ? (isAddress ? /^,/ : /^(?:[=!]?=|\.Store\()/) : /^:(?!=)/).exec(after);
-    if (sign === null) continue;
-    const word = /^(?:u?int\d{0,2}\()?(\w+)[\r\n,;:){}&|]/.exec(after.slice(sign[0].length))?.[1];
-    if (word !== undefined) words.add(word);
+  for (const node of nodes) {
+    const [first, sign] = node.children;
+    const counted = first?.type === "expression_list" ? first.children[0] : first;
+    if (["++", "--", "+=", "-="].includes(sign?.type ?? "") && isField(counted)) return undefined;
+    for (const [one, other] of pairsIn(node)) {
+      if (isField(one)) words.add(codeOf(other).replace(/^u?int\d{0,2}\((\w+)\)$/, "$1"));
+    }
   }
   return words;
 }
 
+/** The variables that a node sets or compares, each with the other side. */
+function pairsIn(node: GoNode): readonly (readonly (GoNode | undefined)[])[] {
+  const [left, sign, right] = node.children;
+  if (["==", "!=", ":"].includes(sign?.type ?? "")) return [[left, right]];
+  if (sign?.type === "=")
+    return namedChildren(left).map((each, at) => [each, namedChildren(right)[at]]);
+  const [called, [first, second]] = [
+    childAs(node, "function"),
+    namedChildren(childAs(node, "arguments")),
+  ];
+  // Atomics: `rf.role.Store(Leader)` and `atomic.StoreInt32(&rf.role, Leader)`.
+  if (childAs(called, "field")?.text === "Store") return [[childAs(called, "operand"), first]];
+  return first?.text.startsWith("&") === true ? [[childAs(first, "operand"), second]] : [];
+}
+
 /** The constants outside functions whose values are plain numbers. */
-function groupsIn(code: string): readonly (readonly Constant[])[] {
-  return [...code.matchAll(/^const\b ?(\(?)/gm)].map(({ 0: head, 1: bracket, index }) => {
-    const begin = index + head.length;
-    const end = bracket === "" ? code.indexOf("\n", begin) : closing(code, begin - 1);
-    const lines = code.slice(begin, end === -1 ? undefined : end).split(/[\n;]/);
+function groupsIn(root: GoNode): readonly (readonly Constant[])[] {
+  const declarations = outsideFunctions(root).filter(({ type }) => type === "const_declaration");
+  return declarations.map((declaration) => {
     let [type, formula] = ["", ""];
-    return lines
-      .filter((line) => line.trim() !== "")
-      .flatMap((line, iota) => {
-        const [left = "", right] = line.split("=");
-        const [name = "", ownType = ""] = left.trim().split(/\s+/);
-        // A constant without a value repeats the type and the formula of the one before it.
-        if (right !== undefined) [type, formula] = [ownType, right.replaceAll(/\s/g, "")];
-        const [, cast, inner = formula] = /^(\w+)\(([^()]+)\)$/.exec(formula) ?? [];
-        const value = valueOf(inner, iota);
-        if (value === undefined || name === "_" || name.endsWith(",")) return [];
-        const isCounted = inner.includes("iota");
-        return [{ name, type: cast ?? type, value: String(value), isCounted }];
-      });
+    return namedChildren(declaration).flatMap((spec, iota) => {
+      const [name = "_", another] = namesDeclaredBy(spec).map(({ text }) => text);
+      const right = childAs(spec, "value");
+      // A constant without a value repeats the type and the formula of the one before it.
+      if (right !== undefined) [type, formula] = [codeOf(childAs(spec, "type")), codeOf(right)];
+      const [, cast, inner = formula] = /^(\w+)\(([^()]+)\)$/.exec(formula) ?? [];
+      const value = valueOf(inner, iota);
+      if (value === undefined || name === "_" || another !== undefined) return [];
+      const isCounted = inner.includes("iota");
+      return [{ name, type: cast ?? type, value: String(value), isCounted }];
+    });
   });
 }
 

@@ -5,7 +5,8 @@ import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { IndexCounting, Insight } from "../../translation/index.ts";
 import { ConstantNames } from "./constant-names.ts";
 import type { CodeLine, RawInsight } from "./insight-records.ts";
-import { StudentCode, type StudentFunction } from "../lab/student-code.ts";
+import { StudentCode } from "../lab/student-code.ts";
+import type { StudentFunction } from "../lab/student-function.ts";
 
 /** The source that names the values of variables and the lines that print. */
 export interface InsightSource {
@@ -52,7 +53,7 @@ export class InsightReader {
       case "changed": {
         const { node, values } = record;
         if (!cluster.isRunning(node)) return undefined;
-        const names = (this.#names ??= new ConstantNames(this.#source.raft.code));
+        const names = (this.#names ??= new ConstantNames(this.#source.raft.roots));
         // A variable may go and come in one record, if two roles have a field of one name.
         const texts = new Map(values.map((value) => [value.name, names.textOf(value)]));
         const changes = [...texts].map(([name, text]) => [name, text || null] as const);
@@ -85,10 +86,8 @@ export class InsightReader {
     const key = `${file}:${line}`;
     let isWrapper = this.#isWrapper.get(key);
     if (isWrapper === undefined) {
-      const { files, functions } = this.#source.all;
-      const owner = functions.find((each) => {
-        return each.file === file && each.lines.some(({ number }) => number === line);
-      });
+      const { files } = this.#source.all;
+      const owner = this.#source.all.functionAt(file, line);
       // Another package, such as a logger or labgob, prints on behalf of its caller.
       const isForeign = file.includes("/") && !files.includes(file) && !file.includes("/tester1/");
       isWrapper = isForeign || (owner !== undefined && isPrinter(owner));
@@ -101,7 +100,7 @@ export class InsightReader {
 /** Whether a function is like `DPrintf`: it takes any values, or it takes a text and has the name of a printer. */
 function isPrinter({ name, parameters }: StudentFunction): boolean {
   const types = parameters.map(({ type }) => type);
-  if (types.some((type) => /^\.\.\. ?(?:interface|any$|string$)/.test(type))) return true;
+  if (types.some((type) => /^\.\.\.(?:interface|any$|string$)/.test(type))) return true;
   if (name === "Write") return types.join() === "[]byte";
   return types.includes("string") && /print|debug|trace|info|warn|log|say|assert/i.test(name);
 }

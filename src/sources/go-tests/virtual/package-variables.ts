@@ -1,7 +1,14 @@
-import { readdir } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
-import { readPackage, goFileText } from "../lab/go-package.ts";
-import { closing, codeOnly, goFunctionsIn, type GoFunction } from "../lab/go-source.ts";
+import {
+  functionsDeclaredIn,
+  isMakeFunction,
+  namesDeclaredBy,
+  outsideFunctions,
+  packageNameIn,
+  type ParsedFunction,
+} from "../lab/go-declarations.ts";
+import { parseFolders, readPackage } from "../lab/go-package.ts";
+import { childAs, codeOf, goTokensIn, type GoFiles } from "../lab/go-syntax.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
@@ -34,16 +41,9 @@ export async function sharedVariablesNotice(lab: GoLab): Promise<string | undefi
 }
 
 /** The files of Raft and of the student's own packages that it imports, by their paths from the tests. */
-async function studentFilesOf(lab: GoLab): Promise<ReadonlyMap<string, string>> {
-  const files = new Map<string, string>();
+async function studentFilesOf(lab: GoLab): Promise<GoFiles> {
   const folders = new Set([lab.raftFolder]);
   for (const folder of folders) {
-    const names = await readdir(folder).catch((): string[] => []);
-    for (const name of names.toSorted()) {
-      if (!/^[^._].*\.go$/.test(name) || /(?:^|_)test\.go$/.test(name)) continue;
-      const path = join(folder, name);
-      files.set(relative(lab.folder, path).replaceAll(sep, "/"), await goFileText(path));
-    }
     for (const path of (await readPackage(folder)).imports) {
       const inside = path.startsWith(`${lab.module}/`) ? path.slice(lab.module.length + 1) : "";
       if (!/^(?:$|(?:labgob|labrpc|raftapi|tester1)\b)/.test(inside)) {
@@ -51,37 +51,35 @@ async function studentFilesOf(lab: GoLab): Promise<ReadonlyMap<string, string>> 
       }
     }
   }
-  return files;
+  const files = await parseFolders(folders, (name) => !/(?:^|_)test\.go$/.test(name));
+  const pathOf = (path: string) => relative(lab.folder, path).replaceAll(sep, "/");
+  return new Map(files.map(([path, syntax]) => [pathOf(path), syntax]));
 }
 
 /**
- * The package variables that are changed after the program's initialisation. `files` has the text of each
- * file by its path. We know variables and functions by name alone.
+ * The package variables that are changed after the program's initialisation. We know variables and functions
+ * by name alone.
  */
-export function changedVariablesIn(files: ReadonlyMap<string, string>): readonly ChangedVariable[] {
-  const codes = [...files].map(([file, text]) => ({ file, code: codeOnly(text) }));
-  const functions = codes.flatMap(({ file, code }) =>
-    goFunctionsIn(code).map((each): PlacedFunction => {
-      const begin = code.lastIndexOf("\nfunc", each.body) + 1;
-      return { ...each, file, code, begin };
-    }),
+export function changedVariablesIn(files: GoFiles): readonly ChangedVariable[] {
+  const functions = [...files].flatMap(([file, { root }]) =>
+    functionsDeclaredIn(root).map((each) => ({ ...each, file })),
   );
   const declared = new Map<string, string>();
   const generators = new Set<string>();
-  for (const { file, code } of codes) {
-    for (const { name, at, line } of variablesIn(code)) {
-      declared.set(name, placeOf(file, code, at));
-      if (/\brand\.(?:New|Rand)\b/.test(line)) generators.add(name);
+  for (const [file, { root }] of files) {
+    for (const spec of outsideFunctions(root).filter(({ type }) => type === "var_spec")) {
+      for (const { text: name, line } of namesDeclaredBy(spec)) {
+        if (name !== "_") declared.set(name, `${file}:${line}`);
+        if (/\brand\.(?:New|Rand)\b/.test(codeOf(spec))) generators.add(name);
+      }
     }
   }
-  const packages = new Set(codes.flatMap(({ code }) => /^package (\w+)/m.exec(code)?.[1] ?? []));
+  const packages = new Set([...files.values()].flatMap(({ root }) => packageNameIn(root) ?? []));
   const known = { packages, generators, methods: changingMethodsIn(functions) };
   const changed = new Map<string, string>();
-  for (const { file, code, begin, end } of runningLater(functions)) {
-    for (const { name, at } of variableChangesIn(code.slice(begin, end), known)) {
-      if (declared.has(name) && !changed.has(name)) {
-        changed.set(name, placeOf(file, code, begin + at));
-      }
+  for (const { file, node } of runningLater(functions)) {
+    for (const { text: name, line } of variableChangesIn(node, known)) {
+      if (!changed.has(name)) changed.set(name, `${file}:${line}`);
     }
   }
   return [...declared].flatMap(([name, declaredAt]) => {
@@ -90,52 +88,13 @@ export function changedVariablesIn(files: ReadonlyMap<string, string>): readonly
   });
 }
 
-interface PlacedFunction extends GoFunction {
-  readonly file: string;
-  /** The code of the whole file. */
-  readonly code: string;
-  /** The offset of the word `func`. */
-  readonly begin: number;
-}
-
-function placeOf(file: string, code: string, at: number): string {
-  return `${file}:${code.slice(0, at).split("\n").length}`;
-}
-
-/** The variables that `var` declares outside all functions, each with the line that declares it. */
-function variablesIn(code: string) {
-  const begins = [...code.matchAll(/^var\b[ \t]*(\(?)/gm)].flatMap((found) => {
-    const after = found.index + found[0].length;
-    return found[1] === "" ? [after] : linesOfGroup(code, after - 1);
-  });
-  return begins.flatMap((at) => {
-    const end = code.indexOf("\n", at);
-    const line = code.slice(at, end === -1 ? undefined : end).trim();
-    const names = /^\w+(?:, ?\w+)*/.exec(line)?.[0].split(",") ?? [];
-    return names
-      .map((name) => ({ name: name.trim(), at, line }))
-      .filter(({ name }) => name !== "_");
-  });
-}
-
-/** Where the lines of `var (…)` begin, apart from those inside a type or a value. */
-function linesOfGroup(code: string, open: number): readonly number[] {
-  const begins = [open + 1];
-  const close = closing(code, open);
-  for (let at = open + 1; at < close; at++) {
-    if ("([{".includes(code.charAt(at))) at = closing(code, at);
-    else if (code.charAt(at) === "\n") begins.push(at + 1);
-  }
-  return begins;
-}
-
 /** The methods, `Make`, and the functions that these use. The others run in `init`, if at all. */
-function runningLater(functions: readonly PlacedFunction[]): readonly PlacedFunction[] {
+function runningLater<Each extends ParsedFunction>(functions: readonly Each[]): readonly Each[] {
   const reached = new Set(
-    functions.filter(({ type, name }) => type !== undefined || name === "Make"),
+    functions.filter((each) => each.type !== undefined || isMakeFunction(each)),
   );
-  for (const { code, body, end } of reached) {
-    const words = new Set(code.slice(body, end).match(/\w+/g));
+  for (const { node } of reached) {
+    const words = new Set(goTokensIn(childAs(node, "body")).map(({ text }) => text));
     // Nothing can call the function `init`, so that word means a method.
     words.delete("init");
     for (const each of functions) if (words.has(each.name)) reached.add(each);
@@ -144,14 +103,14 @@ function runningLater(functions: readonly PlacedFunction[]): readonly PlacedFunc
 }
 
 /** The methods of Go's atomics, locks, maps and buffers that change them, and those of the student that do. */
-function changingMethodsIn(functions: readonly PlacedFunction[]): ReadonlySet<string> {
+function changingMethodsIn(functions: readonly ParsedFunction[]): ReadonlySet<string> {
   const methods = new Set(
     "Add Store Swap CompareAndSwap LoadOrStore Delete Lock RLock Do PushBack Reset".split(" "),
   );
   const known = { packages: new Set<string>(), generators: new Set<string>(), methods };
-  const own = functions.filter(({ hasPointer, self, code, body, end }) => {
+  const own = functions.filter(({ hasPointer, self, node }) => {
     if (!hasPointer) return false;
-    return variableChangesIn(code.slice(body, end), known).some(({ name }) => name === self);
+    return variableChangesIn(childAs(node, "body"), known).some(({ text }) => text === self);
   });
   return new Set([...methods, ...own.map(({ name }) => name)]);
 }

@@ -8,6 +8,7 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../../../src/trace/index.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 type Happening =
   | (NodeHappening & { readonly node: string })
@@ -17,7 +18,7 @@ const members = ["n0", "n1", "n2"];
 
 /** A recording, which a test writes step by step. */
 function recording(source = "", text = "no leader") {
-  const diagnoses = new Diagnoses(new StudentCode(new Map([["raft.go", source]])));
+  const diagnoses = new Diagnoses(new StudentCode(parsedFiles([["raft.go", source]])));
   let seq = 0;
   const take = (time: number, happening: Happening): TraceEvent => {
     const event = { ...happening, seq: seq++, time };

@@ -1,19 +1,22 @@
 import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
 import { book } from "../../../../../src/rules/index.ts";
 import type { Symptom } from "../../../../../src/sources/go-tests/diagnosis/mistake.ts";
 import { Mistakes } from "../../../../../src/sources/go-tests/diagnosis/mistakes.ts";
-import {
-  readStudentCode,
-  StudentCode,
-} from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { parsedFiles, parsedGo } from "../../../../support/parsed-go.ts";
+import { layouts } from "./layouts.ts";
 
 const everything = new Set(["restart", "snapshot", "success"] as const);
 
-function mistakesOf(source: string): Mistakes {
-  return new Mistakes(new StudentCode(new Map([["raft.go", `package raft\n${source}`]])));
+function mistakesOf(source: string, layout = (text: string) => text): Mistakes {
+  const text = layout(`package raft\n${source}`);
+  return new Mistakes(new StudentCode(parsedFiles([["raft.go", text]])));
 }
+
+const rules = Object.keys(book).filter((id): id is keyof typeof book => id in book);
 
 const saving = `func (n *Raft) persist() {
 	e.Encode(n.currentTerm)
@@ -69,6 +72,18 @@ func (n *Raft) readPersist() {
 }`,
   ],
   [
+    "save-keeps-snapshot",
+    "does not read the saved snapshot",
+    `func (n *Raft) Snapshot(index int, data []byte) {
+	n.disk.Save(n.encoded(), n.snapshot)
+}
+func Make() *Raft {
+	«¦n.snapshot = disk.ReadSnapshot()»
+	n.readPersist(disk.ReadRaftState()) // here
+	return n
+}`,
+  ],
+  [
     "noAgreement",
     "does not save the last index",
     `func (n *Raft) persist() {
@@ -77,6 +92,7 @@ func (n *Raft) readPersist() {
 func (n *Raft) readPersist() { d.Decode(&n.log) }
 func (n *Raft) Snapshot(index int) {
 	n.base = index
+	n.persist()
 }
 func Make() *Raft { n.readPersist() }`,
   ],
@@ -108,6 +124,8 @@ func (n *Raft) lead() {
     "leaves lastApplied at 0",
     `${applying}func Make() *Raft {
 	n.lastApplied = «0¦n.base» // here
+	go n.apply()
+	return n
 }`,
   ],
   [
@@ -377,13 +395,17 @@ func (n *Raft) beat() {
 
 for (const [symptom, words, source] of cases) {
   test(`"${words}" is said of the wrong code, and nothing of the right code`, () => {
-    const [wrong, right] = ["$1", "$2"].map((side) => {
-      const text = source.replaceAll(/«([^«¦]*)¦([^«»]*)»/g, side);
-      return mistakesOf(text).behind([symptom], everything);
-    });
-    assert(wrong?.text.includes(words), wrong?.text ?? "nothing is found");
-    assert.match(wrong?.statements[0]?.line.text ?? "", /\/\/ here$/);
-    assert.equal(right?.text, undefined);
+    const found = (layout?: (text: string) => string) =>
+      ["$1", "$2"].map((side) => {
+        const text = source.replaceAll(/«([^«¦]*)¦([^«»]*)»/g, side);
+        return mistakesOf(text, layout).behind([symptom], everything);
+      });
+    assert.match(found()[0]?.statements[0]?.line.text ?? "", /\/\/ here$/);
+    for (const [name, layout] of [["as it is", undefined] as const, ...Object.entries(layouts)]) {
+      const [wrong, right] = found(layout);
+      assert(wrong?.text.includes(words), `${name}: ${wrong?.text ?? "nothing is found"}`);
+      assert.equal(right?.text, undefined, name);
+    }
   });
 }
 
@@ -397,13 +419,114 @@ test("a mistake is not mentioned without its symptom, or before it can do harm",
   assert.equal(mistakes.behind(["vote-is-saved"], new Set()), undefined);
 });
 
-test("the stand-in lab has no mistake", async () => {
-  const folder = join(import.meta.dirname, "../../../../recorder/lab/raft");
-  const code = await readStudentCode([folder], folder);
-  assert.notEqual(code.functions.length, 0);
-  const rules = Object.keys(book).filter((id): id is keyof typeof book => id in book);
-  assert.equal(new Mistakes(code).behind(rules, everything)?.text, undefined);
+test("the stand-in lab has no mistake, however it is laid out", async () => {
+  const text = await readFile(
+    join(import.meta.dirname, "../../../../recorder/lab/raft/raft.go"),
+    "utf8",
+  );
+  const read = (source: string) => {
+    const syntax = parsedGo(source);
+    const code = new StudentCode(new Map([["raft.go", syntax]]));
+    const all = code.functions.flatMap(({ statements }) => statements);
+    const statements = all
+      .filter((each) => each.code !== '_=""')
+      .map((each) => [each.words, each.heads.length]);
+    return { statements, guess: new Mistakes(code).behind(rules, everything)?.text };
+  };
+  const { statements } = read(text);
+  assert(statements.length > 200);
+  for (const [name, layout] of Object.entries({ "as it is": String, ...layouts })) {
+    assert.deepEqual(read(layout(text)), { statements, guess: undefined }, name);
+  }
 });
+
+const pushing = `func (n *Raft) Push(in *PushArgs, out *Ack) {
+	if len(in.Entries) == 0 { return }
+	n.check(in.Term, in.PrevLogIndex)
+}
+`;
+
+/** Right code that is close to a mistake. */
+const lookalikes: Readonly<Record<string, string>> = {
+  "a template for requests": `${pushing}func (n *Raft) pushAll() { n.push(PushArgs{Term: n.term, Entries: news}) }
+func (n *Raft) push(all PushArgs) { n.send(PushArgs{Term: all.Term, PrevLogIndex: prev}) }`,
+  "a heartbeat that needs only its term": `${pushing}func (n *Raft) beat() { n.send(PushArgs{Term: n.term}) }
+func (n *Raft) push() { n.send(PushArgs{Term: n.term, PrevLogIndex: prev, Entries: news}) }`,
+  "a refusal that takes over the term itself": `func (n *Raft) Vote(in *Ballot, out *Answer) {
+	if n.isAhead(in.LastLogIndex) { n.follow(in.Term); return }
+	if in.Term > n.term { n.follow(in.Term) }
+}
+func (n *Raft) follow(term int) { n.term = max(n.term, term) }`,
+  "a wait after votes that are counted at once": `func (n *Raft) stand() {
+	group.Add(1)
+	go func() { n.peer.Call("Raft.RequestVote"); if votes > half/2 { n.lead() } }()
+	group.Wait()
+	if votes <= half/2 { n.lose() }
+}`,
+  "a wait for calls with a time limit": `func (n *Raft) push() {
+	group.Add(1)
+	go n.peer.Call("Raft.AppendEntries")
+	select { case <-done: case <-time.After(limit): }
+	group.Wait()
+}`,
+  "a wait at the end of a round's own goroutine": `func (n *Raft) tick() { go n.push() }
+func (n *Raft) push() { group.Add(1); go n.peer.Call("Raft.AppendEntries"); group.Wait() }`,
+  "a vote with its term": `func (n *Raft) Vote(in *Ballot, out *Answer) {
+	if in.Term > n.term { n.term = in.Term; n.role = follower }
+	if n.votedTerm < in.Term { n.grant() }
+}`,
+  "a follower that takes over a term": `func (n *Raft) heard(in *Batch) {
+	switch n.job { case Follower: if in.Term > n.term { n.term = in.Term } }
+}`,
+  "a further check of a candidate's log": `func (n *Raft) Vote(in *Ballot, out *Answer) {
+	if in.LastLogIndex < n.commitIndex { return }
+	if in.LastLogTerm == term && in.LastLogIndex < last { return }
+}`,
+  "a slice that is empty in one branch": `func (n *Raft) push() {
+	if count > 0 { batch = make([]Entry, count) } else { batch = []Entry{} }
+	copy(batch, n.log)
+}`,
+  "a check of the previous entry in a helper": `func (n *Raft) Push(in *Batch, out *Ack) {
+	if !n.fits(in) { return }
+	n.commitIndex = min(in.LeaderCommit, last)
+	n.verify(last, in.PrevLogTerm)
+}
+func (n *Raft) fits(in *Batch) bool { return n.termAt(prev) == in.PrevLogTerm }`,
+  "a refusal that is noted in a flag": `func (n *Raft) Push(in *Batch, out *Ack) {
+	if !n.fits(in) { out.Success = false; isRefused = true }
+	if isRefused { return }
+	out.Success = true
+}`,
+  "one request at a time": `func (n *Raft) replicate(to int) { for !n.killed() { n.push(to) } }
+func (n *Raft) push(to int) { if out.Success { n.nextIndex[to] += len(in.Entries) } }`,
+  "entries that are taken after a snapshot was applied": `func (n *Raft) apply() {
+	n.applyCh <- snapshot
+	n.mu.Lock()
+	batch := n.between(n.lastApplied, n.commitIndex)
+	n.lastApplied = n.commitIndex
+}`,
+  "a leader that limits LeaderCommit": `func (n *Raft) Push(in *Batch, out *Ack) { n.commitIndex = in.LeaderCommit }
+func (n *Raft) push() { in.LeaderCommit = min(n.commitIndex, n.matchIndex[to]) }`,
+  "a cut after a return for late requests": `func (n *Raft) Push(in *Batch, out *Ack) {
+	if in.PrevLogIndex+len(in.Entries) <= n.matched { return }
+	n.log = append(n.log[:in.PrevLogIndex+1], in.Entries...)
+}`,
+  "a state that is saved without gob": `func (n *Raft) persist() { n.disk.Save(n.bytes(), nil) }
+func (n *Raft) readPersist(data []byte) { binary.Read(data, order, &n.saved) }`,
+  "first values in a helper of Make, or under a condition": `${saving}func (n *Raft) setUp() { n.votedFor = -1 }
+func (n *Raft) Kill() { n.persist() }
+func (n *Raft) load() { d.Decode(&base); n.base = base }
+func Make() *Raft { n.setUp(); n.readPersist(); n.load(); if isNew { n.base = 0 }; return n }`,
+  "a mistake that nobody calls": `func (n *Raft) old() { in.PrevLogTerm = n.currentTerm }
+func Make() *Raft { return n }`,
+};
+
+for (const [name, source] of Object.entries(lookalikes)) {
+  test(`${name} is no suspect`, () => {
+    assert(!parsedGo(source).hasErrors);
+    assert.equal(mistakesOf(source).behind(rules, everything)?.text, undefined);
+  });
+}
 
 test("code that only looks like a mistake is left alone", () => {
   const mistakes = mistakesOf(`func (n *Raft) Push(in *Batch, out *Ack) {

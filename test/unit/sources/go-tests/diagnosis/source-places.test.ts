@@ -4,6 +4,7 @@ import { cite, type Clue, type Finding } from "../../../../../src/rules/index.ts
 import { sourcePlacesOf } from "../../../../../src/sources/go-tests/diagnosis/source-places.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import type { Message } from "../../../../../src/raft/index.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 const files = {
   "config.go": `package raft
@@ -28,6 +29,9 @@ func (n *Node) store() { n.disk.Save(n.encoded(), nil) }
 func Make() *Node {
 	n := &Node{last_applied: 0}
 	go n.pump()
+	go n.decide(<-n.asked)
+	go n.push(1)
+	n.store()
 	return n
 }`,
   "loop.go": `package raft
@@ -77,7 +81,7 @@ function places(
   };
   return sourcePlacesOf(
     { ...finding, ...more },
-    new StudentCode(new Map(Object.entries(texts))),
+    new StudentCode(parsedFiles(Object.entries(texts))),
   ).map((place) => `${place.precision} ${place.file}:${place.line} ${place.function}`);
 }
 
@@ -133,7 +137,7 @@ test("if no line fits, or too many do, the place is the function", () => {
 });
 
 test("in a long function with two jobs, a line near the job's own line is preferred", () => {
-  const text = `package raft\nfunc (n *Node) beat() {\n\tgo n.send()${"\n".repeat(20)}\tn.lastApplied++\n}`;
+  const text = `package raft\nfunc (n *Node) beat() {\n\tgo n.send()${"\n\tn.beats++".repeat(19)}\n\tn.lastApplied++\n}`;
   const clue = { kind: "apply", mentions: ["go ", "lastApplied"] } as const;
   assert.deepEqual(places([clue], {}, { "raft.go": text }), ["probable raft.go:23 beat"]);
 });
@@ -401,4 +405,85 @@ test("a read at the length of a list is not traced to the lines that change next
     return places([{ kind: "line", file: "raft.go", line: 3 }], panic, { "raft.go": text }).length;
   };
   assert.deepEqual([of("at"), of("len(batch)")], [2, 1]);
+});
+
+test("no place is guessed in code that nobody calls, but a function that is passed on counts", () => {
+  const of = (use: string) =>
+    placesIn(
+      [{ kind: "apply", mentions: ["lastApplied"] }],
+      `func (n *Node) ApplyAll() { n.lastApplied++ }\nfunc Make() { ${use} }`,
+    );
+  assert.deepEqual(of("/* n.ApplyAll() */"), []);
+  assert.deepEqual(of("time.AfterFunc(1, n.ApplyAll)"), ["probable raft.go:2 ApplyAll"]);
+});
+
+test("Make and Start are known by their signatures", () => {
+  const functions = `func (n *Node) Submit(command any) (int, int, bool) {
+	n.log = append(n.log, command)
+}
+func New(ends []*labrpc.ClientEnd, me int, disk *Persister, out chan ApplyMsg) *Node {
+	n.lastApplied = 0
+}`;
+  const clues = [
+    { kind: "start", mentions: ["append("] },
+    { kind: "restart", mentions: ["lastApplied"] },
+  ] as const;
+  assert.deepEqual(placesIn(clues, functions), [
+    "probable raft.go:3 Submit",
+    "probable raft.go:6 New",
+  ]);
+});
+
+test("a generic function is followed like any other", () => {
+  for (const call of ["cut(n.log)", "cut[Entry](n.log)", "cut[Entry](n.log, 1)", "n.log.cut()"]) {
+    const functions = `func ${call.includes(".cut") ? "(l *Log[T]) cut" : "cut[T any]"}(list []T) {
+	trimmed = list[1:]
+}
+func (n *Node) Snapshot() { n.log = ${call} }`;
+    const found = placesIn([{ kind: "snapshot", mentions: ["trimmed"] }], functions);
+    assert.deepEqual(found, ["probable raft.go:3 cut"], call);
+  }
+});
+
+test("a wrong field of a request leads to the line that has computed it, even if the literal names no field", () => {
+  const functions = `type Batch struct { Term, PrevLogTerm int }
+func (n *Node) push() {
+	before := -1
+	n.peer.Call("Node.Replicate", &Batch{n.term, before}, out)
+}`;
+  assert.deepEqual(placesIn([{ kind: "caller", method, mentions: ["PrevLogTerm"] }], functions), [
+    "probable raft.go:4 push",
+  ]);
+});
+
+test("a timer that a refused request resets is not blamed on the granted vote", () => {
+  const clue = {
+    kind: "handler",
+    method: "Vote",
+    mentions: ["reset", "timer"],
+    isRefused: true,
+  } as const;
+  for (const grant of ["if n.may(in) { GRANT }", "if !n.may(in) { return }; GRANT"]) {
+    const functions = `func (n *Node) follow() { n.resetTimer() }
+func (n *Node) resetTimer() { n.timer.Reset(1) }
+func (n *Node) Vote(in *Ballot, out *Answer) {
+	if in.Term > n.term { n.follow() }
+	${grant.replace("GRANT", "n.resetTimer(); out.Granted = true")}
+}`;
+    assert.deepEqual(placesIn([clue], functions), ["probable raft.go:2 follow"], grant);
+  }
+});
+
+test("at most two lines are guessed, and no whole function after a line", () => {
+  const functions = `func (n *Node) Start() {
+	n.a = index
+	n.b = index
+	n.c = index
+}
+func (n *Node) Snapshot() {}`;
+  const [lines, whole] = [{ kind: "start", mentions: ["index"] }, { kind: "snapshot" }] as const;
+  assert.equal(placesIn([lines], functions).length, 2);
+  assert.deepEqual(placesIn([{ ...lines, mentions: ["n.c"] }, whole], functions), [
+    "probable raft.go:5 Start",
+  ]);
 });

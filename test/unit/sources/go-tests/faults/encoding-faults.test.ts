@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
 import { findingsOf } from "../../../rules/observed/replication-rules.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 const raft = `package raft
 
@@ -28,7 +29,7 @@ func (rf *Raft) ask(args VoteArgs, reply VoteReply) {
 
 /** Each finding about a test with this output, as `certainty lines: text`. */
 function said(output: string, { source = raft, hasFailed = true, hasEntries = false } = {}) {
-  const finder = new FaultFinder(new StackSource(new Map([["/lab/raft/raft.go", source]])));
+  const finder = new FaultFinder(new StackSource(parsedFiles([["/lab/raft/raft.go", source]])));
   finder.read(output);
   const faults = finder.end("TestA", { isLast: true, wasCutShort: true });
   const findings = findingsOf((onFact) => {

@@ -7,6 +7,7 @@ import type { ObservedFact } from "../../../../../src/sources/translation/facts.
 import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** A comment at the end of a line is the name by which the stacks below refer to it. */
 const raft = `package raft
@@ -156,7 +157,7 @@ function judged(
   steps: readonly Step[],
   { source = raft, hasFailed = true, past = [] as readonly ClusterFact[] } = {},
 ) {
-  const files = new Map([
+  const files = parsedFiles([
     ["/lab/raft/raft.go", source],
     ["/lab/raft/config.go", config],
   ]);

@@ -2,11 +2,12 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { restartFlawIn } from "../../../../../src/sources/go-tests/faults/restart-flaws.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 function flawWith({ save = "", read = "", before = "", after = "" }): string | undefined {
   const text = `package raft
 func (n *Node) Snapshot(upTo int, data []byte) {
-	n.base = upTo
+	n.base = upTo; n.persist()
 }
 func (n *Node) persist() {
 	e.Encode(n.log)
@@ -21,7 +22,7 @@ func Make() {
 	n.readPersist()
 	${after}
 }`;
-  const flaw = restartFlawIn(new StudentCode(new Map([["raft.go", text]])));
+  const flaw = restartFlawIn(new StudentCode(parsedFiles([["raft.go", text]])));
   return flaw && `${flaw.kind} ${flaw.fields.join()} in ${flaw.at.name}:${flaw.at.line}`;
 }
 

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
 import { HangWatch } from "../../../../../src/sources/go-tests/faults/hang-watch.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** A comment at the end of a line is the name by which the stacks below refer to it. */
 const service = `package kvraft
@@ -46,7 +47,7 @@ function watched(
   stacks: readonly string[],
   { isForeign = false, fact = [] as readonly ObservedFact[] } = {},
 ) {
-  const watch = new HangWatch(new StackSource(new Map([["/lab/kvraft/server.go", service]])));
+  const watch = new HangWatch(new StackSource(parsedFiles([["/lab/kvraft/server.go", service]])));
   const head = { process: 1, micros: 0 };
   const member = { life: 7, isForeign };
   watch.see({ ...head, kind: "made", node: 1, address: 0x1000, size: 64, member });

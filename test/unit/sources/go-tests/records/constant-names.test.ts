@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { ConstantNames } from "../../../../../src/sources/go-tests/records/constant-names.ts";
+import { parsedGo } from "../../../../support/parsed-go.ts";
 
 /** The texts for the values -1 to 3 of a variable. */
 function named(code: string, name: string, type = ""): string {
-  const names = new ConstantNames(`${code}\n`);
+  const names = new ConstantNames([parsedGo(`${code}\n`).root]);
   return ["-1", "0", "1", "2", "3"].map((text) => names.textOf({ name, type, text })).join(" ");
 }
 
@@ -21,7 +22,7 @@ test("the constants of a variable's own type name its values", () => {
 test("a plain number gets the names that the code assigns to it or compares it with", () => {
   for (const use of [
     "rf.job = Leader",
-    "if rf.job != Leader {",
+    "if rf.job != Leader {}",
     "&Raft{job: Follower}",
     "atomic.StoreInt32(&rf.job, int32(Leader))",
     "rf.job.Store(Leader)",

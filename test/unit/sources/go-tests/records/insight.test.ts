@@ -16,6 +16,7 @@ import {
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import { TraceWriter } from "../../../../../src/sources/translation/trace-writer.ts";
 import type { EventOf, TraceEvent } from "../../../../../src/trace/index.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** `TestBasicAgree2B` in test/recorder/lab, with nodes that do not save their entries. */
 const records = [
@@ -27,7 +28,7 @@ const records = [
 ];
 
 const code = new StudentCode(
-  new Map([
+  parsedFiles([
     ["raft.go", "package raft\nconst (\nFollower = iota\nCandidate\nLeader\n)\nfunc f() {\n}"],
     ["util.go", "package raft\nfunc DPrintf(f string, a ...any) {\n}\nfunc note(s string) {\n}"],
     ["log.go", "package raft\nfunc (rf *Raft) debug(text string) {\n}"],

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { changedVariablesIn } from "../../../../../src/sources/go-tests/virtual/package-variables.ts";
+import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 /** The names found in a file with these declarations, and a method of Raft with this body. */
 function namesIn(declarations: string, body: string): string {
   const text = `package raft\n${declarations}\nfunc (rf *Raft) tick(round int) {\n${body}\n}\n`;
-  const found = changedVariablesIn(new Map([["raft.go", text]]));
+  const found = changedVariablesIn(parsedFiles([["raft.go", text]]));
   return found.map(({ name }) => name).join();
 }
 
@@ -69,7 +70,7 @@ for (const [name, [declarations, body]] of Object.entries(unchanged)) {
 }
 
 test("a variable has the line that declares it and the first that changes it, in any file", () => {
-  const files = new Map([
+  const files = parsedFiles([
     ["raft.go", "package raft\n\nfunc Make() {\n\tnotes.Count++\n\tnotes.Count++\n}\n"],
     ["../notes/notes.go", "package notes\n\nvar (\n\tLevel int\n\tCount int\n)\n"],
   ]);

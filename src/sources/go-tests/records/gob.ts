@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import { isFields, type FieldValue } from "../../translation/index.ts";
 import type { Blob } from "./records.ts";
 
@@ -16,6 +17,9 @@ type GobType =
 const basic = { bool: 1, int: 2, uint: 3, float: 4, bytes: 5, string: 6, complex: 7, interface: 8 };
 const lastBasic = 8;
 const wireType = 16;
+
+/** Values may lie this deep inside each other, as the elements of a linked list do. */
+export const deepestValue = 1000;
 
 /**
  * Before the first value of a type, Go writes a description of the type. The descriptions have types
@@ -70,8 +74,8 @@ export class GobDecoder {
   readonly #definitions: Definitions = new Map();
 
   /**
-   * All values in the blob; undefined if the blob is damaged or Go did not encode it. A struct becomes an
-   * object with the same field names.
+   * All values in the blob; undefined if the blob is damaged, Go did not encode it, or a value lies deeper than
+   * `deepestValue`. A struct becomes an object with the same field names.
    */
   values(blob: Blob): readonly FieldValue[] | undefined {
     const before = this.#decoded.get(blob.stream);
@@ -110,6 +114,10 @@ class Reader {
   #next = 0;
   /** How many lists we are inside. We do not keep the elements of a list inside another list. */
   #depth = 0;
+  /** How many structs, lists and maps we are inside. */
+  #nesting = 0;
+  /** The value that stands for a struct that Go has left out, by its type. */
+  readonly #zeros = new Map<number, FieldValue>();
 
   constructor({ bytes, runs }: Blob, known: Known | undefined, definitions: Definitions) {
     this.#definitions = definitions;
@@ -188,8 +196,12 @@ class Reader {
         return [this.#float(), this.#float()];
       case basic.interface:
         return this.#interface();
-      default:
-        return this.#composed(this.#typeOf(id));
+      default: {
+        if (++this.#nesting > deepestValue) throw new RangeError("too deep");
+        const value = this.#composed(this.#typeOf(id));
+        this.#nesting--;
+        return value;
+      }
     }
   }
 
@@ -301,9 +313,24 @@ class Reader {
         const type = this.#typeOf(id);
         if (type?.kind === "list") return [];
         if (type?.kind !== "struct") return null;
-        return Object.fromEntries(type.fields.map(([name, field]) => [name, this.#zero(field)]));
+        return getOrInsert(this.#zeros, id, () => {
+          // A struct can have itself in it only through a pointer, and Go leaves that out if it is nil.
+          if (this.#hasItself(id)) return null;
+          return Object.fromEntries(type.fields.map(([name, field]) => [name, this.#zero(field)]));
+        });
       }
     }
+  }
+
+  /** Whether a field of the struct, or of a struct in it, has the same type again. */
+  #hasItself(id: number): boolean {
+    const fieldsOf = (struct: number): readonly number[] => {
+      const type = this.#typeOf(struct);
+      return type?.kind === "struct" ? type.fields.map(([, field]) => field) : [];
+    };
+    const inner = new Set(fieldsOf(id));
+    for (const each of inner) for (const field of fieldsOf(each)) inner.add(field);
+    return inner.has(id);
   }
 
   #byte(): number {

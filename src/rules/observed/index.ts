@@ -15,6 +15,7 @@ export type {
   ClusterReading,
   Coverage,
   FactSubject,
+  EvidenceGap,
   Exercised,
   ReadingFact,
   ReadingName,

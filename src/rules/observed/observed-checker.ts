@@ -18,8 +18,9 @@ import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ExerciseCounter } from "./model/exercise-counter.ts";
 import type { ClusterFact } from "./model/facts.ts";
 import { Footing } from "./model/footing.ts";
+import type { Needs } from "./model/needs.ts";
 import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
-import type { Coverage, Needs } from "./model/readings.ts";
+import type { Coverage, Exercised, ReadingFact } from "./model/readings.ts";
 import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
 import { noDeadlock } from "./program/hangs.ts";
 import { noPanic, snapshotEntriesAreNotRead } from "./program/panics.ts";
@@ -138,7 +139,12 @@ const mostFindings = 5;
  */
 const longestWait: Millis = 3000;
 
-const noNeeds: Needs = { readings: [], all: [], occasions: [] };
+/** These show without any message. Other occasions may have been in the messages that were not read. */
+const plainOccasions: readonly (keyof Exercised)[] = ["saves", "restarts"];
+
+const foreignLogs: Hindrance = {
+  text: "The nodes agree with each other about their logs, but Raft Lab could not follow how they count or send entries.",
+};
 
 interface Suspicion {
   readonly finding: Finding;
@@ -167,6 +173,8 @@ export class ObservedChecker {
   #waiting: readonly Suspicion[] = [];
   /** The rules of which a finding was not reported in this test. */
   #withheld = new Map<BookRuleId, Hindrance>();
+  /** The detectors for which this test has ended in the way that they explain. */
+  #explaining: readonly ObservedDetector[] = [];
   #earlierTests = noCoverage;
 
   constructor(onFinding: (finding: Finding) => void, logOf: LogOf, rules = observedDetectors) {
@@ -186,17 +194,23 @@ export class ObservedChecker {
   /** `at` is the trace event that shows the fact. */
   take(fact: ClusterFact, at: TraceEvent): void {
     this.#time = fact.time;
-    if (fact.kind === "read" || fact.kind === "unread") {
-      this.#footing.take(fact);
-      return this.#decide(fact.time);
-    }
+    if (isReadingFact(fact)) return this.state(fact);
     if (fact.kind === "testBegan") this.#beginTest();
+    this.#footing.take(fact);
     this.#exercise.take(fact);
     this.#cluster.note(fact);
     this.#at = at;
     for (const { take, found } of this.#watchers) take(fact, found, at);
     this.#cluster.settle(fact);
-    this.#decide(fact.kind === "testEnded" ? Infinity : fact.time);
+    if (fact.kind !== "testEnded") return this.#decide(fact.time);
+    this.#explaining = this.#rules.filter(({ needs }) => needs.ending?.(fact, this.#cluster));
+    this.end();
+  }
+
+  /** Takes what a source says about its own work. No event shows that. */
+  state(fact: ReadingFact): void {
+    this.#footing.state(fact);
+    this.#decide(this.#time);
   }
 
   /** No more facts will come, although the test may not have ended. Reports the findings that wait. */
@@ -209,6 +223,7 @@ export class ObservedChecker {
     if (this.#at !== undefined) this.#earlierTests = this.coverage;
     this.#footing.beginTest();
     this.#withheld = new Map();
+    this.#explaining = [];
     this.#exercise = new ExerciseCounter();
     this.#cluster = new ObservedCluster(this.#logOf);
     this.#watchers = this.#watch();
@@ -216,14 +231,14 @@ export class ObservedChecker {
 
   #watch() {
     return this.#rules.map((rule) => {
-      const { id, needs = noNeeds } = rule;
+      const { id, needs } = rule;
       const reported = new Set<string>();
       const found = (seen: ObservedFinding): void => {
         const at = seen.at ?? this.#at;
         if (at === undefined || reported.has(seen.about) || reported.size >= mostFindings) return;
         reported.add(seen.about);
         const finding = findingOf(rule, seen, at);
-        const excuses = this.#footing.excuses(needs, seen.node);
+        const excuses = this.#footing.excuses(needs, seen.call);
         const until = this.#time + longestWait;
         this.#waiting = [...this.#waiting, { finding, rule: id, needs, excuses, until }];
       };
@@ -249,19 +264,37 @@ export class ObservedChecker {
   }
 
   #coverageOfTest(): Coverage {
-    const { counts } = this.#exercise;
-    const parts = this.#rules.map(({ id, needs = noNeeds }): Coverage => {
-      const ruling = this.#footing.ruling(needs, this.#footing.excuses(needs));
-      const hindrance = ruling.kind === "notJudged" ? ruling.hindrance : this.#withheld.get(id);
-      if (hindrance !== undefined) {
-        const { text, advice } = hindrance;
-        return { ...noCoverage, unjudged: [{ text, ...(advice && { advice }), rules: [id] }] };
-      }
-      const hadOccasion = needs.occasions.every((occasion) => counts[occasion] > 0);
-      return { ...noCoverage, ...(hadOccasion ? { judged: [id] } : { idle: [id] }) };
-    });
-    return { ...joinCoverage(parts), exercised: { ...counts }, unread: this.#footing.unread };
+    const parts = this.#rules.map((rule) => ({ ...noCoverage, ...this.#standingOf(rule) }));
+    const exercised = { ...this.#exercise.counts };
+    return { ...joinCoverage(parts), exercised, unread: this.#footing.unread };
   }
+
+  #standingOf(rule: ObservedDetector): Partial<Coverage> {
+    const { id, needs } = rule;
+    const lacking = needs.occasions.filter((occasion) => this.#exercise.counts[occasion] === 0);
+    const isSurelyIdle =
+      lacking.some((occasion) => plainOccasions.includes(occasion)) ||
+      (needs.ending !== undefined && !this.#explaining.includes(rule));
+    const hindrance = (isSurelyIdle ? undefined : this.#hindranceOf(rule)) ?? this.#footing.cut;
+    if (hindrance === undefined) {
+      return isSurelyIdle || lacking.length > 0 ? { idle: [id] } : { judged: [id] };
+    }
+    const { text, advice } = hindrance;
+    return { unjudged: [{ text, ...(advice && { advice }), rules: [id] }] };
+  }
+
+  #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {
+    const ruling = this.#footing.ruling(needs, this.#footing.excuses(needs, null));
+    if (ruling.kind === "notJudged") return ruling.hindrance;
+    const isForeign = this.#cluster.audit.isForeign && needs.readings.includes("entries");
+    const leftOut = this.#withheld.get(id) ?? this.#footing.leftOut(needs);
+    return leftOut ?? (isForeign ? foreignLogs : undefined);
+  }
+}
+
+function isReadingFact(fact: ClusterFact): fact is ClusterFact & ReadingFact {
+  const { kind } = fact;
+  return kind === "read" || kind === "unread" || kind === "leftOut" || kind === "cut";
 }
 
 function findingOf(

@@ -125,6 +125,8 @@ export class TraceWriter {
         return this.#states.of(fact.node).log.noteSnapshot(fact.index);
       case "read":
       case "unread":
+      case "leftOut":
+      case "cut":
       case "started":
       case "snapshotDeclined":
       case "snapshotSaved":

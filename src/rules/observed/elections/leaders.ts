@@ -7,11 +7,13 @@ import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
 export const observedElectionSafety: ObservedDetector = {
   id: "election-safety",
+  needs: ofMessages({ occasions: ["leaderships"] }),
   watch(cluster) {
     const leaders = new TermLeaders<Call>();
     return (fact, found) => {
@@ -47,6 +49,11 @@ interface Election {
  */
 export const observedLeaderElectedByQuorum: ObservedDetector = {
   id: "leader-elected-by-quorum",
+  needs: ofMessages({
+    readings: ["voteGranted"],
+    all: ["votes"],
+    occasions: ["elections", "leaderships"],
+  }),
   watch(cluster) {
     const elections = new Elections(cluster);
     const received = new ReceivedTerms();
@@ -55,7 +62,7 @@ export const observedLeaderElectedByQuorum: ObservedDetector = {
     function unelectedLeader(call: Call): ObservedFinding | undefined {
       const { from: node, request } = call;
       const about = `${node} ${request.term}`;
-      if (!elections.areReadable || leaderships.has(about)) return undefined;
+      if (!elections.haveBegun || leaderships.has(about)) return undefined;
       leaderships.add(about);
       const election = elections.of(node, request.term);
       if (elections.isWon(election)) return undefined;
@@ -85,15 +92,14 @@ export const observedLeaderElectedByQuorum: ObservedDetector = {
 class Elections {
   readonly #cluster: ObservedCluster;
   readonly #elections = new Map<string, Election>();
-  #hasUnreadableReply = false;
 
   constructor(cluster: ObservedCluster) {
     this.#cluster = cluster;
   }
 
-  /** If no node has asked for a vote, the program may do so by calls that we cannot read. */
-  get areReadable(): boolean {
-    return this.#elections.size > 0 && !this.#hasUnreadableReply;
+  /** Until a node asks for a vote, the program may have leaders that it does not elect. */
+  get haveBegun(): boolean {
+    return this.#elections.size > 0;
   }
 
   of(candidate: NodeNumber, term: Term): Election | undefined {
@@ -116,10 +122,9 @@ class Elections {
   }
 
   #hear(call: Call): void {
-    const { isGranted, mayGrant } = call.reply ?? {};
+    const { isGranted } = call.reply ?? {};
     const newest = this.of(call.from, this.#cluster.termOf(call.from));
     const election = this.#electionOf(call);
-    this.#hasUnreadableReply ||= isGranted === undefined && mayGrant === undefined;
     if (isGranted === false) election.refusals++;
     const isLate = newest !== undefined && newest !== election;
     if (isGranted !== true || !isLate) return;

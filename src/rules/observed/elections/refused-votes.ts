@@ -5,6 +5,7 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
@@ -35,6 +36,11 @@ const mostRefusals = 50;
  */
 export const upToDateLogGetsVote: ObservedDetector = {
   id: "up-to-date-log-gets-vote",
+  needs: ofMessages({
+    readings: ["voteGranted", "lastLog", "success", "entries"],
+    occasions: ["votes"],
+    ending: isFailedTest,
+  }),
   watch(cluster) {
     /** The newest term in which each node was a candidate or has voted. */
     const used = new Highest<NodeNumber>();

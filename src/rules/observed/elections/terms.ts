@@ -2,11 +2,13 @@ import type { Term } from "../../../raft/index.ts";
 import { handlerClue, mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** Figure 2, both RPCs: reply false if term < currentTerm. */
 export const oldTermsAreRefused: ObservedDetector = {
   id: "old-terms-are-refused",
+  needs: ofMessages({ readings: ["voteGranted", "success"] }),
   watch(cluster) {
     const crashes = new CrashTerms(cluster);
     return (fact, found) => {
@@ -27,6 +29,7 @@ export const oldTermsAreRefused: ObservedDetector = {
 /** Figure 2: currentTerm is persistent state. */
 export const observedTermsNeverGoBack: ObservedDetector = {
   id: "terms-never-go-back",
+  needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts", "saves"] }),
   watch(cluster) {
     const crashes = new CrashTerms(cluster);
     return (fact, found) => {
@@ -47,6 +50,7 @@ export const observedTermsNeverGoBack: ObservedDetector = {
 /** The same rule for nodes whose saves we do not see. They must keep their term at every restart. */
 export const restartKeepsTerm: ObservedDetector = {
   id: "terms-never-go-back",
+  needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts"] }),
   watch(cluster) {
     const terms = new Map<NodeNumber, Term>();
     return (fact, found) => {

@@ -3,6 +3,7 @@ import { callIn, type CallOf } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
+import { complaint, ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedEndOf } from "../model/placed-log.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
@@ -14,6 +15,11 @@ import { complains } from "../model/test-end.ts";
  */
 export const refusalHasReason: ObservedDetector = {
   id: "refusal-has-reason",
+  needs: ofMessages({
+    readings: ["voteGranted", "lastLog", "entries"],
+    occasions: ["votes"],
+    ending: complaint("noLeader", "noAgreement"),
+  }),
   watch(cluster) {
     /** The terms in which a node stood for election or voted. */
     const used = new Set<string>();

@@ -5,6 +5,7 @@ import { callerClue, handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedEndOf } from "../model/placed-log.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
@@ -26,6 +27,7 @@ function voteIn(fact: ClusterFact, cluster: ObservedCluster): CallOf<"RequestVot
  */
 export const observedOneVotePerTerm: ObservedDetector = {
   id: "one-vote-per-term",
+  needs: ofMessages({ readings: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new TermVotes<Call>();
     /** The nodes that have restarted since their last vote. */
@@ -59,6 +61,7 @@ export const observedOneVotePerTerm: ObservedDetector = {
  */
 export const candidateVotesForItself: ObservedDetector = {
   id: "candidate-votes-for-itself",
+  needs: ofMessages({ readings: ["voteGranted"], occasions: ["votes"] }),
   watch(cluster) {
     const votes = new Map<string, Call>();
     const candidacies = new Map<string, Call>();
@@ -97,6 +100,11 @@ export const candidateVotesForItself: ObservedDetector = {
  */
 export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
+  needs: ofMessages({
+    readings: ["voteGranted"],
+    all: ["saved", "savedVote"],
+    occasions: ["votes", "saves"],
+  }),
   watch(cluster) {
     let places: readonly string[] | undefined;
     /** The candidates whose votes these places explain. */
@@ -106,9 +114,6 @@ export const voteIsSaved: ObservedDetector = {
       if (call === undefined || !cluster.hasSaved) return;
       const { from, to, request } = call;
       const states = cluster.statesDuring(call);
-      // With fewer than two numbers, the vote is saved in another form, which we cannot recognize.
-      const isUnreadable = states.some(({ numbers }) => numbers.length < 2);
-      if (isUnreadable) return;
       const here = new Set(states.flatMap((state) => placesOfVote(state, request.term, from)));
       const left = places?.filter((place) => here.has(place)) ?? [...here];
       if (left.length > 0) {
@@ -151,6 +156,10 @@ function placesOfVote(
 /** Figure 2: a node grants its vote only if the candidate's log is at least as up-to-date as its own. */
 export const voteForUpToDateLog: ObservedDetector = {
   id: "vote-for-up-to-date-log",
+  needs: ofMessages({
+    readings: ["voteGranted", "lastLog", "success", "entries"],
+    occasions: ["votes", "entries"],
+  }),
   watch(cluster) {
     return (fact, found) => {
       const call = voteIn(fact, cluster);

@@ -2,15 +2,15 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { RuleFoundIn } from "../../book.ts";
 import type { Certainty, Clue } from "../../finding.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
+import type { Needs } from "./needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
-import type { Needs } from "./readings.ts";
 
 /** Detects a rule of Raft in the calls and saved states of a cluster that we watch from outside. */
 export interface ObservedDetector {
   /** The rule of the book that it detects. */
   readonly id: RuleFoundIn<"observed">;
   /** The checker decides from this whether a finding is an error, a hint, or not reported. */
-  readonly needs?: Needs;
+  readonly needs: Needs;
   /**
    * Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. `at` is
    * the trace event that shows the fact.

@@ -1,7 +1,7 @@
 import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProgramFault } from "./program-faults.ts";
-import type { ReadingFact } from "./readings.ts";
+import type { EvidenceGap, ReadingFact } from "./readings.ts";
 
 /**
  * Something that happened in a cluster that we watch from outside. A source decodes its calls and states into
@@ -122,6 +122,8 @@ export interface Call {
   reply?: Reply;
   /** `isOk` is true if the caller has got the reply. */
   returned?: { readonly time: Millis; readonly isOk: boolean };
+  /** What its sender may have heard before, although the facts do not show it. It excuses only this call. */
+  unseen?: readonly EvidenceGap[];
   /** The trace events in which the request and the reply are sent. */
   requestEvent?: TraceEvent;
   replyEvent?: TraceEvent;

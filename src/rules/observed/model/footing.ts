@@ -1,25 +1,30 @@
 import { decide, type Hindrance, type Ruling } from "../../verdict.ts";
-import type { NodeNumber } from "./facts.ts";
+import { callIn, isHeartbeat } from "./calls.ts";
+import type { Call, ClusterFact } from "./facts.ts";
+import type { Needs } from "./needs.ts";
 import type {
   ClusterReading,
   Coverage,
-  Needs,
+  EvidenceGap,
   ReadingFact,
   ReadingName,
   UnreadMessage,
 } from "./readings.ts";
 
-/** A program may put a key or an id into each name. Further names are counted with the last one that is listed. */
-const mostNames = 20;
+/** A program may put a key or an id into each name. Further names are counted together. */
+const mostNames = 8;
 
-/** What the findings can rest on: the readings of a program, and what was not read in the running test. */
+const otherNames = { name: "…", text: "Messages with further names were not read." };
+
+/** What the findings can rest on: the readings of a program, and the gaps in the running test. */
 export class Footing {
   readonly #readings = new Map<string, ClusterReading>();
   /** The rules have taken wrong facts in this test, and remember them until it ends. */
   readonly #revised = new Map<ReadingName, Hindrance>();
-  /** The first unread message of this test for each receiver and kind. */
-  readonly #gaps = new Map<string, UnreadMessage>();
-  #unread: Coverage["unread"] = [];
+  /** The first gap of each kind in this test. */
+  readonly #gaps = new Map<string, EvidenceGap>();
+  readonly #unread = new Map<string, Coverage["unread"][number]>();
+  #cut: Hindrance | undefined;
 
   get guesses(): readonly ClusterReading[] {
     return [...this.#readings.values()].filter(({ strength }) => strength === "guessed");
@@ -27,29 +32,45 @@ export class Footing {
 
   /** The unread messages of this test. */
   get unread(): Coverage["unread"] {
-    return this.#unread;
+    return [...this.#unread.values()];
+  }
+
+  /** Why the rules have not got the facts to the end, if they have not. */
+  get cut(): Hindrance | undefined {
+    return this.#cut;
   }
 
   beginTest(): void {
     this.#revised.clear();
     this.#gaps.clear();
-    this.#unread = [];
+    this.#unread.clear();
   }
 
-  take(fact: ReadingFact): void {
-    if (fact.kind === "unread") return this.#skip(fact.message);
-    const { reading } = fact;
-    this.#readings.set(`${reading.name} ${reading.subject ?? ""}`, reading);
-    if (fact.isRevised !== true) return;
-    const text = `Raft Lab has corrected its reading during a test. ${reading.text}`;
-    this.#revised.set(reading.name, { ...reading, text });
+  state(fact: ReadingFact): void {
+    if (fact.kind === "read") this.#read(fact.reading, fact.isRevised === true);
+    else if (fact.kind === "cut") this.#cut ??= fact.why;
+    else if (fact.kind === "leftOut") this.#note(fact.gap);
+    else this.#skip(fact.message);
   }
 
-  /** The unread messages of this test so far that could excuse the node, or any node if none is named. */
-  excuses({ all }: Needs, node?: NodeNumber): readonly Hindrance[] {
-    return [...this.#gaps.values()].filter(({ mayBe, to }) => {
-      const concernsNode = to === undefined || node === undefined || to === node;
-      return concernsNode && mayBe.some((kind) => all.includes(kind));
+  /** Notes the values that a fact lacks, whether or not its source has said why. */
+  take(fact: ClusterFact): void {
+    const gap = unreadVoteIn(fact) ?? hiddenEntriesIn(fact) ?? hiddenVoteIn(fact);
+    if (gap !== undefined) this.#note(gap);
+  }
+
+  /** What was not read so far, and could excuse the node that seems to break the rule with this call. */
+  excuses({ all }: Needs, call: Call | null): readonly Hindrance[] {
+    const gaps = [...(call?.unseen ?? []), ...this.#gaps.values()].filter(({ mayBe }) => {
+      return mayBe.some((subject) => all.includes(subject));
+    });
+    return this.#cut !== undefined && all.length > 0 ? [...gaps, this.#cut] : gaps;
+  }
+
+  /** A gap that has kept values from the rule. The rule has judged the rest. */
+  leftOut({ readings }: Needs): Hindrance | undefined {
+    return [...this.#gaps.values()].find((gap) => {
+      return gap.readings?.some((name) => readings.includes(name));
     });
   }
 
@@ -59,15 +80,55 @@ export class Footing {
     return decide(readings, [...revised, ...excuses]);
   }
 
-  #skip(message: UnreadMessage): void {
-    const { name, text, advice, example, mayBe, to } = message;
-    const key = `${to} ${mayBe.join(" ")}`;
-    if (!this.#gaps.has(key)) this.#gaps.set(key, message);
-    const at = this.#unread.findIndex((each) => each.text === text);
-    const known = this.#unread[at < 0 ? mostNames - 1 : at];
-    this.#unread =
-      known === undefined
-        ? [...this.#unread, { name, text, example, count: 1, ...(advice && { advice }) }]
-        : this.#unread.map((each) => (each === known ? { ...each, count: each.count + 1 } : each));
+  #read(reading: ClusterReading, isRevised: boolean): void {
+    this.#readings.set(`${reading.name} ${reading.subject ?? ""}`, reading);
+    if (!isRevised) return;
+    const text = `Raft Lab has corrected its reading during a test. ${reading.text}`;
+    this.#revised.set(reading.name, { ...reading, text });
   }
+
+  #note(gap: EvidenceGap): void {
+    const key = `${gap.mayBe.join()} ${gap.readings?.join()}`;
+    if (!this.#gaps.has(key)) this.#gaps.set(key, gap);
+  }
+
+  #skip(message: UnreadMessage): void {
+    this.#note(message);
+    const isListed = this.#unread.size < mostNames || this.#unread.has(message.text);
+    const { name, text } = isListed ? message : otherNames;
+    const { example, advice } = message;
+    const before = this.#unread.get(text) ?? { name, text, example, ...(advice && { advice }) };
+    this.#unread.set(text, { ...before, count: (this.#unread.get(text)?.count ?? 0) + 1 });
+  }
+}
+
+function hasUnreadAnswer({ reply }: Call): boolean {
+  return reply?.isGranted === undefined && reply?.mayGrant === undefined;
+}
+
+function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
+  const call = callIn(fact, "returned", "RequestVote");
+  if (call?.returned?.isOk !== true || !hasUnreadAnswer(call)) return undefined;
+  const text = `Raft Lab could not read whether some replies to ${call.method} grant the vote.`;
+  return { text, mayBe: ["votes"], readings: ["voteGranted"] };
+}
+
+/** A node may have accepted entries, and we cannot tell which ones. */
+function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
+  const call = callIn(fact, "answered", "AppendEntries");
+  if (call === undefined || isHeartbeat(call)) return undefined;
+  if (hasUnreadAnswer(call)) {
+    const text = `Raft Lab could not read whether some replies to ${call.method} accept the entries.`;
+    return { text, mayBe: ["successes"], readings: ["success"] };
+  }
+  if (call.reply?.isGranted === false || call.request.prevLogIndex !== undefined) return undefined;
+  const text = `Raft Lab could not tell at which index some entries of ${call.method} belong.`;
+  return { text, mayBe: ["successes"], readings: ["entries"] };
+}
+
+/** The term and the vote are two numbers, unless the vote is saved in a form that we do not know. */
+function hiddenVoteIn(fact: ClusterFact): EvidenceGap | undefined {
+  if (fact.kind !== "saved" || fact.state.numbers.length >= 2) return undefined;
+  const text = "Some saved states have fewer than two numbers, so Raft Lab finds no vote in them.";
+  return { text, mayBe: ["savedVote"] };
 }

@@ -87,6 +87,10 @@ export class LogAudit {
     return this.#mistake === undefined && !this.#isForeign;
   }
 
+  get isForeign(): boolean {
+    return this.#isForeign;
+  }
+
   /** The first mistake of the test. It is complete only when the test has ended. */
   get mistake(): ShownMistake | undefined {
     if (this.#isForeign) return undefined;

@@ -19,9 +19,7 @@ export type ReadingName =
   /** A snapshot's lastIncludedIndex and lastIncludedTerm. */
   | "lastIncluded"
   /** Which list of a saved state is the log, and at which index it begins. */
-  | "savedLog"
-  /** How many nodes the program counts. */
-  | "members";
+  | "savedLog";
 
 export type ClusterReading = StatedReading<ReadingName>;
 
@@ -34,31 +32,44 @@ export type ReadingFact =
       /** True if earlier facts of this test were read in another way, and are therefore wrong. */
       readonly isRevised?: boolean;
     }
-  | { readonly kind: "unread"; readonly message: UnreadMessage };
+  | { readonly kind: "unread"; readonly message: UnreadMessage }
+  /** The facts of this test lack something that is no single message. */
+  | { readonly kind: "leftOut"; readonly gap: EvidenceGap }
+  /** The facts are incomplete from here on, also in later tests. */
+  | { readonly kind: "cut"; readonly why: Hindrance };
 
-/** A request, a reply or a saved state that the rules do not get. `text` says why, and has no count in it. */
-export interface UnreadMessage extends Hindrance {
+/** Something that the rules do not get. `text` says why, and has no count in it. */
+export interface EvidenceGap extends Hindrance {
+  /** What it may hide. A rule that needs all of that accuses nobody from then on. */
+  readonly mayBe: readonly FactSubject[];
+  /** The values that some facts lack. A rule that needs them still judges the other facts. */
+  readonly readings?: readonly ReadingName[];
+}
+
+/** A request, a reply or a saved state that the rules do not get. */
+export interface UnreadMessage extends EvidenceGap {
   /** The program's name for it, such as the method. */
   readonly name: string;
-  /** What it may be. Empty if no rule can miss it. */
-  readonly mayBe: readonly FactSubject[];
-  /** The node that gets it, if it can excuse only that node. */
-  readonly to?: number;
   /** The message as it was sent, in short. */
   readonly example: string;
 }
 
-/** A kind of call, with its reply, or a saved state. */
-export type FactSubject = "RequestVote" | "PreVote" | "AppendEntries" | "InstallSnapshot" | "saved";
-
-/** What the findings of a detector rest on. */
-export interface Needs {
-  readonly readings: readonly ReadingName[];
-  /** It must have seen all of these since the test began, because one more could excuse a node. */
-  readonly all: readonly FactSubject[];
-  /** It has nothing to judge unless all of these happen in a test. */
-  readonly occasions: readonly (keyof Exercised)[];
-}
+export type FactSubject =
+  /** A call of this kind, or its reply. */
+  | "RequestVote"
+  | "PreVote"
+  | "AppendEntries"
+  | "InstallSnapshot"
+  /** A message that looks like none of the paper. It matters where a rule explains all that a node does. */
+  | "otherMessage"
+  /** Only the votes that a candidate gets. */
+  | "votes"
+  /** Only the entries that reach a node. */
+  | "entries"
+  /** Only what a leader learns about the entries of its followers. */
+  | "successes"
+  | "saved"
+  | "savedVote";
 
 /** How much the nodes have done, as far as it was read. */
 export interface Exercised {

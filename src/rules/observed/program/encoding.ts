@@ -2,6 +2,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call } from "../model/facts.ts";
+import { withoutMessages } from "../model/needs.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import { blameOnLines } from "./blamed-lines.ts";
 
@@ -9,6 +10,7 @@ import { blameOnLines } from "./blamed-lines.ts";
 
 export const callFitsHandler: ObservedDetector = {
   id: "call-fits-handler",
+  needs: withoutMessages(),
   watch() {
     let answered: Call | undefined;
     return (fact, found) => {
@@ -41,6 +43,7 @@ const ofLogs =
 
 export const fieldsAreExported: ObservedDetector = {
   id: "fields-are-exported",
+  needs: withoutMessages({ ending: isFailedTest }),
   watch() {
     /** The mistake is there from the beginning, before all its effects. */
     let first: TraceEvent | undefined;

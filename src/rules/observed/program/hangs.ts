@@ -1,5 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ObservedDetector } from "../model/detector.ts";
+import { withoutMessages } from "../model/needs.ts";
 import type { Blockage, LockLeak, ProgramLine, Wait } from "../model/program-faults.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import {
@@ -13,6 +14,7 @@ import { LastActions } from "./last-actions.ts";
 
 export const noDeadlock: ObservedDetector = {
   id: "no-deadlock",
+  needs: withoutMessages(),
   watch() {
     const past = new LastActions();
     return (fact, found) => {

@@ -4,6 +4,7 @@ import { callIn } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
+import { complaint, ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { remembered } from "../model/remembered.ts";
 import { observedNodesText } from "./stall.ts";
@@ -11,6 +12,10 @@ import { observedNodesText } from "./stall.ts";
 /** If the tester complains that the nodes did not agree on a command, says how far the command got. */
 export const commandIsAgreedOn: ObservedDetector = {
   id: "command-is-agreed-on",
+  needs: ofMessages({
+    readings: ["success", "entries", "leaderCommit"],
+    ending: complaint("noAgreement"),
+  }),
   watch(cluster) {
     const applied = remembered<string, Set<NodeNumber>>();
     let last: Call | undefined;

@@ -35,6 +35,7 @@ const shortestTimeout: Millis = 90;
 /** Leaders are replaced again and again, because they send nothing for too long. */
 export const leaderSendsHeartbeats = stallDetector(
   "leader-sends-heartbeats",
+  [],
   complaints,
   (calm, cluster) => {
     const interval = heartbeatInterval(cluster);
@@ -107,6 +108,7 @@ const sameRound: Millis = 10;
 /** Leaders are replaced again and again, although their heartbeats arrive in time. */
 export const heartbeatResetsTimer = stallDetector(
   "heartbeat-resets-timer",
+  [],
   complaints,
   (calm, cluster) => {
     const interval = heartbeatInterval(cluster);

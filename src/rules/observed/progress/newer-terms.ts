@@ -18,6 +18,7 @@ const longestDelay: Millis = 60;
 /** A node sees a newer term, and then starts elections in older terms, or goes on leading. */
 export const newerTermIsAdopted = stallDetector(
   "newer-term-is-adopted",
+  [],
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
     const terms = callsByTerm(cluster.past.exchanges, "RequestVote", "AppendEntries");

@@ -3,6 +3,7 @@ import { callIn } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import { complaint, ofMessages } from "../model/needs.ts";
 import { complains } from "../model/test-end.ts";
 
 /** So many elections in a row are not split by chance. */
@@ -14,6 +15,11 @@ const leastSplit = 4;
  */
 export const electionsAreApart: ObservedDetector = {
   id: "elections-are-apart",
+  needs: ofMessages({
+    all: ["otherMessage"],
+    occasions: ["elections"],
+    ending: complaint("noLeader", "noAgreement"),
+  }),
   watch(cluster) {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
     const candidates = new Map<Term, Set<NodeNumber>>();

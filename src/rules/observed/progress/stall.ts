@@ -1,7 +1,9 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
-import type { NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
+import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import type { ReadingName } from "../model/readings.ts";
 import {
   exchangesOf,
   patience,
@@ -24,15 +26,26 @@ export type StallExplanation = (
  */
 export function stallDetector(
   id: ObservedDetector["id"],
+  readings: readonly ReadingName[],
   kinds: readonly TesterComplaint["kind"][],
   explain: StallExplanation,
 ): ObservedDetector {
+  const calmBefore = (end: ClusterFact, cluster: ObservedCluster): CalmPeriod | undefined => {
+    const calm = complains(end, ...kinds) ? cluster.past.calm : undefined;
+    return calm === undefined || hasStuckNode(calm, cluster) ? undefined : calm;
+  };
   return {
     id,
+    needs: ofMessages({
+      readings,
+      all: ["PreVote", "otherMessage"],
+      occasions: [],
+      ending: (end, cluster) => calmBefore(end, cluster) !== undefined,
+    }),
     watch: (cluster) => (fact, found) => {
-      if (fact.kind !== "testEnded" || !complains(fact, ...kinds)) return;
-      const { calm } = cluster.past;
-      if (calm === undefined || hasStuckNode(calm, cluster)) return;
+      if (fact.kind !== "testEnded") return;
+      const calm = calmBefore(fact, cluster);
+      if (calm === undefined) return;
       const cause = explain(calm, cluster, fact.complaints);
       if (cause !== undefined) found({ about: "", certainty: "likely", ...cause });
     },

@@ -29,6 +29,7 @@ const longestTick: Millis = 120;
 /** A candidate gets the votes of a majority, and has time to lead, but never sends AppendEntries. */
 export const majorityMakesLeader = stallDetector(
   "majority-makes-leader",
+  ["voteGranted"],
   ["noLeader", "noAgreement"],
   (calm, cluster, complaints) => {
     const wins = callsByTerm(calm.exchanges, "RequestVote").flatMap((candidacy) => {
@@ -94,6 +95,7 @@ function hasLeader({ exchanges, until }: CalmPeriod): boolean {
 /** A candidate asks one node after the other, and so never gets past a node that cannot answer. */
 export const votesAreAskedAtOnce = stallDetector(
   "votes-are-asked-at-once",
+  [],
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
     const blocked = callsByTerm(calm.exchanges, "RequestVote").flatMap(
@@ -122,6 +124,7 @@ const leastRefusals = 4;
 /** A node refuses one candidate after the other, and its own election timeout never comes. */
 export const refusalKeepsTimer = stallDetector(
   "refusal-keeps-timer",
+  ["voteGranted"],
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
     const passive = calm.nodes.flatMap((node) => {
@@ -171,6 +174,7 @@ function hasNewerLog({ call }: ExchangeOf<"RequestVote">, { logs }: ObservedClus
 /** The connected nodes send nothing for a long time: no leader is heard, and no election begins. */
 export const timeoutStartsElection = stallDetector(
   "timeout-starts-election",
+  [],
   ["noLeader", "noAgreement"],
   (calm, cluster) => {
     const last = calm.exchanges.at(-1);
@@ -196,6 +200,7 @@ export const timeoutStartsElection = stallDetector(
 /** One node sends heartbeats all the time, but tells the tester that it does not lead. */
 export const leaderSaysSo = stallDetector(
   "leader-says-so",
+  [],
   ["noLeader", "noAgreement"],
   (calm, { services }, complaints) => {
     const leadership = callsByTerm(calm.exchanges, "AppendEntries").at(-1);

@@ -35,6 +35,7 @@ function lastIndexIn({ call: { request } }: Append): LogIndex {
 /** `Start` has accepted a command, and a follower accepts the leader's requests, but none has the entry. */
 export const startedEntryIsSent = stallDetector(
   "started-entry-is-sent",
+  ["success", "entries"],
   ["noAgreement"],
   (calm, cluster) =>
     cluster.services.lastStarts
@@ -91,6 +92,7 @@ function whatIsSent(appends: readonly Append[]): string {
 /** The leader has heard that a majority holds an entry of its own term, but its leaderCommit stays below. */
 export const majorityCommits = stallDetector(
   "majority-commits",
+  ["success", "entries", "leaderCommit"],
   ["noAgreement"],
   (calm, cluster) => {
     if (lacking(calm, cluster).length === 0) return undefined;
@@ -160,6 +162,7 @@ function hasOnlyCommittedWithAll(
 /** A node knows that an entry is committed, and holds it, but does not apply it. */
 export const committedIsApplied = stallDetector(
   "committed-is-applied",
+  ["success", "entries", "leaderCommit"],
   ["noAgreement"],
   (calm, cluster) => {
     const { services } = cluster;

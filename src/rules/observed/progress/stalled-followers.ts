@@ -46,6 +46,7 @@ function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
 /** A follower refuses AppendEntries again and again, and the leader does not find where the logs match. */
 export const nextIndexFindsMatch = stallDetector(
   "next-index-finds-match",
+  ["success", "entries"],
   ["noAgreement"],
   (calm, cluster) => {
     const [lag] = lagsIn(calm, cluster);

@@ -10,6 +10,7 @@ const leastRepeats = 5;
 /** A follower needs entries that the leader has replaced by a snapshot, and does not get past them. */
 export const snapshotReachesFollower = stallDetector(
   "snapshot-reaches-follower",
+  ["success", "entries", "lastIncluded"],
   ["noAgreement"],
   (calm, cluster) =>
     lacking(calm, cluster)

@@ -4,6 +4,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
+import { complaint, withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Start } from "../model/services.ts";
 import { complains } from "../model/test-end.ts";
@@ -26,6 +27,7 @@ const starts = { kind: "start", mentions: ["index", "return"] } as const;
 /** If the tester misses a command at the index that `Start` returned, says where the command really is. */
 export const startReturnsIndex: ObservedDetector = {
   id: "start-returns-index",
+  needs: withoutMessages({ ending: complaint("wrongIndex", "noAgreement") }),
   watch(cluster) {
     const commands = new Map<string, StartedCommand>();
     /** What each node has applied since its last `Start`, although no `Start` has returned for it. */

@@ -5,6 +5,7 @@ import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
+import { complaint, withoutMessages } from "../model/needs.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { complains } from "../model/test-end.ts";
 
@@ -21,6 +22,11 @@ interface Traffic {
 /** If the tester complains about too many RPCs or bytes, says which node sent the most, and which calls. */
 export const messagesAreFew: ObservedDetector = {
   id: "messages-are-few",
+  needs: withoutMessages({
+    readings: ["message"],
+    occasions: ["requests"],
+    ending: complaint("tooManyMessages", "tooManyBytes"),
+  }),
   watch() {
     const sent = new Map<string, Traffic>();
     /** For each leader, follower and term: the last index for which the leader has got a success. */

@@ -3,6 +3,7 @@ import { mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact } from "../model/facts.ts";
 import { loggedEntryText } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
@@ -12,6 +13,10 @@ import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 /** A hint, because a node may have another reason to refuse, or may compare logs wrongly. */
 export const restartKeepsLog: ObservedDetector = {
   id: "log-survives-restart",
+  needs: ofMessages({
+    readings: ["voteGranted", "lastLog", "success", "entries"],
+    occasions: ["restarts", "entries"],
+  }),
   watch(cluster) {
     const votes = new OlderVotes(cluster);
     return (fact, found) => {
@@ -51,6 +56,10 @@ function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
 
 export const voteRespectsAcknowledged: ObservedDetector = {
   id: "vote-for-up-to-date-log",
+  needs: ofMessages({
+    readings: ["voteGranted", "lastLog", "success", "entries"],
+    occasions: ["votes", "entries"],
+  }),
   watch(cluster) {
     const votes = new OlderVotes(cluster);
     return (fact, found) => {

@@ -4,7 +4,9 @@ import { Recent } from "../../checks/index.ts";
 import { callIn } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
+import { withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { isFailedTest } from "../model/test-end.ts";
 
 /** What a node has done since it started. */
 interface SinceStart {
@@ -30,6 +32,7 @@ const mostBreaks = 200;
  */
 export const observedAppliedInOrder: ObservedDetector = {
   id: "applied-in-order",
+  needs: withoutMessages({ occasions: ["commits"], ending: isFailedTest }),
   watch(cluster) {
     const nodes = new Map<NodeNumber, SinceStart>();
     const breaks = new Recent<string, { finding: ObservedFinding; isInSnapshot: boolean }>(

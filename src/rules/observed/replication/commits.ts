@@ -1,17 +1,12 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import {
-  acceptedIn,
-  callIn,
-  isHeartbeat,
-  placedAppendIn,
-  type PlacedAppend,
-} from "../model/calls.ts";
+import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
+import { ofHolders } from "../model/needs.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
@@ -19,16 +14,15 @@ import { remembered } from "../model/remembered.ts";
 /** Figure 2: a leader sets commitIndex = N only if a majority of matchIndex[i] ≥ N. */
 export const observedQuorumHoldsCommitted: ObservedDetector = {
   id: "quorum-holds-committed",
+  needs: ofHolders,
   watch(cluster) {
     /** For each node: the last index that it may hold, as its replies and saved logs show. */
     const held = new Highest<NodeNumber>();
     let committed = 0;
-    let isBlind = false;
     return (fact, found) => {
-      isBlind ||= hidesEntries(fact);
       noteHeld(fact, held);
       const call = callIn(fact, "called", "AppendEntries");
-      if (call === undefined || isBlind) return;
+      if (call === undefined) return;
       const { from, request } = call;
       const index = request.leaderCommit ?? 0;
       if (index <= committed) return;
@@ -60,6 +54,7 @@ function noteHeld(fact: ClusterFact, held: Highest<NodeNumber>): void {
  */
 export const observedLeaderCommitsOwnTerm: ObservedDetector = {
   id: "leader-commits-own-term",
+  needs: ofHolders,
   watch(cluster) {
     /** The terms of the entries that leaders have sent, by the leader's term and the index. */
     const sentTerms = remembered<string, Term>();
@@ -67,7 +62,6 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
     const accepted = new Map<Term, Highest<NodeNumber>>();
     /** The highest index that a leader could rightly commit, or that one has already named. */
     let committed = 0;
-    let isBlind = false;
     const successes = new Successes();
 
     function noteAccepted({ to, request }: PlacedAppend): void {
@@ -82,11 +76,10 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
     }
 
     return (fact, found) => {
-      isBlind ||= hidesEntries(fact);
       successes.take(fact);
       for (const each of acceptedIn(fact)) noteAccepted(each);
       const call = placedAppendIn(fact, "called");
-      if (call === undefined || isBlind) return;
+      if (call === undefined) return;
       const { from, request } = call;
       const log = cluster.savedBy(from)?.placed;
       // If the student does not save the log yet, the entries that the leader sends show their terms.
@@ -129,14 +122,4 @@ class Successes {
     const holders = 1 + leader.accepted.reaching(index).length;
     return holders >= majorityOf(members) && holders < members;
   }
-}
-
-/** Whether a node may have accepted entries, and we cannot tell which ones. */
-function hidesEntries(fact: ClusterFact): boolean {
-  const call = callIn(fact, "answered", "AppendEntries");
-  if (call === undefined || isHeartbeat(call)) return false;
-  const { isGranted, mayGrant } = call.reply ?? {};
-  const isReplyUnreadable = isGranted === undefined && mayGrant === undefined;
-  const mayAcceptAnywhere = isGranted !== false && call.request.prevLogIndex === undefined;
-  return isReplyUnreadable || mayAcceptAnywhere;
 }

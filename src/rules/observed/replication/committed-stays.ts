@@ -4,6 +4,7 @@ import { callIn, isPlacedAppend } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 
 /** A request in which a leader says that entries are committed. */
 interface Commit {
@@ -22,6 +23,7 @@ interface Uncommitted {
 /** A leader says that an entry is committed, and a later one sends another entry in its place. Needs no reply. */
 export const observedCommittedStays: ObservedDetector = {
   id: "committed-stays",
+  needs: ofMessages({ readings: ["entries", "leaderCommit"], occasions: ["commits"] }),
   watch() {
     const committed = new Map<LogIndex, { readonly entry: Entry; readonly commit: Commit }>();
     const leaders = new Map<NodeNumber, Uncommitted>();

@@ -1,5 +1,6 @@
 import type { ObservedDetector } from "../model/detector.ts";
 import type { LogMistake } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
 export const logIsWhatWasAccepted = audited("log-is-what-was-accepted");
@@ -14,6 +15,11 @@ export const requestDescribesOwnLog = audited("request-describes-own-log");
 function audited(id: LogMistake["rule"]): ObservedDetector {
   return {
     id,
+    needs: ofMessages({
+      readings: ["success", "entries"],
+      all: ["entries", "otherMessage"],
+      ending: isFailedTest,
+    }),
     watch: (cluster) => (fact, found) => {
       if (!isFailedTest(fact)) return;
       const { mistake } = cluster.audit;

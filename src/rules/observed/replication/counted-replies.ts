@@ -5,6 +5,7 @@ import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/
 import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import { ofHolders } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { stretchIn } from "../model/rebuilt-logs.ts";
@@ -25,6 +26,7 @@ interface Answers {
  */
 export const onlySuccessIsCounted: ObservedDetector = {
   id: "only-success-is-counted",
+  needs: ofHolders,
   watch(cluster) {
     const leaders = new Map<NodeNumber, { term: Term; answers: Map<NodeNumber, Answers> }>();
 

@@ -4,6 +4,7 @@ import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { hasCommand, loggedEntryText } from "../model/log-mistakes.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { endOf, type LogEnd } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
@@ -17,6 +18,7 @@ const recentRequests = 8;
  */
 export const followerCommitsWhatMatches: ObservedDetector = {
   id: "follower-commits-what-matches",
+  needs: ofMessages({ readings: ["success", "entries", "leaderCommit"], occasions: ["commits"] }),
   watch(cluster) {
     const requests = new Map<NodeNumber, readonly PlacedAppend[]>();
     const applied = remembered<LogIndex, { command: string; stale: ObservedFinding | undefined }>();

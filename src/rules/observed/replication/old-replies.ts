@@ -4,6 +4,7 @@ import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft
 import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
+import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
 import { endOf } from "../model/rebuilt-log.ts";
@@ -51,6 +52,7 @@ const beforePanic: Millis = 500;
  */
 export const oldRepliesAreDropped: ObservedDetector = {
   id: "old-replies-are-dropped",
+  needs: ofMessages({ readings: ["success", "entries", "leaderCommit"], occasions: ["entries"] }),
   watch(cluster) {
     const leaderships = new Leaderships();
     /** The last old success of each leader for entries beyond its log. */

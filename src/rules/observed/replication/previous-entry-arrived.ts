@@ -3,6 +3,7 @@ import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
+import { ofMessages } from "../model/needs.ts";
 
 /**
  * A follower accepts entries, although it has never got or sent the entry before them. It is a hint, because a
@@ -10,6 +11,7 @@ import type { Call, NodeNumber } from "../model/facts.ts";
  */
 export const previousEntryHasArrived: ObservedDetector = {
   id: "previous-entry-is-checked",
+  needs: ofMessages({ readings: ["success", "entries"], all: ["entries"], occasions: ["entries"] }),
   watch() {
     /** For each entry, by its term and index: the nodes that have got or sent it, with a bit for each. */
     const holders = new Map<Term, Map<LogIndex, number>>();

@@ -4,11 +4,13 @@ import { callerClue, handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
+import { ofMessages, withoutMessages } from "../model/needs.ts";
 import { remembered } from "../model/remembered.ts";
 
 /** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
+  needs: ofMessages({ readings: ["entries"], occasions: ["entries"] }),
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
     const known = remembered<
@@ -49,6 +51,7 @@ export const observedLogMatching: ObservedDetector = {
 /** §5.4.3: no two nodes apply different commands at one index. */
 export const observedStateMachineSafety: ObservedDetector = {
   id: "state-machine-safety",
+  needs: withoutMessages({ occasions: ["commits"] }),
   watch() {
     const applied = remembered<number, { readonly command: string; readonly node: NodeNumber }>();
     return (fact, found) => {

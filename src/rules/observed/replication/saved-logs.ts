@@ -2,6 +2,7 @@ import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.t
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, PlacedLog } from "../model/facts.ts";
+import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { endOf } from "../model/rebuilt-log.ts";
@@ -39,6 +40,7 @@ function inHandler(call: Call, mentions: readonly string[]) {
 /** Figure 2: if an existing entry conflicts with a new one, delete it and all that follow it. */
 export const conflictIsRemoved: ObservedDetector = {
   id: "conflict-is-removed",
+  needs: ofSavedLogs,
   watch(cluster) {
     return (fact, found) => {
       const accepted = acceptedAppendIn(fact, cluster);
@@ -63,6 +65,7 @@ export const conflictIsRemoved: ObservedDetector = {
 /** Figure 2: the log is updated on stable storage before responding to RPCs. */
 export const entriesAreSaved: ObservedDetector = {
   id: "entries-are-saved",
+  needs: ofSavedLogs,
   watch(cluster) {
     return (fact, found) => {
       const accepted = acceptedAppendIn(fact, cluster);
@@ -84,6 +87,7 @@ export const entriesAreSaved: ObservedDetector = {
  */
 export const lateRequestKeepsLog: ObservedDetector = {
   id: "late-request-keeps-log",
+  needs: ofSavedLogs,
   watch(cluster) {
     return (fact, found) => {
       const accepted = acceptedAppendIn(fact, cluster);

@@ -3,6 +3,7 @@ import { Recent } from "../../checks/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
+import { complaint, withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, patience } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
@@ -14,6 +15,7 @@ import { complains, isFailedTest } from "../model/test-end.ts";
  */
 export const saveKeepsSnapshot: ObservedDetector = {
   id: "save-keeps-snapshot",
+  needs: withoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
   watch({ services }) {
     const erased = new Map<NodeNumber, ObservedFinding>();
     let missed: ObservedFinding | undefined;
@@ -43,6 +45,10 @@ export const saveKeepsSnapshot: ObservedDetector = {
 /** A node applies a snapshot whose data the service has not made for that index. */
 export const snapshotMatchesIndex: ObservedDetector = {
   id: "snapshot-matches-index",
+  needs: withoutMessages({
+    occasions: ["snapshots"],
+    ending: complaint("badSnapshot", "applyOrder"),
+  }),
   watch(cluster) {
     /** The size of a snapshot that a service has made for each index. */
     const sizes = remembered<LogIndex, number>();
@@ -113,6 +119,7 @@ function lastInstall(node: NodeNumber, index: LogIndex, { past }: ObservedCluste
  */
 export const snapshotIsNewer: ObservedDetector = {
   id: "snapshot-is-newer",
+  needs: withoutMessages({ occasions: ["snapshots"], ending: isFailedTest }),
   watch({ services }) {
     /** The last request to each node for each index, and whether the node had applied that index by then. */
     const requests = new Recent<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>(
@@ -183,6 +190,12 @@ function setback(
 /** If the tester complains that the saved state is too large, names a node that keeps replaced entries. */
 export const snapshotTrimsLog: ObservedDetector = {
   id: "snapshot-trims-log",
+  needs: withoutMessages({
+    readings: ["savedLog"],
+    all: ["saved"],
+    occasions: ["snapshots"],
+    ending: complaint("logTooLarge"),
+  }),
   watch(cluster) {
     /** The indexes of the last two calls of Snapshot. The node may still be working on the last one. */
     const taken = new Map<NodeNumber, readonly LogIndex[]>();

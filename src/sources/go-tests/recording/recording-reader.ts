@@ -47,6 +47,8 @@ const lookahead: Millis = 40;
 /** Go reports a panic or a data race only after the end of the test. So that end is held back this long. */
 const aftermath: Millis = 100;
 
+const damage = "The recording is damaged, perhaps by a full disk. The rest is not shown.";
+
 interface Seen {
   readonly kind: "insight";
   readonly insight: Insight;
@@ -95,7 +97,6 @@ export class RecordingReader {
 
   /** What we could not understand in the recording, as sentences for the user. */
   get missing(): readonly string[] {
-    const damage = "The recording is damaged, perhaps by a full disk. The rest is not shown.";
     return [
       ...this.#interpreter.missing,
       ...this.#insight.missing,
@@ -144,6 +145,7 @@ export class RecordingReader {
         next = records.next();
       } catch {
         this.#isDamaged = true;
+        this.#waiting.push({ kind: "cut", why: { text: damage }, time: this.#interpreter.time });
         return;
       }
       if (next.done === true) return;
@@ -165,7 +167,7 @@ export class RecordingReader {
    */
   end(words: string | null): void {
     this.#tell(Number.POSITIVE_INFINITY, true);
-    if (words === null || this.#test === null) return;
+    if (words === null || this.#test === null) return this.#rules.end();
     const [time, name] = [this.#writer.lastTime, this.#test];
     const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
     this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...this.#verdict(words) });
@@ -188,11 +190,12 @@ export class RecordingReader {
 
   #noteUnjudged({ log, placed }: ObservedState): void {
     if (placed !== undefined || log?.length === 0) return;
-    this.#unjudged.add(
+    const text =
       log === undefined
         ? "Raft Lab has found no log in some saved states, so the rules about saved entries did not judge them."
-        : "Raft Lab cannot tell at which index some saved logs begin, so the rules about saved entries did not judge them.",
-    );
+        : "Raft Lab cannot tell at which index some saved logs begin, so the rules about saved entries did not judge them.";
+    this.#unjudged.add(text);
+    this.#rules.state({ kind: "leftOut", gap: { text, mayBe: [], readings: ["savedLog"] } });
   }
 
   #tell(until: Millis, isEnd = false): void {

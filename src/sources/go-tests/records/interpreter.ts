@@ -3,13 +3,15 @@ import {
   Conventions,
   isFields,
   noCorrections,
+  type Corrections,
   type IndexCounting,
   type ObservedCall,
   type ObservedFact,
   type ObservedHappened,
 } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
-import type { RawRecord } from "./records.ts";
+import type { Blob, RawRecord } from "./records.ts";
+import { undecoded } from "./undecoded.ts";
 import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {
@@ -18,10 +20,13 @@ interface OpenCall {
   readonly lives: { readonly from: number; readonly to: number };
 }
 
+const full = "The recording reached its size limit. It does not show what happened after that.";
+
 /** Turns records into facts. It finds out which node calls which, and gives the calls the paper's names. */
 export class Interpreter {
   readonly #gob = new GobDecoder();
   readonly #missing = new Set<string>();
+  readonly #corrections: Corrections;
   readonly #conventions: Conventions;
   #wiring = new Wiring();
   #calls = new Map<number, OpenCall>();
@@ -38,6 +43,7 @@ export class Interpreter {
   #messages = 0;
 
   constructor(corrections = noCorrections) {
+    this.#corrections = corrections;
     this.#conventions = new Conventions(corrections);
   }
 
@@ -114,8 +120,10 @@ export class Interpreter {
       case "saved": {
         const { node, data } = record;
         if (this.#lifeOf(node) <= 0) return [];
-        const state = this.#conventions.state(this.#gob.values(data) ?? [], data.stream);
-        return [{ kind: "saved", node, state }];
+        const values = this.#gob.values(data);
+        const state = this.#conventions.state(values ?? [], data.stream);
+        const saved = { kind: "saved", node, state } as const;
+        return values === undefined ? [undecoded("saved state", data, ["saved"]), saved] : [saved];
       }
       case "applied": {
         const { node, index, command, snapshot } = record;
@@ -135,10 +143,8 @@ export class Interpreter {
       case "limit":
         return [];
       case "full":
-        this.#missing.add(
-          "The recording reached its size limit. It does not show what happened after that.",
-        );
-        return [];
+        this.#missing.add(full);
+        return [{ kind: "cut", why: { text: full } }];
       default:
         return unreachable(record);
     }
@@ -206,12 +212,13 @@ export class Interpreter {
     if (route === undefined || route.from === route.to) return [];
     // A crashed node may still run for a moment, but no other node receives its calls.
     if (this.#lifeOf(route.from) < 0) return [];
-    const [value] = this.#gob.values(record.data) ?? [];
-    const values = isFields(value) ? value : {};
     const method = record.method.slice(record.method.lastIndexOf(".") + 1);
+    this.#messages++;
+    const decoded = this.#gob.values(record.data);
+    if (decoded === undefined) return [this.#undecodedRequest(method, record.data)];
+    const values = isFields(decoded[0]) ? decoded[0] : {};
     const { from, to, barrier } = route;
     const read = this.#conventions.request({ from, to, method }, values, record.data.stream);
-    this.#messages++;
     if (read === undefined) return [];
     const { request, shown } = read;
     const call: ObservedCall = {
@@ -227,6 +234,13 @@ export class Interpreter {
     const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
     this.#calls.set(record.id, { call, lives });
     return [{ kind: "called", call }];
+  }
+
+  /** It may be any message, unless the student has said that it is none of Raft. */
+  #undecodedRequest(method: string, data: Blob): ObservedHappened {
+    const isOther = this.#corrections.methods.get(method)?.is === "other";
+    const kinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] as const;
+    return undecoded(`request of ${method}`, data, isOther ? [] : kinds);
   }
 
   #follow(
@@ -245,7 +259,12 @@ export class Interpreter {
       case "answered": {
         if (isGone) return [];
         call.answered = this.#time;
-        const [values] = this.#gob.values(record.data) ?? [];
+        const decoded = this.#gob.values(record.data);
+        if (record.isOk && decoded === undefined) {
+          const unread = undecoded(`reply of ${call.method}`, record.data, [call.request.kind]);
+          return [unread, { kind: "answered", call }];
+        }
+        const values = decoded?.[0];
         if (record.isOk && isFields(values)) {
           const { term, isGranted } = this.#conventions.reply(call, values);
           call.reply = { values, term, isGranted };

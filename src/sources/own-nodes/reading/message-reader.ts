@@ -1,7 +1,7 @@
 import type { Message, NodeId, Term } from "../../../raft/index.ts";
 import { Recent } from "../../../rules/checks/index.ts";
 import type { Diagnosis, Finding } from "../../../rules/index.ts";
-import type { Call, NodeNumber } from "../../../rules/observed/index.ts";
+import type { Call, Coverage, EvidenceGap, NodeNumber } from "../../../rules/observed/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import {
   replyMessage,
@@ -9,6 +9,7 @@ import {
   type Corrections,
   type MethodCorrection,
 } from "../../translation/index.ts";
+import { setupName } from "../setup/index.ts";
 import { Answers } from "./answers.ts";
 import { Exchanges } from "./exchanges.ts";
 import { FieldSets } from "./field-sets.ts";
@@ -55,7 +56,7 @@ const allKinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] 
 export class MessageReader {
   readonly #run: ReadingContext;
   readonly #corrections: Corrections;
-  readonly #gaps = new Gaps();
+  readonly #gaps: Gaps = new Gaps((fact) => this.#verdicts.state(fact));
   readonly #guesses = new Guesses();
   readonly #answers = new Answers();
   readonly #pairs = new Pairs();
@@ -98,9 +99,11 @@ export class MessageReader {
 
   /** What was not read, and which rules could not judge, as sentences for the user. */
   get missing(): readonly string[] {
-    const { mistakes } = this.#corrections;
-    const unjudged = [...this.#gaps.sentences, ...this.#verdicts.unjudged];
-    return [...mistakes, ...this.#guesses.sentences, ...unjudged];
+    return [...this.#corrections.mistakes, ...this.#verdicts.sentences];
+  }
+
+  get coverage(): Coverage {
+    return this.#verdicts.coverage;
   }
 
   /** Takes an event that the router has recorded itself. */
@@ -171,7 +174,7 @@ export class MessageReader {
 
   /** Messages are left out from now on. The later ones are still shown, but a rule could miss a vote or a reply. */
   stopJudging(): void {
-    this.#verdicts.stop();
+    this.#verdicts.overflow();
   }
 
   /** Ends the run, and says what went wrong first. `others` are the findings about what clients were told. */
@@ -232,8 +235,7 @@ export class MessageReader {
     if (correction?.is === undefined) this.#fieldSets.noteGuess(name, fields);
     this.#verdicts.doubt(this.#fieldSets.doubted);
     if (this.#senders.admit(from, kind, fields.numbers.get("term") ?? 0)) return;
-    this.#gaps.note("unelected", name);
-    this.#verdicts.stop();
+    this.#gaps.cut("unelected", name);
   }
 
   /** Whether the sender of a bare heartbeat or commit is a leader. A follower may answer with such a message. */
@@ -282,7 +284,11 @@ export class MessageReader {
     if (pair === undefined) return undefined;
     const mayBeForUnread = this.#gaps.has("relayed") || (own === undefined && this.#hasUnread);
     const tie = mayBeForUnread ? "unsure" : pair.tie;
-    if (tie === "unsure") this.#guesses.untied(name);
+    if (tie === "unsure") {
+      const text = `A reply ${name} could not be tied to one request.`;
+      const reading = pair.asked.shown.kind.endsWith("Vote") ? "voteGranted" : "success";
+      this.#stateUnread(message, { text, mayBe: [], readings: [reading] });
+    }
     if (tie !== "exact") this.#verdicts.noteLoosePair();
     return { ...pair, tie };
   }
@@ -310,7 +316,8 @@ export class MessageReader {
     if (!isSure) this.#verdicts.noteLoosePair();
     if (name !== "error") this.#verdicts.replies.note(request, !isBare);
     if (!isBare) {
-      if (!isSure && shown.kind !== "InstallSnapshot") this.#gaps.note("guessedAnswer", name);
+      if (!isSure && shown.kind !== "InstallSnapshot")
+        this.#gaps.note(shown.kind === "AppendEntries" ? "guessedSuccess" : "guessedVote", name);
       this.#guesses.count(
         name,
         `${shown.kind}Reply`,
@@ -331,7 +338,8 @@ export class MessageReader {
   }
 
   /** Nodes also forward what clients ask. No rule misses that. */
-  #skip({ to, name, fields, correction, replyTo }: Opened): false {
+  #skip(message: Opened): false {
+    const { to, name, fields, correction, replyTo } = message;
     const isCorrected = correction?.is === "other";
     this.#guesses.count(name, "other", isCorrected);
     const { subject } = hintsOfName(name);
@@ -341,11 +349,21 @@ export class MessageReader {
     if (isCorrected) return false;
     const isPlainReply = replyTo !== undefined && !hasTerm && subject === undefined;
     if (!isPlainReply && !isForClient(name, fields)) {
-      this.#guesses.unread(name);
+      this.#stateUnread(message, {
+        text: `Raft Lab does not see which message of the paper ${name} is, and does not show it.`,
+        advice: `If it is one, say so under "messages" in ${setupName}.`,
+        mayBe: ["otherMessage"],
+      });
       this.#verdicts.noteUnread(to, name);
     }
     this.#hasUnread ||= hasTerm;
     return false;
+  }
+
+  #stateUnread({ name, fields }: Opened, gap: EvidenceGap): void {
+    const shown = shortPayload(fields.payload).map(([field, value]) => `${field}: ${value}`);
+    const example = `${name} {${shown.join(", ")}}`;
+    this.#verdicts.state({ kind: "unread", message: { ...gap, name, example } });
   }
 
   #record({ id, from, name, fields, arrival }: Opened, message: Message): TraceEvent {

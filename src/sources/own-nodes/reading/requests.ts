@@ -3,7 +3,7 @@ import type { NodeNumber, Request } from "../../../rules/observed/index.ts";
 import type { Corrections } from "../../translation/index.ts";
 import { CommitCounting } from "./commit-counting.ts";
 import { EntryForms, type CarriedEntry } from "./entry-forms.ts";
-import type { Gap, Gaps } from "./gaps.ts";
+import type { Gaps, LostEntries } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { RequestKind } from "./message-kind.ts";
 import { entryOfCarried, SentEntries, type SenderInTerm } from "./sent-entries.ts";
@@ -211,8 +211,8 @@ export class Requests {
     });
   }
 
-  #lose(why: Gap, name: string): void {
-    if (!this.#isLost) this.#gaps.note(why, name);
+  #lose(why: LostEntries, name: string): void {
+    if (!this.#isLost) this.#gaps.loseEntries(why, name);
     this.#isLost = true;
   }
 }

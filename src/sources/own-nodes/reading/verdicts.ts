@@ -1,9 +1,11 @@
+import { counted } from "../../../cluster/index.ts";
 import type { NodeId, Term } from "../../../raft/index.ts";
 import {
   exportedFinding,
   type BookRuleId,
   type Diagnosis,
   type Finding,
+  type Hindrance,
 } from "../../../rules/index.ts";
 import {
   firstCause,
@@ -11,13 +13,17 @@ import {
   ObservedChecker,
   repeatsIn,
   type Call,
+  type ClusterReading,
+  type Coverage,
+  type EvidenceGap,
+  type ReadingFact,
   type UntimedFact,
   type LogOf,
   type NodeNumber,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
-import type { Gaps } from "./gaps.ts";
+import { evidenceGap, type Gaps } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
 import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
@@ -27,11 +33,6 @@ import type { ReadingContext } from "./seen.ts";
 type Rules = readonly (BookRuleId | null)[];
 
 const aboutRestarts: Rules = ["terms-never-go-back", "log-survives-restart"];
-const aboutHolders: Rules = [
-  "quorum-holds-committed",
-  "only-success-is-counted",
-  "leader-commits-own-term",
-];
 
 /** A node that has lost its log at a restart can cause these, although every handler is right. */
 const afterLostLog: Rules = ["committed-stays", "log-matching"];
@@ -39,7 +40,11 @@ const afterLostLog: Rules = ["committed-stays", "log-matching"];
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
 
-/** Has the rules judge the facts, and passes on a finding unless something that was not read may excuse it. */
+const backlog = "The nodes sent messages faster than Raft Lab could read them.";
+
+const correct = `under "messages" in ${setupName}`;
+
+/** Gives the rules the facts and what they rest on, and puts the program's names and lines into the findings. */
 export class MessageVerdicts {
   readonly elections: SeenElections;
   readonly replies = new SeenReplies();
@@ -53,39 +58,48 @@ export class MessageVerdicts {
   readonly #replyNames = new Map<string, Set<string>>();
   /** The nodes that have restarted, and have not shown that they have kept their log. */
   readonly #restarted = new Map<NodeNumber, "unknown" | "empty">();
-  readonly #seen = { append: "", commit: false, entries: false, unread: false, loosePair: false };
+  readonly #seen = {
+    append: "",
+    entryField: false,
+    commit: false,
+    unread: false,
+    loosePair: false,
+  };
+  /** The text with which each reading is missing now, by its name. */
+  readonly #missing = new Map<string, string | undefined>();
   #at: TraceEvent | undefined;
   #isStopped = false;
-  #hasEntryField = false;
-  #doubted: string | undefined;
+  #hasEntries = false;
 
   constructor(run: ReadingContext, code: ProjectCode, gaps: Gaps, logOf: LogOf) {
     this.elections = new SeenElections(run.nodes.length);
     this.#run = run;
     this.#code = code;
     this.#gaps = gaps;
-    this.#checker = new ObservedChecker((finding) => this.#weigh(finding), logOf, messageDetectors);
+    this.#checker = new ObservedChecker(
+      (finding) => this.#report(finding),
+      logOf,
+      messageDetectors,
+    );
   }
 
-  /** The rules that had nothing to judge, as sentences for the user. */
-  get unjudged(): readonly string[] {
-    const { append, commit, entries } = this.#seen;
-    if (this.#terms.size === 0) return ["No message of Raft was seen, so no rule could judge."];
-    if (append === "") return ["No node has led, so only the rules about votes could judge."];
-    if (
-      !entries &&
-      (!this.#hasEntryField || this.#seen.unread || this.#gaps.has("unreadEntries"))
-    ) {
-      return [
-        `No entry could be read in ${append}, so the rules about logs and commits cannot judge. If it carries entries, name their field under "messages" in ${setupName}.`,
-      ];
-    }
-    if (!entries)
-      return ["No entry was sent, so the rules about logs and commits had nothing to judge."];
-    if (commit) return [];
-    return [
-      `${append} has no field that looks like leaderCommit, so the rules about commits cannot judge.`,
-    ];
+  get coverage(): Coverage {
+    return this.#checker.coverage;
+  }
+
+  /** What was not read, and what the rules could not judge or had nothing to judge, as sentences for the user. */
+  get sentences(): readonly string[] {
+    const { unread, unjudged, exercised } = this.coverage;
+    const said = ({ text, advice }: Hindrance) => [text, advice ?? []].flat().join(" ");
+    const counts = unread.map((each) => {
+      const messages = `${counted(each.count, "message")} ${each.count === 1 ? "was" : "were"}`;
+      return `${messages} not judged. ${said(each)}`;
+    });
+    const others = unjudged.filter(({ text }) => {
+      return text !== backlog && unread.every((each) => each.text !== text);
+    });
+    const all = [...counts, ...this.#gaps.sentences, ...others.map(said), ...this.#idle(exercised)];
+    return [...new Set(all)];
   }
 
   /** The next facts are shown by this event. */
@@ -93,14 +107,18 @@ export class MessageVerdicts {
     this.#at = event;
   }
 
-  /** No later fact is judged. */
-  stop(): void {
-    this.#isStopped = true;
+  /** The router leaves out messages from now on, and says so itself. */
+  overflow(): void {
+    this.state({ kind: "cut", why: { text: backlog } });
+  }
+
+  state(fact: ReadingFact): void {
+    this.#isStopped ||= fact.kind === "cut";
+    this.#checker.state(fact);
   }
 
   take(happened: UntimedFact, at = this.#at): void {
-    if (this.#isStopped) return;
-    if (at === undefined || this.#gaps.has("forgetful") || this.#gaps.has("manyTerms")) return;
+    if (this.#isStopped || at === undefined) return;
     this.#at = at;
     this.#follow(happened);
     const time = this.#run.now();
@@ -112,21 +130,23 @@ export class MessageVerdicts {
     this.#checker.take(fact, at);
   }
 
-  /** No finding is passed on while the guess about a message is in doubt. Undefined ends the doubt. */
+  /** `name` is a message whose fields contradict its name. Undefined ends the doubt. */
   doubt(name: string | undefined): void {
-    this.#doubted = name;
+    this.#miss(
+      "message",
+      name &&
+        `The name of ${name} and its fields suggest different messages, so no rule can judge. Say what it is ${correct}.`,
+    );
   }
 
   noteReceiver(node: NodeNumber): void {
-    if (this.#receivers.has(node)) return;
     this.#receivers.add(node);
-    const name = this.#run.nodes[node] ?? "";
-    if (this.#gaps.withdraw("unknownMembers", name)) this.#gaps.note("lateMember", name);
   }
 
   noteUnread(receiver: NodeNumber, name: string): void {
     this.#seen.unread = true;
     this.elections.noteUnread(receiver, name);
+    this.#stateFields();
   }
 
   /** A reply's request or answer was not certain. */
@@ -145,27 +165,67 @@ export class MessageVerdicts {
       this.#gaps.note("noLastEntry", method);
     if (request.kind !== "AppendEntries") return;
     this.#seen.append = method;
-    this.#hasEntryField ||= entries !== undefined;
+    this.#seen.entryField ||= entries !== undefined;
     this.#seen.commit ||= numbers.has("leaderCommit");
-    this.#seen.entries ||= request.entries.length > 0;
+    this.#hasEntries ||= request.entries.length > 0;
+    this.#stateFields();
   }
 
   /** `isPlain` is true if the logs can be rebuilt entry by entry. */
   end(others: readonly Finding[], isPlain: boolean): readonly Diagnosis[] {
-    const { unread, loosePair } = this.#seen;
-    // A contradiction in the rebuilt logs may be our own mistake. It is told only if it can explain a fault.
-    const hasFailed =
-      isPlain &&
-      !loosePair &&
-      this.#findings.some(({ rule }) =>
-        [...afterLostLog, "vote-for-up-to-date-log"].includes(rule),
-      );
-    const isStalled = !unread && this.elections.isHopeless;
-    const complaints = isStalled ? ([{ kind: "noLeader" }] as const) : [];
+    // No tester fails the run. These findings stand for its verdict, so that the rules look for their cause.
+    const hasFailed = this.#findings.some(({ rule }) =>
+      [...afterLostLog, "vote-for-up-to-date-log"].includes(rule),
+    );
+    if (hasFailed && (!isPlain || this.#seen.loosePair)) this.#gaps.note("unsureLogs");
+    const complaints = this.elections.isHopeless ? ([{ kind: "noLeader" }] as const) : [];
     this.take({ kind: "testEnded", name: "", hasFailed, text: "", complaints });
+    this.#checker.end();
     if (this.replies.areAllEmpty("RequestVote")) this.#gaps.note("unseenVotes");
     if (this.replies.areAllEmpty("AppendEntries")) this.#gaps.note("unseenCopies");
     return this.#diagnoses(others);
+  }
+
+  #idle({ requests, leaderships }: Coverage["exercised"]): readonly string[] {
+    if (requests === 0) return ["No message of Raft was seen, so no rule could judge."];
+    if (leaderships === 0) return ["No node has led, so only the rules about votes could judge."];
+    if (this.#hasEntries || this.#missing.get("entries") !== undefined) return [];
+    return ["No entry was sent, so the rules about logs and commits had nothing to judge."];
+  }
+
+  #stateFields(): void {
+    const { append, entryField, commit, unread } = this.#seen;
+    if (append === "") return;
+    const mayHideEntries = !entryField || unread || this.#gaps.has("unreadEntries");
+    const noEntries = `No entry could be read in ${append}, so the rules about logs and commits cannot judge. If it carries entries, name their field ${correct}.`;
+    const noCommit = `${append} has no field that looks like leaderCommit, so the rules about commits cannot judge.`;
+    this.#miss("entries", !this.#hasEntries && mayHideEntries ? noEntries : undefined);
+    this.#miss("leaderCommit", this.#hasEntries && !commit ? noCommit : undefined);
+  }
+
+  /** States that a reading is missing for this reason, or without a reason that it no longer is. */
+  #miss(name: ClusterReading["name"], why: string | undefined): void {
+    if (this.#missing.get(name) === why) return;
+    this.#missing.set(name, why);
+    const strength = why === undefined ? "confirmed" : "missing";
+    const text = why ?? "Later messages have shown what the fields mean.";
+    this.state({ kind: "read", reading: { name, subject: "fields", strength, text } });
+  }
+
+  /** What a leader may have heard, although no message that we have read shows it. */
+  #unseenBy({ from, request: { term } }: Call): readonly EvidenceGap[] {
+    const { elections, replies } = this;
+    const { nodes } = this.#run;
+    const gaps: EvidenceGap[] = [];
+    const mayMissVotes = elections.hasAsked(from, term) && replies.mayMiss("RequestVote", from);
+    if (mayMissVotes) gaps.push(evidenceGap("unseenVotes"));
+    if (replies.mayMiss("AppendEntries", from)) gaps.push(evidenceGap("unseenCopies"));
+    const stranger = nodes.find((_, each) => each !== from && !this.#receivers.has(each));
+    if (stranger !== undefined) gaps.push(evidenceGap("unknownMembers", stranger));
+    const unread = elections.unreadBy(from);
+    if (unread !== undefined) gaps.push(evidenceGap("unreadVotes", unread));
+    if (term === elections.givenTerm) gaps.push(evidenceGap("givenLeader", nodes[from]));
+    return gaps;
   }
 
   #follow(happened: UntimedFact): void {
@@ -173,8 +233,9 @@ export class MessageVerdicts {
     if (!("call" in happened)) return;
     const { to, request, reply, returned } = happened.call;
     if (happened.kind === "called") {
-      if (this.#terms.add(request.term).size > termLimit) this.#gaps.note("manyTerms");
+      if (this.#terms.add(request.term).size > termLimit) this.#gaps.cut("manyTerms");
       this.elections.send(happened.call);
+      if (request.kind === "AppendEntries") happened.call.unseen = this.#unseenBy(happened.call);
     }
     if (happened.kind === "returned" && returned?.isOk === true) this.elections.hear(happened.call);
     const isAccepted = happened.kind === "answered" && reply?.isGranted === true;
@@ -185,9 +246,8 @@ export class MessageVerdicts {
     }
   }
 
-  #weigh(found: Finding): void {
-    if (this.#gaps.has("forgetful") || this.#isExcused(found)) return;
-    if (this.#doubted !== undefined) return this.#gaps.note("contradiction", this.#doubted);
+  #report(found: Finding): void {
+    if (this.#gaps.has("forgetful")) return;
     const { nodes } = this.#run;
     const places = this.#code.placesOf(found.clues ?? [], this.#replyNames);
     let finding = { ...found, text: withOwnNames(found.text, nodes), places };
@@ -198,34 +258,9 @@ export class MessageVerdicts {
       const text = `${finding.text}. Before that, ${nodes[restarted[0]]} has restarted, perhaps without its log: that would explain it`;
       finding = { ...finding, text, certainty: "likely" };
     }
-    if (aboutRestarts.includes(found.rule)) this.#gaps.note("forgetful", nodes[found.node ?? 0]);
+    if (aboutRestarts.includes(found.rule)) this.#gaps.cut("forgetful", nodes[found.node ?? 0]);
     this.#findings.push(finding);
     this.#run.found(finding);
-  }
-
-  #isExcused({ rule, node = 0, at }: Finding): boolean {
-    if (rule === "previous-entry-is-checked") return this.#gaps.has("unreadEntries");
-    const isAboutVotes = rule === "leader-elected-by-quorum";
-    const isAboutHolders = aboutHolders.includes(rule);
-    const term = at.kind === "sent" ? at.message.term : undefined;
-    const hasAsked = term !== undefined && this.elections.hasAsked(node, term);
-    if (isAboutVotes && hasAsked && this.replies.mayMiss("RequestVote", node)) {
-      this.#gaps.note("unseenVotes");
-      return true;
-    }
-    if (isAboutHolders && this.replies.mayMiss("AppendEntries", node)) {
-      this.#gaps.note("unseenCopies");
-      return true;
-    }
-    const stranger = this.#run.nodes.find((_, each) => each !== node && !this.#receivers.has(each));
-    if (stranger !== undefined && (isAboutVotes || isAboutHolders)) {
-      this.#gaps.note("unknownMembers", stranger);
-      return true;
-    }
-    if (!isAboutVotes) return isAboutHolders && this.#gaps.has("unreadEntries");
-    const unread = this.elections.unreadBy(node);
-    if (unread !== undefined) this.#gaps.note("unreadVotes", unread);
-    return unread !== undefined || (term !== undefined && term === this.elections.givenTerm);
   }
 
   #diagnoses(others: readonly Finding[]): readonly Diagnosis[] {

@@ -102,7 +102,7 @@ test("a reply without a term that may be for two elections accuses nobody, and c
   talk.say(2, 0, "vote_reply", { granted: true });
   talk.say(0, 2, "append_entries", appendOf(2, [0, 0], []));
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /^1 reply vote_reply could not be tied to one request/);
+  assert.match(talk.missing, /^1 message was not judged. A reply vote_reply could not be tied/);
 });
 
 test("a reply without an answer accuses nobody, since an encoder may leave out false", () => {
@@ -296,10 +296,9 @@ test("a node that gets its first message late is not said to have got none", () 
   talk.say(0, 1, "request_vote", { term: 1, last_log_index: 0 });
   talk.say(1, 0, "vote_reply", { term: 1, granted: false });
   talk.say(0, 1, "append_entries", appendOf(1, [0, 0], []));
-  assert.match(talk.missing, /No node has sent anything to cy/);
   talk.say(0, 2, "append_entries", appendOf(1, [0, 0], []));
-  assert.doesNotMatch(talk.missing, /No node has sent anything/);
-  assert.match(talk.missing, /before the first message to cy/);
+  assert.deepEqual(talk.broken, []);
+  assert.match(talk.missing, /not judged while no node had sent anything to cy/);
 });
 
 test("pings of term 0 make no leader, but the steady heartbeats of one node do", () => {

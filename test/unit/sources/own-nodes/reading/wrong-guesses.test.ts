@@ -109,7 +109,10 @@ test("a vote with an old term is not tied to a request that was dropped long bef
   talk.say(0, 2, "request_vote", askFor(3));
   talk.say(2, 0, "request_vote_res", { term: 2, vote_granted: true });
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /1 reply request_vote_res could not be tied/);
+  assert.match(
+    talk.missing,
+    /1 message was not judged. A reply request_vote_res could not be tied/,
+  );
 });
 
 test("entries that could not be read are not said to be absent", () => {

@@ -1,0 +1,16 @@
+import type { FactSubject, ReadingFact } from "../../../rules/observed/index.ts";
+import { deepestValue } from "./gob.ts";
+import type { Blob } from "./records.ts";
+
+const shownBytes = 16;
+
+/** Tells the rules of a blob that our reader of gob could not decode. `name` is such as `reply of Append`. */
+export function undecoded(
+  name: string,
+  { bytes }: Blob,
+  mayBe: readonly FactSubject[],
+): ReadingFact {
+  const text = `Raft Lab could not decode a ${name}. It reads Go's gob encoding, with values up to ${deepestValue} levels deep.`;
+  const example = `${bytes.length}-byte value that begins with ${bytes.toString("hex", 0, shownBytes)}`;
+  return { kind: "unread", message: { name, text, example, mayBe } };
+}

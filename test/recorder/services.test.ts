@@ -104,9 +104,10 @@ test("entries that are not saved are found, although clients repeat their comman
 });
 
 test("a saved log that cannot be read is said not to be judged", async () => {
-  const { findings, missing } = await record(undefined, "saves-in-its-own-way", "TestPut");
+  const { findings, coverage } = await record(undefined, "saves-in-its-own-way", "TestPut");
   assert.deepEqual(findings, []);
-  assert.match(missing.join("\n"), /no log in some saved states, so the rules .* did not judge/);
+  const reasons = coverage.unjudged.map(({ text }) => text);
+  assert.match(reasons.join("\n"), /no log in some saved states, so the rules .* did not judge/);
 });
 
 test("a command that a node does not apply is the likely cause if the test fails", async () => {

@@ -21,7 +21,9 @@ import {
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {};
 
 /** For each right variant: its test. */
-const right: Readonly<Record<string, string>> = {};
+const right: Readonly<Record<string, string>> = {
+  "right-commands-of-a-recursive-type": "TestLinkedCommands2B",
+};
 
 async function inVariant<Result>(
   variant: string,

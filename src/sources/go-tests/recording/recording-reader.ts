@@ -67,7 +67,6 @@ export class RecordingReader {
   #test: string | null = null;
   #isDamaged = false;
   #isFull = false;
-  readonly #unjudged = new Set<string>();
   #waiting: (ObservedFact | ((Sight | Seen) & { readonly time: Millis }))[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
@@ -106,11 +105,6 @@ export class RecordingReader {
 
   get coverage(): Coverage {
     return this.#rules.coverage;
-  }
-
-  /** Why the rules have got some saved states without their logs, as sentences for the user. */
-  get unjudged(): readonly string[] {
-    return [...this.#unjudged];
   }
 
   /** Yields after each record, so that the caller can pause. */
@@ -177,7 +171,7 @@ export class RecordingReader {
     if (fact.kind === "testBegan") this.#test = fact.name;
     if (fact.kind === "testEnded") this.#test = null;
     this.#writer.take(fact);
-    if (fact.kind === "saved") this.#noteUnjudged(fact.state);
+    if (fact.kind === "saved") this.#stateUnplaced(fact.state);
     this.#faults.take(fact);
     const event = eventOf(fact) ?? this.#writer.last;
     if (event !== undefined) this.#rules.take(fact, event);
@@ -188,13 +182,12 @@ export class RecordingReader {
     if (this.#test !== null) this.#writer.show(insight, time);
   }
 
-  #noteUnjudged({ log, placed }: ObservedState): void {
+  #stateUnplaced({ log, placed }: ObservedState): void {
     if (placed !== undefined || log?.length === 0) return;
     const text =
       log === undefined
         ? "Raft Lab has found no log in some saved states, so the rules about saved entries did not judge them."
         : "Raft Lab cannot tell at which index some saved logs begin, so the rules about saved entries did not judge them.";
-    this.#unjudged.add(text);
     this.#rules.state({ kind: "leftOut", gap: { text, mayBe: [], readings: ["savedLog"] } });
   }
 

@@ -78,7 +78,7 @@ export class ServiceReader extends RecordingReader {
 
   override get missing(): readonly string[] {
     if (this.#tests === 0) return super.missing;
-    const gaps = [...super.missing, ...this.unjudged, ...this.#missing];
+    const gaps = [...super.missing, ...this.#missing];
     return [...new Set([...gaps, limits, ...this.#groupsText()])];
   }
 
@@ -135,7 +135,6 @@ export class ServiceReader extends RecordingReader {
       reader.end(words);
       this.#otherMessages += reader.messages;
       this.#otherCoverage = joinCoverage([this.#otherCoverage, reader.coverage]);
-      for (const sentence of reader.unjudged) this.#missing.add(sentence);
     }
     this.#readers = new Map();
     for (const group of this.#test?.groups.remade ?? []) {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
 import { RecordingReader } from "../../../../../src/sources/go-tests/recording/recording-reader.ts";
+import { RecordDecoder } from "../../../../../src/sources/go-tests/records/records.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 
 /**
@@ -26,7 +27,8 @@ function read(bytes: Buffer, pieceLength: number) {
     for (const _ of reader.take(Buffer.from(bytes.subarray(at, at + pieceLength))));
   }
   reader.end(null);
-  return { events, findings, missing: reader.missing, messages: reader.messages };
+  const { missing, messages, coverage } = reader;
+  return { events, findings, missing, messages, coverage };
 }
 
 const whole = read(recording, recording.length);
@@ -81,7 +83,36 @@ test("the result does not depend on the length of the pieces", () => {
 test("a damaged recording is read up to the damage", () => {
   const damaged = Buffer.from(recording);
   damaged.fill(0, recording.length / 2);
-  const { events, missing } = read(damaged, 1000);
+  const { events, missing, coverage } = read(damaged, 1000);
   assert(events.length > 10 && events.length < whole.events.length);
   assert.match(missing.join(), /damaged/);
+  assert.deepEqual(coverage.judged, []);
+});
+
+test("a recording that was read whole has no rule that could not judge", () => {
+  const { unjudged, unread, judged, exercised } = whole.coverage;
+  assert.deepEqual([unjudged, unread, exercised.commits], [[], [], 5]);
+  assert(judged.includes("entries-are-saved"));
+});
+
+test("what cannot be decoded is counted and quoted, and the rules that miss it accuse nobody", () => {
+  const names = { call: /^request of/, answered: /^reply of/, saved: /^saved state/ };
+  for (const [kind, name] of Object.entries(names)) {
+    const findings: Finding[] = [];
+    const onFinding = (finding: Finding) => findings.push(finding);
+    const reader = new RecordingReader({ onEvent() {}, onFinding, verdictOf: () => "" });
+    let isFirst = true;
+    for (const record of new RecordDecoder().take(Buffer.from(recording))) {
+      if (isFirst && record.kind === kind && "data" in record) {
+        reader.takeRecord({ ...record, data: { ...record.data, bytes: Buffer.from("no gob") } });
+        isFirst = false;
+      } else reader.takeRecord(record);
+    }
+    reader.end(null);
+    const { unread, unjudged } = reader.coverage;
+    assert.deepEqual([findings, unread.map(({ count }) => count)], [[], [1]], kind);
+    assert.match(unread[0]?.name ?? "", name);
+    assert.match(unread[0]?.example ?? "", /6e6f20676f62$/);
+    assert(unjudged[0]?.rules.includes("entries-are-saved"), kind);
+  }
 });

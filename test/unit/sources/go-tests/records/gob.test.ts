@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { GobDecoder } from "../../../../../src/sources/go-tests/records/gob.ts";
+import { deepestValue, GobDecoder } from "../../../../../src/sources/go-tests/records/gob.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
 /** Written by Go 1.19: a struct with entries, a number, a list, a text and bytes. */
@@ -104,4 +104,28 @@ test("a changed command is read although the unchanged one before it describes i
   const first = decoder.values({ ...blob, number: 0, runs: [0, length] });
   assert.notEqual(first, undefined);
   assert.deepEqual(decoder.values({ ...blob, number: 1, runs: [length - 3, length] }), first);
+});
+
+/** Go 1.19's description of `type Op struct { V int; Next *Op }`. */
+const opType = "20ff81030101024f7001ff8200010201015601040001044e65787401ff82000000";
+
+test("a nil pointer ends a type that has itself in it, also by way of another type", () => {
+  const list = valuesOf(Buffer.from(`${opType}09ff8201020101040000`, "hex"));
+  assert.equal(JSON.stringify(list), '[{"V":1,"Next":{"V":2,"Next":null}}]');
+  const tree =
+    "26ff83030101045472656501ff8400010201044c65667401ff860001044b69647301ff8800000024ff85030101064272616e636801ff8600010201014e01040001045472656501ff840000001aff870201010b5b5d6d61696e2e5472656501ff880001ff8400000aff840101060001010000";
+  assert.equal(
+    JSON.stringify(valuesOf(Buffer.from(tree, "hex"))),
+    '[{"Left":{"N":3,"Tree":null},"Kids":[{"Left":null,"Kids":[]}]}]',
+  );
+});
+
+test("a value is read up to the stated depth, and no deeper", () => {
+  const listOf = (length: number) => {
+    const value = `ff82${"02".repeat(length - 1)}${"00".repeat(length)}`;
+    const size = (value.length / 2).toString(16).padStart(4, "0");
+    return valuesOf(Buffer.from(`${opType}fe${size}${value}`, "hex"));
+  };
+  assert.equal(JSON.stringify(listOf(deepestValue)).split("Next").length - 1, deepestValue);
+  assert.equal(listOf(deepestValue + 1), undefined);
 });

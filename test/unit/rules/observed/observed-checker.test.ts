@@ -1,0 +1,149 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Finding, ReadingStrength } from "../../../../src/rules/index.ts";
+import {
+  joinCoverage,
+  ObservedChecker,
+  observedDetectors,
+  type Coverage,
+  type FactSubject,
+  type UntimedFact,
+} from "../../../../src/rules/observed/index.ts";
+import { heartbeat, vote } from "./facts.ts";
+
+const began: readonly UntimedFact[] = [
+  { kind: "testBegan", name: "TestVotes" },
+  ...[0, 1, 2].map((node) => ({ kind: "appeared", node, members: 3 }) as const),
+];
+const ended = {
+  kind: "testEnded",
+  name: "TestVotes",
+  hasFailed: false,
+  text: "",
+  complaints: [],
+} as const;
+const twoVotes = [...vote(0, 2, 1, true), ...vote(1, 2, 1, true)];
+const election = [...vote(0, 2, 1, true), ...heartbeat(0, 2, 1)];
+
+function flag(strength: ReadingStrength, isRevised = false): UntimedFact {
+  const [text, advice] = ["Ok means yes.", 'Write "voteGranted": "Ok".'];
+  return { kind: "read", reading: { name: "voteGranted", strength, text, advice }, isRevised };
+}
+
+function unread(subject: FactSubject, name = "Ask"): UntimedFact {
+  const message = { name, text: `${name} was not read.`, example: "{}", mayBe: [subject] };
+  return { kind: "unread", message };
+}
+
+/** A number among the facts lets so many milliseconds pass. */
+function judged(...facts: readonly (UntimedFact | number)[]) {
+  const findings: Finding[] = [];
+  const checker = new ObservedChecker(
+    (finding) => findings.push(finding),
+    () => undefined,
+  );
+  let time = 0;
+  for (const [seq, fact] of [...began, ...facts].entries()) {
+    if (typeof fact === "number") time += fact;
+    else checker.take({ time, ...fact }, { seq, time, node: null, kind: "testBegan", name: "" });
+  }
+  const told = () => findings.map(({ rule, certainty }) => `${certainty} ${rule}`);
+  return { checker, findings, told, coverage: checker.coverage };
+}
+
+function whyNot({ unjudged }: Coverage, rule = "one-vote-per-term"): string | undefined {
+  return unjudged.find(({ rules }) => rules.some((each) => each === rule))?.text;
+}
+
+const [error, hint] = [["proved one-vote-per-term"], ["likely one-vote-per-term"]];
+
+test("a given or confirmed reading allows an error at once", () => {
+  for (const strength of ["given", "confirmed"] as const) {
+    assert.deepEqual(judged(flag(strength), ...twoVotes).told(), error);
+  }
+});
+
+test("a finding on a guess waits, and becomes an error when the guess is confirmed", () => {
+  assert.deepEqual(judged(flag("guessed"), ...twoVotes).told(), []);
+  assert.deepEqual(judged(flag("guessed"), ...twoVotes, flag("confirmed")).told(), error);
+});
+
+test("a guess that stays one gives a hint that shows it", () => {
+  const { told, findings, coverage } = judged(flag("guessed"), ...twoVotes, ended);
+  assert.deepEqual(told(), hint);
+  assert.match(findings[0]?.text ?? "", /rests on a guess: Ok means yes\. Write "voteGranted"/);
+  assert.equal(coverage.guesses[0]?.text, "Ok means yes.");
+});
+
+test("the hint comes while the test goes on, and also if the test never ends", () => {
+  assert.deepEqual(judged(flag("guessed"), ...twoVotes, 3000, ...vote(0, 1, 1)).told(), hint);
+  const { checker, told } = judged(flag("guessed"), ...twoVotes);
+  checker.end();
+  assert.deepEqual(told(), hint);
+});
+
+test("a revised reading drops what waits, and its rules judge again only in the next test", () => {
+  const first = [flag("guessed"), ...twoVotes, flag("confirmed", true), ended];
+  assert.deepEqual(judged(...first).told(), []);
+  const { told, coverage } = judged(...first, ...began, ...twoVotes);
+  assert.deepEqual(told(), error);
+  assert.match(whyNot(coverage) ?? "", /has corrected its reading/);
+});
+
+test("a missing reading stops the rules that need it, and no other", () => {
+  const leaders = [...heartbeat(0, 2, 1), ...heartbeat(1, 2, 1)];
+  const { told, coverage } = judged(flag("missing"), ...twoVotes, ...leaders, ended);
+  assert.deepEqual(told(), ["proved election-safety"]);
+  assert.equal(whyNot(coverage), "Ok means yes.");
+  assert(coverage.judged.includes("election-safety"));
+});
+
+test("an unread message excuses what follows it in its test, if the rule can miss it", () => {
+  assert.deepEqual(judged(unread("RequestVote"), ...twoVotes, ended).told(), []);
+  assert.deepEqual(judged(unread("saved"), ...twoVotes).told(), error);
+  assert.deepEqual(judged(unread("RequestVote"), ended, ...began, ...twoVotes).told(), error);
+  const late = [flag("guessed"), ...twoVotes, unread("RequestVote"), flag("confirmed")];
+  assert.deepEqual(judged(...late).told(), error);
+});
+
+test("unread messages are counted by name, and names without end together", () => {
+  const many = Array.from({ length: 30 }, (_, id) => unread("otherMessage", `Key${id}`));
+  const { coverage } = judged(unread("RequestVote"), unread("RequestVote"), ...many, ended);
+  const counts = coverage.unread.map(({ name, count }) => `${count} ${name}`);
+  assert.deepEqual([counts[0], counts[7], counts.slice(8)], ["2 Ask", "1 Key6", ["23 …"]]);
+  assert.equal(whyNot(coverage), "Ask was not read.");
+});
+
+test("after a cut no message accuses, and no rule counts as judged", () => {
+  const cut = { kind: "cut", why: { text: "Full." } } as const;
+  const { told, coverage } = judged(...election, cut, ...vote(1, 2, 1, true), ended);
+  assert.deepEqual([told(), coverage.judged, coverage.idle], [[], [], []]);
+  assert.equal(whyNot(coverage), "Full.");
+});
+
+test("a rule that has lost some values judges the rest, but does not count as judged", () => {
+  const gap = { text: "Some flags.", mayBe: [], readings: ["voteGranted"] } as const;
+  const { told, coverage } = judged({ kind: "leftOut", gap }, ...twoVotes);
+  assert.deepEqual([told(), whyNot(coverage)], [error, "Some flags."]);
+});
+
+test("a rule counts as judged only if its occasion has come", () => {
+  const { coverage } = judged(...election, ended);
+  const { tests, requests, elections, votes, leaderships, commits } = coverage.exercised;
+  assert.deepEqual([tests, requests, elections, votes, leaderships, commits], [1, 2, 1, 1, 1, 0]);
+  assert(coverage.judged.includes("leader-elected-by-quorum"));
+  const idle = ["quorum-holds-committed", "vote-is-saved", "majority-commits", "no-data-race"];
+  for (const rule of idle)
+    assert(
+      coverage.idle.some((each) => each === rule),
+      rule,
+    );
+  assert.equal(coverage.judged.length + coverage.idle.length, observedDetectors.length);
+});
+
+test("a rule that could not judge in one run is not judged in all of them together", () => {
+  const runs = [judged(...election, ended), judged(unread("RequestVote"), ...election, ended)];
+  const all = joinCoverage(runs.map(({ coverage }) => coverage));
+  assert.deepEqual([all.exercised.elections, whyNot(all)], [2, "Ask was not read."]);
+  assert(!all.judged.includes("one-vote-per-term"));
+});

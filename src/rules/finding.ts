@@ -13,6 +13,8 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly certainty: Certainty;
   /** Says what happened, with the nodes, terms and entries of this case. */
   readonly text: string;
+  /** What `text` is made of, for a finding about an observed program. */
+  readonly parts?: FindingParts;
   /** The place at which the detector noticed that the rule is broken. */
   readonly at: Place;
   /** The other places that prove it. */
@@ -27,6 +29,33 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly clues?: readonly Clue[];
   /** The places in that source to which the clues have led. */
   readonly places?: readonly SourcePlace[];
+}
+
+/** The parts of a finding's text, from the surest to the least sure. None ends with a full stop. */
+export interface FindingParts {
+  /** What was seen, with the values as the program has sent them. It can be shown alone. */
+  readonly fact: string;
+  /** Why it happened. It is given only if the evidence excludes the other usual causes. */
+  readonly cause?: string | undefined;
+  /** The usual causes that the evidence leaves open, the likeliest first. */
+  readonly possibleCauses?: readonly PossibleCause[] | undefined;
+  /** What Raft asks for here, as a sentence with a capital. It must be true whatever the cause is. */
+  readonly advice?: string | undefined;
+}
+
+export interface PossibleCause {
+  readonly text: string;
+  /** Where to look if this is the cause. */
+  readonly clues: readonly Clue[];
+  /** The node's own variables exclude the cause if they contradict one of these. */
+  readonly premises?: readonly Premise[];
+}
+
+/** Whether a variable has reached an index in the term of the finding. `matchIndex` must do so for a majority. */
+export interface Premise {
+  readonly variable: "commitIndex" | "matchIndex";
+  readonly index: number;
+  readonly isReached: boolean;
 }
 
 /** A line in the source of an observed program. */

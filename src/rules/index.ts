@@ -15,6 +15,7 @@ export {
   type ExportedFinding,
   type Clue,
   type Finding,
+  type Premise,
   type SourcePlace,
 } from "./finding.ts";
 export type { Cause, Diagnosis } from "./diagnosis.ts";

@@ -80,7 +80,7 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner:
   ],
   StampsWhatItTakes: [
     "log-is-what-was-accepted",
-    /^node 2 .* must keep its own term$/,
+    /^node 2 .* must keep the term in which it was created$/,
     "AppendEntries",
   ],
   AcceptsHeartbeats: [
@@ -88,7 +88,11 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner:
     /^node 0 .* so it must refuse/,
     "AppendEntries",
   ],
-  RefusesMatches: ["previous-entry-is-checked", /but every log matches there/, "AppendEntries"],
+  RefusesMatches: [
+    "previous-entry-is-checked",
+    /although every log matches there/,
+    "AppendEntries",
+  ],
   CommitsTooFar: [
     "follower-commits-what-matches",
     /^node 0 .* only up to entry 3,/,
@@ -102,24 +106,24 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner:
   WrongPrevLogIndex: [
     "request-describes-own-log",
     // The source has all bugs at once, so the guess is about the one above.
-    /PrevLogIndex 1 .* its log ends with entry 0\. A guess from the source: /,
+    /PrevLogIndex 1 .* its log is empty\. A guess from the source: /,
     "send",
   ],
   StampsWhatItSends: ["request-describes-own-log", /entry 3 stamped as term 3/, "send"],
   CountsRefusals: ["only-success-is-counted", /^node 1 .* node 2 has refused it/, "send"],
   IgnoresLogs: [
     "vote-for-up-to-date-log",
-    /^node 1 votes for 2, whose log ends with entry 2 /,
+    /^node 1 votes for node 2, although both logs end in term \d, and node 2's has 2 entries/,
     "RequestVote",
   ],
   ComparesLengths: [
     "vote-for-up-to-date-log",
-    /^node 2 votes for 0, .* the last terms decide/,
+    /^node 2 votes for node 0, .* the lengths before the last terms/,
     "RequestVote",
   ],
   WantsNewerAndLonger: [
     "up-to-date-log-gets-vote",
-    /^node 0, .* the newer last term wins/,
+    /^node 0 refuses .* The newer last term wins/,
     "RequestVote",
   ],
   WrongLastLogTerm: ["request-describes-own-log", /^node 2 .* with LastLogTerm 2,/, "elect"],

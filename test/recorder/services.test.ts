@@ -99,7 +99,7 @@ test("entries that are not saved are found, although clients repeat their comman
   const { findings } = await record(undefined, "entries-are-saved", "TestPut");
   assert.match(
     findings.find(({ code }) => code === "entries-are-saved")?.text ?? "",
-    /^Group 10[01]: node \d says that it holds entry \d+ from node \d, but it has saved only up to/,
+    /^Group 10[01]: node \d says that it holds entry \d+ from node \d, but it has saved only /,
   );
 });
 

@@ -43,11 +43,11 @@ const changes: readonly Change[] = [
 const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
   AppliesOwnSnapshot: [
     "snapshot-matches-index",
-    /^node 2 .* its own snapshot, which ends with entry 10:/,
+    /^node 2 .* its own snapshot, which ends with entry 10\./,
   ],
   SaveErasesSnapshot: [
     "save-keeps-snapshot",
-    /^node 2 .* erases its saved snapshot up to entry 10:/,
+    /^node 2 .* erases its saved snapshot up to entry 10;/,
   ],
   InstallsOldSnapshot: [
     "snapshot-is-newer",
@@ -59,7 +59,7 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
   ],
   NeverTrims: [
     "snapshot-trims-log",
-    /up to entry 20, but its saved log still begins with entry 1:/,
+    /up to entry 20, but its saved log still begins with entry 1\./,
   ],
   StartReturnsNext: ["start-returns-index", /returns index 2 .* stores and applies it as entry 1$/],
 };

@@ -55,17 +55,17 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
   ],
   WaitsForAllCopies: [
     "majority-commits",
-    /^a majority has answered, but the leader waits for node 2:/,
+    /^nodes 0 and 1 hold entry .* waits for the reply of node 2/,
   ],
   GoesBackByOne: [
     "next-index-finds-match",
-    /PrevLogIndex went from \d+ to \d+, and must reach \d\./,
+    /PrevLogIndex goes from \d+ to \d+, .* and must reach \d\./,
   ],
   NeverTimesOut: ["timeout-starts-election", /no node starts an election/],
-  WaitsForAllVotes: ["majority-makes-leader", /the candidate still waits for node 2,/],
+  WaitsForAllVotes: ["majority-makes-leader", /it still waits for node 2,/],
   RefusalResetsTimer: ["refusal-keeps-timer", /^only node 1 can win,/],
   SendsNoHeartbeats: ["leader-sends-heartbeats", /must repeat its heartbeat/],
-  IgnoresHeartbeats: ["heartbeat-resets-timer", /must reset the election timer$/],
+  IgnoresHeartbeats: ["heartbeat-resets-timer", /does not reset its election timer/],
 };
 
 let [root, go] = ["", ""];

@@ -18,7 +18,19 @@ import {
 } from "../../src/sources/go-tests/index.ts";
 
 /** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`. */
-const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {};
+const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
+  "wrong-counts-one-follower-for-all": [
+    "TestManyCommands2C",
+    /: the leader raises commitIndex without a majority in matchIndex\./,
+    /^matched: .*>= n/,
+  ],
+  "wrong-replaces-a-conflict-but-does-not-save": [
+    "TestRejoin2B",
+    /^(?!.*has kept).*saved/,
+    /^AppendEntries:/,
+  ],
+  "wrong-prev-term-and-a-template-request": ["TestBasicAgree2B", /PrevLogTerm -1,/, /before = -1/],
+};
 
 /** For each right variant: its test. */
 const right: Readonly<Record<string, string>> = {

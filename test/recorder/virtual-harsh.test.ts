@@ -31,7 +31,7 @@ const changes = inRaft([
 /** For each bug: the words of its diagnosis, and a piece of the first line to which that leads. */
 const bugs: Readonly<Record<string, readonly [RegExp, string]>> = {
   "old reply": [/acts on a late reply/, "reply.Success"],
-  "old vote": [/seems to count \d late votes? of an earlier term/, "reply.VoteGranted"],
+  "old vote": [/Perhaps it counts \d late votes? of an earlier term/, "reply.VoteGranted"],
   "leader-commits-own-term": [/must first commit an entry of its own term/, "rf.commit"],
   "late term": [/under the same lock with which it reads its term/, "rf.currentTerm"],
 };

@@ -22,6 +22,7 @@ export type {
   UnreadMessage,
 } from "./model/readings.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
+export { rewordedFinding, withoutExcludedCauses } from "./finding-parts.ts";
 export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";

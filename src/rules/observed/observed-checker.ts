@@ -14,6 +14,7 @@ import {
   voteForUpToDateLog,
   voteIsSaved,
 } from "./elections/votes.ts";
+import { wordedFinding } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ExerciseCounter } from "./model/exercise-counter.ts";
 import type { ClusterFact } from "./model/facts.ts";
@@ -297,13 +298,10 @@ function isReadingFact(fact: ClusterFact): fact is ClusterFact & ReadingFact {
   return kind === "read" || kind === "unread" || kind === "leftOut" || kind === "cut";
 }
 
-function findingOf(
-  { id }: ObservedDetector,
-  { text, call, because = [], certainty = "proved", node, clues }: ObservedFinding,
-  at: TraceEvent,
-): Finding {
+function findingOf({ id }: ObservedDetector, seen: ObservedFinding, at: TraceEvent): Finding {
+  const { call, because = [], certainty = "proved", node } = seen;
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
   const method = call === null ? {} : { method: call.method };
-  const blame = { ...(node !== undefined && { node }), ...(clues && { clues }) };
-  return { ...cite("observed", id), certainty, text, at, because: proof, ...method, ...blame };
+  const blame = { because: proof, ...method, ...(node !== undefined && { node }) };
+  return { ...cite("observed", id), certainty, ...wordedFinding(seen), at, ...blame };
 }

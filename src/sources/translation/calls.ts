@@ -64,18 +64,21 @@ export function requestOf(
         term,
         lastLogIndex: number("lastLogIndex"),
         lastLogTerm: termOf("lastLogTerm"),
+        sent: { lastLogIndex: number("lastLogIndex"), lastLogTerm: number("lastLogTerm") },
       };
     case "AppendEntries": {
       const { entries, isClear } = entriesIn(values, term, store, names);
       const prevLogIndex =
         isClear || isHeartbeat(method, entries) ? number("prevLogIndex") : undefined;
       const [prevLogTerm, leaderCommit] = [termOf("prevLogTerm"), number("leaderCommit")];
-      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit };
+      const sent = { prevLogIndex, prevLogTerm: number("prevLogTerm"), leaderCommit };
+      return { kind, term, prevLogIndex, prevLogTerm, entries, leaderCommit, sent };
     }
     case "InstallSnapshot": {
       const lastIncludedIndex = number("lastIncludedIndex");
       const lastIncludedTerm = termOf("lastIncludedTerm");
-      return { kind, term, lastIncludedIndex, lastIncludedTerm, ...snapshotSizeIn(values) };
+      const sent = { lastIncludedIndex };
+      return { kind, term, lastIncludedIndex, lastIncludedTerm, sent, ...snapshotSizeIn(values) };
     }
     case "other":
       return undefined;

@@ -102,7 +102,7 @@ suite("recording a student's own Raft", () => {
     const votesTwice = () =>
       vscode.languages
         .getDiagnostics(uri)
-        .find(({ message }) => /votes for \d and for \d/.test(message));
+        .find(({ message }) => /votes for node \d and for node \d/.test(message));
     const problem = await until("the problem", votesTwice);
     const { document } = await vscode.window.showTextDocument(uri);
     assert.equal(document.getText(problem.range), "rf.votedFor = args.CandidateId");
@@ -138,7 +138,10 @@ suite("recording a student's own Raft", () => {
     }
 
     const { text } = await vscode.commands.executeCommand<RunExplained>("raftLab.explainRun");
-    assert.match(text, /\*\*What is wrong:\*\* node \d votes for \d and for \d in term \d/);
+    assert.match(
+      text,
+      /\*\*What is wrong:\*\* node \d votes for node \d and for node \d in term \d/,
+    );
     assert(text.length <= 6000);
     // The explanation is an unsaved document, and VS Code would ask before it closes.
     await vscode.commands.executeCommand("workbench.action.revertAndCloseActiveEditor");

@@ -1,9 +1,9 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Term } from "../../../raft/index.ts";
 import { TermLeaders } from "../../checks/index.ts";
-import type { Clue } from "../../finding.ts";
+import type { Allegation } from "../model/allegation.ts";
 import { callIn, grantedBy } from "../model/calls.ts";
-import { callerClue } from "../model/clues.ts";
+import { callerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -24,15 +24,11 @@ export const observedElectionSafety: ObservedDetector = {
       if (before === undefined) return;
       const text = `nodes ${before.from} and ${from} both lead term ${request.term}: both send ${call.method}`;
       const because = [before.requestEvent];
-      found({ about: `${request.term}`, text, call, because, node: from, clues: [senderOf(call)] });
+      // Either node may be the wrong leader, and the code that sends is rarely to blame.
+      found({ about: `${request.term}`, text, call, because, node: from, clues: [] });
     };
   },
 };
-
-/** The code that builds the call, at the line that reads the sender's term. */
-function senderOf(call: Call): Clue {
-  return callerClue(call, ["term:", "term=rf.current", "currentTerm"]);
-}
 
 /** What has reached a candidate since it asked for votes in a term. */
 interface Election {
@@ -116,6 +112,8 @@ class Elections {
     if (asked !== undefined) this.#electionOf(asked);
     if (fact.kind !== "returned" || fact.call.returned?.isOk !== true) return;
     const { call } = fact;
+    // Some candidates call themselves. Their own vote is counted anyway.
+    if (call.from === call.to) return;
     for (const vote of grantedBy(call, "RequestVote"))
       this.#electionOf(vote).votes.set(vote.to, call);
     if (call.request.kind === "RequestVote") this.#hear(call);
@@ -153,9 +151,10 @@ function waitingVotesOf(election: Election | undefined): number {
 
 function termNotSet(call: Call, cluster: ObservedCluster): ObservedFinding {
   const { from, method } = call;
-  const text = `node ${from} sends ${method} with the term 0, but it is in term ${cluster.termOf(from)}: the request must carry its currentTerm`;
+  const text = `node ${from} sends ${method} with the term 0, but it is in term ${cluster.termOf(from)}`;
+  const advice = "The request must carry its currentTerm";
   const clues = [callerClue(call, ["Args{", "Request{", "term:"])];
-  return { about: method, text, call, node: from, clues };
+  return { about: method, text, advice, call, node: from, clues };
 }
 
 /** The newest term that each node has got from another one, in a request or a reply. */
@@ -173,45 +172,55 @@ class ReceivedTerms {
   }
 }
 
-type Reason = Pick<ObservedFinding, "text" | "clues">;
-
 /** Says why a node leads a term in which it was no candidate. `before` is its election in the term before. */
 function withoutElection(
   call: Call,
   received: ReceivedTerms,
   before: Election | undefined,
-): Reason {
+): Allegation {
   const { from, method, request } = call;
-  const facts = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
+  const text = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
   const mayHaveAdoptedTerm = received.newest.of(from) >= request.term;
   if (mayHaveAdoptedTerm) {
-    const text = `${facts}: it must check that it still leads, under the same lock with which it reads its term`;
-    return { text, clues: [senderOf(call)] };
+    const readsTerm = callerClue(call, ["term:", "term=rf.current", "currentTerm"]);
+    const possibleCauses = [
+      maybe(
+        "it does not check that it still leads, under the same lock with which it reads its term",
+        readsTerm,
+      ),
+      maybe("it stays leader when it takes over a newer term"),
+    ];
+    return { text, possibleCauses };
   }
   const hasRaisedTermItself = before !== undefined && received.isComplete;
-  if (!hasRaisedTermItself) return { text: facts, clues: [{ kind: "caller", method }] };
-  const text = `${facts}: it was a candidate in term ${request.term - 1} and has raised its term since, but a node may lead only the term in which it was elected`;
-  return { text, clues: [{ kind: "caller", method: before.method }] };
+  if (!hasRaisedTermItself) return { text, clues: [{ kind: "caller", method }] };
+  return {
+    text,
+    cause: `it was a candidate in term ${request.term - 1}, and has raised its term since`,
+    advice: "A node may lead only the term in which it was elected",
+    clues: [{ kind: "caller", method: before.method }],
+  };
 }
 
 /** Says why the sender of the call acts as a leader without a majority. */
-function withoutMajority({ from, request }: Call, election: Election, members: number): Reason {
+function withoutMajority({ from, request }: Call, election: Election, members: number): Allegation {
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;
-  const facts = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
-  const blame = (reason: string, ...mentions: readonly string[]) => {
-    return { text: `${facts}${reason}`, clues: [callerClue({ method }, mentions)] };
-  };
-  if (lateVotes >= lacking) {
-    const late = counted(lateVotes, "late vote");
-    const advice =
-      "After each call, it must check that currentTerm is still the term of the request";
-    return blame(`: it seems to count ${late} of an earlier term. ${advice}`, "voteGranted", "++");
-  }
-  if (refusals >= lacking) {
-    const replies = counted(refusals, "refusal");
-    return blame(`: it seems to count ${replies}, too`, "++", "+=", "vote", "count");
-  }
-  return blame("", "/2", "majority", "vote");
+  const text = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
+  const late = maybe(
+    `it counts ${counted(lateVotes, "late vote")} of an earlier term`,
+    callerClue({ method }, ["voteGranted", "++"]),
+  );
+  const refused = maybe(
+    `it counts ${counted(refusals, "refusal")}, too`,
+    callerClue({ method }, ["++", "+=", "vote", "count"]),
+  );
+  const miscounts = [
+    ...(lateVotes >= lacking ? [late] : []),
+    ...(refusals >= lacking ? [refused] : []),
+  ];
+  if (miscounts.length === 0)
+    return { text, clues: [callerClue({ method }, ["/2", "majority", "vote"])] };
+  return { text, possibleCauses: [...miscounts, maybe("it is content with too few votes")] };
 }

@@ -4,18 +4,18 @@ import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
-import { loggedEntryText } from "../model/log-mistakes.ts";
 import { ofMessages } from "../model/needs.ts";
+import { logEndText } from "../model/quotes.ts";
 import { isNewer, type LogEnd, type RebuiltLog } from "../model/rebuilt-log.ts";
 import { isFailedTest } from "../model/test-end.ts";
 
 /** The ways in which a candidate's log can be at least as up-to-date as a voter's, and why each must do. */
 const reasons = {
   newerButShorter:
-    "the newer last term wins, and the length counts only if the last terms are equal",
-  newer: "the newer last term wins",
-  longer: "with equal last terms, the longer log wins",
-  equal: "an equal log is up-to-date enough",
+    "The newer last term wins, and the length counts only if the last terms are equal",
+  newer: "The newer last term wins",
+  longer: "With equal last terms, the longer log wins",
+  equal: "An equal log is up-to-date enough",
 };
 
 type Advantage = keyof typeof reasons;
@@ -98,9 +98,20 @@ function neverGranted(
 
 function refusalFinding({ call, advantage, theirs, own }: Refusal): ObservedFinding {
   const { from, to: node, request, requestEvent, replyEvent: at } = call;
-  const text = `node ${node}, whose log ends with ${loggedEntryText(own)}, refuses its vote in term ${request.term} to node ${from}, whose log ends with ${loggedEntryText(theirs)}: ${reasons[advantage]}`;
+  const text = `node ${node} refuses its vote to node ${from} in term ${request.term}, although node ${from}'s log ${logEndText(theirs)} and its own ${logEndText(own)}`;
+  const advice = reasons[advantage];
   const clues = [handlerClue(call, ["LastLogIndex", "LastLogTerm"])];
-  return { about: "", text, call, node, clues, at, because: [requestEvent], certainty: "likely" };
+  return {
+    about: "",
+    text,
+    advice,
+    call,
+    node,
+    clues,
+    at,
+    because: [requestEvent],
+    certainty: "likely",
+  };
 }
 
 /** Whether the node refuses, and its reply names no newer term as the reason. */

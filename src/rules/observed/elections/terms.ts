@@ -1,5 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
-import { handlerClue, mustSave, restartClues } from "../model/clues.ts";
+import type { Allegation } from "../model/allegation.ts";
+import { handlerClue, maybe, mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { ofMessages } from "../model/needs.ts";
@@ -10,18 +11,20 @@ export const oldTermsAreRefused: ObservedDetector = {
   id: "old-terms-are-refused",
   needs: ofMessages({ readings: ["voteGranted", "success"] }),
   watch(cluster) {
-    const crashes = new CrashTerms(cluster);
+    const restarts = new RestartedTerms();
     return (fact, found) => {
-      // A term that was lost at a restart is reported as that.
-      if (crashes.forgottenIn(fact) !== undefined || fact.kind !== "answered") return;
+      restarts.take(fact, cluster);
+      if (fact.kind !== "answered") return;
       const { call } = fact;
       const { from, to, method, request } = call;
-      const term = cluster.termBefore(call);
+      // A node that has lost its term at a restart cannot know that a request is old.
+      const term = Math.min(cluster.termBefore(call), restarts.keptTermAt(call));
       if (!acceptsOlderTerm(call, term)) return;
-      const text = `node ${to} accepts ${method} of term ${request.term} from node ${from}, but it was in term ${term} before: it must refuse older terms`;
+      const text = `node ${to} accepts ${method} of term ${request.term} from node ${from}, although it was in term ${term} before`;
+      const advice = "A node must refuse older terms";
       const clues = [handlerClue(call, ["term<", "currentTerm>", "term"])];
       const because = [call.requestEvent];
-      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
+      found({ about: `${to} ${request.term}`, text, advice, call, because, node: to, clues });
     };
   },
 };
@@ -31,79 +34,96 @@ export const observedTermsNeverGoBack: ObservedDetector = {
   id: "terms-never-go-back",
   needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts", "saves"] }),
   watch(cluster) {
-    const crashes = new CrashTerms(cluster);
+    const restarts = new RestartedTerms();
+    /** What each node had saved when it crashed. A program that saves nothing yet need not keep its term. */
+    const saved = new Map<NodeNumber, readonly number[]>();
     return (fact, found) => {
-      const forgotten = crashes.forgottenIn(fact);
-      if (forgotten === undefined) return;
-      const { node, term, call } = forgotten;
-      const act = node === call.from ? "asks for votes in" : `accepts ${call.method} of`;
-      const text = `node ${node} ${act} term ${call.request.term} after a restart, but it was in term ${term} before it crashed: it has forgotten its term`;
-      const clues = [
-        { kind: "restart", mentions: ["currentTerm", "Decode", "term"] },
-        { kind: "save", mentions: ["currentTerm", "Encode", "term"] },
-      ] as const;
-      found({ about: `${node} ${term}`, text, call, node, clues });
+      if (fact.kind === "crashed" && cluster.hasSaved) {
+        saved.set(fact.node, cluster.savedBy(fact.node)?.numbers ?? []);
+      }
+      const forgotten = restarts.take(fact, cluster);
+      const numbers = forgotten && saved.get(forgotten.node);
+      if (forgotten === undefined || numbers === undefined) return;
+      const { node, term, call, text } = forgotten;
+      found({ about: `${node} ${term}`, text, call, node, ...whyForgotten(term, numbers) });
     };
   },
 };
+
+/** The saved numbers have no names, so they can only show that the term is not among them. */
+function whyForgotten(term: Term, numbers: readonly number[]): Omit<Allegation, "text"> {
+  const save = { kind: "save", mentions: ["currentTerm", "Encode", "term"] } as const;
+  const read = { kind: "restart", mentions: ["currentTerm", "Decode", "term"] } as const;
+  const isUnsaved = numbers.length > 0 && !numbers.includes(term);
+  if (isUnsaved) return { cause: "it had not saved that term", clues: [save] };
+  return {
+    possibleCauses: [
+      maybe("it does not read its term back", read),
+      maybe("it had not saved that term", save),
+    ],
+  };
+}
 
 /** The same rule for nodes whose saves we do not see. They must keep their term at every restart. */
 export const restartKeepsTerm: ObservedDetector = {
   id: "terms-never-go-back",
   needs: ofMessages({ readings: ["voteGranted", "success"], occasions: ["restarts"] }),
   watch(cluster) {
-    const terms = new Map<NodeNumber, Term>();
+    const restarts = new RestartedTerms();
     return (fact, found) => {
-      if (fact.kind === "appeared" && cluster.termOf(fact.node) > 0) {
-        terms.set(fact.node, cluster.termOf(fact.node));
-      }
-      const forgotten = forgottenTermIn(fact, terms);
+      const forgotten = restarts.take(fact, cluster);
       if (forgotten === undefined) return;
-      const { node, term, call } = forgotten;
-      const act = fact.kind === "called" ? "asks for votes in" : `accepts ${call.method} of`;
-      const text = `node ${node} was in term ${term}, and after its restart it ${act} term ${call.request.term}: it has forgotten its term. ${mustSave}`;
-      found({ about: `${node}`, text, call, node, clues: restartClues });
+      const { node, call, text } = forgotten;
+      const cause = "it has forgotten its term";
+      found({ about: `${node}`, text, cause, advice: mustSave, call, node, clues: restartClues });
     };
   },
 };
-
-/** Remembers the term in which each node crashed, if the program saves anything yet. */
-class CrashTerms {
-  readonly #cluster: ObservedCluster;
-  readonly #terms = new Map<NodeNumber, Term>();
-
-  constructor(cluster: ObservedCluster) {
-    this.#cluster = cluster;
-  }
-
-  /** Gets every fact. */
-  forgottenIn(fact: ClusterFact): ForgottenTerm | undefined {
-    if (fact.kind === "crashed" && this.#cluster.hasSaved) {
-      this.#terms.set(fact.node, this.#cluster.termOf(fact.node));
-    }
-    return forgottenTermIn(fact, this.#terms);
-  }
-}
 
 /** In this call, a restarted node acts as if it had never reached the term. */
 interface ForgottenTerm {
   readonly node: NodeNumber;
   readonly term: Term;
   readonly call: Call;
+  readonly text: string;
 }
 
-/** `terms` has the term that each node had reached before its last restart. */
-function forgottenTermIn(
-  fact: ClusterFact,
-  terms: ReadonlyMap<NodeNumber, Term>,
-): ForgottenTerm | undefined {
-  if (fact.kind !== "called" && fact.kind !== "answered") return undefined;
-  const { call } = fact;
-  const node = fact.kind === "called" ? call.from : call.to;
-  const term = terms.get(node);
-  if (term === undefined) return undefined;
-  const showsLoss = fact.kind === "called" ? asksInUsedTerm : answersInOlderTerm;
-  return showsLoss(call, term) ? { node, term, call } : undefined;
+/** Follows the terms of the nodes that have restarted. */
+class RestartedTerms {
+  /** The term that each node had reached before its last restart. */
+  readonly #reached = new Map<NodeNumber, Term>();
+  /** The newest term that each node has named since then. */
+  readonly #named = new Map<NodeNumber, Term>();
+  readonly #namedAtArrival = new WeakMap<Call, Term>();
+
+  /** The newest term that the receiver surely knew when it answered; infinity if it has never restarted. */
+  keptTermAt(call: Call): Term {
+    return Math.max(this.#namedAtArrival.get(call) ?? Infinity, call.reply?.term ?? 0);
+  }
+
+  /** Gets every fact. Answers if the fact shows that a node has lost its term. */
+  take(fact: ClusterFact, cluster: ObservedCluster): ForgottenTerm | undefined {
+    if (fact.kind === "appeared" && cluster.termOf(fact.node) > 0) {
+      this.#reached.set(fact.node, cluster.termOf(fact.node));
+      this.#named.set(fact.node, 0);
+    }
+    if (!("call" in fact) || fact.kind === "returned") return undefined;
+    const { call } = fact;
+    const { method, request, reply } = call;
+    const isRequest = fact.kind === "called";
+    const node = isRequest ? call.from : call.to;
+    const [term, named] = [this.#reached.get(node), this.#named.get(node)];
+    if (term === undefined || named === undefined || request.kind === "PreVote") return undefined;
+    if (fact.kind === "arrived") return void this.#namedAtArrival.set(call, named);
+    this.#named.set(node, Math.max(named, isRequest ? request.term : (reply?.term ?? 0)));
+    // What a node does after it has named the term again has another cause than its restart.
+    const hasRegainedTerm = named >= term;
+    const showsLoss = isRequest ? asksInUsedTerm : answersInOlderTerm;
+    if (hasRegainedTerm || !showsLoss(call, term)) return undefined;
+    const act = isRequest ? "asks for votes in" : `accepts ${method} of`;
+    const text = `node ${node} was in term ${term}, but after its restart it ${act} term ${request.term}`;
+    return { node, term, call, text };
+  }
 }
 
 /** A candidate increments currentTerm, so its election is for a term after all that it has reached. */

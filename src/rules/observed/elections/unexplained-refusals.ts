@@ -1,8 +1,9 @@
 import type { Term } from "../../../raft/index.ts";
+import type { PossibleCause } from "../../finding.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
-import { handlerClue } from "../model/clues.ts";
+import { handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { NodeNumber } from "../model/facts.ts";
+import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { complaint, ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedEndOf } from "../model/placed-log.ts";
@@ -31,9 +32,11 @@ export const refusalHasReason: ObservedDetector = {
     /** The last answer of each node, if it was a refusal that neither its term nor its log explains. */
     const refusals = new Map<
       NodeNumber,
-      { call: CallOf<"RequestVote"> } & ReturnType<typeof reasonFor>
+      { call: CallOf<"RequestVote">; possibleCauses: readonly PossibleCause[] }
     >();
+    let hasEntries = false;
     return (fact, found) => {
+      hasEntries ||= bringsEntries(fact);
       const asked = callIn(fact, "called", "RequestVote");
       if (asked !== undefined) use(asked.from, asked.request.term);
       const answered = callIn(fact, "answered", "RequestVote");
@@ -41,8 +44,14 @@ export const refusalHasReason: ObservedDetector = {
         const { to, request, reply } = answered;
         refusals.delete(to);
         if (reply?.isGranted === true) use(to, request.term);
-        else if (isFreeToVote(answered, cluster)) {
-          refusals.set(to, { call: answered, ...reasonFor(answered, voters.has(to), cluster) });
+        else {
+          const own = newestEndOf(answered, hasEntries, cluster);
+          if (own !== undefined && isFreeToVote(answered, own, cluster)) {
+            refusals.set(to, {
+              call: answered,
+              possibleCauses: causesOf(answered, own, voters.has(to)),
+            });
+          }
         }
       }
       const led = callIn(fact, "called", "AppendEntries");
@@ -57,53 +66,77 @@ export const refusalHasReason: ObservedDetector = {
         .toSorted((one, other) => one.call.request.term - other.call.request.term)
         .at(-1);
       if (last === undefined) return;
-      const { call, advice, mentions } = last;
+      const { call, possibleCauses } = last;
       const { from, to, request } = call;
-      const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, but it has not voted in this term, and its own log is not newer${advice}`;
+      const text = `node ${to} refuses its vote to node ${from} in term ${request.term}, although it has not voted in this term, and its own log is not newer`;
       const [at, because] = [call.replyEvent, [call.requestEvent]];
-      const clues = [handlerClue(call, mentions)];
-      found({ about: "", text, call, at, because, certainty: "likely", node: to, clues });
+      found({ about: "", text, possibleCauses, call, at, because, certainty: "likely", node: to });
     };
   },
 };
 
-/** What has probably made the node refuse, and words of that line. */
-function reasonFor(
-  { to, request }: CallOf<"RequestVote">,
+/** `hasVoted` is true if the node has voted in an earlier term. */
+function causesOf(
+  call: CallOf<"RequestVote">,
+  own: LogEnd,
   hasVoted: boolean,
-  cluster: ObservedCluster,
-) {
-  const [logWords, voteWords] = [["LastLogIndex", "LastLogTerm"], ["votedFor"]];
-  const { lastLogIndex = 0, lastLogTerm = 0 } = request;
-  const { index, term } = knownEndOf(to, cluster);
-  const isLongerButOlder = index > lastLogIndex && term < lastLogTerm;
-  if (isLongerButOlder) {
-    const ends = `it ends with entry ${index} of term ${term}, and the candidate's with entry ${lastLogIndex} of term ${lastLogTerm}`;
-    const advice = `: ${ends}. The last term decides first, and the length only if the terms are equal`;
-    return { advice, mentions: logWords };
-  }
-  if (!hasVoted) return { advice: "", mentions: [...logWords, ...voteWords] };
-  const equal = index === lastLogIndex && index > 0 ? ", and an equal log is up-to-date" : "";
-  const advice = `: votedFor must be reset in each new term${equal}`;
-  return { advice, mentions: [...voteWords, ...logWords] };
+): readonly PossibleCause[] {
+  const { lastLogIndex = 0, lastLogTerm = 0 } = call.request;
+  const compares = handlerClue(call, ["LastLogIndex", "LastLogTerm"]);
+  const remembers = handlerClue(call, ["votedFor"]);
+  const vote = hasVoted
+    ? maybe("it does not reset votedFor in a new term", remembers)
+    : maybe("it takes the first value of votedFor for a vote", remembers);
+  const isLongerButOlder = own.index > lastLogIndex && own.term < lastLogTerm;
+  if (isLongerButOlder)
+    return [maybe("it compares the lengths before the last terms", compares), vote];
+  const isEqual = own.index === lastLogIndex && own.term === lastLogTerm;
+  const log = maybe(
+    isEqual ? "it refuses a log that is equal to its own" : "it compares the logs wrongly",
+    compares,
+  );
+  return hasVoted ? [vote, log] : [log, vote];
 }
 
 /** Whether neither the term nor the log of the receiver speaks against its vote. */
-function isFreeToVote(call: CallOf<"RequestVote">, cluster: ObservedCluster): boolean {
-  const { to, request, reply } = call;
+function isFreeToVote(call: CallOf<"RequestVote">, own: LogEnd, cluster: ObservedCluster): boolean {
+  const { request, reply } = call;
   const { term, lastLogIndex, lastLogTerm } = request;
   // A node that was killed replies with an empty message, so its term is 0.
   if (reply?.isGranted !== false || reply.term === undefined || reply.term === 0) return false;
   const isInNewerTerm = reply.term > term || cluster.termBefore(call) > term;
   if (isInNewerTerm || lastLogIndex === undefined || lastLogTerm === undefined) return false;
-  const theirs = { index: lastLogIndex, term: lastLogTerm };
-  const saved = cluster.statesDuring(call).map(({ placed }) => placed && savedEndOf(placed));
-  const ends = saved.length > 0 ? saved : [knownEndOf(to, cluster)];
-  return ends.every((own) => own !== undefined && !isNewer(own, theirs));
+  return !isNewer(own, { index: lastLogIndex, term: lastLogTerm });
 }
 
-function knownEndOf(node: NodeNumber, cluster: ObservedCluster): LogEnd {
-  const log = cluster.logOf(node);
-  const index = log?.lastIndex ?? 0;
-  return { index, term: log?.entryAt(index)?.term ?? 0 };
+/**
+ * The voter's log is at most as up-to-date as this; undefined if that is not known. The log in memory may be
+ * ahead of the saved one, so the messages count, too. `hasEntries` is false while no node can have an entry.
+ */
+function newestEndOf(
+  call: CallOf<"RequestVote">,
+  hasEntries: boolean,
+  cluster: ObservedCluster,
+): LogEnd | undefined {
+  const saved = cluster
+    .statesDuring(call)
+    .flatMap(({ placed }) => (placed ? [savedEndOf(placed)] : []));
+  const rebuilt = cluster.audit.isSound
+    ? cluster.logs.settled(call.to, call)?.newestEnd
+    : undefined;
+  const shown = hasEntries ? rebuilt : { index: 0, term: 0 };
+  if (shown === undefined && saved.length === 0) return undefined;
+  const ends = [shown ?? cluster.logs.of(call.to).oldestEnd, ...saved].filter(
+    (end) => end !== undefined,
+  );
+  return ends.reduce((newest, end) => (isNewer(end, newest) ? end : newest));
+}
+
+function bringsEntries(fact: ClusterFact): boolean {
+  if (fact.kind === "started") return fact.isLeader;
+  if (fact.kind !== "called") return fact.kind === "clientCalled" || fact.kind === "applied";
+  const { request } = fact.call;
+  return request.kind === "AppendEntries"
+    ? request.entries.length > 0
+    : request.kind === "InstallSnapshot";
 }

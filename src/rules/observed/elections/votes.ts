@@ -1,13 +1,15 @@
+import { counted } from "../../../cluster/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import { TermVotes } from "../../checks/index.ts";
+import type { Allegation } from "../model/allegation.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
-import { callerClue, handlerClue } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "../model/facts.ts";
-import { loggedEntryText } from "../model/log-mistakes.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedEndOf } from "../model/placed-log.ts";
+import { sentFieldText } from "../model/quotes.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 
 const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
@@ -41,15 +43,17 @@ export const observedOneVotePerTerm: ObservedDetector = {
       const before = votes.otherVoteOf(to, request.term, from, call);
       if (before === undefined) return;
       const about = `${to} ${request.term}`;
-      const text = `node ${to} votes for ${before.from} and for ${from} in term ${request.term}${hasRestarted ? ": it has forgotten its vote at a restart" : ""}`;
+      const text = `node ${to} votes for node ${before.from} and for node ${from} in term ${request.term}`;
+      const blame = { about, call, because: [before.requestEvent, before.replyEvent], node: to };
       const mentions = ["votedFor"];
-      const atRestart = [
-        { kind: "restart", mentions },
-        { kind: "save", mentions },
-      ] as const;
-      const clues = hasRestarted ? atRestart : [clearsVote, handlerClue(call, mentions)];
-      const because = [before.requestEvent, before.replyEvent];
-      found({ about, text, call, because, node: to, clues });
+      if (!hasRestarted)
+        return found({ ...blame, text, clues: [clearsVote, handlerClue(call, mentions)] });
+      const possibleCauses = [
+        maybe("it does not read its vote back", { kind: "restart", mentions }),
+        maybe("it had not saved its vote", { kind: "save", mentions }),
+        maybe("it votes twice even without a restart"),
+      ];
+      found({ ...blame, text: `${text}, with a restart in between`, possibleCauses });
     };
   },
 };
@@ -74,14 +78,16 @@ export const candidateVotesForItself: ObservedDetector = {
       const asked = callIn(fact, "called", "RequestVote");
       const voted = voteIn(fact, cluster);
       if (asked !== undefined) candidacies.set(`${asked.from} ${asked.request.term}`, asked);
-      if (voted !== undefined) votes.set(`${voted.to} ${voted.request.term}`, voted);
+      // Some candidates call themselves like any other node.
+      if (voted !== undefined && voted.from !== voted.to)
+        votes.set(`${voted.to} ${voted.request.term}`, voted);
       const call = asked ?? voted;
       if (call === undefined) return;
       const node = asked === undefined ? call.to : call.from;
       const about = `${node} ${call.request.term}`;
       const [vote, candidacy] = [votes.get(about), candidacies.get(about)];
       if (vote === undefined || candidacy === undefined) return;
-      const text = `node ${node} asks for votes in term ${call.request.term}, and votes for ${vote.from} in the same term`;
+      const text = `node ${node} asks for votes in term ${call.request.term}, and votes for node ${vote.from} in the same term`;
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
       const clues = [
         clearsVote,
@@ -122,19 +128,33 @@ export const voteIsSaved: ObservedDetector = {
         return;
       }
       const numbers = states.at(-1)?.numbers;
-      const saved = numbers === undefined ? "nothing" : `only the numbers ${numbers.join(", ")}`;
-      const text = `node ${to} votes for ${from} in term ${request.term}, but does not save this vote: it has saved ${saved}, so after a crash it may vote again`;
+      const saved =
+        numbers === undefined
+          ? "it has saved nothing"
+          : `the numbers that it has saved (${numbers.join(", ")}) do not show this vote`;
+      const text = `node ${to} votes for node ${from} in term ${request.term}, but ${saved}`;
+      const advice =
+        "A node must save its vote before it replies, or it may vote again after a crash";
       // Most students save -1 if the node has voted for nobody. More than two numbers without a -1 may
       // hold the vote in another form, so the finding is then only a hint.
       const isClear = numbers === undefined || numbers.length === 2 || numbers.includes(-1);
       const arePlacesConfirmed = explained.size > 1;
       const certainty = arePlacesConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
-      const clues = [
-        { kind: "handler", method: call.method, mentions: ["votedFor", "CandidateId"] },
-        { kind: "save", mentions: ["votedFor", "Encode"] },
-      ] as const;
-      found({ about: `${to} ${request.term}`, text, call, because, certainty, node: to, clues });
+      const handler = handlerClue(call, ["votedFor", "CandidateId"]);
+      const save = { kind: "save", mentions: ["votedFor", "Encode"] } as const;
+      // If other votes were saved, the code that saves is right, and the handler has not called it.
+      const clues = arePlacesConfirmed ? [handler] : [handler, save];
+      found({
+        about: `${to} ${request.term}`,
+        text,
+        advice,
+        call,
+        because,
+        certainty,
+        node: to,
+        clues,
+      });
     };
   },
 };
@@ -164,7 +184,7 @@ export const voteForUpToDateLog: ObservedDetector = {
     return (fact, found) => {
       const call = voteIn(fact, cluster);
       if (call === undefined) return;
-      const { from, to, method, request } = call;
+      const { from, to, request } = call;
       const theirs = cluster.logs.candidacyIn(call);
       const ends = voterEnds(call, cluster);
       const own = ends.at(-1);
@@ -174,20 +194,68 @@ export const voteForUpToDateLog: ObservedDetector = {
       // The voter cannot know that a candidate with an empty log has named a wrong term.
       const claimsNewerTerm = (request.lastLogTerm ?? 0) > own.term;
       if (claimsNewerTerm) return;
-      const isShorter = own.term === theirs.term;
-      const field = isShorter ? "LastLogIndex" : "LastLogTerm";
-      const reason = isShorter
-        ? "with equal last terms, the longer log is newer"
-        : "the last terms decide before the lengths";
-      const isNamed = cluster.logs.claimIn(call) !== undefined;
-      const advice = isNamed ? reason : `${method} must carry LastLogIndex and LastLogTerm`;
-      const text = `node ${to} votes for ${from}, whose log ends with ${loggedEntryText(theirs)}, but its own log is newer: it ends with ${loggedEntryText(own)}; ${advice}`;
-      const clues = [handlerClue(call, [field, "VoteGranted"])];
-      const because = [call.requestEvent];
-      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
+      const text = `node ${to} votes for node ${from}, although ${comparison(call, theirs, own, cluster)}`;
+      const why = whyGranted(call, theirs, own, cluster);
+      found({
+        about: `${to} ${request.term}`,
+        text,
+        ...why,
+        call,
+        because: [call.requestEvent],
+        node: to,
+      });
     };
   },
 };
+
+/** Names only the difference that makes the voter's log the newer one. */
+function comparison(call: Call, theirs: LogEnd, own: LogEnd, cluster: ObservedCluster): string {
+  const candidate = `node ${call.from}`;
+  const log = cluster.logs.of(call.to);
+  // Unless the messages show the same, we know only the saved log, and the one in memory may differ.
+  const isOnlySaved = log.oldestEnd === undefined || isNewer(own, log.oldestEnd);
+  const ownLog = isOnlySaved ? "its own saved log" : "its own";
+  const ownEntries = `${!isOnlySaved && log.most > own.index ? "at least " : ""}${counted(own.index, "entry", "entries")}`;
+  if (theirs.index === 0) return `${candidate}'s log is empty and ${ownLog} has ${ownEntries}`;
+  if (theirs.term === 0) {
+    return `${candidate} sends ${sentFieldText(call, "lastLogTerm")} and ${isOnlySaved ? ownLog : "its own log"} ends in term ${own.term}`;
+  }
+  if (theirs.term < own.term) {
+    return `${candidate}'s log ends in term ${theirs.term} and ${ownLog} in term ${own.term}`;
+  }
+  return `both logs end in term ${own.term}, and ${candidate}'s has ${counted(theirs.index, "entry", "entries")} and ${ownLog} has ${ownEntries}`;
+}
+
+function whyGranted(
+  call: Call,
+  theirs: LogEnd,
+  own: LogEnd,
+  { logs }: ObservedCluster,
+): Omit<Allegation, "text"> {
+  if (logs.claimIn(call) === undefined) {
+    const advice = `${call.method} must carry LastLogIndex and LastLogTerm`;
+    return { advice, clues: [{ kind: "handler", method: call.method }] };
+  }
+  const field = own.term === theirs.term ? "LastLogIndex" : "LastLogTerm";
+  const compares = handlerClue(call, [field]);
+  const skips = maybe(
+    "it grants this vote without comparing the logs",
+    handlerClue(call, ["Granted", "true"]),
+  );
+  const restarts = logs.historyOf(call.to).hasRestarted
+    ? [
+        maybe("it has not read its log back after its restart", {
+          kind: "restart",
+          mentions: ["Decode", "log"],
+        }),
+      ]
+    : [];
+  const isLongEnough = theirs.index >= own.index;
+  const usual = isLongEnough
+    ? [maybe("it compares the lengths before the last terms", compares), skips]
+    : [skips, maybe("it compares them wrongly", compares)];
+  return { possibleCauses: [...usual, ...restarts] };
+}
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
 function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | undefined)[] {

@@ -1,5 +1,10 @@
-import type { Clue } from "../../finding.ts";
+import type { Clue, PossibleCause } from "../../finding.ts";
 import type { Call } from "./facts.ts";
+
+/** A cause that the evidence leaves open, and where to look for it. */
+export function maybe(text: string, ...clues: readonly Clue[]): PossibleCause {
+  return { text, clues };
+}
 
 /** Points at the handler of the call, at a line with one of these words. */
 export function handlerClue({ method }: Pick<Call, "method">, mentions: readonly string[]): Clue {
@@ -15,4 +20,4 @@ export function callerClue({ method }: Pick<Call, "method">, mentions: readonly 
 export const restartClues: readonly Clue[] = [{ kind: "restart" }, { kind: "save" }];
 
 export const mustSave =
-  "Raft works only if a node saves its term, its vote and its log, and reads them when it starts";
+  "A node must save its term, its vote and its log, and read them when it starts";

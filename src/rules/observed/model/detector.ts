@@ -1,6 +1,7 @@
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { RuleFoundIn } from "../../book.ts";
-import type { Certainty, Clue } from "../../finding.ts";
+import type { Certainty } from "../../finding.ts";
+import type { Allegation } from "./allegation.ts";
 import type { Call, ClusterFact, NodeNumber } from "./facts.ts";
 import type { Needs } from "./needs.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
@@ -22,10 +23,9 @@ export interface ObservedDetector {
 
 export type ReportFinding = (finding: ObservedFinding) => void;
 
-export interface ObservedFinding {
+export interface ObservedFinding extends Allegation {
   /** What the finding is about, such as a node and a term. A rule reports each of these only once. */
   readonly about: string;
-  readonly text: string;
   /** The call that broke the rule; null if no call did. */
   readonly call: Call | null;
   /** The event that shows the finding, if it came before the fact that revealed it. */
@@ -35,5 +35,4 @@ export interface ObservedFinding {
   readonly certainty?: Certainty;
   /** The node that made the mistake. */
   readonly node?: NodeNumber;
-  readonly clues?: readonly Clue[];
 }

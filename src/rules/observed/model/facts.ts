@@ -133,7 +133,22 @@ export interface Call {
  * A request as the paper defines it: the first entry has the index 1, and the term before it is 0. A value is
  * undefined if the student's request has no field for it, or if we are not sure what the field means.
  */
-export type Request =
+export type Request = { readonly sent?: SentValues } & PaperRequest;
+
+/** The program's own values, before we have shifted an index or turned a term of -1 into 0. Only for quoting. */
+export type SentValues = {
+  readonly [
+    Field in
+      | "lastLogIndex"
+      | "lastLogTerm"
+      | "prevLogIndex"
+      | "prevLogTerm"
+      | "leaderCommit"
+      | "lastIncludedIndex"
+  ]?: number | undefined;
+};
+
+type PaperRequest =
   | ({ readonly kind: "RequestVote" } & Candidacy)
   | ({ readonly kind: "PreVote" } & Candidacy)
   | {

@@ -168,11 +168,11 @@ export class LogAudit {
   }
 
   /** If we cannot read a node's replies, only what it has applied shows which entries it had. */
-  #checkRestarted({ from, requestEvent }: Call, claim: LogEnd): void {
-    const applied = this.#appliedAtCrash.get(from) ?? 0;
+  #checkRestarted(call: Call, claim: LogEnd): void {
+    const applied = this.#appliedAtCrash.get(call.from) ?? 0;
     const lacksApplied = claim.index < applied;
     if (!lacksApplied || this.#hasSnapshots || this.#hasAccepted) return;
-    this.#mistake ??= { ...appliedButLost(from, claim.index, applied), at: requestEvent };
+    this.#mistake ??= { ...appliedButLost(call, applied), at: call.requestEvent };
   }
 
   /** A node that names or accepts an entry as the previous one has not lost it. */
@@ -270,7 +270,7 @@ export class LogAudit {
     const isEarly = previous.index < committed;
     if (isEarly && this.#hasSnapshots) return;
     const suspect = this.#suspect(call.to);
-    const loss = isEarly ? undefined : missedEntry(suspect, previous);
+    const loss = isEarly ? undefined : missedEntry(suspect, call, previous);
     const mistake = loss ?? wrongRefusal(suspect, call, previous);
     this.#noteOddReply(call, previous, mistake, { isLoss: loss !== undefined });
   }

@@ -1,25 +1,31 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { Clue } from "../../finding.ts";
+import type { PossibleCause } from "../../finding.ts";
+import type { Allegation } from "./allegation.ts";
 import type { AppendHistory, Handled } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
-import { callerClue, handlerClue } from "./clues.ts";
+import { callerClue, handlerClue, maybe } from "./clues.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
 import { lastIndexOf } from "./placed-log.ts";
+import {
+  logEndText,
+  loggedEntryText,
+  sentFieldText,
+  sentPreviousText,
+  sentValue,
+} from "./quotes.ts";
 import type { LogEnd, LogStretch, RebuiltLog } from "./rebuilt-log.ts";
 
 /** Why a node's messages contradict its rebuilt log. */
-export interface LogMistake {
+export interface LogMistake extends Allegation {
   readonly rule:
     | "log-is-what-was-accepted"
     | "log-survives-restart"
     | "previous-entry-is-checked"
     | "request-describes-own-log";
   readonly node: NodeNumber;
-  readonly text: string;
   /** The call that went wrong; null if no call did. */
   readonly call: Call | null;
-  readonly clues: readonly Clue[];
 }
 
 /** A mistake, and the message that has revealed it. */
@@ -42,8 +48,8 @@ export interface Suspect {
 export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): LogMistake {
   const { node, log, history } = suspect;
   const { term } = call.request;
-  const shown = `it asks for votes in term ${term} with a log that ends with ${loggedEntryText(claim)}`;
-  const wrongTerm = wrongCandidacy(node, log, call, `LastLogTerm ${claim.term}`);
+  const shown = `it asks for votes in term ${term} with ${sentFieldText(call, "lastLogIndex")} and ${sentFieldText(call, "lastLogTerm")}`;
+  const wrongTerm = wrongCandidacy(node, log, call, "lastLogTerm");
   const wrongIndex = wrongLastIndex(suspect, call);
   // No entry of the candidate's term exists before its election.
   if (claim.term >= term) return wrongTerm;
@@ -57,22 +63,41 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   if (isThere || log.lacks(claim.index, claim.term)) return wrongIndex;
   const lost = lostEntry(suspect, claim.index + 1, shown);
   if (lost === undefined) return wrongIndex;
-  if (lost.rule === "log-survives-restart") return lost;
-  const text = endsWithLateRequest ? lost.text : `${lost.text}, or its LastLogIndex is wrong`;
-  return { ...lost, text, clues: [...lost.clues, ...wrongIndex.clues] };
+  if (lost.rule === "log-survives-restart" || endsWithLateRequest) return lost;
+  return orElse(lost, maybe("its LastLogIndex is wrong", callerClue(call, ["LastLogIndex"])));
+}
+
+/** The evidence leaves another cause open, so the mistake's own cause is only a possible one. */
+function orElse(mistake: LogMistake, other: PossibleCause): LogMistake {
+  const { cause, possibleCauses = [] } = mistake;
+  const own = cause === undefined ? possibleCauses : [maybe(cause)];
+  return { ...mistake, cause: undefined, possibleCauses: [...own, other] };
 }
 
 /** A candidate names another index than that of its last entry. */
 export function wrongLastIndex({ node, log }: Suspect, call: Call): LogMistake {
-  const sent = "lastLogIndex" in call.request ? call.request.lastLogIndex : undefined;
-  return wrongCandidacy(node, log, call, `LastLogIndex ${sent}`);
+  return wrongCandidacy(node, log, call, "lastLogIndex");
 }
 
-function wrongCandidacy(node: NodeNumber, log: RebuiltLog, call: Call, field: string): LogMistake {
+function wrongCandidacy(
+  node: NodeNumber,
+  log: RebuiltLog,
+  call: Call,
+  field: "lastLogIndex" | "lastLogTerm",
+): LogMistake {
   const own = log.oldestEnd === undefined ? `entry ${log.least}` : loggedEntryText(log.oldestEnd);
-  const end = log.end === undefined ? `reaches ${own}` : `ends with ${own}`;
-  const text = `node ${node} asks for votes in term ${call.request.term} with ${field}, but its log ${log.end?.index === 0 ? "is empty" : end}: the request must name the last entry of the log`;
-  return wrongRequest(node, call, text, field.split(" ", 1));
+  const end = log.end === undefined ? `reaches ${own}` : logEndText(log.end);
+  const shown =
+    log.end === undefined && log.least === 0 ? "its messages show no such entry" : `its log ${end}`;
+  const text = `node ${node} asks for votes in term ${call.request.term} with ${sentFieldText(call, field)}, but ${shown}`;
+  const advice = "The request must name the last entry of the log";
+  return wrongRequest(node, call, { text, advice }, wordsOfField(call, field));
+}
+
+/** No log yields a negative value, so it is probably written in the source. */
+function wordsOfField(call: Call, field: Parameters<typeof sentValue>[1]): readonly string[] {
+  const value = sentValue(call, field) ?? 0;
+  return value < 0 ? [field, `=${value}`] : [field];
 }
 
 /** A leader names or sends an entry that its log cannot have. */
@@ -91,24 +116,41 @@ export function wrongEntrySent(
   if (entry === undefined) return wrongPreviousEntry(suspect, call, lacked);
   const isPlaceholder = entry.kind === "noOp" && entry.term === 0;
   if (isPlaceholder) {
-    const text = `${sends} with an empty entry of term 0 as entry ${index}: the Entries must begin after PrevLogIndex ${prevLogIndex}, and leave out the placeholder`;
-    return wrongRequest(node, call, text, ["Entries", "nextIndex"]);
+    const text = `${sends} with an empty entry of term 0 as entry ${index}`;
+    const advice = `The Entries must begin after ${sentFieldText(call, "prevLogIndex")}, and leave out the placeholder`;
+    return wrongRequest(node, call, { text, advice }, ["Entries", "nextIndex"]);
   }
   const isStampedAnew = lacked.term === term && isSameCommand(entry, log.entryAt(index));
   if (isStampedAnew) {
-    const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}: an entry keeps the term in which it was created`;
-    return wrongRequest(node, call, text, ["Entries", "Term", "currentTerm"]);
+    const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}`;
+    return wrongRequest(node, call, { text, advice: keepsTerm }, [
+      "Entries",
+      "Term",
+      "currentTerm",
+    ]);
   }
   const kept = extraEntry(suspect, lacked, shown) ?? movedEntry(suspect, call, index, entry);
   if (kept !== undefined) return kept;
   if (index > log.most) {
-    const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}: a new entry gets the leader's currentTerm`;
-    const clues = [{ kind: "start", mentions: ["Term", "append"] }] as const;
-    return { rule: "request-describes-own-log", node, text, call, clues };
+    const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
+    const possibleCauses = [
+      maybe("Start does not give a new entry the leader's currentTerm", {
+        kind: "start",
+        mentions: ["Term", "append"],
+      }),
+      maybe("it has stored an entry that it did not accept"),
+    ];
+    return { rule: "request-describes-own-log", node, text, possibleCauses, call };
   }
-  const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}: PrevLogIndex ${prevLogIndex} does not fit the entries, or the log has changed`;
-  return wrongRequest(node, call, text, ["PrevLogIndex", "Entries"]);
+  const text = `${sends} with ${loggedEntryText(lacked)}, but its entry ${index} is of term ${held}`;
+  const possibleCauses = [
+    maybe(`${sentFieldText(call, "prevLogIndex")} does not fit the entries`),
+    maybe("its log has changed"),
+  ];
+  return wrongRequest(node, call, { text, possibleCauses }, ["PrevLogIndex", "Entries"]);
 }
+
+const keepsTerm = "An entry must keep the term in which it was created";
 
 /** A leader names a previous entry that its log cannot have. */
 function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
@@ -116,13 +158,14 @@ function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): Log
   const { term } = call.request;
   const isBeyondLog = previous.index > log.most;
   const own = isBeyondLog
-    ? `its log ends with entry ${log.most}`
+    ? `its log ${logEndText({ index: log.most })}`
     : `that entry is of term ${log.termAt(previous.index)}`;
-  const text = `node ${node} sends ${call.method} in term ${term} with ${previousText(previous)}, but ${own}`;
-  const fields = isBeyondLog ? ["PrevLogIndex", "nextIndex"] : ["PrevLogTerm"];
-  const wrong = wrongRequest(node, call, text, fields);
-  if (previous.term === term) return wrong;
-  const shown = `it names ${loggedEntryText(previous)} as the leader of term ${term}`;
+  const text = `node ${node} sends ${call.method} in term ${term} with ${sentPreviousText(call)}, but ${own}`;
+  const fields = isBeyondLog ? ["PrevLogIndex", "nextIndex"] : wordsOfField(call, "prevLogTerm");
+  const wrong = wrongRequest(node, call, { text }, fields);
+  const isOfNoEntry = (sentValue(call, "prevLogTerm") ?? 0) < 0;
+  if (previous.term === term || isOfNoEntry) return wrong;
+  const shown = `it sends ${sentPreviousText(call)} as the leader of term ${term}`;
   return extraEntry(suspect, previous, shown) ?? wrong;
 }
 
@@ -149,8 +192,9 @@ export function misplacedEntry(
   index: LogIndex,
   place: LogIndex,
 ): LogMistake {
-  const text = `node ${node} sends its entry ${place} as entry ${index} in ${call.method}: PrevLogIndex must be the index just before the first of the Entries`;
-  return wrongRequest(node, call, text, ["PrevLogIndex", "nextIndex"]);
+  const text = `node ${node} sends its entry ${place} as entry ${index} in ${call.method}`;
+  const advice = "PrevLogIndex must be the index just before the first of the Entries";
+  return wrongRequest(node, call, { text, advice }, ["PrevLogIndex", "nextIndex"]);
 }
 
 /** A follower says success, although its log lacks the entry before the new ones. */
@@ -160,31 +204,49 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
   const isShort = index > log.most;
   const isEmpty = isHeartbeat(call);
   const own = isShort
-    ? `its log ends with entry ${log.most}`
+    ? `its log ${logEndText({ index: log.most })}`
     : `its entry ${index} is of term ${log.termAt(index)}`;
   const request = isEmpty ? "a heartbeat" : call.method;
-  const text = `node ${node} says success to ${request} from node ${call.from} with ${previousText(previous)}, but ${own}: it must refuse`;
+  const text = `node ${node} says success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
   const mentions = isShort ? ["PrevLogIndex", "len("] : ["PrevLogTerm", "PrevLogIndex"];
-  const wrong = wrongCheck(node, call, text, isEmpty ? ["len(args.Entries)", "Entries"] : mentions);
+  const wrong = wrongCheck(
+    node,
+    call,
+    { text, advice: "It must refuse" },
+    isEmpty ? ["len(args.Entries)", "Entries"] : mentions,
+  );
   // Only a duplicate of the same term can pass for the previous entry.
   const mayBeRepeated = isShort && log.termAt(log.most) === previous.term;
-  const shown = `it accepts ${previousText(previous)}`;
+  const shown = `it accepts ${sentPreviousText(call)}`;
   return (mayBeRepeated ? extraEntry(suspect, previous, shown) : undefined) ?? wrong;
 }
 
 /** A follower refuses, although its log has the entry before the new ones. */
 export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): LogMistake {
-  const reason = previous.index === 0 ? "every log matches there" : "its log has that entry";
-  const empty = call.reply?.term === 0 ? ", and fill in the reply that it is given" : "";
-  const text = `node ${node} refuses ${call.method} from node ${call.from} with ${previousText(previous)} again and again, but ${reason}: it must say success${empty}`;
-  return wrongCheck(node, call, text, ["PrevLogIndex", "PrevLogTerm", "Success"]);
+  const reason =
+    previous.index === 0 ? "every log matches there" : "its messages show that it holds that entry";
+  const text = `node ${node} refuses ${call.method} from node ${call.from} with ${sentPreviousText(call)} again and again, although ${reason}`;
+  if (call.reply?.term === 0) {
+    const possibleCauses = [maybe("the handler does not fill in the reply that it is given")];
+    return wrongCheck(
+      node,
+      call,
+      { text: `${text}, and its reply has the term 0`, possibleCauses },
+      ["Success"],
+    );
+  }
+  return wrongCheck(node, call, { text }, ["PrevLogIndex", "PrevLogTerm", "Success"]);
 }
 
 /** Why a node refuses a request after an entry that it has accepted; undefined if its past gives no reason. */
-export function missedEntry(suspect: Suspect, previous: LogEnd): LogMistake | undefined {
+export function missedEntry(
+  suspect: Suspect,
+  refused: Call,
+  previous: LogEnd,
+): LogMistake | undefined {
   const { log, history } = suspect;
   const { index } = previous;
-  const shown = `it refuses ${previousText(previous)}`;
+  const shown = `it refuses ${sentPreviousText(refused)}`;
   const { replaced, repeated, extended, short, hasRestarted } = history;
   const mayBeCutOff = short !== undefined && index > short.index;
   if (hasRestarted || mayBeCutOff) return lostEntry(suspect, index, shown);
@@ -201,16 +263,15 @@ export function missedEntry(suspect: Suspect, previous: LogEnd): LogMistake | un
   const lost = lostEntry(suspect, index, shown);
   if (lost === undefined) return undefined;
   if (hadConflict) {
-    const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it has not replaced its entries with the new ones`;
-    return { ...lost, text };
+    const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
+    return { ...lost, text, cause: "it has not replaced its entries with the new ones" };
   }
   const mayBeStampedAnew = call.request.term !== previous.term;
-  if (mayBeStampedAnew)
-    return { ...lost, text: `${lost.text}, or has stored it with another term` };
+  if (mayBeStampedAnew) return orElse(lost, maybe("it has stored it with another term"));
   const hasAcceptedPreviousEntry = history.shown !== 0;
   if (hasAcceptedPreviousEntry) return lost;
-  const clues = [...lost.clues, handlerClue(call, ["PrevLogIndex", "PrevLogTerm"])];
-  return { ...lost, text: `${lost.text}, or it checks the previous entry wrongly`, clues };
+  const checks = handlerClue(call, ["PrevLogIndex", "PrevLogTerm"]);
+  return orElse(lost, maybe("it checks the previous entry wrongly", checks));
 }
 
 /** Why a node has panicked at the end of a list of this length; undefined if the list need not be its log. */
@@ -241,10 +302,28 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
   }
   const own = log.entryAt(index);
   const elsewhere = place === undefined ? "" : `, and ${command} as entry ${place}`;
-  const text = `node ${node} applies ${command} as entry ${index}, but its messages show ${own?.kind === "command" ? own.command : "no command"} there${elsewhere}: it stores or applies entries at the wrong index`;
-  const stores = extended === undefined ? [] : [handlerClue(extended.call, ["append(", "Entries"])];
-  const clues = [...stores, { kind: "apply", mentions: ["CommandIndex"] }] as const;
-  return { rule: "log-is-what-was-accepted", node, text, call: extended?.call ?? null, clues };
+  const text = `node ${node} applies ${command} as entry ${index}, but its messages show ${own?.kind === "command" ? own.command : "no command"} there${elsewhere}`;
+  const stores =
+    extended === undefined
+      ? []
+      : [
+          maybe(
+            "it stores entries at the wrong index",
+            handlerClue(extended.call, ["append(", "Entries"]),
+          ),
+        ];
+  const applies = maybe("it applies entries with the wrong index", {
+    kind: "apply",
+    mentions: ["CommandIndex"],
+  });
+  const possibleCauses = [...stores, applies];
+  return {
+    rule: "log-is-what-was-accepted",
+    node,
+    text,
+    possibleCauses,
+    call: extended?.call ?? null,
+  };
 }
 
 /** Why the log has an entry that it should lack; undefined if its past gives no reason. */
@@ -264,8 +343,8 @@ function extraEntry(
   const hasTermOfSender = extended?.call.request.term === term;
   if (hasTermOfSender && !isBeyondLog && held < term) {
     const { call } = extended;
-    const text = `node ${call.to} takes entry ${index} of term ${held} from the leader of term ${term}, but later ${shown}: an entry must keep its own term`;
-    return wrongStore(call, text, ["Term", "Entries", "append("]);
+    const text = `node ${call.to} takes entry ${index} of term ${held} from the leader of term ${term}, but later ${shown}`;
+    return wrongStore(call, { text, advice: keepsTerm }, ["Term", "Entries", "append("]);
   }
   // Copies move the later entries up, so an index then has an earlier entry than it should.
   const isEarlierEntry = term > 0 && (isBeyondLog ? term <= held : term < held);
@@ -276,8 +355,9 @@ function extraEntry(
   const wasRefused = refused?.index === index;
   if (!wasRefused || !isBeyondLog) return undefined;
   const { call } = refused;
-  const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}: it stores the entries and does not say success`;
-  return wrongStore(call, text, ["Success"]);
+  const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}`;
+  const cause = "it stores the entries and does not say success";
+  return wrongStore(call, { text, cause }, ["Success"]);
 }
 
 /** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
@@ -286,42 +366,41 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
   if (hasRestarted) return lostAtRestart(suspect, index, shown);
   if (short !== undefined && short.index < index) {
     const { call } = short;
-    const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}: it has cut its log, although no entry conflicts`;
-    return wrongStore(call, text, ["[:", "PrevLogIndex"]);
+    const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
+    const cause = "it has cut its log, although no entry conflicts";
+    return wrongStore(call, { text, cause }, ["[:", "PrevLogIndex"]);
   }
   if (extended === undefined) return undefined;
   const { call, first, index: last } = extended;
   const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
-  const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}: it has not stored entry ${index}`;
-  return wrongStore(call, text, ["append(", "Entries"]);
+  const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}`;
+  return wrongStore(call, { text, cause: `it has not stored entry ${index}` }, [
+    "append(",
+    "Entries",
+  ]);
 }
 
 function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
   const placed = saved?.placed;
   const last = placed && lastIndexOf(placed);
-  const lost = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
-  const mistake = { rule: "log-survives-restart", node, call: null } as const;
+  const text = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
+  const mistake = { rule: "log-survives-restart", node, text, call: null } as const;
   const save = { kind: "save", mentions: ["Encode", "log"] } as const;
   const read = { kind: "restart", mentions: ["Decode", "log"] } as const;
-  if (saved === undefined)
-    return { ...mistake, text: `${lost}: it has saved nothing`, clues: [save] };
+  if (saved === undefined) return { ...mistake, cause: "it has saved nothing", clues: [save] };
   if (last === undefined) {
-    return { ...mistake, text: `${lost}: it does not save or read its log`, clues: [save, read] };
+    const possibleCauses = [
+      maybe("it does not save its log", save),
+      maybe("it does not read its log back", read),
+    ];
+    return { ...mistake, possibleCauses };
   }
-  if (last >= index) {
-    return {
-      ...mistake,
-      text: `${lost}: it has saved the log, but not read it back`,
-      clues: [read],
-    };
-  }
+  if (last >= index)
+    return { ...mistake, cause: "it has saved the log, but not read it back", clues: [read] };
   const start = { kind: "start", mentions: ["append("] } as const;
-  const text = `${lost}: it had saved only up to entry ${last}`;
-  return {
-    ...mistake,
-    text,
-    clues: log.termAt(index) === log.ownTerm ? [start, save] : [added, save],
-  };
+  // The code that saves has written a log, so a call of it is missing where the entry was added.
+  const clues = [log.termAt(index) === log.ownTerm ? start : added];
+  return { ...mistake, cause: `its saved log ${logEndText({ index: last })}`, clues };
 }
 
 /** A follower must save its log after these lines. */
@@ -333,9 +412,10 @@ export function unsavedByLeader(
   saved: LogIndex,
   committed: LogIndex,
 ): LogMistake {
-  const text = `node ${node} has committed up to entry ${committed} as a leader, but when it crashes it has saved only up to entry ${saved}: Start must save the entry that it appends`;
+  const text = `node ${node} has committed up to entry ${committed} as a leader, but when it crashes its saved log ${logEndText({ index: saved })}`;
+  const advice = "Start must save the entry that it appends";
   const clues = [{ kind: "start", mentions: ["append("] }] as const;
-  return { rule: "log-survives-restart", node, text, call: null, clues };
+  return { rule: "log-survives-restart", node, text, advice, call: null, clues };
 }
 
 /** Some followers write the leader's placeholder over their own. Others append it, which shifts their log. */
@@ -344,51 +424,60 @@ function placeholderStored(
   shown: string,
 ): LogMistake | undefined {
   if (call === undefined || survivesPlaceholder) return undefined;
-  const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1. Node ${call.to} seems to store it as an entry, because later ${shown}: nextIndex must begin at the last index + 1, and never go below 1`;
+  const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1, and later node ${call.to} ${shown.slice("it ".length)}`;
+  const possibleCauses = [maybe(`node ${call.to} stores the placeholder as an entry`)];
+  const advice = "The leader's nextIndex must begin at its last index + 1, and never go below 1";
   // Many lines set nextIndex, and the messages do not show which one is wrong.
-  return wrongRequest(call.from, call, text, []);
+  return wrongRequest(call.from, call, { text, possibleCauses, advice }, []);
 }
 
 /** A restarted candidate names a last entry before one that it has applied. */
-export function appliedButLost(node: NodeNumber, last: LogIndex, applied: LogIndex): LogMistake {
-  const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with a log that ends with entry ${last}: it must save its log after each change and read it back, unless only its LastLogIndex is wrong`;
-  const clues = [added, { kind: "save" }] as const;
-  return { rule: "log-survives-restart", node, text, call: null, clues };
+export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
+  const { from: node } = call;
+  const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with ${sentFieldText(call, "lastLogIndex")}`;
+  const possibleCauses = [
+    maybe("it does not save its log after each change", added),
+    maybe("it does not read its log back", { kind: "restart", mentions: ["Decode", "log"] }),
+    maybe("only its LastLogIndex is wrong"),
+  ];
+  return { rule: "log-survives-restart", node, text, possibleCauses, call: null };
 }
 
 function conflictKept({ call, index }: Handled, shown: string): LogMistake {
-  const text = `node ${call.to} says success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}: it must remove the conflicting entry and all that follow it`;
-  return wrongStore(call, text, ["[:", "Entries", "Term"]);
+  const text = `node ${call.to} says success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
+  const advice = "It must remove the conflicting entry and all that follow it";
+  return wrongStore(call, { text, advice }, ["[:", "Entries", "Term"]);
 }
 
 export function appendedAgain({ call, index }: Handled, shown: string): LogMistake {
-  const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}: it appends entries that its log already has`;
-  return wrongStore(call, text, ["append(", "Entries"]);
+  const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}`;
+  const cause = "it appends entries that its log already has";
+  return wrongStore(call, { text, cause }, ["append(", "Entries"]);
 }
 
-function wrongStore(call: Call, text: string, mentions: readonly string[]): LogMistake {
+function wrongStore(call: Call, words: Allegation, mentions: readonly string[]): LogMistake {
   const clues = [handlerClue(call, mentions)];
-  return { rule: "log-is-what-was-accepted", node: call.to, text, call, clues };
+  return { rule: "log-is-what-was-accepted", node: call.to, ...words, call, clues };
 }
 
 function wrongCheck(
   node: NodeNumber,
   call: Call,
-  text: string,
+  words: Allegation,
   mentions: readonly string[],
 ): LogMistake {
   const clues = [handlerClue(call, mentions)];
-  return { rule: "previous-entry-is-checked", node, text, call, clues };
+  return { rule: "previous-entry-is-checked", node, ...words, call, clues };
 }
 
 function wrongRequest(
   node: NodeNumber,
   call: Call,
-  text: string,
+  words: Allegation,
   mentions: readonly string[],
 ): LogMistake {
   const clues = [callerClue(call, mentions)];
-  return { rule: "request-describes-own-log", node, text, call, clues };
+  return { rule: "request-describes-own-log", node, ...words, call, clues };
 }
 
 /** The nearest other index that fits. */
@@ -407,12 +496,4 @@ export function hasCommand(entry: Entry | undefined, command: string): boolean {
 export function isSameCommand(one: Entry, other: Entry | undefined): boolean {
   if (one.kind !== "command" || other?.kind !== "command") return one.kind === other?.kind;
   return one.command === other.command;
-}
-
-export function loggedEntryText({ index, term }: LogEnd): string {
-  return `entry ${index} of term ${term}`;
-}
-
-function previousText({ index, term }: LogEnd): string {
-  return `PrevLogIndex ${index} and PrevLogTerm ${term}`;
 }

@@ -49,11 +49,18 @@ function whereItStopped(
     last === undefined
       ? "no node has led"
       : `the last leader was node ${last.from}, in term ${last.request.term}`;
-  if (index === undefined) return `no log holds the command ${command}; ${leader}`;
-  const place = `the command ${command} is entry ${index} on ${observedNodesText(holders)}`;
+  // Once the nodes save their logs, we know only the saved ones. Those in memory may be longer.
+  const isSaved = Array.from({ length: cluster.members }).some(
+    (_, node) => cluster.savedBy(node)?.placed !== undefined,
+  );
+  if (index === undefined) {
+    if (applied.length > 0)
+      return `${observedNodesText(applied)} applied the command ${command}; ${leader}`;
+    return `${isSaved ? "no saved log" : "as far as the messages show, no log"} holds the command ${command}; ${leader}`;
+  }
+  const place = `the command ${command} is ${isSaved ? "saved as " : ""}entry ${index} on ${observedNodesText(holders)}`;
   const needed = majorityOf(cluster.members);
-  if (applied.length === cluster.members)
-    return `${place}, and all nodes applied it, but perhaps too late, or at another index than Start returned; ${leader}`;
+  if (applied.length === cluster.members) return `${place}, and all nodes applied it; ${leader}`;
   if (applied.length > 0) {
     const all = Array.from({ length: cluster.members }, (_, node) => node);
     const others = observedNodesText(all.filter((node) => !applied.includes(node)));

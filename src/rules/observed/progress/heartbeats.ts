@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { callerClue, handlerClue } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
@@ -51,19 +51,31 @@ export const leaderSendsHeartbeats = stallDetector(
     const waits = elections.filter((each) => awaitedBy(each).length > 0);
     const [wait] = waits;
     const blame = { call, node: leadership.node, at: election.call.requestEvent };
+    const sleeps = callerClue(call, ["heartbeat", "Sleep"]);
     const isWaitingTheCause = awaited.length > 0 || mostlyWait(waits, elections, interval);
     if (wait !== undefined && isWaitingTheCause) {
-      const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off. It sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election: a leader must not wait for any reply before its next ${call.method}`;
-      const clues = [callerClue(call, ["Wait(", "<-"])];
-      return { text, call, node: wait.leadership.node, at: wait.election.call.requestEvent, clues };
+      const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election`;
+      const cause = `it waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off`;
+      const clue = callerClue(call, ["Wait(", "<-"]);
+      // Unless heartbeats come often enough at other times, the open call may be chance.
+      const comeOftenEnough = interval !== undefined && interval <= longestInterval;
+      const why = comeOftenEnough
+        ? { cause, clues: [clue] }
+        : { possibleCauses: [maybe(cause, clue), maybe("it sends heartbeats too rarely", sleeps)] };
+      const advice = `A leader must not wait for any reply before its next ${call.method}`;
+      return {
+        text,
+        ...why,
+        advice,
+        call,
+        node: wait.leadership.node,
+        at: wait.election.call.requestEvent,
+      };
     }
-    const advice =
-      interval === undefined
-        ? "a leader must repeat its heartbeat several times within an election timeout"
-        : `heartbeats come every ${durationText(interval)}, but must come several times within an election timeout`;
-    const mentions = ["heartbeat", "Sleep"];
-    const clues = [callerClue(call, mentions)];
-    return { ...blame, text: `${gap}: ${advice}`, clues };
+    const advice = "A leader must repeat its heartbeat several times within an election timeout";
+    const usual =
+      interval === undefined ? "" : `; heartbeats usually come every ${durationText(interval)}`;
+    return { ...blame, text: `${gap}${usual}`, advice, clues: [sleeps] };
   },
 );
 
@@ -120,14 +132,17 @@ export const heartbeatResetsTimer = stallDetector(
     const { follower, leadership, last, quiet, election } = needless;
     const { call } = last;
     const isRefused = elections.every((each) => each.last.call.reply?.isGranted === false);
-    const advice = isRefused
-      ? "a request of the current leader must reset the election timer, even if the logs do not match"
-      : "each request of the current leader must reset the election timer";
-    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${elections.length} times): ${advice}`;
-    const mentions = ["reset", "election", "timer", "time.Now"];
-    const clues = [handlerClue(call, mentions)];
+    const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${elections.length} times)`;
+    const request = isRefused ? "a request whose log does not match" : "the leader's request";
+    const possibleCauses = [
+      maybe(
+        `${request} does not reset its election timer`,
+        handlerClue(call, ["reset", "election", "timer", "time.Now"]),
+      ),
+      maybe("its election timeout is too short"),
+    ];
     const at = election.call.requestEvent;
-    return { text, call, node: follower, at, because: [call.requestEvent], clues };
+    return { text, possibleCauses, call, node: follower, at, because: [call.requestEvent] };
   },
 );
 
@@ -177,7 +192,7 @@ function needlessElectionAgainst(
 }
 
 /** The usual time between two heartbeats to one follower; undefined if no leader has repeated one. */
-function heartbeatInterval(cluster: ObservedCluster): Millis | undefined {
+export function heartbeatInterval(cluster: ObservedCluster): Millis | undefined {
   const gaps: Millis[] = [];
   const before = new Map<string, Millis>();
   for (const { call, sent } of exchangesOf(cluster.past.exchanges, "AppendEntries")) {

@@ -41,7 +41,7 @@ export const newerTermIsAdopted = stallDetector(
     const { node, term } = current;
     const { call } = seenTerm;
     const { from, method } = call;
-    const [kind, source, advice] =
+    const [kind, source, message] =
       from === node
         ? (["caller", `a reply to its ${method}`, "every reply"] as const)
         : ([
@@ -50,9 +50,10 @@ export const newerTermIsAdopted = stallDetector(
             "a request, even if it refuses the request",
           ] as const);
     const goesOn = isLeader ? "goes on leading" : "later starts an election for";
-    const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}: a node must first take over the newer term of ${advice}`;
+    const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}`;
+    const advice = `A node must first take over the newer term of ${message}`;
     const clues = [{ kind, method, mentions: ["Term >", "Term <", "currentTerm"] }];
-    return { text, call, node, at: call.replyEvent, clues };
+    return { text, advice, call, node, at: call.replyEvent, clues };
   },
 );
 

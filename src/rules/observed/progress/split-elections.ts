@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import { callIn } from "../model/calls.ts";
-import { callerClue } from "../model/clues.ts";
+import { callerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { complaint, ofMessages } from "../model/needs.ts";
@@ -42,10 +42,20 @@ export const electionsAreApart: ObservedDetector = {
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       const areMostSplit = split > candidates.size / 2;
       if (split < leastSplit || !areMostSplit) return;
-      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes at the same time, and none got a majority: their election timeouts may be too similar`;
-      const clues = [callerClue(last, ["rand", "timeout"])];
+      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
+      const possibleCauses = [
+        maybe("their election timeouts are too similar", callerClue(last, ["rand", "timeout"])),
+      ];
       const at = last.requestEvent;
-      found({ about: "", text, call: last, at, certainty: "likely", node: last.from, clues });
+      found({
+        about: "",
+        text,
+        possibleCauses,
+        call: last,
+        at,
+        certainty: "likely",
+        node: last.from,
+      });
     };
   },
 };

@@ -1,4 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
+import type { PossibleCause } from "../../finding.ts";
+import { callerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
 import { ofMessages } from "../model/needs.ts";
@@ -110,6 +112,26 @@ export function awaitedIn(
     return !isReachable && sent < time && ended >= time;
   });
   return [...new Set(open.map(({ call }) => call.to))].toSorted((one, other) => one - other);
+}
+
+/** A call to a node that cannot answer, for which its sender may have waited all the time from `from` to `until`. */
+export function openCallOf(
+  node: NodeNumber,
+  from: Millis,
+  until: Millis,
+  { past }: ObservedCluster,
+): ObservedExchange | undefined {
+  return past.exchanges.findLast(({ call, isReachable, sent, ended = until }) => {
+    return call.from === node && !isReachable && sent <= from && ended >= until;
+  });
+}
+
+/** The cause that an open call leaves possible. */
+export function waitsForReply({ call }: ObservedExchange): PossibleCause {
+  return maybe(
+    `node ${call.from} waits for the reply of node ${call.to}, which the tester has cut off`,
+    callerClue(call, ["Wait(", "<-"]),
+  );
 }
 
 export function observedNodesText(nodes: readonly NodeNumber[]): string {

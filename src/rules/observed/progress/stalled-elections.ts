@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import { callerClue, handlerClue } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
@@ -11,13 +11,16 @@ import {
   type ExchangeOf,
   type ObservedExchange,
 } from "../model/recent-past.ts";
+import { heartbeatInterval } from "./heartbeats.ts";
 import {
   awaitedIn,
   callsByTerm,
   durationText,
   endOfTerm,
   observedNodesText,
+  openCallOf,
   stallDetector,
+  waitsForReply,
   type CallsInTerm,
 } from "./stall.ts";
 
@@ -48,16 +51,27 @@ export const majorityMakesLeader = stallDetector(
       cluster.services.lastStarts.some((start) => start.node === node && start.time >= calm.from);
     const blame = { call, node, at: call.replyEvent };
     if (isLeader) {
-      const text = `${has}, but sends no AppendEntries for ${durationText(idle)}: a new leader must send heartbeats at once`;
+      const text = `${has}, but sends no AppendEntries for ${durationText(idle)}`;
+      const advice = "A new leader must send heartbeats at once";
       const mentions = ["heartbeat", "leader"];
-      return { ...blame, text, clues: [callerClue(call, mentions)] };
+      return { ...blame, text, advice, clues: [callerClue(call, mentions)] };
     }
-    const text =
-      awaited.length > 0
-        ? `${has}, but does not lead: a majority has answered, but the candidate still waits for ${observedNodesText(awaited)}, which the tester has cut off. It must count each vote when it arrives`
-        : `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
-    const mentions = [...(awaited.length > 0 ? ["Wait(", "<-"] : []), "/2", "granted"];
-    return { ...blame, text, clues: [callerClue(call, mentions)] };
+    const text = `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
+    const counts = callerClue(call, ["/2", "granted"]);
+    if (awaited.length === 0) return { ...blame, text, clues: [counts] };
+    const possibleCauses = [
+      maybe(
+        `it still waits for ${observedNodesText(awaited)}, which the tester has cut off`,
+        callerClue(call, ["Wait(", "<-", "/2", "granted"]),
+      ),
+      maybe("it wants more votes than a majority", counts),
+    ];
+    return {
+      ...blame,
+      text,
+      possibleCauses,
+      advice: "A candidate must count each vote when it arrives",
+    };
   },
 );
 
@@ -72,8 +86,11 @@ function unusedWin(
   cluster: ObservedCluster,
 ) {
   const end = Math.min(endOfTerm(node, term, cluster), calm.until);
+  // Some candidates call themselves. Their own vote is counted anyway.
   const granted = exchanges
-    .filter(({ call, heard = end }) => call.reply?.isGranted === true && heard < end)
+    .filter(
+      ({ call, heard = end }) => call.to !== node && call.reply?.isGranted === true && heard < end,
+    )
     .toSorted((one, other) => (one.heard ?? 0) - (other.heard ?? 0));
   const voters = [...new Set(granted.map(({ call }) => call.to))];
   const last = granted.find(({ call }) => call.to === voters[majorityOf(cluster.members) - 2]);
@@ -112,9 +129,10 @@ export const votesAreAskedAtOnce = stallDetector(
     const [first] = blocked;
     if (first === undefined || mayBeChance(blocked.length, first.waited)) return undefined;
     const { call, left, waited } = first;
-    const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile: each call of ${call.method} needs a goroutine of its own`;
+    const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile`;
+    const advice = `Each call of ${call.method} needs a goroutine of its own`;
     const clues = [{ kind: "caller", method: call.method }] as const;
-    return { text, call, node: call.from, at: call.requestEvent, clues };
+    return { text, advice, call, node: call.from, at: call.requestEvent, clues };
   },
 );
 
@@ -132,22 +150,47 @@ export const refusalKeepsTimer = stallDetector(
       const terms = new Set(refused.map(({ call }) => call.request.term));
       const duration = (refused.at(-1)?.sent ?? 0) - (refused[0]?.sent ?? 0);
       const isLong = duration >= Math.max(patience, (calm.until - calm.from) / 3);
-      return terms.size >= leastRefusals && isLong ? [{ node, refused, duration }] : [];
+      if (terms.size < leastRefusals || !isLong) return [];
+      const from = refused[0]?.sent ?? 0;
+      const open = openCallOf(node, from, from + duration, cluster);
+      return [{ node, refused, duration, open }];
     });
-    const [first] = passive;
+    const first = passive.find(
+      ({ open }) => open === undefined || !hasSilencedLeader(open, cluster),
+    );
     const call = first?.refused[0]?.call;
     if (first === undefined || call === undefined) return undefined;
-    const { node, refused, duration } = first;
+    const { node, refused, duration, open } = first;
     const isAhead = refused.every((each) => hasNewerLog(each, cluster));
     const who = isAhead
       ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
-    const text = `${who}: it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}, and each of them seems to reset its election timer. Only a granted vote may do that`;
+    const text = `${who}, while it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}`;
     const mentions = ["reset", ...timer, "time.Now", "<-"];
-    const clues = [{ kind: "handler", method: call.method, mentions, isRefused: true }] as const;
-    return { text, call, node, at: call.replyEvent, clues };
+    const resets = { kind: "handler", method: call.method, mentions, isRefused: true } as const;
+    const possibleCauses = [
+      maybe(
+        "each request or its newer term resets the election timer, which only a granted vote may do",
+        resets,
+      ),
+      open === undefined ? maybe("its election timer does not run") : waitsForReply(open),
+    ];
+    return { text, possibleCauses, call, node, at: call.replyEvent };
   },
 );
+
+/** A leader that had stopped its heartbeats before it lost its term was stuck before any refusal. */
+function hasSilencedLeader(
+  { call: { from, request } }: ObservedExchange,
+  cluster: ObservedCluster,
+): boolean {
+  const last = exchangesOf(cluster.past.exchanges, "AppendEntries").findLast(({ call }) => {
+    return call.from === from && call.request.term === request.term;
+  });
+  if (last === undefined) return false;
+  const silence = endOfTerm(from, request.term, cluster) - last.sent;
+  return silence > 2 * (heartbeatInterval(cluster) ?? longestTick);
+}
 
 /** The longest series of votes that the node refused while nothing else could reset its election timer. */
 function longestRefusing(node: NodeNumber, calm: CalmPeriod): readonly ExchangeOf<"RequestVote">[] {
@@ -182,18 +225,34 @@ export const timeoutStartsElection = stallDetector(
     const isLong = silence >= Math.max(1.5 * patience, (calm.until - calm.from) / 3);
     if (!isLong) return undefined;
     const asked = exchangesOf(cluster.past.exchanges, "RequestVote").at(-1)?.call;
-    const clues = [
-      { kind: "caller", method: asked?.method ?? "RequestVote", mentions: timer },
-    ] as const;
+    const timeout = callerClue({ method: asked?.method ?? "RequestVote" }, timer);
     const long = durationText(silence);
+    /** A node that waits for a call does not look at its timer, however right the timer is. */
+    const whySilent = (nodes: readonly NodeNumber[]) => {
+      const open = nodes.map((node) => openCallOf(node, calm.until - silence, calm.until, cluster));
+      const [first] = open;
+      if (first === undefined || open.includes(undefined)) return { clues: [timeout] };
+      return {
+        possibleCauses: [waitsForReply(first), maybe("the timeout starts no election", timeout)],
+      };
+    };
     if (last?.call.request.kind === "RequestVote") {
       const { call } = last;
-      const text = `node ${call.from} asks for votes in term ${call.request.term}, and then no node sends anything for ${long}: a candidate that has not won must start a new election when its timeout passes again`;
-      return { text, call, node: call.from, at: call.requestEvent, clues };
+      const text = `node ${call.from} asks for votes in term ${call.request.term}, and then no node sends anything for ${long}`;
+      const advice =
+        "A candidate that has not won must start a new election when its timeout passes again";
+      return {
+        text,
+        advice,
+        call,
+        node: call.from,
+        at: call.requestEvent,
+        ...whySilent([call.from]),
+      };
     }
     const nodes = calm.nodes.filter((node) => node !== last?.call.from);
-    const text = `${observedNodesText(nodes)} ${nodes.length === 1 ? "hears" : "hear"} from no leader for ${long}, but no node starts an election: the election timeout never leads to a call of RequestVote`;
-    return { text, call: null, node: nodes[0] ?? 0, clues };
+    const text = `${observedNodesText(nodes)} ${nodes.length === 1 ? "hears" : "hear"} from no leader for ${long}, but no node starts an election`;
+    return { text, call: null, node: nodes[0] ?? 0, ...whySilent(nodes) };
   },
 );
 

@@ -1,8 +1,12 @@
 import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
+import type { PossibleCause } from "../../finding.ts";
+import type { Allegation } from "../model/allegation.ts";
 import { isHeartbeat } from "../model/calls.ts";
-import { handlerClue } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
+import { hasCommand } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { sentFieldText, sentValue } from "../model/quotes.ts";
 import {
   exchangesOf,
   patience,
@@ -39,7 +43,7 @@ export const startedEntryIsSent = stallDetector(
   ["noAgreement"],
   (calm, cluster) =>
     cluster.services.lastStarts
-      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm)))
+      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm, cluster)))
       .find(Boolean),
 );
 
@@ -47,6 +51,7 @@ function unsent(
   start: Start,
   follower: NodeNumber,
   calm: CalmPeriod,
+  cluster: ObservedCluster,
 ): ReturnType<StallExplanation> {
   const { node, term, index, command, time } = start;
   const sent = calm.exchanges.filter(({ call }) => {
@@ -64,12 +69,12 @@ function unsent(
   // The follower may have got the entry before the calm time.
   const mayHold = time < calm.from && (call.request.prevLogIndex ?? index) >= index;
   if (mayHold || duration < longestStep) return undefined;
-  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${whatIsSent(answered)}`;
-  const clues = [
-    { kind: "caller", method: call.method, mentions: ["Entries", "nextIndex"] },
-    { kind: "start", mentions: ["append"] },
-  ] as const;
-  return { text, call, node, at: call.requestEvent, clues };
+  const { text: instead, ...why } = whatIsSent(answered);
+  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${instead}`;
+  const sends = callerClue(call, ["Entries", "nextIndex"]);
+  const isAppended = hasCommand(cluster.logOf(node)?.entryAt(index), command);
+  const clues = isAppended ? [sends] : [sends, { kind: "start", mentions: ["append"] } as const];
+  return { text, ...why, call, node, at: call.requestEvent, clues };
 }
 
 function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boolean {
@@ -79,14 +84,22 @@ function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boo
 }
 
 /** What the follower has accepted in place of the entry. */
-function whatIsSent(appends: readonly Append[]): string {
-  const last = appends.at(-1)?.call.request;
-  if (last?.prevLogIndex === undefined) return "";
-  if (last.entries.length === 0) return `; its PrevLogIndex is ${last.prevLogIndex}`;
-  const first = appends.find(hasTakenEntries)?.call.request.prevLogIndex;
-  return first === last.prevLogIndex
-    ? `. PrevLogIndex stays at ${first}, although the follower accepts the entries after it: a success must raise nextIndex`
-    : `. PrevLogIndex only went from ${first} to ${last.prevLogIndex}: a request must carry all entries from nextIndex on`;
+function whatIsSent(appends: readonly Append[]): Allegation {
+  const last = appends.at(-1)?.call;
+  if (last?.request.prevLogIndex === undefined) return { text: "" };
+  if (isHeartbeat(last))
+    return { text: `; the last one has ${sentFieldText(last, "prevLogIndex")}` };
+  const first = appends.find(hasTakenEntries)?.call ?? last;
+  const [from, to] = [first, last].map((call) => sentValue(call, "prevLogIndex"));
+  return from === to
+    ? {
+        text: `; PrevLogIndex stays at ${from}, although the follower accepts the entries after it`,
+        advice: "A success must raise nextIndex",
+      }
+    : {
+        text: `; PrevLogIndex only went from ${from} to ${to}`,
+        advice: "A request should carry all entries from nextIndex on",
+      };
 }
 
 /** The leader has heard that a majority holds an entry of its own term, but its leaderCommit stays below. */
@@ -100,29 +113,70 @@ export const majorityCommits = stallDetector(
       .flatMap((leadership) => uncommittedIn(leadership, cluster) ?? [])
       .at(-1);
     if (stuck === undefined) return undefined;
-    const { node, index, holders, commit, duration, last } = stuck;
+    const { node, index, holders, duration, last } = stuck;
     const { call } = last;
     const { method } = call;
     const blame = { call, node, at: call.requestEvent };
-    const stays = `its LeaderCommit stays at ${commit} for ${durationText(duration)}`;
+    const stays = `its LeaderCommit stays at ${sentValue(call, "leaderCommit")} for ${durationText(duration)}`;
     if (cluster.services.of(node).lastApplied >= index) {
-      const text = `node ${node} has committed and applied entry ${index}, but ${stays}: each ${method} must carry the leader's commitIndex`;
-      return { ...blame, text, clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }] };
+      const text = `node ${node} has committed and applied entry ${index}, but ${stays}`;
+      const advice = `Each ${method} must carry the leader's commitIndex`;
+      return {
+        ...blame,
+        text,
+        advice,
+        clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }],
+      };
     }
-    const all = Array.from({ length: cluster.members }, (_, each) => each);
-    const others = all.filter((each) => !holders.includes(each));
-    const holds = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
-    const commits = { kind: "commit", mentions: ["/2", "matchIndex"] } as const;
-    if (others.length > 0 && hasOnlyCommittedWithAll(cluster, stuck)) {
-      const text = `a majority has answered, but the leader waits for ${observedNodesText(others)}: ${holds}. It must count itself, and commit as soon as a majority holds the entry`;
-      const waits = { kind: "caller", method, mentions: ["Wait(", "matchIndex"] } as const;
-      return { ...blame, text, clues: [commits, waits] };
-    }
-    const text = `${holds}: a successful reply must raise matchIndex, and a majority of matchIndex must raise commitIndex`;
-    const raises = { kind: "caller", method, mentions: ["matchIndex"] } as const;
-    return { ...blame, text, clues: [{ kind: "shape", shape: "majorityTest" }, commits, raises] };
+    const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
+    return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };
   },
 );
+
+function whyUncommitted(
+  stuck: NonNullable<ReturnType<typeof uncommittedIn>>,
+  cluster: ObservedCluster,
+): readonly PossibleCause[] {
+  const { index, holders, commit, last } = stuck;
+  const uncommitted = { variable: "commitIndex", index, isReached: false } as const;
+  const matched = (isReached: boolean) => [
+    uncommitted,
+    { variable: "matchIndex", index, isReached } as const,
+  ];
+  const commits = () => ({ kind: "commit", mentions: ["/2", "matchIndex"] }) as const;
+  const usual = [
+    {
+      ...maybe(
+        "a majority in matchIndex does not raise commitIndex",
+        { kind: "shape", shape: "majorityTest" },
+        commits(),
+      ),
+      premises: matched(true),
+    },
+    {
+      ...maybe("a success does not raise matchIndex", callerClue(last.call, ["matchIndex"])),
+      premises: matched(false),
+    },
+  ];
+  const all = Array.from({ length: cluster.members }, (_, each) => each);
+  const others = all.filter((each) => !holders.includes(each));
+  if (others.length === 0 || !hasOnlyCommittedWithAll(cluster, stuck)) return usual;
+  const withAll = [
+    {
+      ...maybe("it wants more than a majority, or does not count itself", commits()),
+      premises: [uncommitted],
+    },
+    {
+      ...maybe(
+        `it waits for the reply of ${observedNodesText(others)}`,
+        callerClue(last.call, ["Wait(", "matchIndex"]),
+      ),
+      premises: [uncommitted],
+    },
+  ];
+  // A leader that has never committed anything may fail to do so with all nodes, too.
+  return commit === 0 ? [...withAll, ...usual.slice(1)] : withAll;
+}
 
 function uncommittedIn(
   { node, term, exchanges }: CallsInTerm<"AppendEntries">,
@@ -190,14 +244,26 @@ export const committedIsApplied = stallDetector(
     const but = `but in ${durationText(calm.until - first.sent)} ${applied}`;
     const applies = { kind: "apply", mentions: ["lastApplied", "commitIndex"] } as const;
     if (call.from === node) {
-      const text = `node ${node} leads, and sends LeaderCommit ${index}, ${but}`;
+      const text = `node ${node} leads, and sends ${sentFieldText(call, "leaderCommit")}, ${but}`;
       return { text, call: null, node, at: call.requestEvent, clues: [applies] };
     }
     const areHeartbeats = committing.every((each) => isHeartbeat(each.call));
-    const advice = areHeartbeats ? ": a request without entries must raise commitIndex, too" : "";
-    const text = `node ${node} holds entry ${index}, and accepts ${call.method} with LeaderCommit ${call.request.leaderCommit}, ${but}${advice}`;
-    const handles = handlerClue(call, ["commitIndex", "LeaderCommit"]);
-    return { text, call, node, at: call.replyEvent, clues: [handles, applies] };
+    const text = `node ${node} holds entry ${index}, and accepts ${call.method} with ${sentFieldText(call, "leaderCommit")}, ${but}`;
+    const committed = (isReached: boolean) => [
+      { variable: "commitIndex", index, isReached } as const,
+    ];
+    const request = areHeartbeats ? "a request without entries" : "the request";
+    const possibleCauses = [
+      {
+        ...maybe(
+          `${request} does not raise its commitIndex`,
+          handlerClue(call, ["commitIndex", "LeaderCommit"]),
+        ),
+        premises: committed(false),
+      },
+      { ...maybe("it does not apply what it has committed", applies), premises: committed(true) },
+    ];
+    return { text, possibleCauses, call, node, at: call.replyEvent };
   },
 );
 

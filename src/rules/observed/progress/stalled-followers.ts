@@ -1,7 +1,10 @@
 import { counted } from "../../../cluster/index.ts";
 import type { LogIndex, Millis } from "../../../raft/index.ts";
+import type { Allegation } from "../model/allegation.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { sentFieldText, sentValue } from "../model/quotes.ts";
 import { patience, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
 import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
@@ -65,20 +68,32 @@ export const nextIndexFindsMatch = stallDetector(
     const refusesWhatMatches = late.every((index) => index <= (match ?? 0));
     if (hasNeverAccepted && refusesWhatMatches) {
       const why = whyItMatches(last.index, follower, cluster);
-      const text = `${refuses}, in the end with PrevLogIndex ${last.index}, although ${why}`;
-      const clues = [
-        { kind: "handler", method, mentions: ["PrevLogTerm", "PrevLogIndex"] },
-        { kind: "caller", method, mentions: ["PrevLogTerm"] },
-      ] as const;
-      return { ...blame, text, node: follower, clues };
+      const text = `${refuses}, in the end with ${sentFieldText(call, "prevLogIndex")}, although ${why}`;
+      const checks = handlerClue(call, ["PrevLogTerm", "PrevLogIndex"]);
+      const term = last.index === 0 ? 0 : cluster.logOf(leader)?.entryAt(last.index)?.term;
+      const { prevLogTerm = term } = call.request;
+      if (term !== undefined && prevLogTerm === term)
+        return { ...blame, text, node: follower, clues: [checks] };
+      const sends = callerClue(call, ["PrevLogTerm"]);
+      if (term !== undefined) {
+        const cause = `the leader sends ${sentFieldText(call, "prevLogTerm")}, but that entry is of term ${term}`;
+        return { ...blame, text, cause, node: leader, clues: [sends] };
+      }
+      const possibleCauses = [
+        maybe("it checks the previous entry wrongly", checks),
+        maybe("the leader sends a wrong PrevLogTerm", sends),
+      ];
+      return { ...blame, text, possibleCauses, node: follower };
     }
-    const goal = match === undefined || match >= lowest ? "" : `, and must reach ${match}`;
-    const text = `${refuses}: in ${durationText(duration)} PrevLogIndex ${courseOf(indexes, goal)}`;
-    const clues = [
-      { kind: "reply", method, mentions: ["nextIndex"] },
-      { kind: "handler", method, mentions: ["conflict", "XIndex", "PrevLogIndex"] },
-    ] as const;
-    return { ...blame, text, node: leader, clues };
+    // The sentence counts as the program does.
+    const shift = (sentValue(call, "prevLogIndex") ?? last.index) - last.index;
+    const goal = match === undefined || match >= lowest ? "" : `, and must reach ${match + shift}`;
+    const { text: course, ...why } = courseOf(
+      indexes.map((index) => index + shift),
+      method,
+    );
+    const text = `${refuses}, and in ${durationText(duration)} PrevLogIndex ${course}${goal}`;
+    return { ...blame, text, ...why, node: leader };
   },
 );
 
@@ -93,27 +108,43 @@ function whyItMatches(
 }
 
 /** How the prevLogIndex of the refused requests has moved, and what is wrong with that. */
-function courseOf(indexes: readonly LogIndex[], goal: string): string {
+function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
+  const replies = { kind: "reply", method, mentions: ["nextIndex"] } as const;
+  const tells = handlerClue({ method }, ["conflict", "XIndex", "PrevLogIndex"]);
+  const possibleCauses = [
+    maybe("the leader does not lower nextIndex after a refusal", replies),
+    maybe("the follower's reply names a wrong place to go on from", tells),
+  ];
   const [first = 0, last = 0] = [indexes[0], indexes.at(-1)];
   const steps = indexes.slice(1).map((index, at) => index - (indexes[at] ?? index));
   const late = indexes.slice(Math.floor(indexes.length / 2));
   if (late.every((index) => index === last)) {
     const course =
-      first === last ? `stays at ${last}` : `went from ${first} to ${last}, stays there`;
-    return `${course}${goal}. After a refusal, the leader must lower nextIndex`;
+      first === last ? `stays at ${last}` : `goes from ${first} to ${last} and stays there`;
+    return { text: course, possibleCauses };
   }
   const [ups, downs] = [steps.filter((step) => step > 0), steps.filter((step) => step < 0)];
   if (downs.length === 0) {
-    return `went up from ${first} to ${last}${goal}. A refusal must lower nextIndex, and only a success may raise it`;
+    return { text: `goes up from ${first} to ${last}`, possibleCauses };
   }
   // Goroutines send out of order, so a falling index may rise now and then.
   const risesOften = ups.length > downs.length / 3;
   const returnsToStart = last >= first || late.includes(first);
   if (risesOften || returnsToStart) {
-    return `goes back and forth between ${Math.max(...indexes)} and ${Math.min(...indexes)}${goal}. Something raises nextIndex again before the logs match`;
+    const text = `goes back and forth between ${Math.max(...indexes)} and ${Math.min(...indexes)}`;
+    return {
+      text,
+      advice: "Nothing may raise nextIndex again before the logs match",
+      clues: [replies, tells],
+    };
   }
   const step = Math.max(1, Math.round((first - last) / downs.length));
-  return `went from ${first} to ${last}${goal}. nextIndex goes back by only ${step} for each reply: the follower must tell the leader where the conflicting term begins, or where its log ends`;
+  return {
+    text: `goes from ${first} to ${last}, by about ${step} for each reply`,
+    advice:
+      "The follower must tell the leader where the conflicting term begins, or where its log ends, and the leader must go on from there",
+    clues: [replies, tells],
+  };
 }
 
 /** The last index at which two logs have the same term; undefined if we do not know them well enough. */
@@ -125,7 +156,8 @@ function lastMatch(
   const [rebuilt, theirRebuilt] = [cluster.logs.of(one), cluster.logs.of(other)];
   const sure = rebuilt.matchWith(theirRebuilt);
   const next = rebuilt.termAt(sure + 1);
-  if (next !== undefined && theirRebuilt.lacks(sure + 1, next)) return sure;
+  const differsNext = next !== undefined && theirRebuilt.lacks(sure + 1, next);
+  if (differsNext && cluster.audit.isSound) return sure;
   const [own, theirs] = [cluster.logOf(one), cluster.logOf(other)];
   if (!cluster.hasSaved || own === undefined || theirs === undefined) return undefined;
   for (let index = Math.min(own.lastIndex, theirs.lastIndex); index > 0; index--) {

@@ -1,5 +1,6 @@
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { sentFieldText } from "../model/quotes.ts";
 import { exchangesOf, patience, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn } from "./refusals.ts";
 import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
@@ -44,20 +45,22 @@ function repeated(
   const claim = exchangesOf(exchanges, "RequestVote").find(({ call: asked, sent }) => {
     const endsBeforeSnapshot = (asked.request.lastLogIndex ?? index) < index;
     return asked.from === follower && sent > since && endsBeforeSnapshot;
-  })?.call.request.lastLogIndex;
-  const isRefused = refusalsIn(later, cluster).some((refusal) => refusal.index === index);
+  })?.call;
+  const refused = refusalsIn(later, cluster).find((refusal) => refusal.index === index)?.call;
   const blame = { call, at: call.replyEvent };
-  if (isRefused || claim !== undefined) {
-    const sign = isRefused
-      ? `refuses PrevLogIndex ${index}`
-      : `says that its log ends with entry ${claim}`;
-    const text = `${again}, but still ${sign}: ${method} must make the log continue after entry ${index}, with the index and the term of the snapshot`;
+  const sign = refused
+    ? `refuses ${sentFieldText(refused, "prevLogIndex")}`
+    : claim && `asks for votes with ${sentFieldText(claim, "lastLogIndex")}`;
+  if (sign !== undefined) {
+    const text = `${again}, but still ${sign}`;
+    const advice = `${method} must make the log continue after entry ${index}, with the index and the term of the snapshot`;
     const clues = [{ kind: "handler", method, mentions: ["lastIncluded", "log"] }] as const;
-    return { ...blame, text, node: follower, clues };
+    return { ...blame, text, advice, node: follower, clues };
   }
-  const text = `${again}, but never the entries after it: after the reply, node ${from} must set nextIndex to ${index + 1}`;
+  const text = `${again}, but never the entries after it`;
+  const advice = `After the reply, node ${from} must go on with entry ${index + 1}`;
   const clues = [{ kind: "reply", method, mentions: ["nextIndex", "matchIndex"] }] as const;
-  return { ...blame, text, node: from, clues };
+  return { ...blame, text, advice, node: from, clues };
 }
 
 function neverSent(
@@ -86,7 +89,8 @@ function neverSent(
   const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= leastRepeats;
   const isSilent = last.sent - (appends.at(-1) ?? first).sent >= patience;
   if (!isAtStart && !isSilent) return undefined;
-  const text = `node ${follower} has applied only up to entry ${lastApplied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;
+  const applied = lastApplied === 0 ? "nothing" : `only up to entry ${lastApplied}`;
+  const text = `node ${follower} has applied ${applied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;
   const clues = [
     { kind: "caller", method, mentions: ["snapshot", "lastIncluded", "nextIndex"] },
   ] as const;

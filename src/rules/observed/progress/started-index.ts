@@ -1,6 +1,7 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber, TesterComplaint } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
@@ -101,12 +102,17 @@ function misplaced(
   const twin = all
     .flatMap((each) => (each === started ? [] : each.starts))
     .find((each) => each.node === node && each.term === term && each.index === index);
-  const why =
-    twin === undefined
-      ? ""
-      : `; it has returned the same index for ${twin.command}, so it must append the entry and read its index under one lock`;
-  const text = `${returns}, but the node ${holds(applied) ? "stores and applies" : "applies"} it as entry ${applied}${why}`;
-  return { ...blame, text, clues: [starts] };
+  const text = `${returns}, but the node ${holds(applied) ? "stores and applies" : "applies"} it as entry ${applied}`;
+  if (twin === undefined) return { ...blame, text, clues: [starts] };
+  return {
+    ...blame,
+    text: `${text}; Start has returned the same index for ${twin.command}`,
+    possibleCauses: [
+      maybe("it does not append the entry and read its index under one lock"),
+      maybe("it does not take the index from its log"),
+    ],
+    clues: [starts],
+  };
 }
 
 function distance({ index }: Start, applied = 0): number {
@@ -126,13 +132,19 @@ function unexpected(
   const returns = `Start on node ${node} returns index ${index} for the command ${command}, but the tester expects ${indexes.expected}`;
   const blame = { about: "", call: null, node, at, certainty: "likely" } as const;
   if (cluster.logOf(node)?.entryAt(indexes.expected)?.kind === "noOp") {
-    const text = `${returns}: an entry without a command has that index, and the tester does not allow such entries`;
+    const cause = "an entry without a command has that index";
+    const advice = "The tester does not allow such entries";
     const clues = [
       { kind: "shape", shape: "noOpAdded" },
       { kind: "caller", method: "RequestVote", mentions: ["noOp", "Command: nil", "append("] },
     ] as const;
-    return { ...blame, text, clues };
+    return { ...blame, text: returns, cause, advice, clues };
   }
   if (indexes.expected !== 1) return undefined;
-  return { ...blame, text: `${returns}: the first entry must have the index 1`, clues: [starts] };
+  return {
+    ...blame,
+    text: returns,
+    advice: "The first entry must have the index 1",
+    clues: [starts],
+  };
 }

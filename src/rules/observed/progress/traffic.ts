@@ -50,14 +50,21 @@ export const messagesAreFew: ObservedDetector = {
       const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
       if (most === undefined) return;
       const { call, count, heartbeats } = most;
-      const advice = adviceOnRate(most);
+      const rate = excessiveRateOf(most);
       // A leader that repeats what its followers have needs too many bytes at any rate of heartbeats.
-      const explainsBytes = advice !== "" && entries.needless <= entries.sent / 2;
+      const explainsBytes = rate !== undefined && entries.needless <= entries.sent / 2;
       if (complains(fact, "tooManyBytes") && !explainsBytes) return;
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
-      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}${advice}`;
-      const clues = [callerClue(call, ["Sleep", "heartbeat"])];
-      found({ about: "", text, call, certainty: "likely", node: call.from, clues });
+      const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}`;
+      const blame = { about: "", call, certainty: "likely", node: call.from } as const;
+      if (rate === undefined)
+        return found({ ...blame, text, clues: [{ kind: "caller", method: call.method }] });
+      found({
+        ...blame,
+        text: `${text}; each follower gets about ${rate} heartbeats a second`,
+        advice: "The lab allows ten, so the leader must wait longer between them",
+        clues: [callerClue(call, ["Sleep", "heartbeat"])],
+      });
     };
   },
 };
@@ -81,9 +88,8 @@ const leastHeartbeats = 100;
 /** Many solutions pass with two or three times the ten heartbeats a second that the lab allows. */
 const highestRate = 40;
 
-/** The end of the sentence; empty unless heartbeats come far too often. */
-function adviceOnRate({ receivers, from, until, heartbeats }: Traffic): string {
+/** The heartbeats a second to each follower; undefined unless they come far too often. */
+function excessiveRateOf({ receivers, from, until, heartbeats }: Traffic): number | undefined {
   const rate = Math.round((1000 * heartbeats) / receivers.size / Math.max(until - from, 1));
-  if (heartbeats < leastHeartbeats || rate <= highestRate) return "";
-  return `. Each follower gets about ${rate} heartbeats a second, but the lab allows ten: the leader must wait longer between them`;
+  return heartbeats < leastHeartbeats || rate <= highestRate ? undefined : rate;
 }

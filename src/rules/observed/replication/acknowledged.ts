@@ -1,10 +1,10 @@
 import { callIn, placedAppendIn } from "../model/calls.ts";
-import { mustSave, restartClues } from "../model/clues.ts";
+import { maybe, mustSave, restartClues } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact } from "../model/facts.ts";
-import { loggedEntryText } from "../model/log-mistakes.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { loggedEntryText } from "../model/quotes.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 
@@ -27,8 +27,17 @@ export const restartKeepsLog: ObservedDetector = {
           : { ...older, node: older.call.to, act: "it votes for a log without that entry" };
       if (loss === undefined || !votes.logs.of(loss.node).hasRestarted) return;
       const { node, call, held, act } = loss;
-      const text = `node ${node} had entry ${held.index}, but after its restart ${act}: it seems to have started without its log. ${mustSave}`;
-      found({ about: `${node}`, text, call, node, certainty: "likely", clues: restartClues });
+      const text = `node ${node} had entry ${held.index}, but after its restart ${act}`;
+      const possibleCauses = [maybe("it has started without its log", ...restartClues)];
+      found({
+        about: `${node}`,
+        text,
+        possibleCauses,
+        advice: mustSave,
+        call,
+        node,
+        certainty: "likely",
+      });
     };
   },
 };
@@ -69,15 +78,24 @@ export const voteRespectsAcknowledged: ObservedDetector = {
       const { from, to, method, request } = call;
       const log =
         theirs.index === 0 ? "is empty" : `goes no further than ${loggedEntryText(theirs)}`;
-      const facts = `node ${to} votes for ${from} in term ${request.term}, whose log ${log}, but it has acknowledged ${loggedEntryText(held)} itself`;
-      const mayBeCut = (acknowledged.shorter ?? Infinity) <= theirs.index;
-      const text = mayBeCut
-        ? `${facts}: either it does not compare the logs, or a late ${acknowledged.call.method} has made it remove entries that did not conflict`
-        : `${facts}: a voter must refuse a log that is older than its own`;
-      const handlers = mayBeCut ? [method, acknowledged.call.method] : [method];
-      const clues = handlers.map((each) => ({ kind: "handler", method: each }) as const);
+      const text = `node ${to} votes for node ${from} in term ${request.term}, although node ${from}'s log ${log} and node ${to} has acknowledged ${loggedEntryText(held)}`;
       const because = [acknowledged.call.replyEvent, call.requestEvent];
-      found({ about: `${to} ${request.term}`, text, call, because, node: to, clues });
+      const blame = { about: `${to} ${request.term}`, text, call, because, node: to };
+      const votesClue = { kind: "handler", method } as const;
+      const mayBeCut = (acknowledged.shorter ?? Infinity) <= theirs.index;
+      if (!mayBeCut) {
+        const advice = "A voter must refuse a log that is older than its own";
+        return found({ ...blame, advice, clues: [votesClue] });
+      }
+      const append = acknowledged.call.method;
+      const possibleCauses = [
+        maybe("it does not compare the logs", votesClue),
+        maybe(`a late ${append} has made it remove entries that did not conflict`, {
+          kind: "handler",
+          method: append,
+        }),
+      ];
+      found({ ...blame, possibleCauses });
     };
   },
 };

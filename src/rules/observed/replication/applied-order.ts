@@ -1,7 +1,9 @@
 import type { LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { Recent } from "../../checks/index.ts";
+import type { Allegation } from "../model/allegation.ts";
 import { callIn } from "../model/calls.ts";
+import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
 import { withoutMessages } from "../model/needs.ts";
@@ -19,8 +21,6 @@ interface SinceStart {
 }
 
 type Applied = Extract<ClusterFact, { readonly kind: "applied" }>;
-
-type Break = Pick<ObservedFinding, "text" | "clues">;
 
 /** We keep only so many breaks of the order. The tester ends the test at the first one that it minds. */
 const mostBreaks = 200;
@@ -104,44 +104,59 @@ function skipsCommand(
 }
 
 const applies = { kind: "apply", mentions: ["lastApplied"] } as const;
-const overtakes = [
-  { kind: "shape", shape: "goroutineForEntries" },
-  { kind: "apply", mentions: ["go rf.", "lastApplied", "CommandIndex"] },
-] as const;
-const everyEntry =
-  "one goroutine alone must send on applyCh, and it must send every entry from lastApplied + 1 to commitIndex";
+const overtakes = maybe("several goroutines send on applyCh", {
+  kind: "shape",
+  shape: "goroutineForEntries",
+});
+const skips = maybe("its loop does not send every entry from lastApplied + 1 to commitIndex", {
+  kind: "apply",
+  mentions: ["go rf.", "lastApplied", "CommandIndex"],
+});
 
 function breakOf(
   node: NodeNumber,
   index: LogIndex,
   sinceStart: SinceStart,
   cluster: ObservedCluster,
-): Break {
+): Allegation {
   const { lastApplied } = cluster.services.of(node);
   const { last, received } = sinceStart;
   const isSnapshotPending = received !== undefined && received.index > lastApplied;
   if (isSnapshotPending && index === received.index + 1) {
-    const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received: the snapshot must go to applyCh first, with SnapshotValid set`;
+    const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received`;
+    const advice = "The snapshot must go to applyCh first, with SnapshotValid set";
     const mentions = ["SnapshotValid", "lastApplied"];
-    return { text, clues: [{ kind: "handler", method: received.method, mentions }, applies] };
+    return {
+      text,
+      advice,
+      clues: [{ kind: "handler", method: received.method, mentions }, applies],
+    };
   }
   if (last === "nothing") return firstBreakOf(node, index, lastApplied, sinceStart);
   if (last === "snapshot") {
-    const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}: the snapshot must set lastApplied to ${lastApplied}, and no entry from before it may still be on the way to applyCh`;
+    const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}`;
     const method = received?.method ?? "InstallSnapshot";
     const handles = { kind: "handler", method, mentions: ["lastApplied"] } as const;
-    return { text, clues: [applies, handles] };
+    const stays = maybe("the snapshot does not set lastApplied to its index", handles);
+    // Only an entry that the snapshot holds can be from before it.
+    if (index > lastApplied) return { text, possibleCauses: [stays, skips] };
+    return {
+      text,
+      possibleCauses: [maybe("the entry was already on its way to applyCh", applies), stays],
+    };
   }
   const after = `node ${node} applies entry ${index} right after entry ${lastApplied}`;
   if (index <= lastApplied) {
-    const text = `${after}, so for the second time: lastApplied goes back, or two goroutines send on applyCh`;
-    return { text, clues: [applies] };
+    return {
+      text: after,
+      possibleCauses: [maybe("lastApplied goes back or stands still", applies), overtakes],
+    };
   }
-  const text =
-    cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp"
-      ? `${after}, and leaves out the empty entry ${lastApplied + 1}: the tester expects every index`
-      : `${after}, without entry ${lastApplied + 1}: ${everyEntry}`;
-  return { text, clues: overtakes };
+  if (cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp") {
+    const text = `${after}, and leaves out the empty entry ${lastApplied + 1}`;
+    return { text, advice: "The tester expects every index", clues: [applies] };
+  }
+  return { text: `${after}, without entry ${lastApplied + 1}`, possibleCauses: [overtakes, skips] };
 }
 
 /** `saved` is the last index of the snapshot with which the node has started. */
@@ -150,17 +165,30 @@ function firstBreakOf(
   index: LogIndex,
   saved: LogIndex,
   sinceStart: SinceStart,
-): Break {
+): Allegation {
   const hasLostSnapshot = sinceStart.oldSnapshot > saved;
   if (hasLostSnapshot && index > saved) {
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
-    const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}: the snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
-    return { text, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };
+    const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}`;
+    const advice = `The snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
+    return { text, advice, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };
   }
   if (saved > 0) {
-    const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first: after a restart, lastApplied and commitIndex must begin at ${saved}`;
-    return { text, clues: [{ kind: "restart", mentions: ["lastApplied", "lastIncluded"] }] };
+    const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first`;
+    const possibleCauses = [
+      maybe("lastApplied does not begin at the snapshot's index", {
+        kind: "restart",
+        mentions: ["lastApplied", "lastIncluded"],
+      }),
+      maybe("it has not read that index back"),
+    ];
+    return { text, possibleCauses, advice: `It must go on with entry ${saved + 1}` };
   }
-  const text = `node ${node} applies entry ${index} first, but must begin with entry 1: ${everyEntry}`;
-  return { text, clues: [...overtakes, { kind: "restart", mentions: ["lastApplied"] }] };
+  const text = `node ${node} applies entry ${index} first, but must begin with entry 1`;
+  const begins = maybe("lastApplied begins at another value", {
+    kind: "restart",
+    mentions: ["lastApplied"],
+  });
+  // No other goroutine can have overtaken an entry before the first one.
+  return { text, possibleCauses: [...(index > 1 ? [overtakes] : []), skips, begins] };
 }

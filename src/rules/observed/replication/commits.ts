@@ -1,8 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
-import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -10,6 +8,7 @@ import { ofHolders } from "../model/needs.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
+import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
 
 /** Figure 2: a leader sets commitIndex = N only if a majority of matchIndex[i] ≥ N. */
 export const observedQuorumHoldsCommitted: ObservedDetector = {
@@ -29,10 +28,9 @@ export const observedQuorumHoldsCommitted: ObservedDetector = {
       committed = index;
       const holders = 1 + held.reaching(index).filter((node) => node !== from).length;
       if (holders >= majorityOf(cluster.members)) return;
-      const text = `node ${from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: it advances matchIndex too far, or counts the majority wrongly`;
-      const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;
-      const clues = [commit, callerClue(call, ["matchIndex", "len("])];
-      found({ about: `${index}`, text, call, node: from, clues });
+      const text = earlyCommitText(call, index, holders, cluster.members);
+      const possibleCauses = [wrongCount(index), highMatchIndex(call, index)];
+      found({ about: `${index}`, text, possibleCauses, call, node: from });
     };
   },
 };
@@ -92,10 +90,11 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
       const term = (log && savedTermAt(log, index)) ?? sentTerms.get(`${request.term} ${index}`);
       const isOfEarlierTerm = term !== undefined && term < request.term;
       if (!isOfEarlierTerm || request.mayCommitMore === true) return;
-      const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}: it must first commit an entry of its own term`;
+      const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}`;
+      const advice = "A leader must first commit an entry of its own term";
       const clues = [{ kind: "commit", mentions: ["commitIndex", "term"] }] as const;
       const certainty = successes.showCounting(call, index, cluster.members) ? "proved" : "likely";
-      found({ about: `${from} ${request.term}`, text, call, certainty, node: from, clues });
+      found({ about: `${from} ${request.term}`, text, advice, call, certainty, node: from, clues });
     };
   },
 };

@@ -30,7 +30,7 @@ export const observedCommittedStays: ObservedDetector = {
     return (fact, found) => {
       const call = callIn(fact, "called", "AppendEntries");
       if (call === undefined) return;
-      const { from, method } = call;
+      const { from } = call;
       const { term, prevLogIndex = 0, entries, leaderCommit = 0 } = call.request;
       let sent = leaders.get(from);
       if (sent?.term !== term) leaders.set(from, (sent = { term, entries: new Map(), commit: 0 }));
@@ -42,8 +42,8 @@ export const observedCommittedStays: ObservedDetector = {
         if (!isLaterLeader || !replaces(entry, before.entry)) continue;
         const { leader, term: old, event } = before.commit;
         const text = `node ${leader} has said in term ${old} that entry ${index} of term ${before.entry.term} is committed, but node ${from} leads term ${term} and replaces it with an entry of term ${entry.term}`;
-        const clues = [{ kind: "commit" }, { kind: "handler", method }] as const;
-        found({ about: `${from} ${term}`, text, call, because: [event], node: from, clues });
+        // The mistake may be in the commit, in a vote, or in a node that has lost the entry.
+        found({ about: `${from} ${term}`, text, call, because: [event], node: from, clues: [] });
       }
       if (leaderCommit <= sent.commit) return;
       sent.commit = leaderCommit;

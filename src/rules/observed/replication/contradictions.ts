@@ -24,9 +24,7 @@ function audited(id: LogMistake["rule"]): ObservedDetector {
       if (!isFailedTest(fact)) return;
       const { mistake } = cluster.audit;
       if (mistake?.rule !== id) return;
-      const { node, text, call, clues, at } = mistake;
-      const because = [call?.requestEvent];
-      found({ about: "", text, call, node, clues, at, because, certainty: "likely" });
+      found({ ...mistake, about: "", because: [mistake.call?.requestEvent], certainty: "likely" });
     },
   };
 }

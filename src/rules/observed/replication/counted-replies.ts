@@ -1,14 +1,15 @@
 import { getOrInsert } from "../../../platform/index.ts";
-import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
+import type { Allegation } from "../model/allegation.ts";
 import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
-import { callerClue } from "../model/clues.ts";
+import { callerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { ofHolders } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { stretchIn } from "../model/rebuilt-logs.ts";
+import { earlyCommitText, highMatchIndex, wrongCount } from "./early-commit.ts";
 
 /** What a follower has told the leader of one term. */
 interface Answers {
@@ -85,27 +86,37 @@ function miscounted(
   const other = others.find(([, { refused }]) => refused >= index) ?? others[0];
   if (!isOfOwnTerm || !othersMakeMajority || other === undefined) return undefined;
   const [node, answers] = other;
-  const { reason, clues } = whatWasCounted(call, index, node, answers);
-  const text = `node ${call.from} says that entry ${index} is committed, but only ${counted(holders, "node")} of ${cluster.members} had it by then: ${reason}`;
+  const text = earlyCommitText(call, index, holders, cluster.members);
   const because = [answers.returned?.replyEvent];
-  return { about: `${call.from} ${term}`, text, call, node: call.from, clues, because };
+  const blame = { about: `${call.from} ${term}`, call, node: call.from, because };
+  const { text: reply, ...why } = whatWasCounted(call, index, node, answers);
+  return { ...blame, text: text + reply, ...why };
 }
 
-function whatWasCounted(call: Call, index: LogIndex, node: NodeNumber, answers: Answers) {
-  const commit = { kind: "commit", mentions: ["commitIndex", "matchIndex"] } as const;
+function whatWasCounted(
+  call: Call,
+  index: LogIndex,
+  node: NodeNumber,
+  answers: Answers,
+): Allegation {
+  const [high, count] = [highMatchIndex(call, index), wrongCount(index)];
   if (answers.refused >= index) {
-    const reason = `node ${node} has refused it, and a refusal must not raise matchIndex`;
-    return { reason, clues: [callerClue(call, ["Success"]), commit] };
+    const refusal = {
+      ...high,
+      ...maybe("a refusal raises matchIndex", callerClue(call, ["Success"])),
+    };
+    return { text: `; node ${node} has refused it`, possibleCauses: [refusal, count] };
   }
-  const success = `node ${node} has said success only up to entry ${answers.accepted}`;
-  const caller = callerClue(call, ["matchIndex"]);
+  const text =
+    answers.accepted === 0
+      ? ""
+      : `; node ${node} has said success only up to entry ${answers.accepted}`;
   // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
   if (answers.returned?.reply?.mayGrant !== undefined) {
-    const reason = `${success}, and a leader must wait until a majority has the entry`;
-    return { reason, clues: [commit, caller] };
+    const advice = "A leader must wait until a majority has the entry";
+    return { text, advice, clues: [...count.clues, ...high.clues] };
   }
-  const reason = `${success}, and matchIndex must not go beyond PrevLogIndex + len(Entries) of the request`;
-  return { reason, clues: [caller, commit] };
+  return { text, possibleCauses: [high, count] };
 }
 
 /** The last index that a request gives to its receiver; Infinity if that is not known. */

@@ -3,9 +3,10 @@ import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.t
 import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { hasCommand, loggedEntryText } from "../model/log-mistakes.ts";
+import { hasCommand } from "../model/log-mistakes.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { loggedEntryText, sentFieldText, sentPreviousText } from "../model/quotes.ts";
 import { endOf, type LogEnd } from "../model/rebuilt-log.ts";
 import { remembered } from "../model/remembered.ts";
 
@@ -81,15 +82,16 @@ function staleCommit(
   { logs }: ObservedCluster,
 ): ObservedFinding | undefined {
   const { from, to: node, method, request, reply } = call;
-  const { prevLogIndex, prevLogTerm, leaderCommit } = request;
+  const { prevLogIndex, prevLogTerm } = request;
   const end = endOf(request);
   const name = isHeartbeat(call) ? "a heartbeat" : method;
-  const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with LeaderCommit ${leaderCommit}`;
-  const finding = (text: string, mentions: readonly string[]): ObservedFinding => {
+  const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with ${sentFieldText(call, "leaderCommit")}`;
+  const finding = (advice: string, mentions: readonly string[]): ObservedFinding => {
     const [at, because] = [call.replyEvent, [call.requestEvent]];
     return {
       about: `${node}`,
-      text,
+      text: applies,
+      advice,
       call,
       node,
       clues: [handlerClue(call, mentions)],
@@ -98,19 +100,19 @@ function staleCommit(
     };
   };
   if (reply?.isGranted === false) {
-    const text = `${applies}: it has refused this request, so it must not change its commitIndex`;
-    return finding(text, ["commitIndex", "LeaderCommit"]);
+    const advice = "It has refused this request, so it must not change its commitIndex";
+    return finding(advice, ["commitIndex", "LeaderCommit"]);
   }
   const lacksPrevious = prevLogTerm !== undefined && logs.of(node).lacks(prevLogIndex, prevLogTerm);
   if (lacksPrevious) {
-    const text = `${applies}: its log does not match PrevLogIndex ${prevLogIndex} and PrevLogTerm ${prevLogTerm}, so it must refuse this request and keep its commitIndex`;
-    if (!isHeartbeat(call)) return finding(text, ["PrevLogTerm"]);
-    const { clues = [], ...rest } = finding(text, ["LeaderCommit", "commitIndex"]);
+    const advice = `Its log does not match ${sentPreviousText(call)}, so it must refuse this request and keep its commitIndex`;
+    if (!isHeartbeat(call)) return finding(advice, ["PrevLogTerm"]);
+    const { clues = [], ...rest } = finding(advice, ["LeaderCommit", "commitIndex"]);
     return { ...rest, clues: [{ kind: "shape", shape: "heartbeatBeforeCheck" }, ...clues] };
   }
   if (end >= index) return undefined;
-  const text = `${applies}: the request shows a match only up to entry ${end}, so commitIndex must not go beyond this last new entry`;
-  return finding(text, ["commitIndex", "LeaderCommit", "min("]);
+  const advice = `The request shows a match only up to entry ${end}, so commitIndex must not go beyond this last new entry`;
+  return finding(advice, ["commitIndex", "LeaderCommit", "min("]);
 }
 
 function carries({ request }: PlacedAppend, index: LogIndex): boolean {

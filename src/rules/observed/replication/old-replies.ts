@@ -2,11 +2,13 @@ import { getOrInsert } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type LogIndex, type Millis, type Term } from "../../../raft/index.ts";
 import { isHeartbeat, isPlacedAppend, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { Panic } from "../model/program-faults.ts";
+import { sentValue } from "../model/quotes.ts";
 import { endOf } from "../model/rebuilt-log.ts";
 import { faultsIn } from "../model/test-end.ts";
 
@@ -195,7 +197,7 @@ function movedByOld(
   return blamed(
     success,
     term,
-    `its nextIndex for this node jumps from ${before + 1} to ${index + 1}`,
+    `its PrevLogIndex for this node jumps from ${sentValue(lastRequest, "prevLogIndex")} to ${sentValue(call, "prevLogIndex")}`,
   );
 }
 
@@ -236,7 +238,7 @@ function committedByOld(
   // An entry of an earlier term may have been committed before this leader was elected.
   const isOfOwnTerm = cluster.logs.of(from).termAt(index) === request.term;
   if (!cluster.audit.isSound || !isOfOwnTerm) return undefined;
-  const harm = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} had by then`;
+  const harm = `it commits entry ${index}, which only ${counted(holders, "node")} of ${cluster.members} ${holders === 1 ? "is" : "are"} known to hold`;
   return blamed(old, request.term, harm);
 }
 
@@ -265,15 +267,18 @@ function explainsPanic(
 }
 
 function panickedByOld({ old, last, term }: SuccessBeyondLog): ObservedFinding {
-  const harm = `that reply confirms entry ${old.index}, but its log now ends with entry ${last}, and it panics`;
-  return { ...blamed(old, term, harm), certainty: "likely" };
+  const harm = `it panics; that reply confirms entry ${old.index}, but its log is known to reach only entry ${last}`;
+  const { cause = "", ...finding } = blamed(old, term, harm);
+  return { ...finding, possibleCauses: [maybe(cause)], certainty: "likely" };
 }
 
 function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedFinding {
   const { from, to, method, request, requestEvent, replyEvent } = call;
   return {
     about: `${from} ${term}`,
-    text: `node ${from} leads term ${term}, but acts on a late reply of node ${to} to its ${method} of term ${request.term}: ${harm}. After each call, it must check that currentTerm is still the term of the request`,
+    text: `node ${from} leads term ${term} and gets the reply of node ${to} to its ${method} of term ${request.term}, and then ${harm}`,
+    cause: "it acts on a late reply",
+    advice: "After each call, it must check that currentTerm is still the term of the request",
     call,
     because: [requestEvent, replyEvent],
     node: from,

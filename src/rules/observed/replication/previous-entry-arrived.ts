@@ -40,10 +40,20 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (nodes === undefined) return;
       const hasGotEntry = (nodes & (1 << to)) !== 0;
       if (hasGotEntry || unknown.has(to)) return;
-      const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry: it must check prevLogIndex and prevLogTerm, and refuse`;
+      const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry`;
+      const advice = "It must check prevLogIndex and prevLogTerm, and refuse";
       const clues = [handlerClue(call, ["PrevLogTerm", "PrevLogIndex"])];
       const because = [call.requestEvent];
-      found({ about: `${to} ${term}`, text, call, because, node: to, certainty: "likely", clues });
+      found({
+        about: `${to} ${term}`,
+        text,
+        advice,
+        call,
+        because,
+        node: to,
+        certainty: "likely",
+        clues,
+      });
     };
   },
 };

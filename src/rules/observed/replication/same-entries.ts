@@ -1,6 +1,6 @@
 import type { Entry } from "../../../raft/index.ts";
 import { placedAppendIn } from "../model/calls.ts";
-import { callerClue, handlerClue } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { isSameCommand } from "../model/log-mistakes.ts";
@@ -36,12 +36,29 @@ export const observedLogMatching: ObservedDetector = {
             ...(call.requestEvent && { requestEvent: call.requestEvent }),
           });
         } else if (!isSameCommand(before.entry, entry)) {
-          const text = `entry ${index} of term ${entry.term} is ${commandOf(before.entry)} on node ${before.from}, but ${commandOf(entry)} on node ${call.from}`;
-          const clues = [
-            callerClue(call, ["PrevLogIndex", "Entries"]),
-            handlerClue(call, ["append(", "Entries"]),
+          const isSameNode = before.from === call.from;
+          const text = `node ${before.from} has sent ${commandOf(before.entry)} as entry ${index} of term ${entry.term}, but ${isSameNode ? "now it" : `node ${call.from}`} sends ${commandOf(entry)} as the same entry`;
+          const possibleCauses = [
+            maybe(
+              "a request puts entries at the wrong index",
+              callerClue(call, ["PrevLogIndex", "Entries"]),
+            ),
+            isSameNode
+              ? maybe("its log has changed")
+              : maybe(
+                  "a follower stores them at the wrong index",
+                  handlerClue(call, ["append(", "Entries"]),
+                ),
+            ...(isSameNode ? [] : [maybe("that term had two leaders")]),
           ];
-          found({ about, text, call, because: [before.requestEvent], node: call.from, clues });
+          found({
+            about,
+            text,
+            possibleCauses,
+            call,
+            because: [before.requestEvent],
+            node: call.from,
+          });
         }
       }
     };
@@ -68,5 +85,5 @@ export const observedStateMachineSafety: ObservedDetector = {
 };
 
 function commandOf(entry: Entry): string {
-  return entry.kind === "command" ? entry.command : "empty";
+  return entry.kind === "command" ? entry.command : "no command";
 }

@@ -1,7 +1,10 @@
+import { getOrInsert } from "../../../platform/index.ts";
+import type { Entry, LogIndex } from "../../../raft/index.ts";
 import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
-import { handlerClue } from "../model/clues.ts";
-import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, ClusterFact, PlacedLog } from "../model/facts.ts";
+import { handlerClue, maybe } from "../model/clues.ts";
+import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
+import type { Call, ClusterFact, NodeNumber, PlacedLog } from "../model/facts.ts";
+import { hasCommand } from "../model/log-mistakes.ts";
 import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
@@ -37,27 +40,111 @@ function inHandler(call: Call, mentions: readonly string[]) {
   };
 }
 
+/** A node has said success to an entry, and its saved log still has another one at that index. */
+interface Conflict {
+  readonly call: PlacedAppend;
+  readonly index: LogIndex;
+  readonly old: Entry;
+  readonly taken: Entry;
+}
+
+/** What the node had in memory after its reply: the old entry, the new one, or we never learn which. */
+type SettledConflict = Conflict & { readonly memory: "old" | "taken" | "unknown" };
+
+/**
+ * The saved log is not the log in memory: the node may have replaced the entry, and only not saved that. Even a
+ * save during the handler may come before the change. So we wait for what the node saves or applies next.
+ */
+class SavedConflicts {
+  readonly #cluster: ObservedCluster;
+  readonly #open = new Map<NodeNumber, Conflict>();
+  /** A node may apply entries before its reply is sent. These are the commands since its last request. */
+  readonly #applied = new Map<NodeNumber, Map<LogIndex, string>>();
+
+  constructor(cluster: ObservedCluster) {
+    this.#cluster = cluster;
+  }
+
+  /** Gets every fact, and answers the conflicts that it settles. */
+  take(fact: ClusterFact): readonly SettledConflict[] {
+    if (fact.kind === "arrived") this.#applied.delete(fact.call.to);
+    if (fact.kind === "applied") {
+      getOrInsert(this.#applied, fact.node, () => new Map()).set(fact.index, fact.command);
+    }
+    const accepted = acceptedAppendIn(fact, this.#cluster);
+    const conflict = accepted && conflictIn(accepted);
+    if (conflict !== undefined && !this.#open.has(conflict.call.to))
+      this.#open.set(conflict.call.to, conflict);
+    if (this.#open.size === 0) return [];
+    return [...this.#open].flatMap(([node, open]) => {
+      const memory = this.#memoryShownBy(fact, open);
+      if (memory === undefined) return [];
+      this.#open.delete(node);
+      return [{ ...open, memory }];
+    });
+  }
+
+  #memoryShownBy(
+    fact: ClusterFact,
+    { call, index, old, taken }: Conflict,
+  ): SettledConflict["memory"] | undefined {
+    const node = call.to;
+    const command = this.#applied.get(node)?.get(index);
+    if (command !== undefined && hasCommand(old, command) !== hasCommand(taken, command)) {
+      return hasCommand(old, command) ? "old" : "taken";
+    }
+    if (fact.kind === "saved" && fact.node === node && fact.state.placed !== undefined) {
+      const term = savedTermAt(fact.state.placed, index);
+      if (term === old.term) return "old";
+      return term === taken.term ? "taken" : "unknown";
+    }
+    // A later leader may rightly bring the old entry back.
+    const later = placedAppendIn(fact, "arrived");
+    const mayBringOldBack =
+      later?.to === node &&
+      later.request.entries[index - later.request.prevLogIndex - 1]?.term === old.term;
+    const isLost = fact.kind === "testEnded" || (fact.kind === "crashed" && fact.node === node);
+    return mayBringOldBack || isLost ? "unknown" : undefined;
+  }
+}
+
+function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined {
+  const { prevLogIndex, entries } = call.request;
+  const placeIn = (log: PlacedLog): number =>
+    entries.findIndex(({ term }, at) => (savedTermAt(log, prevLogIndex + 1 + at) ?? term) !== term);
+  // Other handlers may have saved the log meanwhile, so one log without the conflict is enough.
+  if (!logs.every((log) => log !== undefined && placeIn(log) !== -1)) return undefined;
+  const place = placeIn(last);
+  const index = prevLogIndex + 1 + place;
+  const [old, taken] = [last.entries[index - last.start - 1], entries[place]];
+  return old && taken && { call, index, old, taken };
+}
+
+function conflictFinding({ call, index, old, taken, memory }: SettledConflict): ObservedFinding {
+  const took = `node ${call.to} says that it took entry ${index} of term ${taken.term} from node ${call.from}`;
+  const place = { about: `${call.to} ${index}`, at: call.replyEvent };
+  const removes = ["[:", "Entries", "Term"];
+  if (memory === "old") {
+    const text = `${took}, but it has kept an entry of term ${old.term} there`;
+    return { ...place, text, ...inHandler(call, removes) };
+  }
+  const text = `${took}, but its saved log still has an entry of term ${old.term} there`;
+  const unsaved = "it has replaced the entry, but has not saved its log before the reply";
+  const blame = { ...place, text, ...inHandler(call, ["append(", "Entries"]) };
+  if (memory === "taken") return { ...blame, cause: unsaved };
+  const kept = maybe("it has kept the old entry", handlerClue(call, removes));
+  return { ...blame, possibleCauses: [maybe(unsaved), kept] };
+}
+
 /** Figure 2: if an existing entry conflicts with a new one, delete it and all that follow it. */
 export const conflictIsRemoved: ObservedDetector = {
   id: "conflict-is-removed",
   needs: ofSavedLogs,
   watch(cluster) {
+    const conflicts = new SavedConflicts(cluster);
     return (fact, found) => {
-      const accepted = acceptedAppendIn(fact, cluster);
-      if (accepted === undefined) return;
-      const { call, logs, last } = accepted;
-      const { from, to, request } = call;
-      const first = request.prevLogIndex + 1;
-      const conflictIn = (log: PlacedLog): number =>
-        request.entries.findIndex(
-          ({ term }, at) => (savedTermAt(log, first + at) ?? term) !== term,
-        );
-      // Other handlers may have saved the log meanwhile, so one log without the conflict is enough.
-      const conflictsThroughout = logs.every((log) => log !== undefined && conflictIn(log) !== -1);
-      if (!conflictsThroughout) return;
-      const at = conflictIn(last);
-      const text = `node ${to} says that it took entry ${first + at} of term ${request.entries[at]?.term} from node ${from}, but it has kept an entry of term ${savedTermAt(last, first + at)} there`;
-      found({ about: `${to} ${first + at}`, text, ...inHandler(call, ["[:", "Entries", "Term"]) });
+      for (const each of conflicts.take(fact))
+        if (each.memory === "old") found(conflictFinding(each));
     };
   },
 };
@@ -67,7 +154,10 @@ export const entriesAreSaved: ObservedDetector = {
   id: "entries-are-saved",
   needs: ofSavedLogs,
   watch(cluster) {
+    const conflicts = new SavedConflicts(cluster);
     return (fact, found) => {
+      for (const each of conflicts.take(fact))
+        if (each.memory !== "old") found(conflictFinding(each));
       const accepted = acceptedAppendIn(fact, cluster);
       if (accepted === undefined || isHeartbeat(accepted.call)) return;
       const { call, logs, last } = accepted;
@@ -75,8 +165,10 @@ export const entriesAreSaved: ObservedDetector = {
       const index = endOf(request);
       const isShortThroughout = logs.every((log) => log !== undefined && lastIndexOf(log) < index);
       if (!isShortThroughout) return;
-      const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only up to entry ${lastIndexOf(last)}: a crash now would lose it`;
-      found({ about: `${to} ${index}`, text, ...inHandler(call, ["append(", "Entries"]) });
+      const saved = lastIndexOf(last) === 0 ? "an empty log" : `up to entry ${lastIndexOf(last)}`;
+      const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only ${saved}`;
+      const advice = "A follower must store and save the entries before it says success";
+      found({ about: `${to} ${index}`, text, advice, ...inHandler(call, ["append(", "Entries"]) });
     };
   },
 };

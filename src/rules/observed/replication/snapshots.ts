@@ -1,10 +1,12 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import { Recent } from "../../checks/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
+import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { sentFieldText } from "../model/quotes.ts";
 import { exchangesOf, patience } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
 import { complains, isFailedTest } from "../model/test-end.ts";
@@ -29,9 +31,10 @@ export const saveKeepsSnapshot: ObservedDetector = {
         const index = services.savedIndexOf(node);
         if (snapshot.size > 0) erased.delete(node);
         else if (index > 0) {
-          const text = `node ${node} saves its state with an empty snapshot, which erases its saved snapshot up to entry ${index}: every save must pass the current snapshot`;
+          const text = `node ${node} saves its state with an empty snapshot, which erases its saved snapshot up to entry ${index}`;
+          const advice = "Every save must pass the current snapshot";
           const clues = [{ kind: "save", mentions: [".Save", "nil"] }] as const;
-          erased.set(node, { about: "", text, call: null, node, at, clues });
+          erased.set(node, { about: "", text, advice, call: null, node, at, clues });
         }
       }
       if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
@@ -87,21 +90,23 @@ function mismatch(
   const blame = { about: "", call, because: [requestEvent] };
   const wasSentWrong = request.size === snapshot?.size && request.size !== rightSize;
   if (wasSentWrong) {
-    const text = `node ${from} sends ${method} with LastIncludedIndex ${index}, but with ${data}, and node ${node} applies it: the index and the data must be of the same snapshot, also after a restart`;
+    const text = `node ${from} sends ${method} with ${sentFieldText(call, "lastIncludedIndex")}, but with ${data}, and node ${node} applies it`;
+    const advice = "The index and the data must be of the same snapshot, also after a restart";
     const clues = [
       { kind: "caller", method, mentions: ["Data", "Snapshot"] },
       { kind: "restart", mentions: ["ReadSnapshot"] },
     ] as const;
-    return { ...blame, text, node: from, clues };
+    return { ...blame, text, advice, node: from, clues };
   }
   const isOwn = own !== undefined && own <= cluster.services.of(node).snapshotIndex;
   const applied = isOwn ? `its own snapshot, which ends with entry ${own}` : data;
-  const text = `node ${node} receives the snapshot up to entry ${index} from node ${from}, but under this index it applies ${applied}: it must apply the data of the request`;
+  const text = `node ${node} receives the snapshot up to entry ${index} from node ${from}, but under this index it applies ${applied}`;
+  const advice = "It must apply the data of the request";
   const clues = [
     { kind: "handler", method, mentions: ["Snapshot:", "Data", "snapshot"] },
     { kind: "apply", mentions: ["Snapshot:"] },
   ] as const;
-  return { ...blame, text, node, clues };
+  return { ...blame, text, advice, node, clues };
 }
 
 /** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */
@@ -177,14 +182,20 @@ function setback(
   lastApplied: LogIndex,
 ): ObservedFinding {
   const { to: node, from, method, requestEvent } = call;
-  const back = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
-  const text = isOld
-    ? `${back}: ${method} must ignore a snapshot that is not newer than commitIndex`
-    : `${back}: later entries have overtaken the snapshot on the way to applyCh, so one goroutine must send both`;
+  const text = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
   const handles = { kind: "handler", method, mentions: ["LastIncludedIndex"] } as const;
   const applies = { kind: "apply", mentions: ["SnapshotValid"] } as const;
-  const clues = isOld ? [handles] : [applies, handles];
-  return { about: `${node}`, text, call, node, because: [requestEvent], clues };
+  const blame = { about: `${node}`, text, call, node, because: [requestEvent] };
+  if (isOld) {
+    const advice = `${method} must ignore a snapshot that is not newer than commitIndex`;
+    return { ...blame, advice, clues: [handles] };
+  }
+  // The node had not applied the index when the request arrived, but it may have committed it.
+  const possibleCauses = [
+    maybe("later entries have overtaken the snapshot on the way to applyCh", applies),
+    maybe(`${method} takes a snapshot that is not newer than commitIndex`, handles),
+  ];
+  return { ...blame, possibleCauses };
 }
 
 /** If the tester complains that the saved state is too large, names a node that keeps replaced entries. */
@@ -208,9 +219,10 @@ export const snapshotTrimsLog: ObservedDetector = {
         const log = cluster.savedBy(node)?.placed;
         const keepsReplacedEntries = log !== undefined && log.start + 1 < before;
         if (index === undefined || !keepsReplacedEntries) continue;
-        const text = `node ${node} was told to take a snapshot up to entry ${index}, but its saved log still begins with entry ${log.start + 1}: Snapshot must keep only the entries after the index, and save the log`;
+        const text = `node ${node} was told to take a snapshot up to entry ${index}, but its saved log still begins with entry ${log.start + 1}`;
+        const advice = "Snapshot must keep only the entries after the index, and save the log";
         const clues = [{ kind: "snapshot", mentions: [":]", "[:", "log"] }] as const;
-        found({ about: "", text, call: null, node, clues, certainty: "likely" });
+        found({ about: "", text, advice, call: null, node, clues, certainty: "likely" });
       }
     };
   },

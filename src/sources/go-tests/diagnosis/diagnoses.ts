@@ -74,7 +74,8 @@ export class Diagnoses {
   }
 
   /** Keeps a finding for the diagnosis of its test. Returns it with its places in the student's source. */
-  note(found: Finding): Finding {
+  note(reported: Finding): Finding {
+    const found = this.#variables.narrowed(reported);
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
     const placed = { ...found, places: sourcePlacesOf(found, this.#code, this.#withService) };
     const isOpen = test !== undefined && !isExplained(found, test);
@@ -83,7 +84,7 @@ export class Diagnoses {
       : undefined;
     const finding = mistake ? withMistake(placed, mistake) : placed;
     test?.findings.push(finding);
-    const quote = this.#variables.about(found);
+    const quote = this.#variables.about(reported);
     if (quote !== undefined) test?.quotes.set(finding, quote);
     return finding;
   }

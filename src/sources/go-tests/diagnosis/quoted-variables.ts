@@ -1,6 +1,6 @@
-import type { NodeId } from "../../../raft/index.ts";
-import type { Finding } from "../../../rules/index.ts";
-import type { NodeNumber } from "../../../rules/observed/index.ts";
+import { majorityOf, type NodeId } from "../../../raft/index.ts";
+import type { Finding, Premise } from "../../../rules/index.ts";
+import { withoutExcludedCauses, type NodeNumber } from "../../../rules/observed/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
@@ -21,9 +21,11 @@ interface State {
   /** The event after which the node had these variables. */
   readonly seq: number;
   readonly variables: Variables;
+  /** What we add to the program's indexes; undefined unless we are sure. */
+  readonly indexShift: number | undefined;
 }
 
-/** Follows the variables of the nodes, and quotes those that a diagnosis is about. It judges nothing. */
+/** Follows the variables of the nodes, and quotes those that a diagnosis is about. It makes no finding. */
 export class QuotedVariables {
   /** The newest state comes last. */
   readonly #states = new Map<NodeId, State[]>();
@@ -35,7 +37,8 @@ export class QuotedVariables {
     const states = this.#states.get(node) ?? [];
     const before = states.at(-1)?.variables ?? none;
     const variables = kind === "variablesChanged" ? variablesAfter(before, event.changes) : none;
-    states.push({ seq, variables });
+    const indexShift = kind === "variablesChanged" ? event.indexShift : undefined;
+    states.push({ seq, variables, indexShift });
     this.#states.set(node, states.length > 2 * keptStates ? states.slice(-keptStates) : states);
   }
 
@@ -47,6 +50,31 @@ export class QuotedVariables {
     const meant = quotable.filter((name) => text.includes(name) || mentions.includes(name));
     const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
+  }
+
+  /** A diagnosis must not suggest a cause that the variables beside it exclude. */
+  narrowed(finding: Finding): Finding {
+    const { node, at } = finding;
+    if (node === undefined || at.kind !== "sent") return finding;
+    return withoutExcludedCauses(finding, (premise) => {
+      return this.#hasReached(node, at.message.term, premise) === !premise.isReached;
+    });
+  }
+
+  /** Undefined if the variables do not tell. */
+  #hasReached(node: NodeNumber, term: number, { variable, index }: Premise): boolean | undefined {
+    const states = this.#states.get(idOf(node)) ?? [];
+    const shift = states.at(-1)?.indexShift;
+    const values = states
+      .map(({ variables }) => recogniseVariables(variables))
+      .filter(({ currentTerm }) => currentTerm?.value === term)
+      .flatMap((known) => {
+        return (
+          (variable === "matchIndex" ? majorityMatchIn(known, node) : known[variable]?.value) ?? []
+        );
+      });
+    if (shift === undefined || values.length === 0) return undefined;
+    return values.some((value) => value + shift >= index);
   }
 
   /** A sentence about each leader after this number of events. */
@@ -65,6 +93,16 @@ export class QuotedVariables {
 }
 
 const none: Variables = new Map();
+
+/** The highest index that a majority holds by the leader's matchIndex. The leader itself holds every entry. */
+function majorityMatchIn(
+  { role, matchIndex }: RecognisedVariables,
+  leader: NodeNumber,
+): number | undefined {
+  if (role?.value !== "leader" || matchIndex === undefined) return undefined;
+  const followers = matchIndex.value.filter((_, node) => node !== leader);
+  return followers.toSorted((one, other) => other - one)[majorityOf(matchIndex.value.length) - 2];
+}
 
 /** The other end of the message, if the event sends one from the node or to it. */
 function peerOf(id: NodeId, event: TraceEvent): NodeNumber | undefined {

@@ -90,15 +90,19 @@ export class Requests {
       this.#empty.lastLogIndex ??= value;
     }
     const empty = this.#empty.lastLogIndex;
+    const sent = { lastLogIndex: value, lastLogTerm: named };
     if (value === undefined || (value === empty && !lastLogTerm)) {
       const request = { kind, term, lastLogIndex: value === undefined ? value : 0, lastLogTerm };
-      return { request, shown: request };
+      return { request: { ...request, sent }, shown: request };
     }
     const guess = Math.max(value - (empty ?? 0 - this.shift), 0);
     // A higher index can only excuse the voter.
     const most = empty === undefined ? guess + 1 : Math.max(guess, value + this.shift);
     const shown = { kind, term, lastLogIndex: guess, lastLogTerm };
-    return { request: { ...shown, lastLogIndex: most > indexLimit ? undefined : most }, shown };
+    return {
+      request: { ...shown, lastLogIndex: most > indexLimit ? undefined : most, sent },
+      shown,
+    };
   }
 
   #append(from: NodeNumber, name: string, term: Term, fields: MessageFields): ReadRequest {
@@ -109,6 +113,11 @@ export class Requests {
     let value = numbers.get(isNamedLast ? "lastLogIndex" : "prevLogIndex");
     const named =
       numbers.get("prevLogTerm") ?? (isNamedLast ? numbers.get("lastLogTerm") : undefined);
+    const sent = {
+      prevLogIndex: value,
+      prevLogTerm: named,
+      leaderCommit: numbers.get("leaderCommit"),
+    };
     let carried = (fields.entries ?? []).map((each) => this.#forms.read(each, term));
     const entryTerm = numbers.get("entryTerm");
     if (entryTerm !== undefined)
@@ -144,6 +153,7 @@ export class Requests {
         prevLogIndex: this.#isLost ? undefined : index,
         leaderCommit: !this.#isLost && this.#sent.isOfThisRun(least) ? least : undefined,
         mayCommitMore: !isExact,
+        sent,
       },
       shown: { ...common, prevLogIndex: index, leaderCommit: Math.min(guess, indexLimit) },
     };

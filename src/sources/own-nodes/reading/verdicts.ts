@@ -12,6 +12,7 @@ import {
   messageDetectors,
   ObservedChecker,
   repeatsIn,
+  rewordedFinding,
   type Call,
   type ClusterReading,
   type Coverage,
@@ -250,7 +251,7 @@ export class MessageVerdicts {
     if (this.#gaps.has("forgetful")) return;
     const { nodes } = this.#run;
     const places = this.#code.placesOf(found.clues ?? [], this.#replyNames);
-    let finding = { ...found, text: withOwnNames(found.text, nodes), places };
+    let finding = { ...rewordedFinding(found, (text) => withOwnNames(text, nodes)), places };
     const restarted = [...this.#restarted].find(
       ([node, log]) => log === "empty" || node === found.node,
     );
@@ -290,8 +291,7 @@ export class MessageVerdicts {
   }
 }
 
-const nodeNumbers =
-  /\b(?:[Nn]odes? \d{1,3}(?:(?:, | and )\d{1,3}\b(?! of)){0,20}|votes for \d{1,3}(?: and for \d{1,3})?)\b/g;
+const nodeNumbers = /\b[Nn]odes? \d{1,3}(?:(?:, | and )\d{1,3}\b(?! of)){0,20}\b/g;
 
 /** The rules count the nodes from 0, and the program may call them `n1` or `0002`. Puts its ids into a finding. */
 function withOwnNames(text: string, nodes: readonly NodeId[]): string {

@@ -15,14 +15,20 @@ test("a request for a vote is recognized by many different field names", () => {
     { CandidateTerm: 2, From: 1, LastLogIdx: 3, Last_Log_Term: 1 },
     { CurrentTerm: 2, Id: 1, LastIndex: 3, LastTerm: 1 },
   ]) {
-    assert.deepEqual(read("RequestVote", values), vote);
+    assert.deepEqual(read("RequestVote", values), {
+      ...vote,
+      sent: { lastLogIndex: 3, lastLogTerm: 1 },
+    });
   }
 });
 
-test("before the first entry, a student's term -1 is read as 0", () => {
+test("before the first entry, a student's term -1 is read as 0, and kept as it was sent", () => {
   const values = { Term: 1, LastLogIndex: 0, LastLogTerm: -1 };
   const vote = { kind: "RequestVote", term: 1, lastLogIndex: 0, lastLogTerm: 0 };
-  assert.deepEqual(read("RequestVote", values), vote);
+  assert.deepEqual(read("RequestVote", values), {
+    ...vote,
+    sent: { lastLogIndex: 0, lastLogTerm: -1 },
+  });
 });
 
 test("a PreVote is recognized by the name of the method or by a field", () => {
@@ -47,6 +53,7 @@ test("any method with a field for prevLogIndex is read as AppendEntries", () => 
     prevLogTerm: 1,
     entries: [{ kind: "command", term: 2, command: "7" }],
     leaderCommit: 3,
+    sent: { prevLogIndex: 4, prevLogTerm: 1, leaderCommit: 3 },
   });
   assert.equal(read("Ping", { Term: 2, From: 1 }), undefined);
 });

@@ -102,7 +102,12 @@ test("in a log that counts from 0, the tester shows how lastIncludedIndex counts
     vote(-1, 0);
     append(-1, 0, [101]);
     const values = { Term: 1, LastIncludedIndex: value, LastIncludedTerm: 1 };
-    const snapshot = { kind: "InstallSnapshot", term: 1, lastIncludedTerm: 1 };
+    const snapshot = {
+      kind: "InstallSnapshot",
+      term: 1,
+      lastIncludedTerm: 1,
+      sent: { lastIncludedIndex: value },
+    };
     const sent = () => send("InstallSnapshot", values).request;
     assert.deepEqual(sent(), { ...snapshot, lastIncludedIndex: undefined });
     conventions.counting.restored(1, 10);

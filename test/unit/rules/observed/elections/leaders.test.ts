@@ -87,13 +87,13 @@ test("a leader without a majority is told what it seems to have counted", () => 
   assert(asked !== undefined);
   const again = vote(0, 2, 2).slice(0, 1);
   for (const [facts, reason, method] of [
-    [vote(0, 1, 2), /seems to count 1 refusal/, "RequestVote"],
+    [vote(0, 1, 2), /Perhaps it counts 1 refusal/, "RequestVote"],
     [[asked, ...again, ...late], /1 late vote of an earlier term/, "RequestVote"],
     [again, /a majority of 3 nodes is 2$/, "RequestVote"],
-    [vote(2, 0, 2), /has not asked for votes in this term: .* the same lock/, "AppendEntries"],
+    [vote(2, 0, 2), /has not asked for votes in this term\. .* the same lock/, "AppendEntries"],
     [
       vote(0, 1, 1, false, 2),
-      /has not asked for votes in this term: .* the same lock/,
+      /has not asked for votes in this term\. .* the same lock/,
       "AppendEntries",
     ],
     [
@@ -118,7 +118,7 @@ test("requests with the term 0 lack their term, unless that term has had an elec
     return findingsIn(facts, "one(7) failed to reach agreement").map(({ text }) => text);
   };
   assert.deepEqual(said(1, 2), [
-    "node 0 sends AppendEntries with the term 0, but it is in term 1: the request must carry its currentTerm",
+    "node 0 sends AppendEntries with the term 0, but it is in term 1. The request must carry its currentTerm",
   ]);
   assert.match(said(0, 0).join(), /nodes 0 and 1 both lead term 0/);
 });

@@ -61,3 +61,37 @@ test("a node that has never named a term may ask for votes in term 0", () => {
 test("a running node must refuse an older term", () => {
   assert.deepEqual(brokenBy(heartbeat(2, 1, 4)), [accepted]);
 });
+
+test("a node that saves nothing yet cannot know after a restart that a request is old", () => {
+  assert.deepEqual(brokenBy([...restart, ...heartbeat(2, 1, 4)]), []);
+  assert.deepEqual(brokenBy([...restart, ...heartbeat(2, 1, 4), ...heartbeat(0, 1, 3)]), [
+    accepted,
+  ]);
+});
+
+test("a node that has named its term since its restart has not forgotten it", () => {
+  const facts = [...saved, ...restart, ...heartbeat(0, 1, 5), ...heartbeat(2, 1, 4)];
+  assert.deepEqual(brokenBy(facts), [accepted]);
+});
+
+/** What is said if node 1 has saved these numbers in term 5, and does this after a restart. */
+function saidAfter(numbers: readonly number[], facts: readonly UntimedFact[]): string {
+  const state = { kind: "saved", node: 1, state: { numbers } } as const;
+  const findings = findingsIn([...heartbeat(0, 1, 5), state, ...restart, ...facts], "");
+  return findings.find(({ rule }) => rule === forgotten)?.text ?? "";
+}
+
+test("a node that accepts its own heartbeat is not said to ask for votes", () => {
+  assert.match(
+    saidAfter([5, 0], heartbeat(1, 1, 4)),
+    /after its restart it accepts AppendEntries of term 4/,
+  );
+});
+
+test("the save is named as the cause only if the saved numbers lack the term", () => {
+  assert.match(saidAfter([4, 0], vote(1, 2, 5)), /term 5: it had not saved that term$/);
+  assert.match(
+    saidAfter([5, 0], vote(1, 2, 5)),
+    /term 5\. Perhaps it does not read its term back, or/,
+  );
+});

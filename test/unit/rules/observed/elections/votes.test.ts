@@ -13,7 +13,7 @@ test("a node that votes twice in a term makes two leaders, and both are reported
   assert.deepEqual(
     found(vote(0, 1, 3, true), vote(2, 1, 3, true), heartbeat(0, 1, 3), heartbeat(2, 1, 3)),
     [
-      "proved one-vote-per-term: node 1 votes for 0 and for 2 in term 3",
+      "proved one-vote-per-term: node 1 votes for node 0 and for node 2 in term 3",
       "proved one-leader-per-term: nodes 0 and 2 both lead term 3: both send AppendEntries",
     ],
   );
@@ -30,6 +30,11 @@ test("a vote counts for the term of the request, even if the reply names an olde
 
 test("a node that asks for votes in the term in which it voted gets only a hint", () => {
   assert.deepEqual(found(vote(0, 1, 3, true), vote(1, 2, 3)), [
-    "likely candidate-votes-for-itself: node 1 asks for votes in term 3, and votes for 0 in the same term",
+    "likely candidate-votes-for-itself: node 1 asks for votes in term 3, and votes for node 0 in the same term",
   ]);
+});
+
+test("a candidate that calls itself votes for no rival, and has only one vote of its own", () => {
+  assert.deepEqual(found(vote(0, 0, 3, true)), []);
+  assert.match(found(vote(0, 0, 3, true), heartbeat(0, 1, 3)).join(), /leads term 3 with 1 vote,/);
 });

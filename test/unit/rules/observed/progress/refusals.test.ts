@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
-import { findingsIn, heartbeat, vote } from "../facts.ts";
+import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
+import { append, install } from "../story.ts";
 
 function said(facts: readonly UntimedFact[], complaint?: string): readonly string[] {
   return findingsIn(facts, complaint).map(({ text }) => text);
@@ -15,7 +16,7 @@ function savedEntry(node: NodeNumber): UntimedFact {
 
 test("if no node leads in the end, a vote that was refused without a reason is named", () => {
   assert.deepEqual(said([...vote(0, 1, 2), ...vote(0, 1, 3)]), [
-    "node 1 refuses its vote to node 0 in term 3, but it has not voted in this term, and its own log is not newer",
+    "node 1 refuses its vote to node 0 in term 3, although it has not voted in this term, and its own log is not newer. Perhaps it refuses a log that is equal to its own, or it takes the first value of votedFor for a vote",
   ]);
 });
 
@@ -57,9 +58,17 @@ test("if most elections were split, the election timeouts are named", () => {
 test("if the tester complains about a command or about too many RPCs, a hint says what happened", () => {
   const led = [...vote(0, 1, 1, true), ...heartbeat(0, 1, 1), ...heartbeat(0, 2, 1)];
   assert.deepEqual(said(led, "config.go:594: one(101) failed to reach agreement"), [
-    "no log holds the command 101; the last leader was node 0, in term 1",
+    "as far as the messages show, no log holds the command 101; the last leader was node 0, in term 1",
   ]);
   assert.deepEqual(said(led, "test_test.go:640: too many RPCs (90) for 1 second of idleness"), [
     "node 0 sent the most messages: 2 calls of AppendEntries, 2 of them without entries",
   ]);
+});
+
+test("a voter's log is not taken to be empty if it is unknown, or only not saved", () => {
+  assert.deepEqual(said([...answer(2, 1, install(1, 9), true), ...vote(0, 1, 3)]), []);
+  const placed = { start: 0, startTerm: 0, entries: [] };
+  const savedEmpty = { kind: "saved", node: 1, state: { numbers: [1, -1], placed } } as const;
+  const facts = [savedEmpty, ...answer(2, 1, append(1, 0, 1), true), ...vote(0, 1, 3)];
+  assert.doesNotMatch(said(facts).join(), /refuses its vote/);
 });

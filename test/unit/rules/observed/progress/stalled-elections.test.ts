@@ -30,7 +30,7 @@ const waiting = elections((time, term) => [
 test("a candidate with a majority is said to wait for the node that is cut off", () => {
   assert.match(
     saidBy("majority-makes-leader", noLeader, 5000, cutOff(1, 2), waiting),
-    /^0: node 0 has 2 of 3 votes in term 1, .* the candidate still waits for node 2,/,
+    /^0: node 0 has 2 of 3 votes in term 1, .* Perhaps it still waits for node 2,/,
   );
 });
 
@@ -90,7 +90,7 @@ test("the only node that can win is named if each refusal resets its timer", () 
   const ahead = [...exchange(10, [2, 1], append(1, 0, 1), yes), ...cutOff(20, 2)];
   assert.match(
     saidBy("refusal-keeps-timer", noLeader, 5000, ahead, refused),
-    /^1: only node 1 can win, .* it refuses 12 requests for its vote in 4.4 s, and each of them seems to reset/,
+    /^1: only node 1 can win, .* it refuses 12 requests for its vote in 4.4 s\. Perhaps each request or its newer term resets/,
   );
   assert.match(saidBy("refusal-keeps-timer", noLeader, 5000, refused), /^1: no node leads, but/);
 });
@@ -107,11 +107,11 @@ test("a vote that is refused without a reason is traced to the length of the log
   const said = (story: Story) => saidBy("refusal-has-reason", noLeader, 5000, story, refusal);
   assert.match(
     said(at(10, savedLog(1, "101", "102"))),
-    /^1: .* entry 2 of term 1, .* The last term decides first/,
+    /^1: .* Perhaps it compares the lengths before the last terms/,
   );
   assert.match(
     said(exchange(10, [2, 1], requestVote(1), yes)),
-    /votedFor must be reset in each new term$/,
+    /Perhaps it does not reset votedFor in a new term/,
   );
 });
 
@@ -130,7 +130,7 @@ test("a node that refuses a request without taking over its term is named", () =
     elections((time, term) => exchange(time + 200, [1, 0], requestVote(term + lag), no));
   assert.match(
     saidBy("newer-term-is-adopted", noLeader, 5000, refused, stands(0)),
-    /^1: node 1 sees term 2 in RequestVote of node 0, but later starts an election for term 1:/,
+    /^1: node 1 sees term 2 in RequestVote of node 0, but later starts an election for term 1\./,
   );
   const turns = every(200, 300, 5000, (time, round) =>
     exchange(time, round % 2 === 0 ? [0, 1] : [1, 0], requestVote(round + 1), no),
@@ -144,7 +144,7 @@ test("a leader that ignores the term of a reply is named, but not one that only 
   );
   assert.match(
     saidBy("newer-term-is-adopted", noAgreement, 5000, stale),
-    /^0: node 0 sees term 4 in a reply to its AppendEntries, but goes on leading term 1:/,
+    /^0: node 0 sees term 4 in a reply to its AppendEntries, but goes on leading term 1\./,
   );
   const moved = exchange(450, [0, 2], requestVote(5), no);
   assert.equal(saidBy("newer-term-is-adopted", noAgreement, 5000, stale, moved), "");
@@ -193,7 +193,10 @@ test("leaders that send one heartbeat only, or send too rarely, are named", () =
     said(leaderships(400, heartbeats(100, 1))),
     /^0: node 0 leads term 1, but sends nothing to node 1 for 394 ms, .* must repeat its heartbeat/,
   );
-  assert.match(said(leaderships(600, heartbeats(350, 400))), /heartbeats come every 350 ms/);
+  assert.match(
+    said(leaderships(600, heartbeats(350, 400))),
+    /heartbeats usually come every 350 ms/,
+  );
   assert.equal(said(leaderships(460, heartbeats(100, 450))), "");
 });
 
@@ -204,7 +207,7 @@ test("leaders that wait for a node that is cut off are named", () => {
   ]);
   assert.match(
     saidBy("leader-sends-heartbeats", noAgreement, 5000, cutOff(1, 2), story),
-    /^0: node 0 leads term 1, but waits for the reply of node 2,/,
+    /^0: node 0 leads term 1, but sends nothing .* Perhaps it waits for the reply of node 2,/,
   );
 });
 
@@ -215,7 +218,10 @@ test("followers that start elections between two heartbeats are named", () => {
     said(leaderships(460, heartbeats(100, 450))),
     /^1: node 1 starts an election only 54 ms after AppendEntries of its leader, node 0, has arrived/,
   );
-  assert.match(said(leaderships(460, heartbeats(100, 450, no))), /even if the logs do not match$/);
+  assert.match(
+    said(leaderships(460, heartbeats(100, 450, no))),
+    /Perhaps a request whose log does not match does not reset/,
+  );
   assert.equal(said(leaderships(800, heartbeats(100, 450))), "");
 });
 
@@ -226,4 +232,22 @@ test("a leader whose heartbeats the network loses is not blamed", () => {
   ]);
   assert.equal(saidBy("leader-sends-heartbeats", noAgreement, 5000, story), "");
   assert.equal(saidBy("heartbeat-resets-timer", noAgreement, 5000, story), "");
+});
+
+test("the timer is not blamed if the node had already stopped as a leader, with a call still open", () => {
+  const led = (until: number) =>
+    every(20, 10, until, (time) => exchange(time, [1, 0], append(1), yes));
+  const open = exchange(50, [1, 2], append(1), null);
+  const said = (until: number) =>
+    saidBy("refusal-keeps-timer", noLeader, 5000, cutOff(1, 2), led(until), open, refused);
+  assert.equal(said(60), "");
+  assert.match(said(300), /resets the election timer, .* or node 1 waits for the reply of node 2,/);
+});
+
+test("a silent candidate with an open call may be waiting for it", () => {
+  const asks = [0, 2].map((to) => exchange(300, [1, to], requestVote(1), to === 0 ? no : null));
+  assert.match(
+    saidBy("timeout-starts-election", noLeader, 5000, cutOff(1, 2), ...asks),
+    /Perhaps node 1 waits for the reply of node 2,/,
+  );
 });

@@ -14,6 +14,7 @@ import {
   noAgreement,
   requestVote,
   saidBy,
+  savedLog,
   snapshotted,
   started,
   yes,
@@ -47,13 +48,13 @@ test("a nextIndex that goes back by one is named, with the index that it must re
   };
   assert.match(
     backoff(common, rounds(oldEntries, no)),
-    /^0: .* in 9.9 s PrevLogIndex went from 378 to 366, and must reach 12. nextIndex goes back by only 1 /,
+    /^0: .* in 9.9 s PrevLogIndex goes from 378 to 366, by about 1 for each reply, and must reach 12\. /,
   );
 });
 
 test("a nextIndex that stays, rises or starts again is named", () => {
   assert.match(backoff(rounds(() => append(1, 7, 1), no)), /^0: .* PrevLogIndex stays at 7\b/);
-  assert.match(backoff(rounds((round) => append(1, 7 + round, 1), no)), /went up from 7 to 105/);
+  assert.match(backoff(rounds((round) => append(1, 7 + round, 1), no)), /goes up from 7 to 105/);
   assert.match(
     backoff(rounds((round) => append(1, 9 - (round % 4), 1), no)),
     /back and forth between 9 and 6/,
@@ -64,6 +65,21 @@ test("a follower that refuses the beginning of the log is blamed, and not its le
   assert.match(
     backoff(rounds(() => append(1, 0, 1), no)),
     /^1: .* every log matches before its first entry/,
+  );
+});
+
+test("a follower that refuses a wrong PrevLogTerm is not blamed, and neither is nextIndex", () => {
+  const logs = [
+    ...exchange(1, [0, 1], append(1, 0, 1), yes),
+    ...at(10, savedLog(0, "101", "102"), savedLog(1, "101")),
+  ];
+  const wrong = { ...append(1, 1, 1), prevLogTerm: 0, sent: { prevLogTerm: -1 } };
+  assert.match(
+    backoff(
+      logs,
+      rounds(() => wrong, no),
+    ),
+    /^0: .*: the leader sends PrevLogTerm -1, but that entry is of term 1$/,
   );
 });
 
@@ -102,8 +118,7 @@ test("refused heartbeats count if the program accepts other heartbeats", () => {
 test("a follower behind the leader's snapshot is named if no snapshot is sent", () => {
   const snapshot = at(10, ...snapshotted(0, 19));
   const found = (...more: Story[]) => said("snapshot-reaches-follower", snapshot, ...more);
-  const expected =
-    /^0: node 1 has applied only up to entry 0, .* no InstallSnapshot is sent to node 1$/;
+  const expected = /^0: node 1 has applied nothing, .* no InstallSnapshot is sent to node 1$/;
   assert.match(found(rounds(() => append(1, 19, 1), no)), expected);
   assert.match(
     found(every(100, 100, 10_000, (time) => exchange(time, [0, 2], append(1, 19, 1), yes))),
@@ -125,15 +140,12 @@ test("a snapshot that is sent again and again is blamed on the side that does no
       rounds(() => install(1, 19), {}),
       ...more,
     );
-  assert.match(found(), /^0: .* node 0 must set nextIndex to 20$/);
+  assert.match(found(), /^0: .* node 0 must go on with entry 20$/);
   assert.match(
     found(rounds(() => append(1, 19, 1), no, 150)),
     /^1: .* still refuses PrevLogIndex 19/,
   );
-  assert.match(
-    found(exchange(9950, [1, 0], requestVote(2), no)),
-    /^1: .* its log ends with entry 0/,
-  );
+  assert.match(found(exchange(9950, [1, 0], requestVote(2), no)), /^1: .* with LastLogIndex 0/);
   assert.equal(found(rounds(() => append(1, 19, 1), yes, 5050)), "");
 });
 
@@ -154,11 +166,11 @@ test("a leader that sends one entry at a time, or the same one again, is named",
     said("started-entry-is-sent", at(50, started(0, 300)), rounds(request, yes));
   assert.match(
     found((round) => append(1, round, 1)),
-    /only went from 0 to 98: a request must carry all/,
+    /only went from 0 to 98\. A request should carry all/,
   );
   assert.match(
     found(() => append(1, 4, 1)),
-    /stays at 4, .* a success must raise nextIndex$/,
+    /stays at 4, .* A success must raise nextIndex$/,
   );
 });
 
@@ -166,10 +178,10 @@ test("a leader that does not commit with a majority is said to wait for the othe
   const stuck = [start, taken, rounds(() => append(1, 1), yes)];
   assert.match(
     said("majority-commits", cutOff(1, 2), ...stuck),
-    /^0: a majority has answered, but the leader waits for node 2: nodes 0 and 1 hold entry 1,/,
+    /^0: nodes 0 and 1 hold entry 1, .* or it waits for the reply of node 2/,
   );
   const all = exchange(60, [0, 2], append(1, 0, 1), yes);
-  assert.match(said("majority-commits", all, ...stuck), /a successful reply must raise matchIndex/);
+  assert.match(said("majority-commits", all, ...stuck), /or a success does not raise matchIndex$/);
   assert.match(
     said("majority-commits", at(70, applied(0, 1)), ...stuck),
     /must carry the leader's commitIndex/,
@@ -212,7 +224,7 @@ test("a node that does not apply a committed entry is named, the leader first", 
   );
   assert.match(
     found(at(70, applied(0, 1))),
-    /^1: .* a request without entries must raise commitIndex, too$/,
+    /^1: .* Perhaps a request without entries does not raise its commitIndex, or/,
   );
   assert.equal(found(at(70, applied(0, 1)), at(200, applied(1, 1))), "");
 });

@@ -12,7 +12,7 @@ test("heartbeats that come far too often explain too many RPCs and too many byte
   for (const complaint of [tooManyBytes, "too many RPCs (200) for 1 second of idleness"]) {
     assert.equal(
       saidBy("messages-are-few", complaint, 1000, heartbeats(5, 1000)),
-      "0: node 0 sent the most messages: 200 calls of AppendEntries, 200 of them without entries. Each follower gets about 201 heartbeats a second, but the lab allows ten: the leader must wait longer between them",
+      "0: node 0 sent the most messages: 200 calls of AppendEntries, 200 of them without entries; each follower gets about 201 heartbeats a second. The lab allows ten, so the leader must wait longer between them",
     );
   }
   assert.equal(saidBy("messages-are-few", null, 1000, heartbeats(5, 1000)), "");

@@ -33,23 +33,35 @@ const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "
     "handler",
   ],
   "keeps conflicting entries": [
-    /which is its old entry: it must remove the conflicting/,
+    /which is its old entry\. It must remove the conflicting/,
     "handler",
   ],
-  "stamps the entries that it takes": [/an entry must keep its own term$/, "handler"],
+  "stamps the entries that it takes": [
+    /but later .* An entry must keep the term in which it was created$/,
+    "handler",
+  ],
   "stamps the entries that it sends": [/stamped as term \d+, but that entry is of term/, "caller"],
   "sends nextIndex as PrevLogIndex": [/sends its entry 1 as entry 2 in AppendEntries/, "caller"],
   "sends its term as PrevLogTerm": [/PrevLogTerm \d+, but that entry is of term \d+$/, "caller"],
-  "ignores PrevLogTerm": [/but its entry \d+ is of term \d+: it must refuse$/, "handler"],
+  "ignores PrevLogTerm": [/but its entry \d+ is of term \d+\. It must refuse$/, "handler"],
   "accepts every heartbeat": [/after a heartbeat .* so it must refuse this request/, "shape"],
-  "refuses unless its log ends at PrevLogIndex": [/its log has that entry: it must say/, "handler"],
+  "refuses unless its log ends at PrevLogIndex": [
+    /its messages show that it holds that entry$/,
+    "handler",
+  ],
   "commits beyond the last new entry": [/must not go beyond this last new entry$/, "handler"],
-  "ignores logs in a vote": [/own log is newer: .* the longer log is newer$/, "handler"],
-  "compares only lengths in a vote": [/the last terms decide before the lengths$/, "handler"],
+  "ignores logs in a vote": [
+    /although both logs end in term .* without comparing the logs/,
+    "handler",
+  ],
+  "compares only lengths in a vote": [
+    /Perhaps it compares the lengths before the last terms/,
+    "handler",
+  ],
   "sends its term as LastLogTerm": [/with LastLogTerm \d+, but its log ends with entry/, "caller"],
   "sends commitIndex as LastLogIndex": [/with LastLogIndex \d+, but its log/, "caller"],
-  "counts a refusal as a copy": [/a refusal must not raise matchIndex$/, "caller"],
-  "counts its whole log as copied": [/must not go beyond PrevLogIndex \+ len\(Entries\)/, "caller"],
+  "counts a refusal as a copy": [/Perhaps a refusal raises matchIndex/, "caller"],
+  "counts its whole log as copied": [/Perhaps the leader's matchIndex is higher than/, "caller"],
   "restarts without its log": [/after the restart .*: it has saved nothing$/, "save"],
 };
 

@@ -80,7 +80,7 @@ function times(count: number, step: (round: number) => readonly Facts[]): readon
 
 test("a vote for a stale log is an error, even if nothing is saved and the test passes", () => {
   assert.deepEqual(sentences([...begin, vote(2, 1, 2, [0, 0])], false), [
-    "node 1 votes for 2, whose log ends with entry 0 of term 0, but its own log is newer: it ends with entry 2 of term 1; the last terms decide before the lengths",
+    "node 1 votes for node 2, although node 2's log is empty and its own has 2 entries. Perhaps it grants this vote without comparing the logs, or it compares them wrongly",
   ]);
 });
 
@@ -96,7 +96,7 @@ test("a node may repeat its vote after the candidate has won and sent entries", 
 test("a follower that says success and then lacks the entries is named, but only if the test fails", () => {
   const steps = [...begin, append([0, 1], 1, [2, 1], [], refused)];
   assert.deepEqual(sentences(steps), [
-    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1: it has not stored entry 2, or it checks the previous entry wrongly",
+    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1. Perhaps it has not stored entry 2, or it checks the previous entry wrongly",
   ]);
   assert.deepEqual(sentences(steps, false), []);
 });
@@ -172,14 +172,14 @@ test("the nodes that have applied a command are sorted, and the others are named
     return findings.find(({ rule }) => rule === "command-is-agreed-on")?.text ?? "";
   };
   assert.match(textFor(2, 0), /, and nodes 0 and 2 applied it, but node 1 did not;/);
-  assert.match(textFor(2, 0, 1), /, and all nodes applied it, but perhaps too late/);
+  assert.match(textFor(2, 0, 1), /, and all nodes applied it;/);
 });
 
 test("a handler that never fills in its reply is named", () => {
   const empty = times(3, () => [append([0, 1], 1, [0, 0], [1], { ...refused, term: 0 })]);
   assert.match(
     sentences([vote(0, 1, 1, [0, 0]), ...empty]).join(),
-    /every log matches there: .* fill in the reply/,
+    /every log matches there, .* fill in the reply/,
   );
 });
 
@@ -209,7 +209,7 @@ test("a follower that overwrites a conflicting entry and keeps the rest is named
 test("a new entry with an old term is blamed on Start", () => {
   const steps = [vote(1, 2, 2, [2, 1]), append([1, 2], 2, [0, 0], [1, 1, 1])];
   assert.deepEqual(sentences([...begin, ...steps]), [
-    "node 1 leads term 2, but its new entry 3 has the term 1: a new entry gets the leader's currentTerm",
+    "node 1 leads term 2, but its new entry 3 has the term 1. Perhaps Start does not give a new entry the leader's currentTerm, or it has stored an entry that it did not accept",
   ]);
 });
 
@@ -233,7 +233,7 @@ test("a voter that wants a log both newer and longer is named, unless such a log
   const led = [...newer, append([2, 0], 2, [1, 1], [2])];
   const refusals = [vote(2, 1, 3, [2, 2], refused), vote(2, 1, 4, [2, 2], refused)];
   assert.deepEqual(sentences([...led, ...refusals]), [
-    "node 1, whose log ends with entry 3 of term 1, refuses its vote in term 3 to node 2, whose log ends with entry 2 of term 2: the newer last term wins, and the length counts only if the last terms are equal",
+    "node 1 refuses its vote to node 2 in term 3, although node 2's log ends with entry 2 of term 2 and its own ends with entry 3 of term 1. The newer last term wins, and the length counts only if the last terms are equal",
   ]);
   assert.deepEqual(sentences([...led, ...refusals, vote(2, 1, 5, [2, 2])]), []);
 });
@@ -288,7 +288,17 @@ test("an applied entry that a restart has lost is named, even if the replies can
   const stands = vote(1, 2, 2, [0, 0], refused);
   assert.match(
     sentences([...taken, applied, crashed, stands]).join(),
-    /^node 1 had applied entry 1 .* must save its log/,
+    /^node 1 had applied entry 1 .* does not save its log/,
   );
   assert.deepEqual(sentences([...taken, crashed, stands]), []);
+});
+
+test("a request is quoted as it was sent, with the entry that it means if the program counts from 0", () => {
+  const entries = [{ kind: "command", term: 1, command: "3.1" }] as const;
+  const places = { prevLogIndex: 2, prevLogTerm: 0, leaderCommit: 0 };
+  const sent = { prevLogIndex: 1, prevLogTerm: -1 };
+  const wrong = call(0, 1, { kind: "AppendEntries", term: 1, entries, ...places, sent }, refused);
+  assert.deepEqual(sentences([...begin, wrong]), [
+    "node 0 sends AppendEntries in term 1 with PrevLogIndex 1 (entry 2) and PrevLogTerm -1, but that entry is of term 1",
+  ]);
 });

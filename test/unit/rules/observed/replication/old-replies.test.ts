@@ -67,13 +67,13 @@ function said(...steps: readonly Steps[]): string {
 test("a leader whose nextIndex jumps to the end of an old success has acted on it", () => {
   assert.match(
     said(steady, success.returned, lost(5)),
-    /^proved: node 0 leads term 3, but acts on a late reply of node 1 to its AppendEntries of term 1: .* from 11 to 6\./,
+    /^proved: node 0 leads term 3 and gets the reply of node 1 to its AppendEntries of term 1, .* from 10 to 5: it acts on a late reply\./,
   );
   assert.equal(said(steady, success.returned, lost(10, 10)), "");
 });
 
 test("a leader that only raises nextIndex is seen after an old refusal has lowered it", () => {
-  assert.match(said(steady, refusal.returned, lost(2), success.returned, lost(5)), /from 3 to 6/);
+  assert.match(said(steady, refusal.returned, lost(2), success.returned, lost(5)), /from 2 to 5/);
   // The refusal itself may have named this index.
   assert.equal(said(steady, refusal.returned, success.returned, lost(5)), "");
 });
@@ -191,7 +191,7 @@ for (const [name, steps] of excused) test(name, () => assert.equal(said(...steps
 
 test("a snapshot does not explain a jump to an entry that is not committed", () => {
   const snapshot = { kind: "snapshotTaken", node: 0, index: 2, snapshot: digest(2) } as const;
-  assert.match(said(lost(2, 2, 2, 2), [snapshot], success.returned, lost(5)), /from 3 to 6/);
+  assert.match(said(lost(2, 2, 2, 2), [snapshot], success.returned, lost(5)), /from 2 to 5/);
 });
 
 /** Each fact takes a millisecond. */

@@ -35,11 +35,11 @@ test("a save that erases the snapshot is named once the node has missed the snap
     said("save-keeps-snapshot", complaint, erased, ...more);
   assert.match(
     found(outOfOrder(1, 10), restart(30, 1)),
-    /^1: .* erases its saved snapshot up to entry 9: .* restarts without it$/,
+    /^1: .* erases its saved snapshot up to entry 9; .* restarts without it\./,
   );
   assert.match(
     found("nil snapshot", exchange(30, [1, 2], install(1, 9, 0), {})),
-    /sends an empty InstallSnapshot$/,
+    /sends an empty InstallSnapshot\./,
   );
   assert.equal(found(noAgreement), "");
   assert.equal(found(null, restart(30, 1)), "");
@@ -56,8 +56,8 @@ test("wrong data in an applied snapshot is blamed on the node that has put it th
       exchange(20, [0, 1], install(1, 19, sent), {}),
       at(30, restored(1, 19, data)),
     );
-  assert.match(found(19, 9), /^1: .* it applies its own snapshot, which ends with entry 9:/);
-  assert.match(found(19, 0), /^1: .* it applies no data:/);
+  assert.match(found(19, 9), /^1: .* it applies its own snapshot, which ends with entry 9\./);
+  assert.match(found(19, 0), /^1: .* it applies no data\./);
   assert.match(
     found(9, 9),
     /^0: node 0 sends InstallSnapshot with LastIncludedIndex 19, but with the data of the snapshot up to entry 9/,
@@ -79,7 +79,7 @@ test("a snapshot that takes a node back is named, unless the node declines it or
     said("snapshot-is-newer", outOfOrder(1, 11), ...old, at(40, ...more));
   assert.match(
     found(applied(1, 11)),
-    /^1: .* already applied entry 10: InstallSnapshot must ignore/,
+    /^1: .* already applied entry 10\. InstallSnapshot must ignore/,
   );
   assert.equal(found({ kind: "snapshotDeclined", node: 1, index: 9 }), "");
   assert.equal(found(applied(1, 10)), "");
@@ -119,7 +119,10 @@ function order(index: number, ...stories: readonly Story[]): string {
 }
 
 test("after a restart, a node must go on from its saved snapshot", () => {
-  assert.match(order(1, restart(30, 1)), /^1: .* lastApplied and commitIndex must begin at 9$/);
+  assert.match(
+    order(1, restart(30, 1)),
+    /^1: .* lastApplied does not begin .* go on with entry 10$/,
+  );
   assert.match(order(10, erased, restart(30, 1)), /its disk has no snapshot/);
   assert.equal(order(10, restart(30, 1)), "");
 });
@@ -127,13 +130,19 @@ test("after a restart, a node must go on from its saved snapshot", () => {
 test("a lastApplied of 0 after a restart is also named if the tester only sees another command", () => {
   const complaint = "apply error: commit index=1 server=1 110 != server=0 101";
   const again = at(100, applied(1, 1, "110"));
-  assert.match(said("applied-in-order", complaint, restart(30, 1), again), /must begin at 9$/);
+  assert.match(
+    said("applied-in-order", complaint, restart(30, 1), again),
+    /must go on with entry 10$/,
+  );
   assert.equal(said("applied-in-order", complaint, again), "");
 });
 
 test("an entry that is applied twice, after a gap, or on the wrong side of a snapshot is named", () => {
   const received = exchange(20, [0, 1], install(1, 19), {});
-  assert.match(order(9), /^1: node 1 applies entry 9 right after entry 9, so for the second time/);
+  assert.match(
+    order(9),
+    /^1: node 1 applies entry 9 right after entry 9\. Perhaps lastApplied goes back/,
+  );
   assert.match(order(11), /right after entry 9, without entry 10/);
   assert.match(order(20, received), /before the snapshot up to entry 19 that it has received/);
   assert.match(
@@ -164,7 +173,7 @@ test("a log that keeps the entries of a snapshot is named if the tester finds it
       saved,
     );
   };
-  assert.match(found(0), /^1: .* up to entry 19, but its saved log still begins with entry 1:/);
+  assert.match(found(0), /^1: .* up to entry 19, but its saved log still begins with entry 1\./);
   assert.equal(found(9), "");
 });
 
@@ -187,7 +196,7 @@ test("the index that Start returns is shown beside the index at which the comman
       applied(0, 1),
       applied(0, 2),
     ),
-    /it has returned the same index for 101, so it must append the entry and read its index under one lock$/,
+    /Start has returned the same index for 101\. Perhaps it does not append the entry and read its index under one lock/,
   );
 });
 
@@ -207,7 +216,7 @@ test("a command that the tester submits twice may be applied at both indexes", (
 test("a log that counts from 0 is named if the tester expects 1", () => {
   assert.match(
     placed("got index 0 but expected 1", started(0, 0), applied(0, 0)),
-    /returns index 0 for the command 100, but the tester expects 1: the first entry must have the index 1$/,
+    /returns index 0 for the command 100, but the tester expects 1\. The first entry must have the index 1$/,
   );
 });
 

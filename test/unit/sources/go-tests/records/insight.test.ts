@@ -275,3 +275,30 @@ test("a diagnosis quotes the variables at its cause, or else those of the leader
     "at the end, on node 0, next was [1, 5, 7], matchIndex was [0, 4, 0] and commitIndex was 4",
   );
 });
+
+test("the variables exclude a possible cause, and its place with it", () => {
+  const causeIf = (text: string, isReached: boolean) => ({
+    text,
+    clues: [{ kind: "commit", mentions: [text] } as const],
+    premises: [{ variable: "matchIndex", index: 4, isReached } as const],
+  });
+  const possibleCauses = [causeIf("high", true), causeIf("miscounted", false)];
+  const finding = {
+    ...findingAbout("seen. Perhaps high, or miscounted"),
+    node: 0,
+    parts: { fact: "seen", possibleCauses },
+    clues: possibleCauses.flatMap(({ clues }) => clues),
+  };
+  const narrowed = (matchIndex: string, counting: { indexShift?: number }, currentTerm = "1") => {
+    const quoted = new QuotedVariables();
+    quoted.take({ ...variablesAt(1, { ...ofLeader, currentTerm, matchIndex }), ...counting });
+    const { text, clues = [] } = quoted.narrowed(finding);
+    return [text, ...clues.flatMap((clue) => ("mentions" in clue ? clue.mentions : []))];
+  };
+  assert.deepEqual(narrowed("[0, 4, 0]", { indexShift: 0 }), ["seen: high", "high"]);
+  assert.deepEqual(narrowed("[0, 3, 0]", { indexShift: 1 }), ["seen: high", "high"]);
+  assert.deepEqual(narrowed("[4, 3, 0]", { indexShift: 0 }), ["seen: miscounted", "miscounted"]);
+  const undecided = [finding.text, "high", "miscounted"];
+  assert.deepEqual(narrowed("[0, 4, 0]", {}), undecided);
+  assert.deepEqual(narrowed("[0, 4, 0]", { indexShift: 0 }, "2"), undecided);
+});

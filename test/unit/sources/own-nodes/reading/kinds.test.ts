@@ -112,7 +112,7 @@ test("a call may have JSON in a text, and a list as its reply", () => {
   }
   assert.deepEqual(
     talk.findings.map(({ text }) => text),
-    ["node cy votes for ann and for bob in term 4"],
+    ["node cy votes for node ann and for node bob in term 4"],
   );
 });
 

@@ -29,7 +29,7 @@ test("a vote for an older log is the cause, and the replaced entry its effect", 
   assert.deepEqual(
     talk.findings.map(({ text }) => text),
     [
-      "node bob votes for cy in term 2, whose log is empty, but it has acknowledged entry 3 of term 1 itself: a voter must refuse a log that is older than its own",
+      "node bob votes for node cy in term 2, although node cy's log is empty and node bob has acknowledged entry 3 of term 1. A voter must refuse a log that is older than its own",
       "node ann has said in term 1 that entry 1 of term 1 is committed, but node cy leads term 2 and replaces it with an entry of term 2",
     ],
   );
@@ -337,5 +337,5 @@ test("a leader that commits alone is not told that its matchIndex is wrong", () 
   talk.lose(0, 1, "append_entries", appendOf(1, [1, 1], ["b", "c"], 1));
   talk.lose(0, 1, "append_entries", appendOf(1, [1, 1], ["b", "c"], 3));
   const cause = talk.findings.find(({ rule }) => rule === "only-success-is-counted");
-  assert.match(cause?.text ?? "", /a leader must wait until a majority has the entry$/);
+  assert.match(cause?.text ?? "", /A leader must wait until a majority has the entry$/);
 });

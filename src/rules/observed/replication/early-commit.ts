@@ -1,0 +1,42 @@
+import { counted } from "../../../cluster/index.ts";
+import type { LogIndex } from "../../../raft/index.ts";
+import type { PossibleCause } from "../../finding.ts";
+import { callerClue, maybe } from "../model/clues.ts";
+import type { Call } from "../model/facts.ts";
+
+// A leader commits too early if its matchIndex is too high, or if it counts wrongly. Its messages are the same
+// in both cases. Only its variables tell the two apart.
+
+export function earlyCommitText(
+  { from }: Call,
+  index: LogIndex,
+  holders: number,
+  members: number,
+): string {
+  const known = `${counted(holders, "node")} of ${members} ${holders === 1 ? "is" : "are"} known to hold it`;
+  return `node ${from} says that entry ${index} is committed, but only ${known}`;
+}
+
+export function highMatchIndex(call: Call, index: LogIndex): PossibleCause {
+  return {
+    ...maybe(
+      "the leader's matchIndex is higher than what the follower has accepted",
+      callerClue(call, ["matchIndex", "len("]),
+    ),
+    premises: [{ variable: "matchIndex", index, isReached: true }],
+  };
+}
+
+export function wrongCount(index: LogIndex): PossibleCause {
+  return {
+    ...maybe("the leader raises commitIndex without a majority in matchIndex", {
+      kind: "commit",
+      mentions: ["matchIndex", ">=", "/2"],
+    }),
+    premises: [
+      { variable: "matchIndex", index, isReached: false },
+      // The request may leave before the node releases its lock. The variables are then not read yet.
+      { variable: "commitIndex", index, isReached: true },
+    ],
+  };
+}

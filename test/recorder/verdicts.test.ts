@@ -34,6 +34,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
 
 /** For each right variant: its test. */
 const right: Readonly<Record<string, string>> = {
+  "right-heartbeat-reply-has-only-a-refusal-flag": "TestManyElections2A",
   "right-commands-of-a-recursive-type": "TestLinkedCommands2B",
 };
 

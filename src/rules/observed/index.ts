@@ -24,6 +24,7 @@ export type {
 export { joinCoverage, noCoverage } from "./coverage.ts";
 export { rewordedFinding, withoutExcludedCauses } from "./finding-parts.ts";
 export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
+export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";
 export type {

@@ -1,9 +1,9 @@
 import { unreachable, type Entry, type Millis, type Term } from "../../raft/index.ts";
-import type { Call, Reply, Request } from "../../rules/observed/index.ts";
+import type { Call, FactSubject, Reply, Request } from "../../rules/observed/index.ts";
 import type { MethodCorrection } from "./corrections.ts";
 import type { Entries } from "./entries.ts";
 import {
-  boolOf,
+  fieldNameOf,
   fieldOf,
   isFields,
   numberFieldOf,
@@ -11,7 +11,7 @@ import {
   type GivenFieldNames,
 } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
-import type { Meaning } from "./vocabulary.ts";
+import { hasWord, type Meaning } from "./vocabulary.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface ObservedCall extends Call {
@@ -53,7 +53,7 @@ export function requestOf(
     const term = number(meaning);
     return term === undefined ? undefined : Math.max(term, 0);
   };
-  const kind = is ?? kindOf(method, values, names);
+  const kind = is ?? kindOfCall(method, values, names);
   const term = number("term");
   if (term === undefined) return undefined;
   switch (kind) {
@@ -87,36 +87,64 @@ export function requestOf(
   }
 }
 
-/** The size of the snapshot, if the request has exactly one `[]byte`. gob.ts gives only its length. */
+/** The size of the snapshot, if the request has exactly one `[]byte`. */
 function snapshotSizeIn(values: Fields): { readonly size?: number } {
-  const [data, other] = Object.values(values)
-    .filter((value) => typeof value === "string")
-    .filter((text) => /^\d+ bytes$/.test(text));
+  const [data, other] = Object.values(values).filter(isBytes);
   return data === undefined || other !== undefined ? {} : { size: Number.parseInt(data, 10) };
 }
 
-/** The name of the method tells what a call is. If it does not, a field for prevLogIndex may. */
-function kindOf(
+/** gob.ts gives only the length of a `[]byte`. */
+function isBytes(value: FieldValue): value is string {
+  return typeof value === "string" && /^\d+ bytes$/.test(value);
+}
+
+const trialWords = ["pre", "trial", "straw", "dry"];
+
+/** The name of the method suggests what a call is. If it does not, its fields may. */
+export function kindOfCall(
   method: string,
   values: Fields,
   names?: GivenFieldNames,
 ): Request["kind"] | "other" {
   // Some solutions send a reply as a call of its own. Its sender is neither a candidate nor a leader.
   if (/reply|resp|result/i.test(method) || method.endsWith("Ack")) return "other";
-  if (/vote/i.test(method)) {
-    const isTrial = Object.entries(values).some(
-      ([name, value]) => value === true && /pre/i.test(name),
-    );
-    return isTrial || /pre/i.test(method) ? "PreVote" : "RequestVote";
-  }
+  const has = (meaning: Meaning): boolean => fieldOf(values, meaning, names) !== undefined;
+  const flags = Object.keys(values).filter((name) => values[name] === true);
+  const isTrial = [method, ...flags].some((name) => hasWord(name, trialWords));
+  const election = isTrial ? "PreVote" : "RequestVote";
+  if (/vote/i.test(method)) return election;
   if (/snap/i.test(method)) return "InstallSnapshot";
-  const hasPlace = numberFieldOf(values, "prevLogIndex", names) !== undefined;
-  return hasPlace || /append|heart/i.test(method) ? "AppendEntries" : "other";
+  if (/append|heart/i.test(method)) return "AppendEntries";
+  const namesLastEntry = has("lastLogIndex") && has("lastLogTerm");
+  // One struct may have the fields of all messages, and a number that says which of them count.
+  const isUnion = namesLastEntry && typeof fieldOf(values, "tag") === "number";
+  if (has("prevLogIndex")) return isUnion ? "other" : "AppendEntries";
+  if (Object.values(values).some((value) => Array.isArray(value))) return "other";
+  if (!Object.values(values).some(isBytes)) return namesLastEntry ? election : "other";
+  return has("lastIncludedIndex") && has("lastIncludedTerm") ? "InstallSnapshot" : "other";
+}
+
+/**
+ * Which messages of the paper a call may be that we cannot read. With no more than a term and a sender, it can
+ * only stand in for a message that the solution has not shown in another form.
+ */
+export function subjectsOf(
+  values: Fields,
+  isShown: (kind: Request["kind"]) => boolean,
+): readonly FactSubject[] {
+  const all = Object.values(values);
+  const hasContents = all.some((value) => isBytes(value) || (typeof value === "object" && value));
+  if (hasContents || all.length === 0) return ["RequestVote", "AppendEntries", "InstallSnapshot"];
+  const kinds = ["RequestVote", "AppendEntries"] as const;
+  const numbers = all.filter((value) => typeof value === "number").length;
+  if (numbers > 2) return kinds;
+  const mayHaveTerm = numbers === 2 || fieldOf(values, "term") !== undefined;
+  return mayHaveTerm ? kinds.filter((kind) => !isShown(kind)) : [];
 }
 
 /** A method that is only for heartbeats needs no field for entries. */
 function isHeartbeat(method: string, entries: readonly Entry[] = []): boolean {
-  return entries.length === 0 && /heart/i.test(method);
+  return entries.length === 0 && hasWord(method, ["heart", "beat", "pulse", "alive"]);
 }
 
 /**
@@ -143,22 +171,6 @@ function entriesIn(
   return { entries: guessed, isClear: own !== undefined };
 }
 
-export function replyOf({ kind }: Request, values: Fields, names?: GivenFieldNames): Reply {
-  const term = numberFieldOf(values, "term", names);
-  if (kind === "InstallSnapshot") return { term, isGranted: undefined };
-  const meaning = kind === "AppendEntries" ? "success" : "voteGranted";
-  const named = boolOf(values, meaning, names);
-  return { term, isGranted: names?.[meaning] === undefined ? (named ?? onlyBool(values)) : named };
-}
-
-/** If a reply has only one boolean field, this field is the answer, unless its name sounds like a refusal. */
-function onlyBool(values: Fields): boolean | undefined {
-  const [only, other] = Object.entries(values).filter(([, value]) => typeof value === "boolean");
-  if (only === undefined || other !== undefined) return undefined;
-  const isRefusal = /reject|refus|den[iy]|fail|err|conflict|mismatch|stale|old|outdate|expire|not/i;
-  return isRefusal.test(only[0]) ? undefined : only[1] === true;
-}
-
 const fieldsOfFigure = {
   RequestVote: ["lastLogIndex", "lastLogTerm"],
   PreVote: ["lastLogIndex", "lastLogTerm"],
@@ -177,4 +189,13 @@ export function absentFields(
   return meanings.filter(
     (each) => names?.[each] === undefined && fieldOf(values, each) === undefined,
   );
+}
+
+/** Whether a request has numbers or lists that we do not know, apart from the number of its sender. */
+export function hidesField(kind: Request["kind"], values: Fields, names: GivenFieldNames = {}) {
+  const meanings: readonly Meaning[] = ["term", ...fieldsOfFigure[kind]];
+  const known = new Set(meanings.map((each) => names[each] ?? fieldNameOf(values, each)));
+  const others = Object.keys(values).filter((name) => !known.has(name));
+  const numbers = others.filter((name) => typeof values[name] === "number");
+  return numbers.length > 1 || others.some((name) => Array.isArray(values[name]));
 }

@@ -1,43 +1,93 @@
-import type { Entry, Term } from "../../raft/index.ts";
-import type { Call, Reply } from "../../rules/observed/index.ts";
-import { absentFields, replyOf, requestOf } from "./calls.ts";
-import { correctionsName, correctionsPlace, type Corrections } from "./corrections.ts";
-import { Entries, isBlank, type StudentEntry } from "./entries.ts";
+import type { LogIndex, Term } from "../../raft/index.ts";
+import type {
+  Call,
+  NodeNumber,
+  ReadingFact,
+  ReadingName,
+  Reply,
+  Request,
+} from "../../rules/observed/index.ts";
+import { AnswerFlag } from "./answer-flag.ts";
+import { CallForms, type CallForm } from "./call-forms.ts";
+import { absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
+import {
+  adviceFor,
+  correctionsName,
+  correctionsPlace,
+  type Corrections,
+  type MethodCorrection,
+} from "./corrections.ts";
+import { Entries, isBlank } from "./entries.ts";
+import { ExpectedAnswers } from "./expected-answers.ts";
 import type { ObservedState } from "./facts.ts";
-import { isFields, type Fields, type GivenFieldNames } from "./figure-names.ts";
 import type { FieldValue } from "./field-value.ts";
+import { shortFields } from "./figure-messages.ts";
+import {
+  fieldNameOf,
+  fieldOf,
+  isFields,
+  numberFieldOf,
+  type Fields,
+  type GivenFieldNames,
+} from "./figure-names.ts";
 import { IndexCounting, type CountedRequest } from "./index-counting.ts";
+import { openedBody } from "./opened-body.ts";
+import { RepeatedEntries } from "./repeated-entries.ts";
+import { SavedStates } from "./saved-states.ts";
+import { StatedReadings } from "./stated-readings.ts";
+import { isSought, type Meaning } from "./vocabulary.ts";
+
+type Route = Pick<Call, "from" | "to" | "method">;
 
 /** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
 const mostUnseenTerms = 1000;
 
+const readingOfField: { readonly [M in Meaning]?: ReadingName } = {
+  lastLogIndex: "lastLog",
+  lastLogTerm: "lastLog",
+  prevLogIndex: "entries",
+  prevLogTerm: "entries",
+  entries: "entries",
+  leaderCommit: "leaderCommit",
+  lastIncludedIndex: "lastIncluded",
+  lastIncludedTerm: "lastIncluded",
+};
+
 /**
  * Reads the requests, replies and saved states of one solution. What it learns about the solution holds for
  * all tests of a recording. What it cannot find out is undefined for the rules, and `missing` says so.
+ *
+ * While `isUnsure`, it may still correct what it has returned, so the rules must not get that yet.
  */
 export class Conventions {
   readonly counting: IndexCounting;
   readonly #corrections: Corrections;
+  readonly #readings = new StatedReadings();
+  readonly #forms = new CallForms((form) => this.#stateForm(form));
+  readonly #repeats = new RepeatedEntries();
+  readonly #saved: SavedStates;
+  readonly #flags = new Map<string, AnswerFlag>();
+  readonly #asked = new WeakMap<Request, { readonly form: CallForm; readonly shown: Request }>();
   readonly #missing = new Set<string>();
-  /** The methods whose fields we have looked at. */
-  readonly #seen = new Set<string>();
+  /** The forms whose fields we have looked at. */
+  readonly #seen = new Set<CallForm>();
+  /** For each method whose prevLogIndex has no name of the paper: the field that we take for it. */
+  readonly #guessedPlaces = new Map<string, string>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
   /** The methods whose replies have another number in the field that looks like the term. */
   readonly #termless = new Set<string>();
+  /** Each of these corrects something that we have returned while we were unsure. */
+  #provisional: (() => void)[] = [];
   #newestTerm: Term = 0;
   #entries: Entries;
-  /** True until a node answers a call. Until then no node leads, so every log is empty. */
-  #isEmpty = true;
-  /** The entry that stands in an empty log, if the solution has one. */
-  #placeholder: Entry | undefined;
-  /** True if the solution saves unused places after the end of its log. */
-  #isPadded = false;
+  #expected = new ExpectedAnswers();
 
   constructor(corrections: Corrections) {
     this.#corrections = corrections;
     this.#entries = new Entries(corrections.entry);
     this.counting = new IndexCounting(corrections.firstIndex);
+    this.#saved = new SavedStates(this.#readings, this.counting);
   }
 
   /** What we could not find out, as sentences for the user. */
@@ -46,104 +96,246 @@ export class Conventions {
       const calls = count === 1 ? `1 call of ${method} was` : `${count} calls of ${method} were`;
       return `${calls} not checked: the method does not look like a message of the paper with a term. Say what it is in ${correctionsPlace}.`;
     });
-    return [...this.#corrections.mistakes, ...unread, ...this.#missing, ...this.counting.missing];
+    const { mistakes } = this.#corrections;
+    return [...new Set([...mistakes, ...unread, ...this.#missing, ...this.#readings.missing])];
+  }
+
+  /** Whether we wait for evidence that decides between two readings. */
+  get isUnsure(): boolean {
+    if (this.#repeats.isOpen || this.counting.isOpen) return true;
+    for (const flag of this.#flags.values()) if (flag.isOpen) return true;
+    for (const form of this.#forms.all) if (form.isOpen) return true;
+    return false;
+  }
+
+  /** Takes the likeliest readings, because the evidence has not come in time. */
+  stopWaiting(): void {
+    for (const each of [this.#repeats, this.counting, ...this.#flags.values()]) each.stopWaiting();
+    for (const form of this.#forms.all) form.isOpen = false;
+    for (const form of this.#seen) this.#stateForm(form);
+    this.#stateIndexes();
+  }
+
+  /** What the rules must know before they get what was returned since the last call. */
+  takeNews(): readonly ReadingFact[] {
+    if (this.#provisional.length > 0 && !this.isUnsure) {
+      for (const correct of this.#provisional) correct();
+      this.#provisional = [];
+    }
+    return this.#readings.takeNews();
   }
 
   beginTest(): void {
     this.#entries = new Entries(this.#corrections.entry);
-    this.#isEmpty = true;
-    this.counting.beginTest();
+    this.#expected = new ExpectedAnswers();
+    for (const each of [this.counting, this.#forms, this.#repeats, this.#saved]) each.beginTest();
   }
 
   /** Undefined if the call is no message of the paper. `stream` is as in `Entries.list`. */
-  request(
-    route: Pick<Call, "from" | "to" | "method">,
-    values: Fields,
-    stream: string,
-  ): CountedRequest | undefined {
+  request(route: Route, body: Fields, stream: string): CountedRequest | undefined {
     const { method } = route;
     const correction = this.#corrections.methods.get(method);
     if (correction?.is === "other") return undefined;
-    const own = requestOf(method, values, { entries: this.#entries, stream }, correction);
-    if (!this.#seen.has(method)) {
-      this.#seen.add(method);
-      this.#checkNames(`request of ${method}`, values, correction?.request);
-      const absent = own && absentFields(method, own.kind, values, correction?.request);
-      this.#lack(`request of ${method}`, absent ?? []);
-    }
-    if (own === undefined) {
-      this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
-      return undefined;
-    }
+    const names = correction?.request;
+    const opened = openedBody(body, names);
+    const form = this.#forms.formOf(method, opened, correction);
+    const values: Fields =
+      opened === body ? body : Object.assign(Object.create(form.shape), opened);
+    const term = numberFieldOf(values, "term", names);
+    if (term !== undefined) this.#forms.learn(form, route, term);
+    const store = { entries: this.#entries, stream };
+    const own = requestOf(form.name, values, store, { is: form.choice, request: names ?? {} });
+    if (!this.#seen.has(form)) this.#inspect(form, values, own, correction);
+    this.#stateForm(form);
+    if (own === undefined) return this.#skip(method, values);
     this.#newestTerm = Math.max(this.#newestTerm, own.term);
-    const counted = this.counting.count(route, own);
-    const { shown } = counted;
-    if (shown.kind === "AppendEntries" && shown.prevLogIndex !== undefined) {
+    const stripped = this.#withoutRepeat(route, own, values, names);
+    const counted = this.counting.count(route, stripped);
+    const { request, shown } = counted;
+    this.#asked.set(request, { form, shown });
+    this.#expected.send(route, shown, form.key);
+    if (shown.kind === "AppendEntries") {
       let index = shown.prevLogIndex;
-      for (const entry of shown.entries) this.#entries.place(entry, ++index);
+      if (index !== undefined) for (const each of shown.entries) this.#entries.place(each, ++index);
+      this.#noteProgress("voteGranted");
+      if ((request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0) > 0) {
+        this.#noteProgress("success");
+      }
     }
+    this.#stateIndexes();
+    if (this.isUnsure) this.#provisional.push(() => this.#correct(counted, form, own, stripped));
     return counted;
   }
 
-  reply({ to, method, request }: Call, values: Fields): Reply {
-    this.#isEmpty = false;
+  reply(call: Call, body: Fields): Reply {
+    const { to, method, request } = call;
     const names = this.#corrections.methods.get(method)?.reply;
-    const reply = replyOf(request, values, names);
+    const values = openedBody(body, names);
     if (names !== undefined) this.#checkNames(`reply of ${method}`, values, names);
-    if (reply.isGranted === true) this.counting.accepted(to, request);
-    if (reply.isGranted === undefined && request.kind !== "InstallSnapshot") {
-      const meaning = request.kind === "AppendEntries" ? "success" : "voteGranted";
-      if (names?.[meaning] === undefined) this.#lack(`reply of ${method}`, [meaning]);
+    const term = this.#termIn(method, values, names);
+    const reply: { term: Term | undefined; isGranted: boolean | undefined } = {
+      term,
+      isGranted: undefined,
+    };
+    const { form, shown = request } = this.#asked.get(request) ?? {};
+    const expected = this.#expected.answer(call, shown, form?.key ?? method, term);
+    const flag = form && this.#flagOf(form, request, values, names);
+    if (form !== undefined && flag !== undefined) {
+      flag.learn(values, expected, "entries" in shown && shown.entries.length > 0);
+      this.#stateForm(form);
+      const read = (): void => {
+        reply.isGranted = flag.read(values, expected);
+        if (reply.isGranted === true) this.counting.accepted(to, request);
+      };
+      read();
+      if (this.isUnsure) this.#provisional.push(read);
     }
-    if ((reply.term ?? 0) > this.#newestTerm + mostUnseenTerms) {
-      this.#termless.add(method);
-      this.#lack(`reply of ${method}`, ["term"]);
-    }
-    return this.#termless.has(method) ? { ...reply, term: undefined } : reply;
+    this.#saved.noteReply(call, reply.isGranted);
+    return reply;
   }
 
   /** `saved` are the values that a node has saved, in their order. */
-  state(saved: readonly FieldValue[], stream: string): ObservedState {
-    const values = saved.flatMap((value) => partsOf(value, 2));
-    const numbers = values.filter((value) => typeof value === "number");
-    const log = this.#isPadded ? undefined : this.#logIn(values, stream);
-    const first = log?.[0]?.entry;
-    if (this.#isEmpty && log?.length === 1) this.#placeholder ??= first;
-    const hasPlaceholder = first !== undefined && this.#isPlaceholder(first);
-    return {
-      numbers,
-      log,
-      entries: this.#entries,
-      hasPlaceholder,
-      isCounted: this.counting.isEstablished,
-    };
+  state(node: NodeNumber, saved: readonly FieldValue[], stream: string): ObservedState {
+    const state = this.#saved.read(node, saved, stream, this.#entries);
+    if (!state.isCounted && this.isUnsure) {
+      this.#provisional.push(() => {
+        Object.assign(state, { isCounted: this.counting.isEstablished });
+      });
+    }
+    return state;
   }
 
-  #logIn(values: readonly FieldValue[], stream: string): readonly StudentEntry[] | undefined {
-    const lists = values.flatMap((value) => {
-      const list = this.#entries.list(value, stream);
-      return list === undefined ? [] : [list];
+  /** Compares our readings with a command that the tester has received. */
+  applied(node: NodeNumber, index: LogIndex, command: string): void {
+    this.#repeats.applied(node, this.counting.ownIndexOf(index), command);
+    this.counting.applied(node, index, command);
+    this.#noteProgress("success");
+    this.#stateIndexes();
+  }
+
+  /** Compares our readings with a snapshot that the tester has received. */
+  restored(node: NodeNumber, index: LogIndex): void {
+    this.counting.restored(node, index);
+    this.#stateIndexes();
+  }
+
+  #withoutRepeat({ from }: Route, own: Request, values: Fields, names?: GivenFieldNames): Request {
+    if (own.kind !== "AppendEntries") return own;
+    this.#repeats.learn(from, own, this.counting.emptyTerm, () => {
+      const list = fieldOf(values, "entries", names);
+      const last: FieldValue | undefined = Array.isArray(list) ? list.at(-1) : list;
+      return isFields(last) ? numberFieldOf(last, "index", this.#corrections.entry) : undefined;
     });
-    const log = lists.find((list) => list.length > 0) ?? lists[0];
-    if (log === undefined || log.length < 2 || !isBlank(log.at(-1)?.entry)) return log;
-    // Such a solution removes entries by lowering a number. They stay in the list, and look like the others.
-    this.#isPadded = true;
-    this.#missing.add(
-      `The saved log has ${log.length} places, and does not show how many are in use, so the rules about saved entries cannot judge.`,
-    );
+    return this.#repeats.strip(own);
+  }
+
+  #correct({ request, shown }: CountedRequest, form: CallForm, own: Request, stripped: Request) {
+    const set = (fields: object): void => {
+      for (const each of [request, shown]) Object.assign(each, fields);
+    };
+    if (own.kind === "RequestVote" && form.choice === "PreVote") set({ kind: "PreVote" });
+    if (own.kind !== "AppendEntries" || shown.kind !== "AppendEntries") return;
+    const isWronglyStripped = own !== stripped && this.#repeats.choice === false;
+    if (isWronglyStripped && !own.entries.every(isBlank)) set({ entries: own.entries });
+    if (this.counting.isConfirmed) set({ prevLogIndex: shown.prevLogIndex });
+  }
+
+  #termIn(method: string, values: Fields, names?: GivenFieldNames): Term | undefined {
+    const term = numberFieldOf(values, "term", names);
+    if ((term ?? 0) > this.#newestTerm + mostUnseenTerms) {
+      this.#termless.add(method);
+      this.#lack(`reply of ${method}`, ["term"]);
+    }
+    return this.#termless.has(method) ? undefined : term;
+  }
+
+  #flagOf(form: CallForm, request: Request, values: Fields, names: GivenFieldNames = {}) {
+    if (request.kind === "InstallSnapshot") return undefined;
+    const { method } = form;
+    const meaning = request.kind === "AppendEntries" ? "success" : "voteGranted";
+    const flag = this.#flags.get(flagKeyOf(form)) ?? AnswerFlag.in(method, meaning, values, names);
+    if (flag !== undefined) this.#flags.set(flagKeyOf(form), flag);
+    else if (names[meaning] === undefined) {
+      const isNeeded =
+        "entries" in request ? request.entries.length > 0 : request.kind !== "PreVote";
+      this.#lack(`reply of ${method}`, [meaning], isNeeded ? [meaning] : []);
+    }
+    return flag;
+  }
+
+  #noteProgress(meaning: AnswerFlag["meaning"]): void {
+    const doubted = [...this.#flags.values()].filter((flag) => {
+      return flag.meaning === meaning && flag.mayChange;
+    });
+    for (const flag of doubted) flag.noteProgress();
+    if (doubted.length > 0) for (const form of this.#seen) this.#stateForm(form);
+  }
+
+  /** A trial binds nobody, so no rule rests on its term or its answers. An open form may still prove to be one. */
+  #stateForm(form: CallForm): void {
+    this.#readings.state("message", form.key, form);
+    if (form.isOpen || form.choice === "other" || form.choice === "PreVote") return;
+    this.#readings.state("term", form.key, form.term);
+    const flag = this.#flags.get(flagKeyOf(form));
+    if (flag !== undefined) this.#readings.state(flag.meaning, flagKeyOf(form), flag);
+  }
+
+  #stateIndexes(): void {
+    this.counting.state(this.#readings);
+    if (this.#repeats.choice !== undefined) this.#readings.state("entries", "first", this.#repeats);
+    for (const [method, field] of this.#guessedPlaces) {
+      this.#readings.state("entries", method, {
+        strength: this.counting.isConfirmed ? "confirmed" : "guessed",
+        describe: () => ({
+          text: `The field ${field} of ${method} is PrevLogIndex.`,
+          advice: adviceFor(method, { request: { prevLogIndex: field } }),
+        }),
+      });
+    }
+  }
+
+  /** Looks at the fields of the first call of a form. */
+  #inspect(form: CallForm, values: Fields, own?: Request, correction?: MethodCorrection): void {
+    const { method } = form;
+    const names = correction?.request;
+    if (Object.keys(values).length > 0) this.#checkNames(`request of ${method}`, values, names);
+    if (own === undefined) return;
+    this.#seen.add(form);
+    const absent = absentFields(form.name, own.kind, values, names);
+    const mayBeHidden = own.kind !== "PreVote" && hidesField(own.kind, values, names);
+    const readings = mayBeHidden ? absent.flatMap((each) => readingOfField[each] ?? []) : [];
+    this.#lack(`request of ${method}`, absent, readings);
+    const place = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
+    if (place === undefined || names?.prevLogIndex !== undefined) return;
+    if (!isSought(place, "prevLogIndex")) this.#guessedPlaces.set(method, place);
+  }
+
+  #skip(method: string, values: Fields): undefined {
+    this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
+    const subjects = subjectsOf(values, (kind) => this.#forms.has(kind));
+    const fields = shortFields(values).map(([name, value]) => `${name}: ${value}`);
+    this.#readings.skip({
+      name: method,
+      mayBe: [...subjects, "otherMessage"],
+      example: `${method} {${fields.join(", ")}}`,
+      text: `${method} does not look like a message of the paper with a term.`,
+      advice: `Say what it is in ${correctionsPlace}, such as "methods": { "${method}": { "is": "other" } }.`,
+    });
     return undefined;
   }
 
-  #isPlaceholder(entry: Entry): boolean {
-    const { kind, term } = this.#placeholder ?? { kind: "noOp", term: this.counting.emptyTerm };
-    return entry.term === term && entry.kind === kind;
-  }
-
-  #lack(struct: string, meanings: readonly string[]): void {
+  /** A struct may really lack a field. `readings` are those that the rules miss because we may not know its name. */
+  #lack(struct: string, meanings: readonly string[], readings: readonly ReadingName[] = []): void {
     if (meanings.length === 0) return;
-    this.#missing.add(
-      `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot judge. If it has one, name it in ${correctionsPlace}.`,
-    );
+    const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot judge.`;
+    const advice = `If it has one, name it in ${correctionsPlace}.`;
+    this.#missing.add(`${text} ${advice}`);
+    for (const name of readings) {
+      this.#readings.state(name, struct, {
+        strength: "missing",
+        describe: () => ({ text, advice }),
+      });
+    }
   }
 
   #checkNames(struct: string, values: Fields, names: GivenFieldNames = {}): void {
@@ -156,11 +348,7 @@ export class Conventions {
   }
 }
 
-/**
- * The values in a saved struct. Some students save everything as one struct, and some have a struct for
- * the log.
- */
-function partsOf(value: FieldValue, depth: number): readonly FieldValue[] {
-  if (!isFields(value) || depth === 0) return [value];
-  return Object.values(value).flatMap((each) => partsOf(each, depth - 1));
+/** The replies to AppendEntries mean the same whichever flags the request has set. A trial's replies may not. */
+function flagKeyOf({ choice, key }: CallForm): string {
+  return choice === "AppendEntries" ? key.replaceAll("!", "") : key;
 }

@@ -34,6 +34,11 @@ export const correctionsName = "raft-conventions.jsonc";
 /** How a sentence about a guess names the file. */
 export const correctionsPlace = `${correctionsName} beside the tests`;
 
+/** The sentence that tells the user how to make a guess about a method certain, or to correct it. */
+export function adviceFor(method: string, correction: MethodCorrection): string {
+  return `Confirm or correct it in ${correctionsPlace}: "methods": ${JSON.stringify({ [method]: correction })}.`;
+}
+
 export const noCorrections: Corrections = { methods: new Map(), entry: {}, mistakes: [] };
 
 /** The words that the file may have. Its schema in media/schemas has the same. */
@@ -51,7 +56,7 @@ export const correctable = {
     "lastIncludedIndex",
     "lastIncludedTerm",
   ],
-  reply: ["term", "voteGranted", "success"],
+  reply: ["term", "voteGranted", "success", "refusal"],
   entry: ["term", "command", "index"],
 } as const;
 

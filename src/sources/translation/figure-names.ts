@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { FieldValue } from "./field-value.ts";
-import { borrowedAmong, soughtAmong, type Meaning } from "./vocabulary.ts";
+import { borrowedAmong, hasWord, soughtAmong, spellingOf, type Meaning } from "./vocabulary.ts";
 
 /** A struct of the student's program: the names of its fields and their values. */
 export type Fields = { readonly [name: string]: FieldValue };
@@ -26,10 +26,10 @@ export function fieldOf(
   }
   const shape: unknown = Object.getPrototypeOf(fields);
   if (typeof shape !== "object" || shape === null || shape === Object.prototype) {
-    return valueOf(fields, nameOf(fields, meaning));
+    return valueOf(fields, fieldNameOf(fields, meaning));
   }
   const names = getOrInsert(found, shape, () => new Map());
-  if (!names.has(meaning)) names.set(meaning, nameOf(fields, meaning));
+  if (!names.has(meaning)) names.set(meaning, fieldNameOf(fields, meaning));
   return valueOf(fields, names.get(meaning));
 }
 
@@ -47,37 +47,56 @@ export function numberFieldOf(
   return typeof value === "number" ? value : undefined;
 }
 
-export function boolOf(
-  fields: Fields,
-  meaning: Meaning,
-  own?: GivenFieldNames,
-): boolean | undefined {
-  const value = fieldOf(fields, meaning, own);
-  return typeof value === "boolean" ? value : undefined;
-}
-
 /** The fields that leave no doubt that a request has this index, too. */
 const besideIndex = {
   prevLogIndex: ["prevLogTerm", "entries", "leaderCommit"],
   lastLogIndex: ["lastLogTerm"],
 } as const;
 
-function nameOf(fields: Fields, meaning: Meaning): string | undefined {
+/** The name of the field with this meaning; undefined if no name fits. */
+export function fieldNameOf(fields: Fields, meaning: Meaning): string | undefined {
   const names = Object.entries(fields)
     .filter(([name, value]) => canMean(name, value, meaning))
-    .map(([name]) => ({ name, text: name.toLowerCase().replaceAll("_", "") }));
+    .map(([name]) => ({ name, text: spellingOf(name) }));
   const sought = soughtAmong(names, meaning);
   if (sought !== undefined) return sought.name;
   if (meaning === "prevLogIndex" || meaning === "lastLogIndex") {
-    const isClear = besideIndex[meaning].every((each) => nameOf(fields, each) !== undefined);
-    return isClear ? borrowedAmong(names, meaning, "sought")?.name : undefined;
+    const isClear = besideIndex[meaning].every((each) => fieldNameOf(fields, each) !== undefined);
+    const borrowed = isClear ? borrowedAmong(names, meaning, "sought") : undefined;
+    if (borrowed !== undefined) return borrowed.name;
   }
-  return meaning === "command" || meaning === "term" ? otherInEntry(fields, meaning) : undefined;
+  if (meaning === "command" || meaning === "term") return otherInEntry(fields, meaning);
+  const [list, otherList] = Object.keys(fields).filter((name) => isListOfStructs(fields[name]));
+  if (meaning === "entries") return otherList === undefined ? list : undefined;
+  const [index, term] = pairIn(fields) ?? [];
+  const named: { readonly [M in Meaning]?: string | undefined } =
+    list === undefined
+      ? { lastLogIndex: index, lastLogTerm: term, lastIncludedTerm: term }
+      : { prevLogIndex: index, prevLogTerm: term };
+  return named[meaning];
+}
+
+function isListOfStructs(value: FieldValue | undefined): boolean {
+  return Array.isArray(value) && (value.length === 0 || isFields(value[0]));
+}
+
+/** Each request names one entry by its index and its term, in two fields such as `BaseIndex` and `BaseTerm`. */
+function pairIn(fields: Fields): readonly [index: string, term: string] | undefined {
+  const numbers = Object.keys(fields).filter((name) => typeof fields[name] === "number");
+  const [only, other] = numbers.flatMap((term) => {
+    const stem = spellingOf(term).replace("term", "");
+    if (stem === "" || hasWord(stem, ["commit", "leader", "candidate", "cur"])) return [];
+    const spellings = new Set([stem, `${stem}index`, `${stem}idx`]);
+    const index = numbers.find((name) => name !== term && spellings.has(spellingOf(name)));
+    return index === undefined || stem === spellingOf(term) ? [] : [[index, term] as const];
+  });
+  return other === undefined ? only : undefined;
 }
 
 /** Whether a field of this type can have the meaning. A command can have any type. */
 function canMean(name: string, value: FieldValue, meaning: Meaning): boolean {
   if (meaning === "command") return true;
+  if (meaning === "general" || meaning === "tag") return typeof value !== "object";
   if (meaning === "success" || meaning === "voteGranted") return typeof value === "boolean";
   if (meaning !== "entries") return typeof value === "number";
   return typeof value === "object" || /^(?:command|cmd|entry)$/i.test(name);

@@ -2,6 +2,7 @@ import { unreachable, type Entry, type LogIndex, type Term } from "../../raft/in
 import type { Call, NodeNumber, Request } from "../../rules/observed/index.ts";
 import { correctionsPlace } from "./corrections.ts";
 import { isBlank } from "./entries.ts";
+import type { Inquiry, StatedReadings } from "./stated-readings.ts";
 
 type Candidacy = Extract<Request, { readonly kind: "RequestVote" | "PreVote" }>;
 type Append = Extract<Request, { readonly kind: "AppendEntries" }>;
@@ -37,8 +38,9 @@ export class IndexCounting {
   readonly #isCorrected: boolean;
   /** The highest index that the tester has confirmed, and how many it has. */
   #confirmed = { index: 0, count: 0 };
-  /** Why no index of this solution can be trusted, as a sentence for the user. */
-  #doubt: string | undefined;
+  /** Why no index of this solution can be trusted. */
+  #doubt: ReturnType<Inquiry["describe"]> | undefined;
+  #hasWaited = false;
   /** True if a request had entries while we were not sure of the shift. */
   #hasGuessed = false;
   /** What the first candidate said about its empty log. */
@@ -76,12 +78,56 @@ export class IndexCounting {
     return value === this.#commit.empty ? 0 : this.#indexOf(value, this.#commit).sure;
   }
 
-  get missing(): readonly string[] {
-    if (this.#doubt !== undefined) return [this.#doubt];
-    if (this.isEstablished) return [];
-    return [
-      `The recording does not show whether your first entry has the index 0 or 1, so the rules about logs cannot judge. Set "firstIndex" in ${correctionsPlace}.`,
-    ];
+  /** Whether the student or the tester has confirmed our count. */
+  get isConfirmed(): boolean {
+    return this.isEstablished && (this.#isCorrected || this.#confirmed.count >= enoughConfirmed);
+  }
+
+  /** Whether we wait for the tester to confirm a guess. */
+  get isOpen(): boolean {
+    return !this.isEstablished && this.#doubt === undefined && !this.#hasWaited;
+  }
+
+  stopWaiting(): void {
+    this.#hasWaited ||= this.isOpen;
+  }
+
+  /** The student's prevLogIndex for an index of the tester. */
+  ownIndexOf(index: LogIndex): number {
+    return index - this.#shift;
+  }
+
+  state(readings: StatedReadings): void {
+    const { isEstablished, isOpen } = this;
+    const first = 1 - this.#shift;
+    const sure = this.#isCorrected ? "given" : "confirmed";
+    const unsure = isOpen ? "guessed" : "missing";
+    if (!isEstablished || this.#test.highest > 0) {
+      readings.state("entries", "count", {
+        strength: isEstablished ? sure : unsure,
+        choice: isEstablished,
+        isOpen,
+        describe: () => {
+          const advice = `Set "firstIndex" in ${correctionsPlace}.`;
+          if (this.#doubt !== undefined) return this.#doubt;
+          const text =
+            isEstablished || isOpen
+              ? `Your first entry has the index ${first}.`
+              : "The recording does not show whether your first entry has the index 0 or 1, so the rules about logs cannot judge.";
+          return { text, advice };
+        },
+      });
+    }
+    for (const [name, field, shift] of [
+      ["lastLog", "LastLogIndex", this.#lastLog],
+      ["leaderCommit", "LeaderCommit", this.#commit],
+      ["lastIncluded", "LastIncludedIndex", this.#snapshot],
+    ] as const) {
+      if (!shift.wasLeftOut) continue;
+      shift.wasLeftOut = false;
+      const text = `${field} does not count like PrevLogIndex, and some requests came before the recording showed how it counts.`;
+      readings.leaveOut(name, text);
+    }
   }
 
   beginTest(): void {
@@ -139,11 +185,13 @@ export class IndexCounting {
     if (!isHidden && (this.#isCorrected || count >= enoughConfirmed)) return;
     const near = Array.from({ length: 2 * mostDistance + 1 }, (_, at) => index - mostDistance + at);
     const place = near.find(isAt);
-    if (place === undefined) return;
+    // A node has applied this command at its right index, too. So the other index is a bug.
+    if (place === undefined || (!isHidden && place <= highest)) return;
     const advice = isHidden
       ? "The tester's indexes seem to leave out your empty entries."
       : `If CommandIndex is right, set "firstIndex" in ${correctionsPlace}.`;
-    this.#doubt ??= `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot judge. ${advice}`;
+    const text = `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot judge.`;
+    this.#doubt ??= { text, advice };
   }
 
   /** Compares our count with a snapshot that the tester has received. */
@@ -180,7 +228,8 @@ export class IndexCounting {
   #append({ from, method }: Route, request: Append): CountedRequest {
     const { prevLogIndex: value, entries } = request;
     if (value === undefined && entries.length > 0) {
-      this.#doubt ??= `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot judge. Name the fields in ${correctionsPlace}.`;
+      const text = `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot judge.`;
+      this.#doubt ??= { text, advice: `Name the fields in ${correctionsPlace}.` };
     }
     if (value !== undefined && !this.#isFinal) this.#learn(value, request);
     const index = this.#placeOf(request);
@@ -243,6 +292,7 @@ export class IndexCounting {
 
   #indexOf(value: number, field: FieldShift): CountedIndex {
     const shift = field.beside(this.#shift);
+    field.wasLeftOut ||= shift === undefined;
     const guess = Math.max(value + (shift ?? Math.min(this.#shift, field.own)), 0);
     return { sure: shift !== undefined && this.isEstablished ? guess : undefined, guess };
   }
@@ -275,6 +325,8 @@ function newTest() {
 class FieldShift {
   /** The value of the field while the log is empty. */
   empty: number | undefined;
+  /** True if the last request had a value in the field before its shift was established. */
+  wasLeftOut = false;
   readonly #needed: number;
   #seen = { shift: 0, times: 0 };
 
@@ -289,7 +341,8 @@ class FieldShift {
 
   /** The shift of this field if prevLogIndex has the shift `usual`; undefined if it is not established. */
   beside(usual: number): number | undefined {
-    if (usual === this.own) return usual;
+    // -1 and 0 may stand for "no entry" alone. A higher value for an empty log can only be a length.
+    if (usual === this.own || this.own < 0) return this.own;
     return this.#seen.times >= this.#needed ? this.#seen.shift : undefined;
   }
 

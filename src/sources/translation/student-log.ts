@@ -155,6 +155,7 @@ export class StudentLog {
     const isAsBefore = beginsAsBefore && list.length >= before.list.length;
     if (list.length > 1 || this.#isBare) return isAsBefore ? before.index : undefined;
     if (isAsBefore && this.#offered <= this.lastIndex) return before.index;
+    if (isAsBefore && this.#savesOnlyNewTerm(numbers, before)) return before.index;
     // Only a placeholder is left. It stands for the leader's snapshot, or for one of the whole log.
     // A number that was saved before, too, may be the term or the vote: then a bug has emptied the log.
     const isSaved = (index: LogIndex): boolean => {
@@ -164,6 +165,16 @@ export class StudentLog {
     return [this.#offered, this.lastIndex].find((index) => {
       return index >= Math.max(this.lastIndex, 1) && (index === first.index || isSaved(index));
     });
+  }
+
+  /** A node may save the term of an InstallSnapshot first. Its numbers then still have the old start of its log. */
+  #savesOnlyNewTerm(numbers: readonly number[], before: Before): boolean {
+    const changed = numbers.filter((number, at) => number !== before.numbers[at]);
+    const keepsStart = numbers.some(
+      (each, at) => each === before.index && each === before.numbers[at],
+    );
+    const mayNameSnapshot = changed.some((number) => Math.abs(number - this.#offered) <= 1);
+    return numbers.length > 2 && changed.length > 0 && keepsStart && !mayNameSnapshot;
   }
 
   /**

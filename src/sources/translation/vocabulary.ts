@@ -24,20 +24,28 @@ const previous = ["pre", "before"];
 /** A field such as `TermAndSuccess` packs the answer into the same number. */
 const notOwnTerm = [...included, ...previous, "succ", "grant"];
 
+const negated = ["not", "unsucc", "ungrant"];
+const refusing = ["reject", "refus", "deni", "deny", "fail", "err", "conflict", "mismatch"];
+const outdated = ["stale", "old", "outdate", "expire"];
+
 const vocabulary = {
   term: {
     alone: /term|^epoch$/,
     sought: [
       { is: ["term"] },
       { has: [["cur", "leader", "candidate"], ["term"]], without: notOwnTerm },
+      { is: ["epoch", "round", "view", "generation", "ballot"] },
       { has: [["term"]], without: [...notOwnTerm, "conflict", "xterm"] },
     ],
   },
   lastLogIndex: {
     alone: /(?:last|latest|log).{0,20}(?:ind|idx|len|size)|^(?:index|idx|lastlog)$/,
-    sought: [{ has: [["last"], index] }, { is: index }],
+    sought: [{ has: [["last"], index], without: ["include"] }, { is: index }],
   },
-  lastLogTerm: { alone: /(?:last|latest|log).{0,20}term/, sought: [{ has: [["last"], ["term"]] }] },
+  lastLogTerm: {
+    alone: /(?:last|latest|log).{0,20}term/,
+    sought: [{ has: [["last"], ["term"]], without: ["include"] }],
+  },
   prevLogIndex: {
     alone: /^prev$|(?:prev|prefix|preced|^pre|^plog).{0,20}(?:ind|idx|len|log$|entry$)/,
     sought: [{ has: [previous, index] }],
@@ -71,13 +79,13 @@ const vocabulary = {
   voteGranted: {
     alone: /grant|^(?:is|did|has|v)?vote[ds]?$|vote(?:given|result|ok)/,
     sought: [
-      { has: [["grant"]] },
+      { has: [["grant"]], without: negated },
       { is: ["vote", "voted", "isvote", "isvoted", "ok", "success", "agree"] },
     ],
   },
   success: {
     alone: /suc{1,2}es|accept|approv|agree/,
-    sought: [{ has: [["succ"]] }, { is: ["ok", "accept", "accepted"] }],
+    sought: [{ has: [["succ"]], without: negated }, { is: ["ok", "accept", "accepted"] }],
   },
   command: {
     sought: [
@@ -87,9 +95,19 @@ const vocabulary = {
   },
   index: { sought: [{ has: [index], without: [...included, "pre"] }] },
   matchIndex: { alone: /match|^.?ack|next|lastappended/ },
-  refusal: { alone: /reject|den[iy]|refus|fail/ },
+  refusal: {
+    alone: /reject|den[iy]|refus|fail/,
+    sought: [{ has: [[...negated, ...refusing, ...outdated]] }],
+  },
   /** An answer whose name does not say what it answers. */
-  general: { alone: /^(?:is)?(?:ok|ack|result|res|status|answer|response|reply|decision|\d)$/ },
+  general: {
+    alone: /^(?:is)?(?:ok|ack|result|res|status|answer|response|reply|decision|\d)$/,
+    sought: [
+      { has: [["status", "result", "outcome", "code", "err", "succ", "grant"]], without: ["term"] },
+    ],
+  },
+  /** Which message a request is, where one method serves for all. */
+  tag: { sought: [{ is: ["type", "kind", "msgtype", "messagetype", "rpc", "method"] }] },
   /** A number that is not in Figure 2, although its name may have a word of it. */
   other: {
     alone: /lease|time|appl|conflict|^x|succ|grant|commit.{0,9}term|^(?:msg|req|request)id$/,
@@ -97,10 +115,7 @@ const vocabulary = {
 } satisfies Readonly<Record<string, { alone?: RegExp; sought?: readonly Shape[] }>>;
 
 /** What a field means. Students use many names for the same meaning. */
-export type Meaning = Exclude<
-  keyof typeof vocabulary,
-  "matchIndex" | "refusal" | "general" | "other"
->;
+export type Meaning = Exclude<keyof typeof vocabulary, "matchIndex" | "other">;
 
 /** A name alone has the first of these meanings that fits it. */
 export const numberMeanings = [
@@ -129,6 +144,25 @@ export function meaningsAlone(text: string) {
     answer: answerMeanings.find(isSpelt),
     isEntries: vocabulary.entries.alone.test(text) && !/prev|last|num/.test(text),
   };
+}
+
+/** A name as the vocabulary has it. */
+export function spellingOf(name: string): string {
+  return name.toLowerCase().replaceAll("_", "");
+}
+
+export function hasWord(name: string, words: readonly string[]): boolean {
+  return fits(spellingOf(name), { has: [words] });
+}
+
+export function isSought(name: string, meaning: Meaning): boolean {
+  return soughtAmong([{ text: spellingOf(name) }], meaning) !== undefined;
+}
+
+/** Whether a struct with this name and these fields names a place in the log, and carries nothing. */
+export function namesPlace(name: string, fields: readonly string[]): boolean {
+  if (!fields.some((each) => index.includes(spellingOf(each)))) return false;
+  return fields.length === 2 || hasWord(name, [...previous, "last"]);
 }
 
 /** The first of the names that fits the best shape of a meaning. */

@@ -34,7 +34,7 @@ export function recordingSummary(
     result: search === null ? testsResult(recorded, say) : searchResult(search, say),
     exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, say)],
     gaps: [...gapsIn(coverage, say), ...(search === null ? [] : searchGaps(search, say))],
-    notes: missing.filter((note) => coverage.unjudged.every(({ text }) => text !== note)),
+    notes: missing.filter((note) => coverage.unjudged.every(({ text }) => !note.startsWith(text))),
   };
 }
 

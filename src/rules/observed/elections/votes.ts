@@ -107,7 +107,7 @@ export const candidateVotesForItself: ObservedDetector = {
 export const voteIsSaved: ObservedDetector = {
   id: "vote-is-saved",
   needs: ofMessages({
-    readings: ["voteGranted"],
+    readings: ["voteGranted", "savedVote"],
     all: ["saved", "savedVote"],
     occasions: ["votes", "saves"],
   }),
@@ -169,7 +169,11 @@ function placesOfVote(
     return numbers.flatMap((number, at) => (number === wanted ? [at] : []));
   };
   return placesOf(term).flatMap((at) => {
-    return placesOf(candidate).flatMap((other) => (other === at ? [] : [`${at} ${other}`]));
+    // Some programs add 1 to the candidate, so that Go's zero means no vote.
+    return [0, 1].flatMap((added) => {
+      const others = placesOf(candidate + added).filter((other) => other !== at);
+      return others.map((other) => `${at} ${other} ${added}`);
+    });
   });
 }
 

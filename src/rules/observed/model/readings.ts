@@ -19,7 +19,9 @@ export type ReadingName =
   /** A snapshot's lastIncludedIndex and lastIncludedTerm. */
   | "lastIncluded"
   /** Which list of a saved state is the log, and at which index it begins. */
-  | "savedLog";
+  | "savedLog"
+  /** Whether the term and the vote are among the numbers of a saved state. */
+  | "savedVote";
 
 export type ClusterReading = StatedReading<ReadingName>;
 

@@ -160,6 +160,7 @@ export class RecordingReader {
    * printed, and a test that has not ended counts as failed. Otherwise `words` is null.
    */
   end(words: string | null): void {
+    this.#waiting.push(...this.#interpreter.settle());
     this.#tell(Number.POSITIVE_INFINITY, true);
     if (words === null || this.#test === null) return this.#rules.end();
     const [time, name] = [this.#writer.lastTime, this.#test];
@@ -192,6 +193,7 @@ export class RecordingReader {
   }
 
   #tell(until: Millis, isEnd = false): void {
+    if (this.#interpreter.isUnsure) return;
     for (; this.#told < this.#waiting.length; this.#told++) {
       const fact = this.#waiting[this.#told];
       if (fact === undefined || fact.time > until) break;

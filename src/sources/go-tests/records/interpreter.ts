@@ -22,6 +22,9 @@ interface OpenCall {
 
 const full = "The recording reached its size limit. It does not show what happened after that.";
 
+/** The rules wait at most this long for the evidence that decides between two readings. */
+const longestDoubt: Millis = 1000;
+
 /** Turns records into facts. It finds out which node calls which, and gives the calls the paper's names. */
 export class Interpreter {
   readonly #gob = new GobDecoder();
@@ -41,6 +44,7 @@ export class Interpreter {
   #start: number | undefined;
   #time: Millis = 0;
   #messages = 0;
+  #unsureSince: Millis | undefined;
 
   constructor(corrections = noCorrections) {
     this.#corrections = corrections;
@@ -66,6 +70,19 @@ export class Interpreter {
     return this.#conventions.counting;
   }
 
+  /** True while the last facts may still be corrected. The rules must not get them yet. */
+  get isUnsure(): boolean {
+    return this.#unsureSince !== undefined;
+  }
+
+  /** No more evidence will come in time. Makes the facts so far final, and returns the readings that result. */
+  settle(): readonly ObservedFact[] {
+    if (!this.isUnsure) return [];
+    this.#unsureSince = undefined;
+    this.#conventions.stopWaiting();
+    return this.#conventions.takeNews().map((news) => ({ time: this.#time, ...news }));
+  }
+
   isRunning(node: number): boolean {
     return this.#lifeOf(node) > 0;
   }
@@ -75,7 +92,12 @@ export class Interpreter {
     // Time must not go back, but several processes write records, and the wall clock may be set back.
     this.#time = Math.max(this.#time, (record.micros - this.#start) / 1000);
     const time = this.#time;
-    return this.#happened(record).map((happened) => {
+    const isOver = record.kind === "testEnded" || time > (this.#unsureSince ?? time) + longestDoubt;
+    const settled = isOver ? this.settle() : [];
+    const own = this.#happened(record);
+    const news = this.#conventions.takeNews();
+    this.#unsureSince = this.#conventions.isUnsure ? (this.#unsureSince ?? time) : undefined;
+    return [...settled, ...news, ...own].map((happened) => {
       // Most facts are about calls, and a spread takes much longer.
       if ("call" in happened) return { time, kind: happened.kind, call: happened.call };
       return { time, ...happened };
@@ -121,7 +143,7 @@ export class Interpreter {
         const { node, data } = record;
         if (this.#lifeOf(node) <= 0) return [];
         const values = this.#gob.values(data);
-        const state = this.#conventions.state(values ?? [], data.stream);
+        const state = this.#conventions.state(node, values ?? [], data.stream);
         const saved = { kind: "saved", node, state } as const;
         return values === undefined ? [undecoded("saved state", data, ["saved"]), saved] : [saved];
       }
@@ -131,8 +153,8 @@ export class Interpreter {
         if (command !== null && record.isSummary === true) {
           return [{ kind: "applied", node, index, command, isSummary: true }];
         }
-        if (command !== null) this.#conventions.counting.applied(node, index, command);
-        else if (snapshot !== null) this.#conventions.counting.restored(node, snapshot.index);
+        if (command !== null) this.#conventions.applied(node, index, command);
+        else if (snapshot !== null) this.#conventions.restored(node, snapshot.index);
         if (command !== null) return [{ kind: "applied", node, index, command }];
         return snapshot === null ? [] : [{ kind: "restored", node, ...snapshot }];
       }
@@ -266,8 +288,7 @@ export class Interpreter {
         }
         const values = decoded?.[0];
         if (record.isOk && isFields(values)) {
-          const { term, isGranted } = this.#conventions.reply(call, values);
-          call.reply = { values, term, isGranted };
+          call.reply = Object.assign(this.#conventions.reply(call, values), { values });
         }
         break;
       }

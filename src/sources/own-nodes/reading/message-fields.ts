@@ -86,7 +86,7 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
     if (name === null) numbers.delete(meaning);
     else if (name !== undefined) numbers.set(meaning, integerOf(payload[name]));
   }
-  for (const meaning of ["voteGranted", "success"] as const) {
+  for (const meaning of ["refusal", "voteGranted", "success"] as const) {
     const name = named[meaning];
     if (name === undefined) continue;
     answers.clear();

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { replyOf, requestOf } from "../../../../src/sources/translation/calls.ts";
+import { requestOf } from "../../../../src/sources/translation/calls.ts";
 import { Entries } from "../../../../src/sources/translation/entries.ts";
 import type { Fields } from "../../../../src/sources/translation/figure-names.ts";
 
@@ -56,12 +56,4 @@ test("any method with a field for prevLogIndex is read as AppendEntries", () => 
     sent: { prevLogIndex: 4, prevLogTerm: 1, leaderCommit: 3 },
   });
   assert.equal(read("Ping", { Term: 2, From: 1 }), undefined);
-});
-
-test("the answer is the field with a known name, or else the only boolean field", () => {
-  const vote = read("RequestVote", { Term: 2, LastLogIndex: 0, LastLogTerm: 0 });
-  assert(vote !== undefined);
-  assert.deepEqual(replyOf(vote, { FollowerTerm: 2, Voted: true }), { term: 2, isGranted: true });
-  assert.deepEqual(replyOf(vote, { Term: 2, Yes: false }), { term: 2, isGranted: false });
-  assert.deepEqual(replyOf(vote, { Term: 2, A: true, B: true }), { term: 2, isGranted: undefined });
 });

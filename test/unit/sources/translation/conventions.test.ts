@@ -9,8 +9,8 @@ import type { FieldValue } from "../../../../src/sources/translation/field-value
 /** A solution whose node 0 leads term 1. Each function answers what the rules get. */
 function solution(corrections = "{}") {
   const conventions = new Conventions(readCorrections(corrections));
-  const send = (method: string, values: Fields, reply?: Fields, from = 0) => {
-    const route = { from, to: 1, method };
+  const send = (method: string, values: Fields, reply?: Fields, from = 0, to = 1) => {
+    const route = { from, to, method };
     const request = conventions.request(route, values, method)?.request;
     const answer = request && reply && conventions.reply({ ...route, request }, reply);
     return { request, answer };
@@ -36,7 +36,7 @@ function solution(corrections = "{}") {
       const values = { Term: 1, PrevLogIndex, PrevLogTerm, Entries, LeaderCommit };
       return appendOf(send("AppendEntries", values, { Term: 1, Success: true }).request);
     },
-    apply: (index: number, command: number) => conventions.counting.applied(0, index, `${command}`),
+    apply: (index: number, command: number) => conventions.applied(0, index, `${command}`),
   };
 }
 
@@ -70,11 +70,11 @@ test("a solution that counts from 0 gets the paper's indexes, in later tests too
   assert.deepEqual([later.prevLogIndex, later.leaderCommit], [2, 1]);
 });
 
-test("a lastLogIndex that is a length counts only after the logs have shown it", () => {
+test("a lastLogIndex that is 1 for an empty log is a length", () => {
   const { vote, append } = solution();
   assert.deepEqual(vote(1, 0), [0, 0]);
   append(0, 0, [101, 102]);
-  assert.deepEqual([vote(3, 1, 1)[0], vote(3, 1, 1)[0]], [undefined, 2]);
+  assert.deepEqual(vote(3, 1, 1), [2, 1]);
 });
 
 test("a lastLogIndex that is -1 only for an empty log shifts nothing", () => {
@@ -110,14 +110,14 @@ test("in a log that counts from 0, the tester shows how lastIncludedIndex counts
     };
     const sent = () => send("InstallSnapshot", values).request;
     assert.deepEqual(sent(), { ...snapshot, lastIncludedIndex: undefined });
-    conventions.counting.restored(1, 10);
+    conventions.restored(1, 10);
     assert.deepEqual(sent(), { ...snapshot, lastIncludedIndex: 10 });
   }
 });
 
 test("a placeholder with the term 1 is no entry", () => {
   const { vote, append, conventions } = solution();
-  const saved = conventions.state([1, 0, [{ Term: 1, Command: null }]], "save");
+  const saved = conventions.state(0, [1, 0, [{ Term: 1, Command: null }]], "save");
   assert.equal(saved.hasPlaceholder, true);
   assert.deepEqual(vote(0, 1), [0, 0]);
   const first = append(0, 1, [101]);
@@ -126,13 +126,15 @@ test("a placeholder with the term 1 is no entry", () => {
 });
 
 test("a placeholder that the leader sends along is no entry, unless it is sent as one", () => {
-  const { vote, send } = solution();
+  const { vote, send, conventions } = solution();
   vote(0, 0);
   const Entries = [0, 1].map((Term) => ({ Term, Command: Term === 0 ? null : 101 }));
   const values = { Term: 1, PrevLogIndex: -1, PrevLogTerm: -1, Entries };
   const { prevLogIndex, entries } = appendOf(send("AppendEntries", values).request);
   assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
   const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
+  conventions.stopWaiting();
+  conventions.takeNews();
   assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
   const again = appendOf(send("AppendEntries", values).request);
   assert.deepEqual([again.hasPlaceholder, wrong.hasPlaceholder], [true, undefined]);
@@ -151,7 +153,7 @@ test("a number that packs the term and the answer is no term", () => {
 test("a saved log with unused places is not judged, and the result says so", () => {
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
-  assert.equal(conventions.state([1, 0, log], "save").log, undefined);
+  assert.equal(conventions.state(0, [1, 0, log], "save").log, undefined);
   assert.match(missing(), /has 10000 places.*cannot judge/);
 });
 
@@ -161,7 +163,7 @@ test("if the tester contradicts our count, no index is given to the rules", () =
   append(0, 0, [101]);
   apply(0, 101);
   assert.equal(append(1, 1, [102]).prevLogIndex, undefined);
-  assert.equal(conventions.state([], "save").isCounted, false);
+  assert.equal(conventions.state(0, [], "save").isCounted, false);
   assert.match(missing(), /applies 101 as entry 0, but .* entry 1.*raft-conventions\.jsonc/);
 });
 
@@ -178,9 +180,10 @@ test("after the tester has confirmed our count, only a hidden empty entry refute
 });
 
 test("if the first requests disagree, the indexes count once the tester confirms them", () => {
-  const { vote, append, apply, missing } = solution();
+  const { vote, append, apply, missing, conventions } = solution();
   vote(0, 0);
   assert.equal(append(-1, 0, [101, 102]).prevLogIndex, undefined);
+  conventions.stopWaiting();
   assert.match(missing(), /index 0 or 1/);
   for (const index of [1, 2]) apply(index, 100 + index);
   assert.equal(append(1, 1, []).prevLogIndex, 2);
@@ -230,10 +233,96 @@ test("a reply that is sent as a call makes nobody a leader, and the result count
 });
 
 test("a boolean that sounds like a refusal is not taken for consent", () => {
-  const { send, missing } = solution();
+  const { send } = solution();
   const { answer } = send("RequestVote", { Term: 1 }, { Term: 1, Rejected: true });
-  assert.deepEqual(answer, { term: 1, isGranted: undefined });
-  assert.match(missing(), /reply of RequestVote has no field that looks like voteGranted/);
+  assert.deepEqual(answer, { term: 1, isGranted: false });
+});
+
+test("the answer is the field with a known name, or else the only boolean field", () => {
+  const answerTo = (reply: Fields) => solution().send("RequestVote", { Term: 2 }, reply).answer;
+  assert.deepEqual(answerTo({ FollowerTerm: 2, Voted: true }), { term: 2, isGranted: true });
+  assert.deepEqual(answerTo({ Term: 2, Yes: false }), { term: 2, isGranted: false });
+  assert.deepEqual(answerTo({ Term: 3, A: true, B: true }), { term: 3, isGranted: undefined });
+  assert.deepEqual(answerTo({ Term: 2 }), { term: 2, isGranted: undefined });
+});
+
+/** The last strength that was stated for a reading, and whether it was ever revised. */
+function stated(conventions: Conventions, name: string) {
+  const news = conventions.takeNews().filter((each) => each.kind === "read");
+  const own = news.filter(({ reading }) => reading.name === name);
+  return [own.at(-1)?.reading.strength, own.some(({ isRevised }) => isRevised === true)];
+}
+
+test("a flag that is false whenever a heartbeat must be accepted means refused", () => {
+  const { send, conventions } = solution();
+  const beat = (Term: number, TooLate: boolean) =>
+    send("Heartbeat", { Term: 1 }, { Term, TooLate });
+  assert.deepEqual(
+    [beat(1, false).answer?.isGranted, beat(2, true).answer?.isGranted],
+    [true, false],
+  );
+  assert.deepEqual(stated(conventions, "success"), ["confirmed", false]);
+});
+
+test("a Success that is never true is read the other way only if entries are applied all the same", () => {
+  for (const isApplied of [true, false]) {
+    const { send, apply, conventions } = solution();
+    const Entries = [{ Term: 1, Command: 101 }];
+    const values = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries, LeaderCommit: 0 };
+    const answers = [1, 2].map((to) => {
+      return send("AppendEntries", values, { Term: 1, Success: false }, 0, to).answer;
+    });
+    assert.equal(conventions.isUnsure, true);
+    if (isApplied) apply(1, 101);
+    else conventions.stopWaiting();
+    assert.deepEqual(stated(conventions, "success"), [isApplied ? "confirmed" : "given", false]);
+    assert.deepEqual(
+      answers.map((answer) => answer?.isGranted),
+      [isApplied, isApplied],
+    );
+  }
+});
+
+test("the student's file can name a flag that refuses", () => {
+  const { send, conventions } = solution(
+    `{ "methods": { "RequestVote": { "reply": { "refusal": "X" } } } }`,
+  );
+  assert.equal(send("RequestVote", { Term: 1 }, { Term: 1, X: false }).answer?.isGranted, true);
+  assert.deepEqual(stated(conventions, "voteGranted"), ["given", false]);
+});
+
+test("what a follower applies shows whether a request repeats the entry at PrevLogIndex", () => {
+  for (const [command, length] of [
+    ["101", 1],
+    ["<nil>", 2],
+  ] as const) {
+    const { vote, send, conventions } = solution();
+    vote(0, 0);
+    const Entries = [null, 101].map((Command, Index) => ({ Term: Index, Index, Command }));
+    const { request } = send("AppendEntries", {
+      Term: 1,
+      PrevLogIndex: 0,
+      PrevLogTerm: 0,
+      Entries,
+    });
+    conventions.applied(0, 1, "101");
+    assert.equal(conventions.isUnsure, true);
+    conventions.applied(1, 1, command);
+    assert.deepEqual(stated(conventions, "entries"), ["confirmed", false]);
+    assert.equal(appendOf(request).entries.length, length);
+  }
+});
+
+test("of two elections with unknown names, the one that the winner holds first is a trial", () => {
+  const { send, append, conventions } = solution();
+  const values = { Term: 1, LastLogIndex: 0, LastLogTerm: 0 };
+  const requests = ["Poll", "Elect"].map((method) => send(method, values).request);
+  append(0, 0, []);
+  assert.deepEqual(stated(conventions, "message"), ["given", false]);
+  assert.deepEqual(
+    requests.map((request) => request?.kind),
+    ["PreVote", "RequestVote"],
+  );
 });
 
 test("the student's corrections name methods, fields and the first index", () => {

@@ -1,0 +1,204 @@
+import { getOrInsert } from "../../platform/index.ts";
+import { adviceFor } from "./corrections.ts";
+import type { ExpectedAnswer, RefusalReason } from "./expected-answers.ts";
+import { fieldNameOf, type Fields, type GivenFieldNames } from "./figure-names.ts";
+import { isZero } from "./opened-body.ts";
+import type { Inquiry } from "./stated-readings.ts";
+import { isSought } from "./vocabulary.ts";
+
+/** When the replies had one value in their flag. */
+interface Tally {
+  /** How often a correct node would have said yes. */
+  yes: number;
+  /** The reasons for which it would have refused. */
+  readonly refusals: Set<RefusalReason>;
+  /** The node need not have set such a value. */
+  readonly isZero: boolean;
+}
+
+/** What the names in a reply suggest. */
+interface Suggestion {
+  readonly fields: readonly string[];
+  /** The value that says yes, as text. */
+  readonly yes: string | undefined;
+  readonly by: "file" | "paper" | "sound";
+}
+
+/** A name is refuted if the other value is this many times as common where a node must say yes. */
+const nearlyAlways = 4;
+
+/**
+ * Finds out how the replies of one method say yes. The name of a flag suggests a reading. If the nodes then refuse
+ * at nearly every chance where they must agree, we try the other reading, and take it if it explains the run.
+ */
+export class AnswerFlag implements Inquiry {
+  readonly meaning: "voteGranted" | "success";
+  strength: Inquiry["strength"] = "guessed";
+  /** The value that says yes. */
+  choice: string | undefined;
+  readonly #method: string;
+  readonly #suggestion: Suggestion;
+  readonly #tallies = new Map<string, Tally>();
+  /** Some followers never say yes to a heartbeat, so heartbeats count only until entries are answered. */
+  #isOnlyHeartbeats: boolean;
+  #hasProgressed = false;
+  #hasWaited = false;
+  #isFinal = false;
+
+  /** Undefined if the reply has no field that may be the answer. */
+  static in(
+    method: string,
+    meaning: AnswerFlag["meaning"],
+    reply: Fields,
+    names: GivenFieldNames = {},
+  ): AnswerFlag | undefined {
+    const suggestion = suggestionOf(meaning, reply, names);
+    return suggestion && new AnswerFlag(method, meaning, suggestion);
+  }
+
+  private constructor(method: string, meaning: AnswerFlag["meaning"], suggestion: Suggestion) {
+    [this.#method, this.meaning, this.#suggestion] = [method, meaning, suggestion];
+    this.#isOnlyHeartbeats = meaning === "success";
+    this.#choose();
+  }
+
+  get isOpen(): boolean {
+    return this.strength === "guessed" && !this.#hasWaited;
+  }
+
+  /** Whether progress would be news. */
+  get mayChange(): boolean {
+    return !this.#isFinal && !this.#hasProgressed && !this.#isOnlyHeartbeats;
+  }
+
+  stopWaiting(): void {
+    this.#hasWaited ||= this.isOpen;
+    this.#choose();
+  }
+
+  /** The callers have taken some replies for a yes: a candidate leads, or a leader commits. */
+  noteProgress(): void {
+    this.#hasProgressed = true;
+    this.#choose();
+  }
+
+  learn(reply: Fields, expected: ExpectedAnswer, hasEntries: boolean): void {
+    if (this.#isFinal) return;
+    if (hasEntries && this.#isOnlyHeartbeats && expected === "yes") {
+      this.#isOnlyHeartbeats = false;
+      for (const tally of this.#tallies.values()) tally.yes = 0;
+    }
+    const tally = getOrInsert(this.#tallies, this.#valueIn(reply), (): Tally => {
+      const isUnset = this.#suggestion.fields.every((name) => isZero(reply[name]));
+      return { yes: 0, refusals: new Set(), isZero: isUnset };
+    });
+    if (expected === "yes") tally.yes++;
+    else if (expected !== undefined) tally.refusals.add(expected);
+    this.#choose();
+  }
+
+  /** Whether the reply says yes. `learn` has seen it. */
+  read(reply: Fields, expected: ExpectedAnswer): boolean | undefined {
+    const value = this.#valueIn(reply);
+    if (this.choice === undefined) return undefined;
+    if (value !== this.choice) return false;
+    const mayBeUnset = this.#tallies.get(value)?.isZero === true;
+    if (!mayBeUnset || expected === undefined || expected === "yes") return true;
+    if (this.#refusesFor(expected)) return true;
+    // The node may refuse in another way: by its newer term, or by a field that we do not know.
+    return expected === "olderTerm" ? false : undefined;
+  }
+
+  describe() {
+    const { fields } = this.#suggestion;
+    const [method, field] = [this.#method, fields.join(", ")];
+    const act = this.meaning === "success" ? "accepts the request" : "grants the vote";
+    const key = this.choice === "false" ? "refusal" : this.meaning;
+    const text =
+      this.choice === undefined
+        ? `The recording does not show which value of ${field} in a reply of ${method} ${act}.`
+        : `A reply of ${method} ${act} if it has ${field}: ${this.choice}.`;
+    const isFlag = this.choice === "true" || this.choice === "false";
+    return { text, ...(isFlag && { advice: adviceFor(method, { reply: { [key]: field } }) }) };
+  }
+
+  #valueIn(reply: Fields): string {
+    return this.#suggestion.fields.map((name) => JSON.stringify(reply[name] ?? false)).join(", ");
+  }
+
+  /** Whether another value than yes has come where a node had to refuse, for this reason if one is given. */
+  #refusesFor(reason?: RefusalReason, yes = this.choice): boolean {
+    return [...this.#tallies].some(([value, { refusals }]) => {
+      return value !== yes && (reason === undefined ? refusals.size > 0 : refusals.has(reason));
+    });
+  }
+
+  #choose(): void {
+    const { yes: suggested, by } = this.#suggestion;
+    const own = this.#tallies.get(suggested ?? "");
+    const agreed = own?.yes ?? 0;
+    const [common] = [...this.#tallies]
+      .filter(([, { yes }]) => yes > nearlyAlways * agreed)
+      .toSorted(([, one], [, other]) => other.yes - one.yes);
+    if (by !== "file" && common !== undefined && this.#isExplainedBy(common[0])) {
+      this.choice = common[0];
+      const fitsBothWays = this.#hasProgressed && this.#refusesFor();
+      const isEnough = by !== "paper" || common[1].yes > 1 || fitsBothWays;
+      this.strength = isEnough && this.#fitsAll() ? "confirmed" : "guessed";
+      return;
+    }
+    this.choice = suggested ?? common?.[0];
+    if (by === "sound") {
+      this.strength =
+        agreed > 0 && common === undefined && this.#fitsAll() ? "confirmed" : "guessed";
+      return;
+    }
+    const isContradicted = common !== undefined || (agreed === 0 && (own?.refusals.size ?? 0) > 0);
+    this.strength = by === "paper" && isContradicted && !this.#hasWaited ? "guessed" : "given";
+    this.#isFinal = by === "paper" && agreed > 1 && common === undefined;
+  }
+
+  /** Whether the run makes sense if this value says yes. Otherwise the nodes may really refuse everything. */
+  #isExplainedBy(yes: string): boolean {
+    const isHarmless = this.#isOnlyHeartbeats && this.#suggestion.by === "sound";
+    return this.#hasProgressed || isHarmless || this.#refusesFor(undefined, yes);
+  }
+
+  /** Whether the choice leaves no reply in doubt. */
+  #fitsAll(): boolean {
+    const isNamed = ["true", "false", this.#suggestion.yes].includes(this.choice);
+    return [...this.#tallies].every(([value, { refusals, isZero: isUnset }]) => {
+      if (value !== this.choice) return isNamed || refusals.size > 0;
+      return [...refusals].every((reason) => {
+        return this.#refusesFor(reason) || (isUnset && reason === "olderTerm");
+      });
+    });
+  }
+}
+
+function suggestionOf(
+  meaning: AnswerFlag["meaning"],
+  reply: Fields,
+  { [meaning]: given, refusal }: GivenFieldNames,
+): Suggestion | undefined {
+  const named = given ?? refusal;
+  if (typeof named === "string") {
+    const yes = String(named === given);
+    return typeof reply[named] === "boolean" ? { fields: [named], yes, by: "file" } : undefined;
+  }
+  if (given === null) return undefined;
+  const ofPaper = fieldNameOf(reply, meaning);
+  if (ofPaper !== undefined) return { fields: [ofPaper], yes: "true", by: "paper" };
+  const flags = Object.keys(reply).filter((name) => typeof reply[name] === "boolean");
+  const [flag, other] = flags;
+  if (other !== undefined) {
+    const areRefusals = flags.every((name) => isSought(name, "refusal"));
+    const yes = areRefusals ? flags.map(() => "false").join(", ") : undefined;
+    return { fields: flags, yes, by: "sound" };
+  }
+  if (flag !== undefined) {
+    return { fields: flags, yes: String(!isSought(flag, "refusal")), by: "sound" };
+  }
+  const status = fieldNameOf(reply, "general");
+  return status === undefined ? undefined : { fields: [status], yes: undefined, by: "sound" };
+}

@@ -1,0 +1,58 @@
+import type {
+  ClusterReading,
+  ReadingFact,
+  ReadingName,
+  UnreadMessage,
+} from "../../rules/observed/index.ts";
+
+/** One thing that we must find out about a solution, with the answer that the evidence gives so far. */
+export interface Inquiry {
+  readonly strength: ClusterReading["strength"];
+  /** If this changes, the earlier messages were misread. */
+  readonly choice?: string | boolean | undefined;
+  /** True while the rules wait for the answer. It may then change without harm. */
+  readonly isOpen?: boolean;
+  describe(): Pick<ClusterReading, "text" | "advice">;
+}
+
+/** Tells the rules of each reading that is new or has changed, and of each message that was not read. */
+export class StatedReadings {
+  readonly #stated = new Map<string, ClusterReading>();
+  /** The choices with which the rules have got facts. */
+  readonly #choices = new Map<string, Inquiry["choice"]>();
+  #news: ReadingFact[] = [];
+
+  /** The readings that we have not found, as sentences for the user. */
+  get missing(): readonly string[] {
+    const missing = [...this.#stated.values()].filter(({ strength }) => strength === "missing");
+    return missing.map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`));
+  }
+
+  state(name: ReadingName, subject: string, inquiry: Inquiry): void {
+    const key = `${name} ${subject}`;
+    const { strength, choice, isOpen = false } = inquiry;
+    const before = this.#choices.get(key);
+    const isChosen = !isOpen && choice !== undefined && choice !== before;
+    if (isChosen) this.#choices.set(key, choice);
+    else if (this.#stated.get(key)?.strength === strength) return;
+    const reading = { name, subject, strength, ...inquiry.describe() };
+    this.#stated.set(key, reading);
+    this.#news.push({ kind: "read", reading, isRevised: isChosen && before !== undefined });
+  }
+
+  /** The rules get a fact without the value that this reading is about. */
+  leaveOut(name: ReadingName, text: string): void {
+    this.#news.push({ kind: "leftOut", gap: { text, mayBe: [], readings: [name] } });
+  }
+
+  skip(message: UnreadMessage): void {
+    this.#news.push({ kind: "unread", message });
+  }
+
+  /** What the rules have not been told yet. */
+  takeNews(): readonly ReadingFact[] {
+    const news = this.#news;
+    this.#news = [];
+    return news;
+  }
+}

@@ -1,0 +1,55 @@
+/** However a correct Raft writes its messages and states, it gets no error. `disguises.ts` runs the long series. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Disguise, type Ways } from "../support/disguise.ts";
+import { drawn } from "../support/drawn.ts";
+import { recordLabRuns, verdictOn, type LabRun } from "./disguised-runs.ts";
+
+const { right, wrong } = await recordLabRuns();
+
+const seeds = Array.from({ length: drawn(120) }, (_, at) => at + 1);
+
+function runFor(seed: number, runs: readonly LabRun[]): LabRun {
+  return runs[seed % runs.length] ?? assert.fail();
+}
+
+function isSeen(run: LabRun, disguise: Disguise): boolean {
+  const { errors, hints } = verdictOn(run, disguise);
+  return [...errors, ...hints].some(({ code }) => code === run.bug);
+}
+
+const understood: readonly Partial<Ways>[] = [
+  {},
+  { flag: "refusalOrTerm", heartbeat: "bare" },
+  { repeat: "always", entryIndex: "carried" },
+  { repeat: "withEntries", body: "header" },
+  { trial: "flag", body: "parts", savedVote: "plus1", savedLog: "map" },
+];
+
+for (const ways of understood) {
+  const disguise = new Disguise(0, ways);
+  test(`${disguise.toString()} is judged in full, and has a finding only if it has a bug`, () => {
+    assert.deepEqual(verdictOn(runFor(0, right), disguise), { errors: [], hints: [], gaps: [] });
+    const planted = wrong.find(({ bug }) => bug === "entries-are-saved") ?? assert.fail();
+    assert.equal(verdictOn(planted, disguise).errors[0]?.code, planted.bug);
+  });
+}
+
+test("a correct Raft gets no error in any disguise, and most are judged in full", () => {
+  const judged = seeds.filter((seed) => {
+    const disguise = new Disguise(seed);
+    const { errors, gaps } = verdictOn(runFor(seed, right), disguise);
+    assert.deepEqual(
+      errors.map(({ text }) => text),
+      [],
+      disguise.toString(),
+    );
+    return gaps.length === 0;
+  });
+  assert(judged.length > seeds.length / 2, `only ${judged.length} are judged`);
+});
+
+test("seven of ten planted bugs are seen in disguise", () => {
+  const seen = seeds.filter((seed) => isSeen(runFor(seed, wrong), new Disguise(seed)));
+  assert(seen.length >= 0.7 * seeds.length, `only ${seen.length} of ${seeds.length} are seen`);
+});

@@ -53,32 +53,7 @@ func RaftLabReceive(message interface{}, channel interface{}) {
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	if life, ok := raftlab.nodes[raftlabService.channels[from.Pointer()]]; ok && raftlab.file != nil {
-		raftlabApplied(life, message, func(command interface{}) string {
-			return "{" + raftlabStrings.Join(raftlabFields("", raftlabReflect.ValueOf(command), 8), ", ") + "}"
-		})
+		raftlabApplied(life, message, raftlabSummary)
 	}
-}
-
-// Lists the parts of a command that are the same on every node. The leader's copy has not been through the
-// network, which drops addresses, zeros and fields in lower case. A service may be changing a map or a slice.
-func raftlabFields(name string, v raftlabReflect.Value, depth int) (fields []string) {
-	if !v.IsValid() || depth == 0 {
-		return nil
-	}
-	switch kind := v.Kind(); {
-	case kind == raftlabReflect.Ptr || kind == raftlabReflect.Interface:
-		return raftlabFields(name, v.Elem(), depth-1)
-	case kind == raftlabReflect.Struct:
-		for i := 0; i < v.NumField(); i++ {
-			if field := v.Type().Field(i); field.PkgPath == "" {
-				fields = append(fields, raftlabFields(field.Name+": ", v.Field(i), depth-1)...)
-			}
-		}
-	case kind == raftlabReflect.String && v.Len() > 0:
-		return []string{name + v.String()}
-	case kind <= raftlabReflect.Uint64 && !v.IsZero():
-		return []string{name + raftlabFmt.Sprint(v.Interface())}
-	}
-	return fields
 }
 `;

@@ -151,6 +151,57 @@ func raftlabName(name interface{}) string {
 	return raftlabFmt.Sprint(name)
 }
 
+// The command as the tester prints it, unless that may show an address, which is another on each node.
+func raftlabCommandText(command interface{}) string {
+	if command != nil && raftlabMayPoint(raftlabReflect.TypeOf(command), 8) {
+		return raftlabSummary(command)
+	}
+	return raftlabName(command)
+}
+
+func raftlabMayPoint(t raftlabReflect.Type, depth int) bool {
+	switch kind := t.Kind(); {
+	case depth == 0 || kind == raftlabReflect.Ptr || kind == raftlabReflect.Interface:
+		return true
+	case kind == raftlabReflect.Slice || kind == raftlabReflect.Array || kind == raftlabReflect.Map:
+		return raftlabMayPoint(t.Elem(), depth-1)
+	case kind == raftlabReflect.Struct:
+		for i := 0; i < t.NumField(); i++ {
+			if raftlabMayPoint(t.Field(i).Type, depth-1) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+func raftlabSummary(command interface{}) string {
+	return "{" + raftlabStrings.Join(raftlabFields("", raftlabReflect.ValueOf(command), 8), ", ") + "}"
+}
+
+// Lists the parts of a command that are the same on every node. The leader's copy has not been through the
+// network, which drops addresses, zeros and fields in lower case. A service may be changing a map or a slice.
+func raftlabFields(name string, v raftlabReflect.Value, depth int) (fields []string) {
+	if !v.IsValid() || depth == 0 {
+		return nil
+	}
+	switch kind := v.Kind(); {
+	case kind == raftlabReflect.Ptr || kind == raftlabReflect.Interface:
+		return raftlabFields(name, v.Elem(), depth-1)
+	case kind == raftlabReflect.Struct:
+		for i := 0; i < v.NumField(); i++ {
+			if field := v.Type().Field(i); field.PkgPath == "" {
+				fields = append(fields, raftlabFields(field.Name+": ", v.Field(i), depth-1)...)
+			}
+		}
+	case kind == raftlabReflect.String && v.Len() > 0:
+		return []string{name + v.String()}
+	case kind <= raftlabReflect.Uint64 && !v.IsZero():
+		return []string{name + raftlabFmt.Sprint(v.Interface())}
+	}
+	return fields
+}
+
 // Records how the tester changes the network.
 func raftlabControl(rn *Network, what string, args ...interface{}) {
 	raftlab.Lock()
@@ -318,7 +369,7 @@ func RaftLabApply(node int, message interface{}, channel interface{}) {
 	if !raftlabOpen() || raftlabIsOldChannel(channel) {
 		return
 	}
-	raftlabApplied(node, message, raftlabName)
+	raftlabApplied(node, message, raftlabCommandText)
 }
 
 func raftlabApplied(node int, message interface{}, textOf func(interface{}) string) {
@@ -338,9 +389,11 @@ func raftlabApplied(node int, message interface{}, textOf func(interface{}) stri
 		// Before 2018, the fields have other names.
 		isCommand, index = !is("UseSnapshot"), number("Index")
 	}
-	command := ""
+	command, isComposed := "", false
 	if f := v.FieldByName("Command"); f.IsValid() && isCommand {
 		command = textOf(f.Interface())
+		kind := raftlabReflect.ValueOf(f.Interface()).Kind()
+		isComposed = kind >= raftlabReflect.Array && kind != raftlabReflect.String
 	}
 	if len(command) > 200 {
 		command = command[:200]
@@ -355,6 +408,8 @@ func raftlabApplied(node int, message interface{}, textOf func(interface{}) stri
 	raftlabInt(number("SnapshotTerm"))
 	if f := v.FieldByName("Snapshot"); is("SnapshotValid") && f.IsValid() && f.Type() == raftlabReflect.TypeOf(raftlab.record) {
 		raftlabSnapshot(raftlabDigestOf(f.Bytes()))
+	} else if isComposed && !is("SnapshotValid") {
+		raftlabBool(true)
 	}
 	raftlabEnd()
 }

@@ -63,7 +63,7 @@ func RaftLabMake(persister interface{}, channel interface{}) {
 func RaftLabStart(persister interface{}, command interface{}, index *int, term *int, isLeader *bool) {
 	text := ""
 	if *isLeader {
-		text = raftlabName(command)
+		text = raftlabCommandText(command)
 	}
 	if len(text) > 200 {
 		text = text[:200]

@@ -178,9 +178,19 @@ export class RecordDecoder {
         const snapshot = {
           index: fields.int(),
           term: fields.int(),
-          ...(fields.hasMore && { snapshot: digestIn(fields) }),
+          ...(isSnapshot && fields.hasMore && { snapshot: digestIn(fields) }),
         };
-        return { kind: "applied", node, command, index, snapshot: isSnapshot ? snapshot : null };
+        // Go prints a struct in another way than we show the entry that has it.
+        const form =
+          !isSnapshot && fields.hasMore && fields.bool() && ({ isSummary: true } as const);
+        return {
+          kind: "applied",
+          node,
+          command,
+          index,
+          snapshot: isSnapshot ? snapshot : null,
+          ...form,
+        };
       }
       case "M":
         return { kind: "made", node: fields.int(), address: fields.int(), size: fields.int() };

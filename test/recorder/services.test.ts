@@ -107,7 +107,7 @@ test("a saved log that cannot be read is said not to be judged", async () => {
   const { findings, coverage } = await record(undefined, "saves-in-its-own-way", "TestPut");
   assert.deepEqual(findings, []);
   const reasons = coverage.unjudged.map(({ text }) => text);
-  assert.match(reasons.join("\n"), /no log in some saved states, so the rules .* did not judge/);
+  assert.match(reasons.join("\n"), /could not decode a saved state/);
 });
 
 test("a command that a node does not apply is the likely cause if the test fails", async () => {

@@ -197,7 +197,7 @@ export class ObservedChecker {
     this.#time = fact.time;
     if (isReadingFact(fact)) return this.state(fact);
     if (fact.kind === "testBegan") this.#beginTest();
-    this.#footing.take(fact);
+    this.#footing.take(fact, this.#cluster);
     this.#exercise.take(fact);
     this.#cluster.note(fact);
     this.#at = at;

@@ -2,6 +2,7 @@ import { decide, type Hindrance, type Ruling } from "../../verdict.ts";
 import { callIn, isHeartbeat } from "./calls.ts";
 import type { Call, ClusterFact } from "./facts.ts";
 import type { Needs } from "./needs.ts";
+import type { ObservedCluster } from "./observed-cluster.ts";
 import type {
   ClusterReading,
   Coverage,
@@ -54,8 +55,12 @@ export class Footing {
   }
 
   /** Notes the values that a fact lacks, whether or not its source has said why. */
-  take(fact: ClusterFact): void {
-    const gap = unreadVoteIn(fact) ?? hiddenEntriesIn(fact) ?? hiddenVoteIn(fact);
+  take(fact: ClusterFact, cluster: ObservedCluster): void {
+    const gap =
+      unreadVoteIn(fact) ??
+      hiddenEntriesIn(fact) ??
+      hiddenVoteIn(fact) ??
+      unplacedLogIn(fact, cluster);
     if (gap !== undefined) this.#note(gap);
   }
 
@@ -131,4 +136,15 @@ function hiddenVoteIn(fact: ClusterFact): EvidenceGap | undefined {
   if (fact.kind !== "saved" || fact.state.numbers.length >= 2) return undefined;
   const text = "Some saved states have fewer than two numbers, so Raft Lab finds no vote in them.";
   return { text, mayBe: ["savedVote"] };
+}
+
+/** A node accepts entries, and we cannot tell which ones it has saved. */
+function unplacedLogIn(fact: ClusterFact, cluster: ObservedCluster): EvidenceGap | undefined {
+  const call = callIn(fact, "answered", "AppendEntries");
+  if (call?.reply?.isGranted !== true || isHeartbeat(call)) return undefined;
+  const state = cluster.savedBy(call.to);
+  if (state === undefined || state.placed !== undefined) return undefined;
+  const text =
+    "In some saved states, Raft Lab has found no log, or cannot tell at which index it begins.";
+  return { text, mayBe: [], readings: ["savedLog"] };
 }

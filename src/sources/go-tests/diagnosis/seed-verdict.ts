@@ -1,5 +1,5 @@
 import type { Finding } from "../../../rules/index.ts";
-import { isAboutSafety } from "../../../rules/observed/index.ts";
+import { isAboutSafety, type Coverage } from "../../../rules/observed/index.ts";
 import type { Diagnoses } from "./diagnoses.ts";
 import type { RecordedTests } from "../request/recording.ts";
 import type { RunnableSeed, Seed } from "../request/seed.ts";
@@ -11,10 +11,11 @@ import { isUnsafeVerdict, type TesterOutput } from "../output/tester-output.ts";
  */
 export function verdictOnSeed(
   { test, faults }: RunnableSeed,
-  recorded: RecordedTests,
+  all: RecordedTests,
   output: TesterOutput,
   diagnoses: Diagnoses,
 ): RecordedTests {
+  const recorded = { ...all, coverage: reportedCoverage(all.coverage, faults) };
   const { exitCode, findings } = recorded;
   if (exitCode === null) return recorded;
   const isOnlyLate = hasGivenUp(test, faults, output) && !findings.some(isFaultOfProgram);
@@ -31,8 +32,15 @@ function isFaultOfProgram({ certainty, clues = [] }: Finding): boolean {
 }
 
 /** Whether a finding is reported. Under harsh faults a correct Raft may make no progress, so only safety is. */
-export function isReported(finding: Finding, faults: Seed["faults"]): boolean {
+export function isReported(finding: Pick<Finding, "rule">, faults: Seed["faults"]): boolean {
   return faults === "own" || isAboutSafety(finding);
+}
+
+/** A rule whose findings are not reported under these faults has not judged. */
+export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Coverage {
+  const unheard = coverage.judged.filter((rule) => !isReported({ rule }, faults));
+  const judged = coverage.judged.filter((rule) => !unheard.includes(rule));
+  return { ...coverage, judged, idle: [...coverage.idle, ...unheard] };
 }
 
 /** Whether a test has failed only because harsh faults have kept it from making progress. */

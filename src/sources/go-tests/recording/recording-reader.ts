@@ -11,7 +11,6 @@ import {
   type Corrections,
   type Insight,
   type ObservedFact,
-  type ObservedState,
 } from "../../translation/index.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import type { Sight } from "../faults/hang-watch.ts";
@@ -172,7 +171,6 @@ export class RecordingReader {
     if (fact.kind === "testBegan") this.#test = fact.name;
     if (fact.kind === "testEnded") this.#test = null;
     this.#writer.take(fact);
-    if (fact.kind === "saved") this.#stateUnplaced(fact.state);
     this.#faults.take(fact);
     const event = eventOf(fact) ?? this.#writer.last;
     if (event !== undefined) this.#rules.take(fact, event);
@@ -181,15 +179,6 @@ export class RecordingReader {
   /** The nodes of a test that is over may still print. */
   #show(insight: Insight, time: Millis): void {
     if (this.#test !== null) this.#writer.show(insight, time);
-  }
-
-  #stateUnplaced({ log, placed }: ObservedState): void {
-    if (placed !== undefined || log?.length === 0) return;
-    const text =
-      log === undefined
-        ? "Raft Lab has found no log in some saved states, so the rules about saved entries did not judge them."
-        : "Raft Lab cannot tell at which index some saved logs begin, so the rules about saved entries did not judge them.";
-    this.#rules.state({ kind: "leftOut", gap: { text, mayBe: [], readings: ["savedLog"] } });
   }
 
   #tell(until: Millis, isEnd = false): void {

@@ -9,7 +9,7 @@ import { followFile } from "../recording/follow-file.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { recordingName } from "../running/run-tests.ts";
 import type { RunnableSeed, WholeSeed } from "../request/seed.ts";
-import { hasGivenUp, isReported } from "../diagnosis/seed-verdict.ts";
+import { hasGivenUp, isReported, reportedCoverage } from "../diagnosis/seed-verdict.ts";
 import { readerFor } from "../recording/service-reader.ts";
 import { readStackSource, type StackSource } from "../faults/stack-source.ts";
 import { TesterOutput } from "../output/tester-output.ts";
@@ -189,7 +189,7 @@ async function trySeed(
     millis: seen.to - seen.from,
     messages,
     missing,
-    coverage,
+    coverage: reportedCoverage(coverage, seed.faults),
     schedule: hasFailed ? schedule : "",
   };
 }

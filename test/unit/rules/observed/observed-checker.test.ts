@@ -9,7 +9,8 @@ import {
   type FactSubject,
   type UntimedFact,
 } from "../../../../src/rules/observed/index.ts";
-import { heartbeat, vote } from "./facts.ts";
+import { reportedCoverage } from "../../../../src/sources/go-tests/diagnosis/seed-verdict.ts";
+import { answer, heartbeat, vote } from "./facts.ts";
 
 const began: readonly UntimedFact[] = [
   { kind: "testBegan", name: "TestVotes" },
@@ -146,4 +147,20 @@ test("a rule that could not judge in one run is not judged in all of them togeth
   const all = joinCoverage(runs.map(({ coverage }) => coverage));
   assert.deepEqual([all.exercised.elections, whyNot(all)], [2, "Ask was not read."]);
   assert(!all.judged.includes("one-vote-per-term"));
+});
+
+test("a saved log without indexes matters only once its node accepts entries", () => {
+  const saved = { kind: "saved", node: 2, state: { numbers: [1, 0] } } as const;
+  const places = { prevLogIndex: 0, prevLogTerm: 0, leaderCommit: 0 };
+  const entries = [{ kind: "noOp", term: 1 }] as const;
+  const copy = answer(0, 2, { kind: "AppendEntries", term: 1, entries, ...places }, true);
+  assert.deepEqual(judged(saved, ...election).coverage.unjudged, []);
+  const { coverage } = judged(saved, ...election, ...copy);
+  assert.match(whyNot(coverage, "entries-are-saved") ?? "", /at which index it begins/);
+});
+
+test("under harsh faults, no rule about progress counts as judged", () => {
+  const all = { ...judged().coverage, judged: ["election-safety", "majority-commits"] } as const;
+  assert.deepEqual(reportedCoverage(all, "own").judged, all.judged);
+  assert.deepEqual(reportedCoverage(all, "harsh").judged, ["election-safety"]);
 });

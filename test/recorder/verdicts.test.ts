@@ -30,6 +30,11 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
     /^AppendEntries:/,
   ],
   "wrong-prev-term-and-a-template-request": ["TestBasicAgree2B", /PrevLogTerm -1,/, /before = -1/],
+  "wrong-forgets-the-snapshot-at-start": [
+    "TestAllRestart2D",
+    /Make \(raft\.go:\d+\) does not read the saved snapshot/,
+    /^Make: rf\.readPersist/,
+  ],
 };
 
 /** For each right variant: its test. */

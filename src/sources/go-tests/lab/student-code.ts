@@ -12,14 +12,14 @@ import { childAs, nodesWithin, goTokensIn, type GoFiles, type GoNode } from "./g
 import { studentFunctionOf, type GoStatement, type StudentFunction } from "./student-function.ts";
 
 /**
- * Reads the Go files of packages, apart from their tests. A file that cannot be read counts as empty. Their
+ * Reads the Go files of packages. A file that cannot be read counts as empty. Their
  * paths begin in the folder `tests`.
  */
 export async function readStudentCode(
   folders: readonly string[],
   tests: string,
 ): Promise<StudentCode> {
-  const files = await parseFolders(folders, (name) => !name.endsWith("_test.go"));
+  const files = await parseFolders(folders);
   const pathOf = (path: string) => relative(tests, path).replaceAll(sep, "/");
   return new StudentCode(new Map(files.map(([path, syntax]) => [pathOf(path), syntax])));
 }
@@ -27,11 +27,14 @@ export async function readStudentCode(
 /** The functions of a student's Raft, and which of them calls which. It knows functions by name alone. */
 export class StudentCode {
   readonly #files: GoFiles;
+  /** The trees of all files, even of the tests. A test may be the only caller of a function. */
+  readonly #withTests: readonly GoNode[];
   #declared: readonly StudentFunction[] | undefined;
   #used: readonly StudentFunction[] | undefined;
 
   constructor(files: GoFiles) {
-    this.#files = files;
+    this.#files = new Map([...files].filter(([path]) => !path.endsWith("_test.go")));
+    this.#withTests = [...files.values()].map(({ root }) => root);
   }
 
   get files(): readonly string[] {
@@ -50,7 +53,7 @@ export class StudentCode {
 
   /** The functions that can run. Nobody calls the others, so they cannot have caused a failure. */
   get functions(): readonly StudentFunction[] {
-    return (this.#used ??= usedAmong(this.declared, this.roots));
+    return (this.#used ??= usedAmong(this.declared, this.#withTests));
   }
 
   get make(): StudentFunction | undefined {

@@ -417,6 +417,16 @@ test("no place is guessed in code that nobody calls, but a function that is pass
   assert.deepEqual(of("time.AfterFunc(1, n.ApplyAll)"), ["probable raft.go:2 ApplyAll"]);
 });
 
+test("a function that only a test calls can be a place, and the test cannot", () => {
+  const texts = {
+    "own_test.go": "package raft\nfunc TestA() { n.lastApplied++; n.applyAll() }",
+    "raft.go": "package raft\nfunc (n *Node) applyAll() { n.lastApplied++ }\nfunc Make() {}",
+  };
+  assert.deepEqual(places([{ kind: "apply", mentions: ["lastApplied"] }], {}, texts), [
+    "probable raft.go:2 applyAll",
+  ]);
+});
+
 test("Make and Start are known by their signatures", () => {
   const functions = `func (n *Node) Submit(command any) (int, int, bool) {
 	n.log = append(n.log, command)

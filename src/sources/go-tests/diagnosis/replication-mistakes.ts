@@ -82,7 +82,7 @@ export const replicationMistakes: readonly Mistake[] = [
         // A request that begins inside the snapshot, or at the start of the log, needs no check.
         if (anyMatches(each.heads, /prevlogindex/)) return false;
         // An entry of the leader's own term shows that the logs match up to it.
-        if (anyMatches(each.heads, /\]\.term==|term\([^)]{0,60}\)==/)) return false;
+        if (anyMatches(each.heads, /\]\.term==|\)==\w{1,20}\.(?:current)?term\b/)) return false;
         const checks = each.owner.statements.filter((other) => {
           return anyMatches(withCalled([other], code), checksPrevious);
         });
@@ -203,7 +203,7 @@ export const replicationMistakes: readonly Mistake[] = [
         const cuts = /^(?:append\()?rf\.log\[0?:[\w.(]{1,40}prevlogindex[^\]]{0,40}\+1/;
         if (each.target !== "rf.log" || !cuts.test(each.value)) return false;
         // An earlier return may have dealt with the requests that bring nothing new.
-        const isNewsChecked = /entr\w{1,3}(?:\[[^=]{1,40}\])?\.term\b|prevlogindex\+len\(/;
+        const isNewsChecked = /entry\.term\b|\.entries\[|prevlogindex\+len\(/;
         const tests = withCalled(statementsBefore(each), code).filter(({ words }) =>
           words.endsWith("{"),
         );

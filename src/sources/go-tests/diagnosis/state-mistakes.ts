@@ -189,9 +189,9 @@ function readsState({ make }: StudentCode): GoStatement | undefined {
 /** The place in Make, if each save passes a field as the snapshot, and nothing fills that field at a restart. */
 function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
   const all = goStatementsIn(code);
-  const passed = all.flatMap(({ words }) => {
-    return /\.save(?:stateandsnapshot)?\(.{1,200},([^,]{1,60})\)$/.exec(words)?.[1] ?? [];
-  });
+  const passed = all
+    .filter(({ calls }) => calls.includes("Save") || calls.includes("SaveStateAndSnapshot"))
+    .map(({ words }) => words.slice(words.lastIndexOf(",") + 1, -1));
   const field = passed.find((each) => /^rf\.\w+$/.test(each));
   if (code.make === undefined || field === undefined || passed.includes("nil")) return [];
   const decoding = all.filter(({ owner }) => owner.code.includes(".Decode("));

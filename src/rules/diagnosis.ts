@@ -16,6 +16,8 @@ export interface Diagnosis {
 }
 
 export interface Cause extends ExportedFinding {
+  /** The beginning of `text`: what was seen, without causes, advice and guesses. Older saved runs lack it. */
+  readonly fact?: string | undefined;
   /** The node that made the mistake; null if no single node did, or if it is not known. */
   readonly node: number | null;
   /** The time since the test began. */

@@ -16,6 +16,7 @@ const sourcePlaceSchema = v.object({
 const causeSchema = v.object({
   check: v.string(),
   text: v.string(),
+  fact: v.optional(v.string()),
   isHint: v.boolean(),
   section: v.string(),
   method: v.nullable(v.string()),

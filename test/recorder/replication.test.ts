@@ -168,3 +168,9 @@ for (const [bug, [code, text, owner]] of Object.entries(bugs)) {
     assert.equal(cause.places[0]?.function, owner);
   });
 }
+
+test("a diagnosis has its fact apart from the possible causes", () => {
+  const { text = "", fact } = causeOf("IgnoresLogs") ?? {};
+  assert.match(text, /\. Perhaps /);
+  assert.equal(fact, text.split(". Perhaps ", 1)[0]);
+});

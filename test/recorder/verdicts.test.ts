@@ -29,7 +29,11 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
     /^(?!.*has kept).*saved/,
     /^AppendEntries:/,
   ],
-  "wrong-prev-term-and-a-template-request": ["TestBasicAgree2B", /PrevLogTerm -1,/, /before = -1/],
+  "wrong-prev-term-and-a-template-request": [
+    "TestBasicAgree2B",
+    /PrevLogTerm -1, but that entry is of term 1$/,
+    /before = -1/,
+  ],
   "wrong-forgets-the-snapshot-at-start": [
     "TestAllRestart2D",
     /Make \(raft\.go:\d+\) does not read the saved snapshot/,

@@ -219,6 +219,7 @@ function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): C
   const quote = quotes.get(finding);
   return {
     ...exportedFinding(finding),
+    ...(finding.parts && { fact: finding.parts.fact }),
     ...(quote !== undefined && { text: `${finding.text}. ${quote}` }),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
     seconds: (at.time - began.time) / 1000,

@@ -156,7 +156,9 @@ export class ServiceReader extends RecordingReader {
 function named(finding: Finding, group: string): Finding {
   // A panic or a data race whose node is not known may be in any group.
   if (finding.node === undefined && finding.clues?.[0]?.kind === "line") return finding;
-  return { ...finding, text: `Group ${group}: ${finding.text}` };
+  // The causes stay in the text only, because the variables in the trace may be those of another group.
+  const parts = finding.parts && { parts: { fact: `Group ${group}: ${finding.parts.fact}` } };
+  return { ...finding, text: `Group ${group}: ${finding.text}`, ...parts };
 }
 
 /** The trace lacks the events of the other groups. So their findings move to its newest event in their test. */

@@ -282,6 +282,7 @@ export class MessageVerdicts {
     const alike = all.filter((each) => each.code === code && each !== finding);
     const cause = {
       ...exportedFinding(finding),
+      ...(finding.parts && { fact: finding.parts.fact }),
       node: finding.node ?? null,
       seconds: at.time / 1000,
       repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,

@@ -155,9 +155,11 @@ export class HangWatch {
     this.#now = fact.time;
     if (fact.kind === "crashed") this.#kill(fact.node);
     if (fact.kind === "saved" || fact.kind === "applied" || fact.kind === "restored") {
-      // Raft goes on saving while the service on top of it hangs.
-      this.#forget(fact.node, ({ service }) => service === undefined || fact.kind !== "saved");
+      // Raft goes on saving while the service on top of it hangs, or while a call of the tester loops.
+      const isOfRaft = (stall: Stall<PlacedLife>) => stall.service === undefined && !isLoop(stall);
+      this.#forget(fact.node, (stall) => fact.kind !== "saved" || isOfRaft(stall));
     }
+    if (fact.kind === "started") this.#forget(fact.node, isLoop);
     if (fact.kind !== "called" && fact.kind !== "answered") return;
     const node = fact.kind === "called" ? fact.call.from : fact.call.to;
     const life = this.#lives.findLast((each) => each.node === node && isInGroup(each));
@@ -202,9 +204,15 @@ function isInGroup({ member }: PlacedLife): boolean {
 }
 
 /** Whether the node may only lack the processor. */
-function mayBeStarved({ blockage, isCircle }: Stall<PlacedLife>): boolean {
+function mayBeStarved(stall: Stall<PlacedLife>): boolean {
+  const { blockage, isCircle } = stall;
   if (blockage.kind === "abandoned") return !isCircle;
-  return (blockage.kind === "held" || blockage.kind === "alone") && blockage.wait.kind === "work";
+  return isLoop(stall) || (blockage.kind === "held" && blockage.wait.kind === "work");
+}
+
+/** Whether a call of the tester computes, and nobody waits for its lock. */
+function isLoop({ blockage }: Stall<PlacedLife>): boolean {
+  return blockage.kind === "alone" && blockage.wait.kind === "work";
 }
 
 /**

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import type { Finding } from "../../../../../src/rules/index.ts";
 import { ObservedChecker, type ClusterFact } from "../../../../../src/rules/observed/index.ts";
 import type { ObservedCall } from "../../../../../src/sources/translation/calls.ts";
+import { Entries } from "../../../../../src/sources/translation/entries.ts";
 import type { ObservedFact } from "../../../../../src/sources/translation/facts.ts";
 import { FaultFinder } from "../../../../../src/sources/go-tests/faults/fault-finder.ts";
 import { StackSource } from "../../../../../src/sources/go-tests/faults/stack-source.ts";
@@ -484,4 +485,19 @@ test("a data race is reported once for each pair of lines, and the line without 
     "data race: ticker (@write) writes a variable without the lock, while GetState (@read) reads it",
   ]);
   assert.deepEqual(clues, ["write", "read"]);
+});
+
+test("a save does not end a loop in a call of the tester, but a Start that returns does", () => {
+  const looping = [stack(1, "runnable", ["Start command", "testing.tRunner"])];
+  const between = (fact: ObservedFact) => looks(60, looping).flatMap((look) => [look, fact]);
+  const state = {
+    numbers: [],
+    log: [],
+    entries: new Entries(),
+    hasPlaceholder: false,
+    isCounted: true,
+  };
+  assert(judged(between({ kind: "saved", node: 1, state, time: 0 })).isHopeless);
+  const started = { node: 1, index: 1, term: 1, isLeader: true, command: "", time: 0 };
+  assert(!judged(between({ kind: "started", ...started })).isHopeless);
 });

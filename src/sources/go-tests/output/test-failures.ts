@@ -48,7 +48,7 @@ export class TestFailures {
   #take(line: string): void {
     const mark = testMarkIn(line);
     if (mark !== undefined) return this.#takeMark(mark, line);
-    const begin = this.#isVerbose ? line.search(/ {4}\S{1,300}\.go:\d{1,9}: /) : -1;
+    const begin = this.#isVerbose ? loggedBeginIn(line) : -1;
     const continues = this.#isLogging && (this.#isVerbose ? /^ {8}/ : /^[ \t]/).test(line);
     this.#isLogging = continues || begin !== -1;
     if (this.#isLogging) {
@@ -85,6 +85,16 @@ export function testMarkIn(line: string): TestMark | undefined {
   if (test === undefined || (word !== "PASS" && word !== "FAIL" && word !== "SKIP"))
     return undefined;
   return { kind: outcomes[word], test, millis: Math.round(1000 * Number(seconds)) };
+}
+
+/** Where the words of a test begin in a line, such as `    config.go:9: too many RPCs`; -1 if it has none. */
+function loggedBeginIn(line: string): number {
+  const indent = "    ";
+  for (const { index } of line.matchAll(/\.go:\d{1,9}: /g)) {
+    const name = line.lastIndexOf(" ", index) + 1;
+    if (line.endsWith(indent, name)) return name - indent.length;
+  }
+  return -1;
 }
 
 /** A complaint is at the beginning of a long line, and a mark after a long print is at its end. */

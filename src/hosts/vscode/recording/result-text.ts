@@ -38,7 +38,12 @@ export function tellResult(told: RecordingResultText): void {
     const text = l10n.t("{0} did not fail in {1} runs. The last run:", name, run);
     return notify("information", `${text} ${briefOfTests(recorded)}`, offersForGaps(recorded));
   }
-  sayDone(briefOfTests(recorded));
+  // The status bar has no room for the summary.
+  sayDone(
+    hasGaps(summaryOfTests(recorded))
+      ? l10n.t("{0} passed; the test output says what was not checked", name)
+      : l10n.t("{0} passed", name),
+  );
 }
 
 export function summaryOfTests(recorded: TestRecorded): VerdictSummary {

@@ -93,8 +93,5 @@ test("a test that passes with unchecked calls does not simply pass", () => {
   };
   const told = { ...recorded, findings: [], diagnoses: [] };
   tellResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
-  assert.match(
-    calls.texts.join(),
-    /passed: 0 errors, 0 hints\. Exercised: 9 messages, .* says what was not judged/,
-  );
+  assert.match(calls.texts.join(), /passed; the test output says what was not checked/);
 });

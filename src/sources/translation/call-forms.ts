@@ -8,6 +8,9 @@ import { isSought, spellingOf } from "./vocabulary.ts";
 
 type Kind = Request["kind"] | "other";
 
+/** With any other word beside `Term`, a field may be the term of an entry. */
+const termOwners = new Set(["", "cur", "curr", "current", "my", "leader", "candidate", "sender"]);
+
 /** The calls of one method that have the same fields and flags. One method may serve for several messages. */
 export class CallForm implements Inquiry {
   readonly key: string;
@@ -33,12 +36,15 @@ export class CallForm implements Inquiry {
     const isGiven = is !== undefined || isPlain(this.choice, spellingOf(name), values);
     this.strength = isGiven ? "given" : "guessed";
     this.isOpen = !isGiven && this.choice === "RequestVote";
-    const text = spellingOf(field ?? "");
-    const isTerm = names?.term !== undefined || (text.includes("term") && !text.includes("log"));
+    const owner = spellingOf(field ?? "").replace("term", "");
+    const isTerm = names?.term !== undefined || termOwners.has(owner);
     this.term = {
       strength: isTerm ? "given" : "guessed",
       describe: () => ({
-        text: `The field ${field} of ${method} is the sender's term.`,
+        text:
+          this.term.strength === "missing"
+            ? `The field ${field} of ${method} does not behave like the sender's term, so the rules cannot judge.`
+            : `The field ${field} of ${method} is the sender's term.`,
         advice: adviceFor(method, { request: { term: field ?? null } }),
       }),
     };
@@ -124,6 +130,8 @@ export class CallForms {
   }
 
   learn(form: CallForm, { from }: Pick<Call, "from">, term: Term): void {
+    // The term of an entry is 0 while the logs are empty. The term of a candidate or a leader never is.
+    if (term <= 0 && form.term.strength === "guessed") form.term.strength = "missing";
     const election = this.#elections.get(from);
     if (form.choice === "RequestVote" || form.choice === "PreVote") {
       const forms = (election?.forms ?? new Set()).add(form);

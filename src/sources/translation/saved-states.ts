@@ -50,12 +50,12 @@ export class SavedStates {
     entries: Entries,
   ): ObservedState {
     const values = saved.flatMap((value) => partsOf(value, 2));
-    const numbers = values.filter((value) => typeof value === "number");
+    const numbers = values.flatMap(numbersIn);
     this.#numbers.set(node, numbers);
     const lists = values
       .map((value) => entries.list(value, stream))
       .filter((list) => list !== undefined);
-    const hasOthers = numbers.length + lists.length < values.length;
+    const hasOthers = values.filter((value) => typeof value !== "number").length > lists.length;
     if (hasOthers && this.#isVoteFound === undefined) this.#findVote(false);
     const log = this.#isPadded ? undefined : this.#logAmong(lists, hasOthers);
     const first = log?.[0]?.entry;
@@ -104,6 +104,14 @@ export class SavedStates {
     const { kind, term } = this.#placeholder ?? { kind: "noOp", term: this.#counting.emptyTerm };
     return entry.term === term && entry.kind === kind;
   }
+}
+
+/** Some students save the vote as a name, such as `node-2`. */
+function numbersIn(value: FieldValue): readonly number[] {
+  if (typeof value === "number") return [value];
+  if (typeof value !== "string") return [];
+  const digits = value.slice(value.split("").findLastIndex((each) => each < "0" || each > "9") + 1);
+  return digits === "" ? [] : [Number(digits)];
 }
 
 /**

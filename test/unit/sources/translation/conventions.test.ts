@@ -313,6 +313,17 @@ test("what a follower applies shows whether a request repeats the entry at PrevL
   }
 });
 
+test("the term of an entry is not taken for the term of a request", () => {
+  const { send, conventions } = solution();
+  send("AppendEntries", { Era: 1, BaseIndex: 0, BaseTerm: 0, Entries: [] });
+  assert.deepEqual(stated(conventions, "term"), ["missing", false]);
+});
+
+test("a vote that is saved as a name counts among the numbers", () => {
+  const { conventions } = solution();
+  assert.deepEqual(conventions.state(0, [3, "node-2", "7 bytes"], "save").numbers, [3, 2]);
+});
+
 test("of two elections with unknown names, the one that the winner holds first is a trial", () => {
   const { send, append, conventions } = solution();
   const values = { Term: 1, LastLogIndex: 0, LastLogTerm: 0 };

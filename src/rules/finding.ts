@@ -73,6 +73,20 @@ export interface SourcePlace {
   readonly function: string;
   /** The text of the line, without the spaces around it; empty if it is not known. */
   readonly code: string;
+  /** What the line was seen to do, if it is `exact` but from no stack. The mistake may be in another line. */
+  readonly did?:
+    | { readonly kind: "wrote"; readonly name: string; readonly value: string }
+    | { readonly kind: "returned" };
+  /** The lines that explain how it came to that. */
+  readonly related?: readonly RelatedLine[];
+}
+
+export interface RelatedLine extends Pick<SourcePlace, "file" | "line" | "function" | "code"> {
+  /**
+   * `condition`: the `if` or `case` around the place. `else`: the `if` in whose other branch it is. `write`: the
+   * assignment in a function that the place calls. `caller`: the call of the place's function.
+   */
+  readonly role: "condition" | "else" | "write" | "caller";
 }
 
 /**

@@ -5,12 +5,19 @@ import { countSchema } from "./schema-values.ts";
 
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 
+const sourceLine = { file: v.string(), line: countSchema, function: v.string(), code: v.string() };
+const roleSchema = v.picklist(["condition", "else", "write", "caller"]);
+
 const sourcePlaceSchema = v.object({
-  file: v.string(),
-  line: countSchema,
+  ...sourceLine,
   precision: v.picklist(["exact", "probable", "function"]),
-  function: v.string(),
-  code: v.string(),
+  did: v.exactOptional(
+    v.variant("kind", [
+      v.object({ kind: v.literal("wrote"), name: v.string(), value: v.string() }),
+      v.object({ kind: v.literal("returned") }),
+    ]),
+  ),
+  related: v.exactOptional(list(v.object({ ...sourceLine, role: roleSchema }))),
 });
 
 const causeSchema = v.object({

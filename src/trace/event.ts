@@ -39,7 +39,8 @@ export type TraceEvent = NodeEvent | ClusterEvent;
 export type EventOf<K extends TraceEvent["kind"]> = Extract<TraceEvent, { readonly kind: K }>;
 
 export type NodeEvent = NodeHappening &
-  Stamp & {
+  Stamp &
+  CodePosition & {
     readonly node: NodeId;
     /** The time on the node's own clock, if that clock is wrong. The node's deadlines follow this clock. */
     readonly clock?: Millis;
@@ -49,6 +50,20 @@ export type ClusterEvent = ClusterHappening & Stamp & { readonly node: null };
 interface Stamp {
   readonly seq: number;
   readonly time: Millis;
+}
+
+/**
+ * Only in a recording in virtual time: how far the student's Raft has come. Its statements are counted from 1
+ * as they begin, in all goroutines together. The same seed and code give the same numbers.
+ */
+export interface CodePosition {
+  /** The last statement that has begun. */
+  readonly statement?: number;
+  /**
+   * The first statement of the step that did this; missing if the tester or the network did it. A step is the
+   * work of one goroutine, from its start or a call of a handler on, until it waits for anything but a lock.
+   */
+  readonly step?: number;
 }
 
 /** The time on the clock of the event's node. */
@@ -264,6 +279,18 @@ export interface VariablesChanged {
   readonly changes: readonly VariableChange[];
   /** Add this to an index of the program to get the index in the trace. Missing while we are not sure. */
   readonly indexShift?: number;
+  /** The statements that have made these changes. Those of one variable are in their order. */
+  readonly writes?: readonly VariableWrite[];
+}
+
+/** A statement has changed a variable. `statement` is its own number. */
+export interface VariableWrite extends Required<CodePosition> {
+  readonly name: string;
+  /** The index or key, if only one item of a list or a map has changed. */
+  readonly index?: string;
+  /** As in `Printed`. */
+  readonly file: string;
+  readonly line: number;
 }
 
 /**

@@ -21,6 +21,7 @@ export type {
   ClientRequest,
   ClusterEvent,
   ClusterHappening,
+  CodePosition,
   Disturbance,
   DropReason,
   EventOf,
@@ -34,6 +35,7 @@ export type {
   Refusal,
   TraceEvent,
   VariableChange,
+  VariableWrite,
 } from "./event.ts";
 export { causeOfLoss, clockOf } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";

@@ -40,7 +40,21 @@ export {
 } from "./schema-values.ts";
 
 const stamp = { seq: countSchema, time: millisSchema };
-const atNode = { ...stamp, node: nodeIdSchema, clock: v.exactOptional(millisSchema) };
+const atNode = {
+  ...stamp,
+  node: nodeIdSchema,
+  clock: v.exactOptional(millisSchema),
+  statement: v.exactOptional(countSchema),
+  step: v.exactOptional(countSchema),
+};
+const variableWriteSchema = v.strictObject({
+  name: v.string(),
+  index: v.exactOptional(v.string()),
+  file: v.string(),
+  line: countSchema,
+  statement: countSchema,
+  step: countSchema,
+});
 const atCluster = { ...stamp, node: v.null() };
 const byAction = { action: actionIdSchema };
 const perhapsByAction = { action: v.nullable(actionIdSchema) };
@@ -305,6 +319,7 @@ export const storedEventSchema = v.variant(
         v.readonly(),
       ),
       indexShift: v.exactOptional(v.pipe(v.number(), v.safeInteger())),
+      writes: v.exactOptional(v.pipe(v.array(variableWriteSchema), v.readonly())),
     }),
   ],
   "no event that this version of Raft Lab knows",

@@ -1,5 +1,5 @@
 import type { NodeNumber } from "../../rules/observed/index.ts";
-import type { VariableChange } from "../../trace/index.ts";
+import type { VariableChange, VariableWrite } from "../../trace/index.ts";
 import type { IndexCounting } from "./index-counting.ts";
 
 /** What the trace gets from inside the program. The rules never see it, so it can accuse nobody. */
@@ -16,7 +16,10 @@ export type Insight =
       readonly kind: "variablesChanged";
       readonly node: NodeNumber;
       readonly changes: readonly VariableChange[];
+      readonly writes?: readonly VariableWrite[];
       readonly counting: Pick<IndexCounting, "commonShift" | "commitIndexOf">;
     }
+  /** The next events get these numbers. A step of 0 is not known. */
+  | { readonly kind: "position"; readonly statement: number; readonly step: number }
   /** From now on we do not know the variables of any node. */
   | { readonly kind: "variablesEnded" };

@@ -4,6 +4,7 @@ import {
   recogniseVariables,
   variablesAfter,
   type ClusterHappening,
+  type CodePosition,
   type NodeHappening,
   type TraceEvent,
 } from "../../trace/index.ts";
@@ -38,6 +39,7 @@ export class TraceWriter {
   #hasSavedLogs = false;
   #last: TraceEvent | undefined;
   #lastTime: Millis = 0;
+  #position: CodePosition | undefined;
 
   /** `hasRepeats` is true if many entries of a log may have the same command. */
   constructor(emit: (event: TraceEvent) => void, hasRepeats = false) {
@@ -156,6 +158,11 @@ export class TraceWriter {
       case "variablesChanged":
         this.#read(insight);
         break;
+      case "position": {
+        const { statement, step } = insight;
+        this.#position = step === 0 ? { statement } : { statement, step };
+        break;
+      }
       case "variablesEnded":
         for (const [node, told] of this.#states.nodes) {
           const changes = [...told.variables.keys()].map((name) => [name, null] as const);
@@ -170,10 +177,16 @@ export class TraceWriter {
   }
 
   /** Where we recognise them, the node's own variables say what its term, role and commit index are. */
-  #read({ kind, node, changes, counting }: Extract<Insight, { kind: "variablesChanged" }>): void {
+  #read(insight: Extract<Insight, { kind: "variablesChanged" }>): void {
+    const { kind, node, changes, writes = [], counting } = insight;
     const told = this.#states.of(node);
     const indexShift = counting.commonShift;
-    this.#node(node, { kind, changes, ...(indexShift !== undefined && { indexShift }) });
+    this.#node(node, {
+      kind,
+      changes,
+      ...(writes.length > 0 && { writes }),
+      ...(indexShift !== undefined && { indexShift }),
+    });
     told.variables = variablesAfter(told.variables, changes);
     const { role, currentTerm, commitIndex } = recogniseVariables(told.variables);
     told.isRoleRead = false;
@@ -293,7 +306,8 @@ export class TraceWriter {
   }
 
   #node(node: NodeNumber, happening: NodeHappening): TraceEvent {
-    return this.#tell({ seq: this.#seq, time: this.#time, node: idOf(node), ...happening });
+    const event = { seq: this.#seq, time: this.#time, node: idOf(node), ...happening };
+    return this.#tell(Object.assign(event, this.#position));
   }
 
   #cluster(happening: ClusterHappening): TraceEvent {

@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, SourcePlace } from "../../rules/index.ts";
+import type { Cause, Diagnosis, RelatedLine, SourcePlace } from "../../rules/index.ts";
 import type { Say } from "./say.ts";
 
 /** Says in one line which test has failed, and why. */
@@ -34,8 +34,10 @@ export function repeatsText(repeats: number, say: Say): string {
 
 /** Names a place, and says how sure we are of it. */
 export function placeText(place: SourcePlace, say: Say): string {
-  const { file, line, precision, function: name } = place;
+  const { file, line, precision, did, function: name } = place;
   const at = `${file}:${line}`;
+  if (did?.kind === "returned") return say("returned at {0}, in {1}", at, name);
+  if (did !== undefined) return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
   switch (precision) {
     case "exact":
       return name === "" ? say("at {0}", at) : say("at {0}, in {1}", at, name);
@@ -45,6 +47,23 @@ export function placeText(place: SourcePlace, say: Say): string {
       return say("look in {0}, which begins at {1}", name, at);
     default:
       return unreachable(precision);
+  }
+}
+
+/** Names a line that stands below its place. */
+export function relatedText({ role, file, line, function: name }: RelatedLine, say: Say): string {
+  const at = `${file}:${line}`;
+  switch (role) {
+    case "condition":
+      return say("under the condition at {0}", at);
+    case "else":
+      return say("in the else branch of {0}", at);
+    case "write":
+      return say("through {0}, in {1}", at, name);
+    case "caller":
+      return say("called from {0}, in {1}", at, name);
+    default:
+      return unreachable(role);
   }
 }
 

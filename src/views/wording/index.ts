@@ -12,6 +12,7 @@ export {
   earlierLabel,
   endingText,
   placeText,
+  relatedText,
   repeatsText,
 } from "./diagnosis-words.ts";
 export { recordingSummary } from "./recording-summary.ts";

@@ -15,6 +15,7 @@ import {
   earlierLabel,
   endingText,
   placeText,
+  relatedText,
   recordingSummary,
   repeatsText,
   verdictLines,
@@ -114,8 +115,15 @@ export function listedLines(finding: Listed): readonly string[] {
   ];
   return [
     `${isHint ? "hint " : "error"}  ${oneLine(text)} (${oneLine(notes.join("; "))})`,
-    ...places.map((place) => indented(placeWithCode(place))),
+    ...places.flatMap((place) => placeLines(place)),
   ];
+}
+
+function placeLines(place: SourcePlace): readonly string[] {
+  const related = (place.related ?? []).map((each) => {
+    return `  ${indented(`${relatedText(each, inEnglish)}: ${each.code.replaceAll("\t", " ")}`)}`;
+  });
+  return [indented(placeWithCode(place)), ...related];
 }
 
 function placeWithCode(place: SourcePlace): string {

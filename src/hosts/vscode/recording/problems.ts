@@ -175,7 +175,9 @@ function keyOf({ item }: LabTest, code: string, [place]: readonly SourcePlace[])
 
 function textOf({ text, certainty, places: [place] = [] }: Finding): string {
   const what = certainty === "likely" ? l10n.t("Likely, not certain: {0}", text) : text;
-  return place?.precision === "probable" ? `${what} (${placeText(place, say)})` : what;
+  // The underlined line may be innocent, so the text says why it is underlined.
+  const needsReason = place?.precision === "probable" || place?.did !== undefined;
+  return needsReason ? `${what} (${placeText(place, say)})` : what;
 }
 
 /** VS Code's Problems do not list hints, so a likely finding is shown as information. */

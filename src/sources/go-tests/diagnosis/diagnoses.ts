@@ -15,6 +15,8 @@ import {
 import type { TraceEvent } from "../../../trace/index.ts";
 import { showsLowIndex } from "./index-origins.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
+import { LinesThatRan } from "./lines-that-ran.ts";
+import { witnessedPlaces } from "./witnessed-places.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
@@ -42,11 +44,13 @@ export class Diagnoses {
   readonly #code: StudentCode;
   readonly #mistakes: Mistakes;
   readonly #withService: StudentCode | undefined;
+  readonly #lines: LinesThatRan;
   readonly #tests: FollowedTest[] = [];
   readonly #variables = new QuotedVariables();
 
   /** `code` is the student's Raft. In a lab on top of Raft, `withService` also has the service. */
-  constructor(code: StudentCode, withService?: StudentCode) {
+  constructor(code: StudentCode, withService?: StudentCode, lines = new LinesThatRan([])) {
+    this.#lines = lines;
     this.#code = code;
     this.#mistakes = new Mistakes(code);
     this.#withService = withService;
@@ -64,6 +68,7 @@ export class Diagnoses {
     if (test === undefined || test.ended !== undefined) return;
     test.events.take(event);
     this.#variables.take(event);
+    this.#lines.take(event);
     if (event.kind === "sent" || event.kind === "received") test.lastMoment = event.seq + 1;
     if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
       test.hasSuccess ||= event.message.outcome.success;
@@ -77,7 +82,8 @@ export class Diagnoses {
   note(reported: Finding): Finding {
     const found = this.#variables.narrowed(reported);
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
-    const placed = { ...found, places: sourcePlacesOf(found, this.#code, this.#withService) };
+    const guesses = sourcePlacesOf(found, this.#code, this.#withService);
+    const placed = { ...found, places: witnessedPlaces(found, guesses, this.#lines, this.#code) };
     const isOpen = test !== undefined && !isExplained(found, test);
     const mistake = isOpen
       ? this.#mistakes.behind(symptomsOf(found), circumstancesOf(test))
@@ -182,8 +188,9 @@ function withMistake(finding: Finding, mistake: FoundMistake): Finding {
   const places = mistake.isSufficient && mistake.rule === finding.rule ? [] : own;
   const isBetter =
     mistake.rule === finding.rule && mistake.statements[0]?.owner.name === places[0]?.function;
-  const first = places.filter(({ precision }, at) => {
-    return precision === "exact" || (at === 0 && precision === "probable" && !isBetter);
+  const first = places.filter(({ precision, did }, at) => {
+    const isOfStack = precision === "exact" && did === undefined;
+    return isOfStack || (at === 0 && precision === "probable" && !isBetter);
   });
   return {
     ...finding,

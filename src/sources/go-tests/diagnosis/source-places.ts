@@ -118,7 +118,7 @@ function namedPlace(
     line: number,
     precision,
     function: code.functionAt(file, number)?.name ?? "",
-    code: shortened(code.textAt(file, number)),
+    code: shortenedCode(code.textAt(file, number)),
   };
 }
 
@@ -210,9 +210,9 @@ export function sourcePlaceAt(
   { number, text }: StudentLine,
   precision: SourcePlace["precision"],
 ): SourcePlace {
-  return { file, line: number, precision, function: name, code: shortened(text) };
+  return { file, line: number, precision, function: name, code: shortenedCode(text) };
 }
 
-function shortened(text: string): string {
+export function shortenedCode(text: string): string {
   return text.length > longestCode ? `${text.slice(0, longestCode)}…` : text;
 }

@@ -6,6 +6,8 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { findCorrections } from "../../translation/index.ts";
 import { Builds } from "../running/builds.ts";
 import { Diagnoses } from "../diagnosis/diagnoses.ts";
+import { LinesThatRan } from "../diagnosis/lines-that-ran.ts";
+import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
@@ -40,7 +42,12 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
   try {
     const settings = await goEnvironment({ ...options, folder: lab.folder });
     const { environment: ofGo } = settings;
-    const start = await starterFor(lab, folder, { ...options, environment: ofGo }, builds ?? own);
+    const { start, statements = [] } = await starterFor(
+      lab,
+      folder,
+      { ...options, environment: ofGo },
+      builds ?? own,
+    );
     const recording = join(folder, recordingName);
     await writeFile(recording, "");
     const output = new TesterOutput();
@@ -51,7 +58,8 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       lab.serviceFolders.length === 0
         ? undefined
         : await readStudentCode([lab.raftFolder, ...lab.serviceFolders], lab.folder);
-    const diagnoses = new Diagnoses(code, withService);
+    const lines = new LinesThatRan(statements);
+    const diagnoses = new Diagnoses(code, withService, lines);
     const faults = new FaultFinder(await readStackSource(lab));
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const reader = readerFor(lab, options.group, {
@@ -60,7 +68,9 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
         raft: code,
         all: withService ?? code,
         tests: relative(lab.root, lab.folder).replaceAll(sep, "/"),
+        statements,
       },
+      onInsight: (record) => lines.takeRecord(record),
       onEvent: (event) => {
         tests.take(event);
         diagnoses.take(event);
@@ -145,31 +155,39 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
   }
 }
 
+interface Starter {
+  readonly start: (order: TestOrder) => Promise<Ran>;
+  /** Only in virtual time: the statements that have probes. */
+  readonly statements?: readonly ProbedStatement[];
+}
+
 /** Builds what can be built in advance, and answers how the tests are started. */
 async function starterFor(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
   builds: Builds | undefined,
-): Promise<(order: TestOrder) => Promise<Ran>> {
+): Promise<Starter> {
   const { seed } = options;
   if (seed === undefined) {
     const program = await builds?.programFor(lab, options);
-    return (order) =>
+    const start = (order: TestOrder) =>
       program === undefined
         ? runTests(lab, folder, options, order)
         : runProgram(program, lab, folder, order);
+    return { start };
   }
   const build = await builds?.virtualFor(lab, options);
   if (build?.kind !== "ready") {
     throw new Error(build?.kind === "unavailable" ? build.why : "the tests cannot be built");
   }
-  return async (order) => {
+  const start = async (order: TestOrder) => {
     const environment = { RAFTLAB_INSIGHT: "1", ...order.environment };
     const ran = await runSeed(build.program, lab, seed, folder, { ...order, environment });
     options.onSchedule?.(ran.schedule);
     return ran;
   };
+  return { start, statements: build.program.statements };
 }
 
 /** The tests in the trace, and how each one ended. */

@@ -15,7 +15,7 @@ import {
 import { FaultFinder } from "../faults/fault-finder.ts";
 import type { Sight } from "../faults/hang-watch.ts";
 import { InsightReader, type InsightSource } from "../records/insight-reader.ts";
-import { isRawInsight } from "../records/insight-records.ts";
+import { isRawInsight, type RawInsight } from "../records/insight-records.ts";
 import { Interpreter } from "../records/interpreter.ts";
 import { RecordDecoder, type RawRecord } from "../records/records.ts";
 import { complaintsIn } from "../output/tester-output.ts";
@@ -23,6 +23,8 @@ import { complaintsIn } from "../output/tester-output.ts";
 export interface ReaderOptions {
   readonly onEvent: (event: TraceEvent) => void;
   readonly onFinding: (finding: Finding) => void;
+  /** Gets each record of insight in the order of the events, and before its own event. */
+  readonly onInsight?: (record: RawInsight) => void;
   /** What the tester printed about a failed test; undefined if it has not printed it yet. */
   readonly verdictOf: (test: string) => string | undefined;
   readonly corrections?: Corrections;
@@ -50,7 +52,8 @@ const damage = "The recording is damaged, perhaps by a full disk. The rest is no
 
 interface Seen {
   readonly kind: "insight";
-  readonly insight: Insight;
+  readonly record: RawInsight;
+  readonly insight: Insight | undefined;
 }
 
 /** Reads a recording piece by piece while the tests write it, and reports events and findings at once. */
@@ -115,13 +118,16 @@ export class RecordingReader {
   }
 
   takeRecord(record: RawRecord): void {
+    // These two must not move the time on: facts would be passed on before the next record completes them.
+    if (record.kind === "position" || record.kind === "handled") {
+      return this.#see(record, this.#waiting.at(-1)?.time ?? 0);
+    }
     this.#isFull ||= record.kind === "full";
     this.#waiting.push(...this.#interpreter.take(record));
     if (record.kind === "made" || record.kind === "stacks") {
       this.#waiting.push({ ...record, time: this.#interpreter.time });
     }
-    const insight = isRawInsight(record) && this.#insight.take(record, this.#interpreter);
-    if (insight) this.#waiting.push({ kind: "insight", insight, time: this.#interpreter.time });
+    if (isRawInsight(record)) this.#see(record, this.#interpreter.time);
     this.#tell((this.#waiting.at(-1)?.time ?? 0) - lookahead);
   }
 
@@ -176,9 +182,15 @@ export class RecordingReader {
     if (event !== undefined) this.#rules.take(fact, event);
   }
 
+  #see(record: RawInsight, time: Millis): void {
+    const insight = this.#insight.take(record, this.#interpreter);
+    this.#waiting.push({ kind: "insight", record, insight, time });
+  }
+
   /** The nodes of a test that is over may still print. */
-  #show(insight: Insight, time: Millis): void {
-    if (this.#test !== null) this.#writer.show(insight, time);
+  #show({ record, insight }: Seen, time: Millis): void {
+    this.#options.onInsight?.(record);
+    if (insight !== undefined && this.#test !== null) this.#writer.show(insight, time);
   }
 
   #tell(until: Millis, isEnd = false): void {
@@ -187,7 +199,7 @@ export class RecordingReader {
       const fact = this.#waiting[this.#told];
       if (fact === undefined || fact.time > until) break;
       if (fact.kind === "made" || fact.kind === "stacks") this.#faults.see(fact);
-      else if (fact.kind === "insight") this.#show(fact.insight, fact.time);
+      else if (fact.kind === "insight") this.#show(fact, fact.time);
       else if (fact.kind !== "testEnded") this.#take(fact);
       else if (!this.#tellEnd(fact, isEnd)) break;
     }

@@ -77,10 +77,11 @@ export class Groups {
         happened: { ...happened, node },
       }));
     }
-    if (record.kind === "changed")
+    if (record.kind === "changed" || record.kind === "handled")
       return this.#ofLife(record.node, (node) => ({ ...record, node }));
     if (record.kind === "printed") return this.#print(record);
-    if (record.kind === "limit") return [{ group: this.#shown, happening: record }];
+    if (record.kind === "limit" || record.kind === "position")
+      return [{ group: this.#shown, happening: record }];
     if (record.kind === "stacks") return this.#groups.flatMap((group) => within(group, record));
     if (record.kind === "made") {
       this.#made.push(record);

@@ -2,9 +2,11 @@ import { posix } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { unreachable } from "../../../raft/index.ts";
 import type { NodeNumber } from "../../../rules/observed/index.ts";
+import type { VariableWrite } from "../../../trace/index.ts";
 import type { IndexCounting, Insight } from "../../translation/index.ts";
 import { ConstantNames } from "./constant-names.ts";
-import type { CodeLine, RawInsight } from "./insight-records.ts";
+import type { CodeLine, RawInsight, RawValue } from "./insight-records.ts";
+import type { ProbedStatement } from "../lines/probed-statement.ts";
 import { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
 
@@ -15,6 +17,8 @@ export interface InsightSource {
   readonly all: StudentCode;
   /** The path to the folder of the tests, from the folder that holds the lab's packages. */
   readonly tests: string;
+  /** Those that have probes, by their sites. */
+  readonly statements?: readonly ProbedStatement[];
 }
 
 interface Cluster {
@@ -23,6 +27,15 @@ interface Cluster {
 }
 
 const noCode = new StudentCode(new Map());
+
+const limitTexts = {
+  prints: (count: string) =>
+    `The run shows only the first ${count} prints. The output has them all.`,
+  changes: (count: string) =>
+    `The run shows only the first ${count} changes of your variables, and no variables after them.`,
+  handlings: (count: string) =>
+    `The lines that your handlers ran are recorded only for the first ${count} requests.`,
+};
 
 /** Puts the prints and the variables of a recording into the student's words. */
 export class InsightReader {
@@ -57,20 +70,27 @@ export class InsightReader {
         // A variable may go and come in one record, if two roles have a field of one name.
         const texts = new Map(values.map((value) => [value.name, names.textOf(value)]));
         const changes = [...texts].map(([name, text]) => [name, text || null] as const);
-        return { kind: "variablesChanged", node, changes, counting: cluster.counting };
+        const writes = values.flatMap((value) => this.#writesOf(value));
+        return { kind: "variablesChanged", node, changes, writes, counting: cluster.counting };
       }
-      case "limit": {
-        const count = record.count.toLocaleString("en-US");
-        this.#missing.push(
-          record.of === "prints"
-            ? `The run shows only the first ${count} prints. The output has them all.`
-            : `The run shows only the first ${count} changes of your variables, and no variables after them.`,
-        );
-        return record.of === "prints" ? undefined : { kind: "variablesEnded" };
-      }
+      case "position":
+        return { kind: "position", statement: record.statement, step: record.step };
+      case "handled":
+        return undefined;
+      case "limit":
+        this.#missing.push(limitTexts[record.of](record.count.toLocaleString("en-US")));
+        return record.of === "changes" ? { kind: "variablesEnded" } : undefined;
       default:
         return unreachable(record);
     }
+  }
+
+  #writesOf({ name, writes = [] }: RawValue): readonly VariableWrite[] {
+    return writes.flatMap(({ index, statement, step, sites: [site = -1] }) => {
+      const { file, line } = this.#source.statements?.[site] ?? {};
+      if (file === undefined || line === undefined) return [];
+      return [{ name, ...(index !== "" && { index }), file, line, statement, step }];
+    });
   }
 
   /** The innermost line that does more than pass a text on. */

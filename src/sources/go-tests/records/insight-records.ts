@@ -11,8 +11,48 @@ export type RawInsight =
       readonly callers: readonly CodeLine[];
     }
   | { readonly kind: "changed"; readonly node: number; readonly values: readonly RawValue[] }
+  /** How far the student's code has come at the next record. */
+  | {
+      readonly kind: "position";
+      /** How many statements have begun. */
+      readonly statement: number;
+      /** The first statement of the step that makes the next record; 0 if no step does. */
+      readonly step: number;
+      /** The sites that have run for the first time. */
+      readonly firstRuns: readonly number[];
+    }
+  | RawHandling
   /** No more records of this kind follow the `count` that were written. */
-  | { readonly kind: "limit"; readonly of: "prints" | "changes"; readonly count: number };
+  | { readonly kind: "limit"; readonly of: (typeof limited)[number]; readonly count: number };
+
+const limited = ["prints", "changes", "handlings"] as const;
+
+/** A handler has returned. A site is the place of a statement among those that have probes. */
+export interface RawHandling {
+  readonly kind: "handled";
+  readonly node: number;
+  /** Its first step and its last one. They differ if it has waited for something other than a lock. */
+  readonly first: number;
+  readonly step: number;
+  /** The handler's own last statement. */
+  readonly lastSite: number;
+  /** All that it has run, also in other functions. */
+  readonly sites: readonly number[];
+  /** The fields of the reply that it has changed. */
+  readonly reply: readonly { readonly name: string; readonly writes: readonly RawWrite[] }[];
+}
+
+/** A statement has changed a value. */
+export interface RawWrite {
+  /** The index or key of the only item that has changed; otherwise empty. */
+  readonly index: string;
+  /** The whole value after the write. */
+  readonly text: string;
+  readonly statement: number;
+  readonly step: number;
+  /** The statement itself, and then those that have called its function. */
+  readonly sites: readonly number[];
+}
 
 export interface CodeLine {
   readonly file: string;
@@ -25,11 +65,15 @@ export interface RawValue {
   readonly type: string;
   /** Empty if the variable is gone. */
   readonly text: string;
+  /** Since the variable was read last, oldest first. None if they are not known. */
+  readonly writes?: readonly RawWrite[];
 }
 
 export function isRawInsight(record: { readonly kind: string }): record is RawInsight {
-  return record.kind === "printed" || record.kind === "changed" || record.kind === "limit";
+  return kinds.has(record.kind);
 }
+
+const kinds = new Set(["printed", "changed", "position", "handled", "limit"]);
 
 interface InsightFields {
   readonly kind: string;
@@ -52,15 +96,39 @@ export function insightIn(fields: InsightFields): RawInsight | undefined {
       const node = fields.int();
       const values: RawValue[] = [];
       while (fields.hasMore) {
-        values.push({ name: fields.text(), type: fields.text(), text: fields.text() });
+        const [name, type, text] = [fields.text(), fields.text(), fields.text()];
+        values.push({ name, type, text, writes: writesIn(fields) });
       }
       return { kind: "changed", node, values };
     }
+    case "k": {
+      const [statement, step] = [fields.int(), fields.int()];
+      return { kind: "position", statement, step, firstRuns: intsIn(fields) };
+    }
+    case "h": {
+      const [node, first, step] = [fields.int(), fields.int(), fields.int()];
+      const [lastSite, sites] = [fields.int(), intsIn(fields)];
+      const reply = [];
+      while (fields.hasMore) reply.push({ name: fields.text(), writes: writesIn(fields) });
+      return { kind: "handled", node, first, step, lastSite, sites, reply };
+    }
     case "l": {
-      const of = fields.text() === "prints" ? "prints" : "changes";
+      const what = fields.text();
+      const of = limited.find((each) => each === what) ?? "changes";
       return { kind: "limit", of, count: fields.int() };
     }
     default:
       return undefined;
   }
+}
+
+function intsIn(fields: InsightFields): readonly number[] {
+  return Array.from({ length: fields.int() }, () => fields.int());
+}
+
+function writesIn(fields: InsightFields): readonly RawWrite[] {
+  return Array.from({ length: fields.int() }, () => {
+    const [index, text] = [fields.text(), fields.text()];
+    return { index, text, statement: fields.int(), step: fields.int(), sites: intsIn(fields) };
+  });
 }

@@ -162,6 +162,8 @@ export class Interpreter {
       case "stacks":
       case "printed":
       case "changed":
+      case "position":
+      case "handled":
       case "limit":
         return [];
       case "full":

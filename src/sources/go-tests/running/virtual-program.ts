@@ -2,6 +2,8 @@ import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
 import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
+import { probedRaft, type ProbedRaft } from "../lines/probed-raft.ts";
+import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
 import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
@@ -23,6 +25,8 @@ export interface VirtualProgram extends Pick<TestProgram, "missing" | "packageNa
   readonly hasHarshFaults: boolean;
   /** The variables that it needs in each run. */
   readonly environment: Readonly<Record<string, string>>;
+  /** The statements that have probes; none if the lab cannot be built with them. */
+  readonly statements: readonly ProbedStatement[];
 }
 
 export type VirtualBuild =
@@ -75,48 +79,58 @@ export async function buildVirtual(
   };
   const { path: recorder, missing: ofRecorder } = await writeOverlay(lab, folder);
   const overlay = await joined(lab, recorder, { ...edition.replaced, ...found.replaced }, folder);
-  const { isBuilt, output } = await compile(overlay.path, found.environment);
-  if (isBuilt) {
-    const packageName = posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep));
-    const missing = [...ofRecorder, ...overlay.missing];
-    // The run of a harsh seed depends on our faults, too.
-    const identity = identityMark(found.identity + (await goFile("network/harsh.go")));
-    const hasHarshFaults = overlay.missing.length === 0;
-    return {
-      kind: "ready",
-      program: {
-        path,
-        packageName,
-        identity,
-        hasHarshFaults,
-        missing,
-        environment: found.environment,
-      },
-      notices: edition.notices,
-    };
-  }
-  if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt) return { kind: "failed" };
-  const reason = output.split("\n").find((line) => !line.startsWith("#")) ?? "";
-  return {
-    kind: "unavailable",
-    why: `This lab cannot be built for virtual time (${reason.trim()}).`,
+  const compileWith = async ({ replaced }: ProbedRaft) => {
+    const file = join(folder, "virtual.json");
+    await writeFile(file, JSON.stringify({ Replace: { ...overlay.replaced, ...replaced } }));
+    return await compile(file, found.environment);
   };
+  let probed = overlay.hasInsight ? await probedRaft(lab, overlay.replaced, folder) : noProbes;
+  let built = await compileWith(probed);
+  if (!built.isBuilt) {
+    if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt)
+      return { kind: "failed" };
+    const why = `The lines that ran are not recorded: your Raft cannot be built with the probes for them (${reasonIn(built.output)}).`;
+    probed = { ...noProbes, missing: [why] };
+    built = await compileWith(probed);
+  }
+  if (!built.isBuilt) {
+    const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}).`;
+    return { kind: "unavailable", why };
+  }
+  const program = {
+    path,
+    packageName: posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep)),
+    // The run of a harsh seed depends on our faults, too.
+    identity: identityMark(found.identity + (await goFile("network/harsh.go"))),
+    hasHarshFaults: overlay.missing.length === 0,
+    missing: [...ofRecorder, ...overlay.missing, ...probed.missing],
+    environment: found.environment,
+    statements: probed.statements,
+  };
+  return { kind: "ready", program, notices: edition.notices };
 }
 
-/** Writes one overlay with the files of the recorder and those of virtual time. */
+const noProbes: ProbedRaft = { replaced: {}, statements: [], missing: [] };
+
+/** The first error in the output of a build. */
+function reasonIn(output: string): string {
+  return (output.split("\n").find((line) => !line.startsWith("#")) ?? "").trim();
+}
+
+/** Joins the files of the recorder and those of virtual time into the `Replace` of one overlay. */
 async function joined(
   lab: GoLab,
   recorder: string | undefined,
   replaced: Readonly<Record<string, string>>,
   folder: string,
-): Promise<{ readonly path: string; readonly missing: readonly string[] }> {
+) {
   const { Replace: own = {} }: { readonly Replace?: Readonly<Record<string, string>> } =
     recorder === undefined ? {} : JSON.parse(await readFile(recorder, "utf8"));
-  const path = join(folder, "virtual.json");
-  const all = { ...own, ...(await insightFor(lab, own, folder)), ...replaced };
+  const insight = await insightFor(lab, own, folder);
+  const all = { ...own, ...insight, ...replaced };
   const harsh = await harshNetworkFor(lab, all, folder);
-  await writeFile(path, JSON.stringify({ Replace: { ...all, ...harsh.replaced } }));
-  return { path, missing: harsh.missing };
+  const hasInsight = Object.keys(insight).length > 0;
+  return { replaced: { ...all, ...harsh.replaced }, hasInsight, missing: harsh.missing };
 }
 
 /**

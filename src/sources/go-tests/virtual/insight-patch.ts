@@ -7,7 +7,7 @@ import { isPersister } from "../instrument/service-calls.ts";
 import { goFile } from "./go-file.ts";
 
 /**
- * Adds the code that records prints and variables. It sleeps until `RAFTLAB_INSIGHT=1` wakes it, so one
+ * Adds the code that records prints, variables and lines. It sleeps until `RAFTLAB_INSIGHT=1` wakes it, so one
  * program serves the search and the replay. `replaced` is the recorder's overlay. Returns the entries that
  * must be laid over it, with copies in `folder`; none if the lab is not recorded.
  */
@@ -17,9 +17,10 @@ export async function insightFor(
   folder: string,
 ): Promise<Readonly<Record<string, string>>> {
   const network = join(lab.root, "labrpc");
-  if (replaced[join(network, "labrpc.go")] === undefined) return {};
-  const texts = new Map<string, string>();
-  for (const name of ["lives", "prints", "records", "values", "variables"]) {
+  const recorder = replaced[join(network, "labrpc.go")];
+  if (recorder === undefined) return {};
+  const texts = new Map([[join(network, "labrpc.go"), withPositions(await goFileText(recorder))]]);
+  for (const name of insightFiles) {
     texts.set(join(network, `raftlab-${name}.go`), await goFile(`insight/${name}.go`));
   }
   for (const name of await readdir(lab.raftFolder)) {
@@ -34,6 +35,34 @@ export async function insightFor(
     await writeFile(entries[path], text);
   }
   return entries;
+}
+
+const insightFiles = [
+  "handlings",
+  "lives",
+  "positions",
+  "prints",
+  "probes",
+  "records",
+  "values",
+  "variables",
+  "writes",
+];
+
+/** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go`. */
+function withPositions(text: string): string {
+  const code = codeOnly(text);
+  const insertions = new Insertions(text);
+  for (const { name, parameters, body } of goFunctionsIn(code)) {
+    const last = parameters.at(-1)?.name;
+    if (name === "raftlabBegin") insertions.add(body + 1, ` raftlabBeforeRecord(${last});`);
+    if (name === "raftlabCall") insertions.add(body + 1, ` raftlabBeforeCall(${last}.replyCh);`);
+  }
+  for (const { index } of code.matchAll(/\bmake\(chan replyMsg\b/g)) {
+    insertions.add(index, "raftlabMadeInStep(");
+    insertions.add(closing(code, index + "make".length) + 1, ")");
+  }
+  return insertions.toString();
 }
 
 /**

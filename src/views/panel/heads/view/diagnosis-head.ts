@@ -1,11 +1,12 @@
 import { html, type TemplateResult } from "lit";
-import type { Diagnosis, SourcePlace } from "../../../../rules/index.ts";
+import type { Diagnosis, RelatedLine, SourcePlace } from "../../../../rules/index.ts";
 import {
   causeHeading,
   causeText,
   earlierLabel,
   endingText,
   placeText,
+  relatedText,
   type Say,
 } from "../../../wording/index.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
@@ -72,15 +73,17 @@ function diagnosisPart(
 }
 
 function placeLine(place: SourcePlace, say: Say, { send }: ViewContext): TemplateResult {
-  const { file, line, precision, code } = place;
-  return html`<p class="diagnosis-place">
-    <button
-      class="link-button"
-      title=${say("Go to Code")}
-      @click=${() => send({ kind: "run", command: "goToCode", file, line })}
-    >
-      ${placeText(place, say)}
-    </button>
-    ${precision === "function" ? null : html`<span class="mono muted">${code}</span>`}
-  </p>`;
+  const lineOf = ({ file, line, code }: SourcePlace | RelatedLine, text: string, kind = "") =>
+    html`<p class=${`diagnosis-place${kind}`}>
+      <button
+        class="link-button"
+        title=${say("Go to Code")}
+        @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+      >
+        ${text}
+      </button>
+      ${place.precision === "function" ? null : html`<span class="mono muted">${code}</span>`}
+    </p>`;
+  return html`${lineOf(place, placeText(place, say))}
+  ${place.related?.map((each) => lineOf(each, relatedText(each, say), " is-related"))}`;
 }

@@ -1,6 +1,6 @@
 package labrpc
 
-// The files of this folder record what the program prints, and how the variables of each node change.
+// The files of this folder record what the program prints, which lines run, and how the variables change.
 // They must not change the run, and must neither show nor hide a data race. So they work only in
 // RaftLabAside, and take no lock: in virtual time no other goroutine runs meanwhile.
 // A lab may ask for Go 1.15, so they use nothing newer.

@@ -43,6 +43,7 @@ func raftlabRecordPrint(text []byte) {
 	for _, caller := range callers {
 		record = record.withText(caller.File[len(raftlabRoot):]).withInt(caller.Line)
 	}
+	raftlabRecordPosition(raftlabOwnStep())
 	raftlabPrints.write(record)
 }
 

@@ -27,6 +27,14 @@ func (record raftlabRecord) withText(text string) raftlabRecord {
 	return append(record.withInt(len(text)), text...)
 }
 
+func (record raftlabRecord) withInts(values []int) raftlabRecord {
+	record = record.withInt(len(values))
+	for _, value := range values {
+		record = record.withInt(value)
+	}
+	return record
+}
+
 // Counts the records of one kind. With limits of their own, they leave room for the messages.
 type raftlabQuota struct {
 	what           string

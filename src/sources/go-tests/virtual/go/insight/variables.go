@@ -21,6 +21,8 @@ type raftlabVariable struct {
 	// Some Rafts keep their role in an interface, with a struct for each role. These are its type and its fields.
 	held  reflect.Type
 	inner []raftlabVariable
+	// Its writes since it was read last.
+	watched raftlabWatched
 }
 
 // The way from a struct to a field inside it: the number of one field in each struct.
@@ -96,6 +98,10 @@ func raftlabIsOwnStruct(of reflect.Type, structs []reflect.Type) bool {
 // Reads every node whose lock is free, or is the one that is being unlocked. Under its lock, a node may be
 // half way through a change, such as in a new term but still with its old role.
 func raftlabReadVariables(unlocked uintptr) {
+	// A deferred Unlock comes before the probe that follows the last statement.
+	if raftlabOwnRoutine() != nil {
+		raftlabCatchUp()
+	}
 	for _, life := range raftlabRunning {
 		isReadable := life.raft.IsValid() && life.net == raftlab.net && raftlabChanges.isOpen()
 		if isReadable && !raftlabIsLocked(life, unlocked) {
@@ -118,7 +124,10 @@ func raftlabIsLocked(life *raftlabLife, unlocked uintptr) bool {
 	return *(*int32)(unsafe.Pointer(lock.UnsafeAddr()))&1 != 0
 }
 
-type raftlabChange struct{ name, ownType, text string }
+type raftlabChange struct {
+	name, ownType, text string
+	writes              []raftlabWrite
+}
 
 func raftlabRecordChanges(life *raftlabLife) {
 	changes := raftlabAppendChanges(nil, life.variables, life.raft)
@@ -126,9 +135,17 @@ func raftlabRecordChanges(life *raftlabLife) {
 		return
 	}
 	record := raftlabNewRecord('c').withInt(life.node)
+	step := 0
 	for _, change := range changes {
 		record = record.withText(change.name).withText(change.ownType).withText(change.text)
+		record = record.withWrites(change.writes)
+		for _, write := range change.writes {
+			if write.step > step {
+				step = write.step
+			}
+		}
 	}
+	raftlabRecordPosition(step)
 	raftlabChanges.write(record)
 }
 
@@ -139,9 +156,13 @@ func raftlabAppendChanges(changes []raftlabChange, variables []raftlabVariable, 
 	for i := range variables {
 		variable := &variables[i]
 		value := reflect.Indirect(raftlabInside(variable.path.from(holder)))
-		if raftlabScratch = raftlabAppendValue(raftlabScratch[:0], value); string(raftlabScratch) != variable.text {
+		raftlabScratch = raftlabAppendValue(raftlabScratch[:0], value)
+		hasChanged := string(raftlabScratch) != variable.text
+		if hasChanged {
 			variable.text = string(raftlabScratch)
-			changes = append(changes, raftlabChange{variable.name, raftlabOwnTypeOf(value), variable.text})
+		}
+		if writes := variable.takeWrites(holder); hasChanged {
+			changes = append(changes, raftlabChange{variable.name, raftlabOwnTypeOf(value), variable.text, writes})
 		}
 		var held reflect.Type
 		if value.Kind() == reflect.Struct {

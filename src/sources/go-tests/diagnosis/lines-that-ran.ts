@@ -1,0 +1,138 @@
+import { getOrInsert } from "../../../platform/index.ts";
+import type { NodeId } from "../../../raft/index.ts";
+import type { SourcePlace } from "../../../rules/index.ts";
+import {
+  recogniseVariables,
+  variablesAfter,
+  type EventOf,
+  type RecognisedVariables,
+  type TraceEvent,
+  type Variables,
+} from "../../../trace/index.ts";
+import { idOf } from "../../translation/index.ts";
+import type { ProbedStatement } from "../lines/probed-statement.ts";
+import type { RawHandling, RawInsight, RawValue, RawWrite } from "../records/insight-records.ts";
+
+/** A statement has changed a variable of a node. */
+export interface NodeWrite extends RawWrite {
+  readonly name: string;
+  /** The text of the variable before this write; undefined if it had none. */
+  readonly before: string | undefined;
+  /** The event that shows the change. */
+  readonly seq: number;
+  /** All variables of the node after that event. */
+  readonly variables: Variables;
+}
+
+/** A rule may notice a mistake some time after it was made. At least so many replies and writes are kept. */
+const kept = 2000;
+
+/** What is known about one life of a node. */
+class FollowedNode {
+  variables: Variables = new Map();
+  writes: NodeWrite[] = [];
+  /** The handlers that have ended, but whose replies were not sent yet, by their method. */
+  readonly unanswered = new Map<string, Unanswered>();
+}
+
+interface Unanswered {
+  handlings: RawHandling[];
+  /** How many of them still wait for their replies. */
+  open: number;
+}
+
+/** Follows which statements of the student's Raft run, and what they write. It judges nothing. */
+export class LinesThatRan {
+  readonly statements: readonly ProbedStatement[];
+  readonly #haveRun = new Set<number>();
+  readonly #nodes = new Map<NodeId, FollowedNode>();
+  /** By the `seq` of the reply. */
+  readonly #handlings = new Map<number, RawHandling>();
+  /** The values of the next event `variablesChanged`. */
+  #values: readonly RawValue[] = [];
+
+  constructor(statements: readonly ProbedStatement[]) {
+    this.statements = statements;
+  }
+
+  /** Gets each record of insight just before its event, if it has one. */
+  takeRecord(record: RawInsight): void {
+    if (record.kind === "position") for (const site of record.firstRuns) this.#haveRun.add(site);
+    if (record.kind === "changed") this.#values = record.values;
+    if (record.kind === "handled") this.#takeHandling(record);
+    if (record.kind === "limit" && record.of === "handlings") {
+      for (const { unanswered } of this.#nodes.values()) unanswered.clear();
+    }
+  }
+
+  take(event: TraceEvent): void {
+    if (event.kind === "appeared") this.#nodes.set(event.node, new FollowedNode());
+    if (event.kind === "variablesChanged") this.#takeChanges(event);
+    if (event.kind === "sent" && event.message.kind.endsWith("Reply")) this.#takeReply(event);
+  }
+
+  /** What the handler did that has sent this reply; undefined if it is not known. */
+  handlingOf(reply: TraceEvent): RawHandling | undefined {
+    return this.#handlings.get(reply.seq);
+  }
+
+  /** The newest writes in the node's life of now, oldest first. */
+  writesOf(node: NodeId): readonly NodeWrite[] {
+    return this.#nodes.get(node)?.writes ?? [];
+  }
+
+  /**
+   * Whether a line has statements, and none of them is among `sites`. By default these are all that have run
+   * so far, on any node.
+   */
+  isSkipped({ file, line }: SourcePlace, sites: ReadonlySet<number> = this.#haveRun): boolean {
+    const own = this.statements.flatMap((each, site) => {
+      return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
+    });
+    return own.length > 0 && !own.some((site) => sites.has(site));
+  }
+
+  #takeHandling(handling: RawHandling): void {
+    const method = this.statements[handling.lastSite]?.function;
+    const node = this.#nodes.get(idOf(handling.node));
+    if (method === undefined || node === undefined) return;
+    const waiting = getOrInsert(node.unanswered, method, () => ({ handlings: [], open: 0 }));
+    // The replies of some methods make no event.
+    waiting.handlings = [...waiting.handlings.slice(-8), handling];
+    waiting.open++;
+  }
+
+  /** Since 2026 another goroutine sends the reply. It then has no step, and two replies may change places. */
+  #takeReply({ node, original, step, seq }: EventOf<"sent">): void {
+    const waiting = this.#nodes.get(node)?.unanswered.get(original?.method ?? "");
+    if (waiting === undefined) return;
+    const [handling, other] = waiting.handlings.filter((each) => each.step === (step ?? each.step));
+    if (--waiting.open <= 0) Object.assign(waiting, { handlings: [], open: 0 });
+    if (handling === undefined || other !== undefined) return;
+    this.#handlings.set(seq, handling);
+    const [oldest = seq] = this.#handlings.keys();
+    if (this.#handlings.size > kept) this.#handlings.delete(oldest);
+  }
+
+  #takeChanges({ node: id, changes, seq }: EventOf<"variablesChanged">): void {
+    const [node, values] = [this.#nodes.get(id), this.#values];
+    this.#values = [];
+    if (node === undefined) return;
+    const earlier = node.variables;
+    const variables = (node.variables = variablesAfter(earlier, changes));
+    for (const { name, writes = [] } of values) {
+      for (const [at, write] of writes.entries()) {
+        const before = writes[at - 1]?.text ?? earlier.get(name);
+        // Only the event has the name of the student's constant.
+        const text = at === writes.length - 1 ? (variables.get(name) ?? write.text) : write.text;
+        node.writes.push({ ...write, text, name, before, seq, variables });
+      }
+    }
+    if (node.writes.length > 2 * kept) node.writes = node.writes.slice(-kept);
+  }
+}
+
+/** Whether a write has changed this variable of the paper. */
+export function isWriteOf(meaning: keyof RecognisedVariables, write: NodeWrite): boolean {
+  return recogniseVariables(write.variables)[meaning]?.name === write.name;
+}

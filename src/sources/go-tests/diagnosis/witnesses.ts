@@ -1,0 +1,136 @@
+import type { NodeId } from "../../../raft/index.ts";
+import type { BookRuleId, Finding } from "../../../rules/index.ts";
+import { recogniseVariables, type EventOf } from "../../../trace/index.ts";
+import { idOf } from "../../translation/index.ts";
+import type { RawHandling, RawWrite } from "../records/insight-records.ts";
+import { isWriteOf, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
+
+/** A statement that has provably done what a finding states. The mistake may still be in another one. */
+export type Witness =
+  | {
+      readonly kind: "wrote";
+      readonly name: string;
+      readonly write: RawWrite;
+      /** Whether no correct Raft makes this write. Otherwise the decision before it is more likely wrong. */
+      readonly isWrong: boolean;
+    }
+  | { readonly kind: "returned"; readonly site: number };
+
+/** A finding about a message that its node has sent. */
+export interface WitnessedScene {
+  readonly finding: Finding;
+  readonly node: NodeId;
+  readonly sent: EventOf<"sent">;
+  /** Undefined unless the message is a reply, and we know what its handler did. */
+  readonly handling: RawHandling | undefined;
+  /** Those of the node, up to the message. */
+  readonly writes: readonly NodeWrite[];
+}
+
+interface WitnessRule {
+  /**
+   * `did`: the node did something wrong, so a line that did not run is not to blame. `omitted`: the line that
+   * did not run may be the very point.
+   */
+  readonly node: "did" | "omitted";
+  readonly find: readonly ((scene: WitnessedScene) => Witness | undefined)[];
+}
+
+/** The rules whose facts are the work of one statement. Most others are about something that never happens. */
+export const witnessRules: Partial<Record<BookRuleId, WitnessRule>> = {
+  "one-vote-per-term": { node: "did", find: [clearedVote, consent] },
+  "vote-for-up-to-date-log": { node: "did", find: [consent] },
+  "old-terms-are-refused": { node: "did", find: [consent] },
+  "previous-entry-is-checked": { node: "did", find: [consent] },
+  "late-request-keeps-log": { node: "did", find: [shortenedLog] },
+  "follower-commits-what-matches": { node: "did", find: [followersCommit] },
+  "quorum-holds-committed": { node: "did", find: [leadersCommit] },
+  "only-success-is-counted": { node: "did", find: [leadersCommit] },
+  "leader-commits-own-term": { node: "did", find: [leadersCommit] },
+  "leader-elected-by-quorum": { node: "did", find: [takenLead] },
+  "up-to-date-log-gets-vote": { node: "omitted", find: [refusal] },
+  "refusal-has-reason": { node: "omitted", find: [refusal] },
+};
+
+/** Undefined if the finding is not about a message of the node that it blames. */
+export function sceneOf(finding: Finding, lines: LinesThatRan): WitnessedScene | undefined {
+  const { at: sent } = finding;
+  if (sent.kind !== "sent" || finding.node === undefined) return undefined;
+  if (sent.node !== idOf(finding.node)) return undefined;
+  const writes = lines.writesOf(sent.node).filter(({ seq }) => seq < sent.seq);
+  return { finding, node: sent.node, sent, handling: lines.handlingOf(sent), writes };
+}
+
+function isGranted({ message }: EventOf<"sent">): boolean | undefined {
+  if (message.kind === "RequestVoteReply") return message.voteGranted;
+  return message.kind === "AppendEntriesReply" ? message.outcome.success : undefined;
+}
+
+/** The write that has made the reply say yes. */
+function consent({ sent, handling }: WitnessedScene): Witness | undefined {
+  if (isGranted(sent) !== true || handling === undefined) return undefined;
+  const isFlag = (text: string) => text === "true" || text === "false";
+  const flags = (sent.original?.fields ?? []).filter(([, text]) => isFlag(text));
+  const named = flags.filter(([name]) => /grant|succ/i.test(name));
+  const [flag, other] = named.length > 0 ? named : flags;
+  if (flag === undefined || other !== undefined) return undefined;
+  const [name, text] = flag;
+  const write = handling.reply.find((field) => field.name === name)?.writes.at(-1);
+  return write?.text === text ? { kind: "wrote", name, write, isWrong: false } : undefined;
+}
+
+/** The statement with which the handler has ended. */
+function refusal({ sent, handling }: WitnessedScene): Witness | undefined {
+  if (isGranted(sent) !== false || handling === undefined) return undefined;
+  return { kind: "returned", site: handling.lastSite };
+}
+
+/** The write that has taken back the first of two votes in one term. */
+function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undefined {
+  const first = finding.because.find((event) => event.kind === "sent" && event.node === node);
+  const write = writes.find(({ seq, name, text }) => {
+    return first !== undefined && seq > first.seq && /voted?_?for$/i.test(name) && text === "-1";
+  });
+  return wrote(write, true);
+}
+
+function shortenedLog(scene: WitnessedScene): Witness | undefined {
+  const lengthIn = (text = "") => Number(/^(\d{1,15}) items?$/.exec(text)?.[1]);
+  const cut = writesOfHandler(scene).find(({ name, before, text }) => {
+    return /log|entr/i.test(name) && lengthIn(text) < lengthIn(before);
+  });
+  return wrote(cut, true);
+}
+
+function followersCommit(scene: WitnessedScene): Witness | undefined {
+  const write = writesOfHandler(scene).findLast((each) => isWriteOf("commitIndex", each));
+  return wrote(write, true);
+}
+
+/** The write that has given commitIndex the value which the request carries. */
+function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
+  const carried = sent.original?.fields.find(([name]) => /commit/i.test(name))?.[1];
+  const write = writes.findLast((each) => each.text === carried && isWriteOf("commitIndex", each));
+  // A new leader passes on the value that it has learnt as a follower.
+  return write !== undefined && isOfLeader(write) !== false ? wrote(write, false) : undefined;
+}
+
+/** The write that has made the node the leader of the request's term. */
+function takenLead({ sent, writes }: WitnessedScene): Witness | undefined {
+  const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
+  const term = write && recogniseVariables(write.variables).currentTerm?.value;
+  return term === sent.message.term ? wrote(write, false) : undefined;
+}
+
+function isOfLeader({ variables }: NodeWrite): boolean | undefined {
+  const { role } = recogniseVariables(variables);
+  return role && role.value === "leader";
+}
+
+function writesOfHandler({ handling, writes }: WitnessedScene): readonly NodeWrite[] {
+  return writes.filter(({ step }) => step === handling?.first || step === handling?.step);
+}
+
+function wrote(write: NodeWrite | undefined, isWrong: boolean): Witness | undefined {
+  return write && { kind: "wrote", name: write.name, write, isWrong };
+}

@@ -1,0 +1,83 @@
+package labrpc
+
+// Before each record, says how far the student's code has come. Its size does not depend on how many
+// statements run: there is at most one position for each other record, and one for each site.
+
+import (
+	"encoding/binary"
+	"runtime"
+)
+
+var (
+	raftlabHaveRun raftlabSites
+	// The sites that have run for the first time since the last position.
+	raftlabFirstRuns []int
+	// The position that was recorded last.
+	raftlabToldStatements, raftlabToldStep int
+	// The step that has made each call that the network has not recorded yet, and that of the next one.
+	raftlabSteps      = map[chan replyMsg]int{}
+	raftlabStepOfCall int
+)
+
+// Wraps the making of a request's channel. The network records a call in a goroutine of its own.
+func raftlabMadeInStep(replies chan replyMsg) chan replyMsg {
+	if raftlabHasInsight {
+		runtime.RaftLabAside(func() {
+			if step := raftlabOwnStep(); step != 0 {
+				raftlabSteps[replies] = step
+			}
+		})
+	}
+	return replies
+}
+
+// Is called at the beginning of the recorder's raftlabCall.
+func raftlabBeforeCall(replies chan replyMsg) {
+	if raftlabHasInsight {
+		runtime.RaftLabAside(func() {
+			raftlabStepOfCall = raftlabSteps[replies]
+			delete(raftlabSteps, replies)
+		})
+	}
+}
+
+// Is called at the beginning of the recorder's raftlabBegin.
+func raftlabBeforeRecord(kind byte) {
+	if !raftlabHasInsight {
+		return
+	}
+	runtime.RaftLabAside(func() {
+		switch kind {
+		case 'C':
+			raftlabRecordPosition(raftlabStepOfCall)
+		case 'R', 'S', 'v':
+			// A reply, a save, or a call of the service. The others are the work of the tester or the network.
+			raftlabRecordPosition(raftlabOwnStep())
+		default:
+			raftlabRecordPosition(0)
+		}
+	})
+}
+
+// The step that the caller is in or has just ended; 0 if it is not known.
+func raftlabOwnStep() int {
+	if routine := raftlabOwnRoutine(); routine != nil {
+		return routine.step
+	}
+	if routine := raftlabRoutines[runtime.RaftLabGoroutine()]; routine != nil {
+		return routine.step
+	}
+	return 0
+}
+
+// The step is that of the next record.
+func raftlabRecordPosition(step int) {
+	if raftlab.file == nil || raftlabStatements == raftlabToldStatements && step == raftlabToldStep {
+		return
+	}
+	raftlabToldStatements, raftlabToldStep = raftlabStatements, step
+	record := raftlabNewRecord('k').withInt(raftlabStatements).withInt(step).withInts(raftlabFirstRuns)
+	raftlabFirstRuns = nil
+	binary.LittleEndian.PutUint32(record, uint32(len(record)))
+	raftlab.file.Write(record)
+}

@@ -154,7 +154,7 @@ test("in virtual time the prints stand among the events and on the timeline, sta
   });
 });
 
-test("the keys alone choose a variable of the student, and travel to one of its changes", async () => {
+test("the keys alone choose a variable of the student, travel to one of its changes, and open its line", async () => {
   await withPage("virtual", async (preview, sample) => {
     const { page } = preview;
     const press = (...keys: readonly string[]) =>
@@ -177,6 +177,14 @@ test("the keys alone choose a variable of the student, and travel to one of its 
     await press("ArrowDown", "ArrowDown", "ArrowDown", "ArrowDown", "Enter");
     assert.match(await page.locator(".change[aria-current]:focus").innerText(), /\[1, 2, 1\]/);
     assert.deepEqual(await variable("nextIndex").locator("b").allTextContents(), ["2"]);
+    for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
+    const toCode = { kind: "run", command: "goToCode", file: "raft.go" };
+    assert.deepEqual(await ranLast(preview), { ...toCode, line: 287 });
+    await press("ArrowDown", "Enter");
+    assert.match(await page.locator(".change[aria-current]:focus").innerText(), /\[1, 3, 1\]/);
+    await answering(preview, sample, () => variable("matchIndex").click());
+    await page.getByRole("button", { name: "raft.go:98" }).last().click();
+    assert.deepEqual(await ranLast(preview), { ...toCode, line: 98 });
     assert.deepEqual(await faultsOf(page, "dark"), []);
   });
 });

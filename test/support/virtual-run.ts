@@ -9,6 +9,12 @@ export const virtualSource: Source = {
   about: { kind: "recording", test: "TestBackup3B", seed: "4711" },
 };
 
+const linesThatWrite: Readonly<Record<string, readonly number[]>> = {
+  commitIndex: [305],
+  nextIndex: [287, 287],
+  matchIndex: [98, 286],
+};
+
 /** Makes the events of a test in virtual time. */
 export class VirtualObserver extends Observer {
   print(node: NodeId | null, text: string, line = 120): void {
@@ -20,9 +26,16 @@ export class VirtualObserver extends Observer {
   /** If `indexShift` is null, the recorder does not know yet how the program counts its entries. */
   assign(node: NodeId, values: Record<string, string | null>, indexShift: number | null = 0): void {
     const changes: readonly VariableChange[] = Object.entries(values);
+    // The first values have no lines: Make has set them.
+    const writes = changes.flatMap(([name]) => {
+      const position = { statement: this.events.length, step: this.events.length };
+      const lines = "me" in values ? [] : (linesThatWrite[name] ?? []);
+      return lines.map((line) => ({ name, file: "raft.go", line, ...position }));
+    });
     this.at(node, {
       kind: "variablesChanged",
       changes,
+      ...(writes.length > 0 && { writes }),
       ...(indexShift !== null && { indexShift }),
     });
   }

@@ -1,6 +1,6 @@
 import { addToGroup, getOrInsert } from "../../platform/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
-import type { ClusterView, TraceEvent } from "../../trace/index.ts";
+import type { ClusterView, TraceEvent, VariableWrite } from "../../trace/index.ts";
 import { firstIndexAfter } from "./growing.ts";
 
 /** A variable of a recorded node gets another value. Null stands for no value. */
@@ -10,6 +10,8 @@ export interface Assignment {
   readonly time: Millis;
   readonly value: string | null;
   readonly before: string | null;
+  /** The statements that have made it, in their order; none if they are not known. */
+  readonly writes: readonly VariableWrite[];
 }
 
 /** When each variable of each recorded node changed. The values of one moment are in that moment's view. */
@@ -23,7 +25,8 @@ export class Assignments {
     const known = view.nodes.get(node)?.variables;
     const byName = getOrInsert(this.#byNode, node, () => new Map());
     for (const [name, value] of changes) {
-      const assignment = { seq: seq + 1, time, value, before: known?.get(name) ?? null };
+      const writes = event.writes?.filter((write) => write.name === name) ?? [];
+      const assignment = { seq: seq + 1, time, value, before: known?.get(name) ?? null, writes };
       addToGroup(byName, name, assignment);
     }
   }

@@ -18,7 +18,7 @@ export function listLines(
 }
 
 /** The place of a print, without the folders: `raft.go:120`. */
-export function printPlace({ file, line }: PrintLine): string {
+export function printPlace({ file, line }: Pick<PrintLine, "file" | "line">): string {
   return `${file.slice(file.lastIndexOf("/") + 1)}:${line}`;
 }
 

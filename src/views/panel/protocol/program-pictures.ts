@@ -93,6 +93,8 @@ export interface VariablePast {
     readonly time: Millis;
     readonly value: string | null;
     readonly before: string | null;
+    /** The lines that have made the change, in their order; none if they are not known. */
+    readonly lines: readonly { readonly file: string; readonly line: number }[];
   }[];
   /** How many changes come before and after the page, and the moment of the nearest of them. */
   readonly earlier: OtherChanges | null;

@@ -1,6 +1,6 @@
 import { shortened } from "../../../cluster/index.ts";
 import { assignedBy, printedBy, type History } from "../../../run/history/index.ts";
-import type { NodeView } from "../../../trace/index.ts";
+import type { NodeView, VariableWrite } from "../../../trace/index.ts";
 import type { ProgramDetail, VariablePast } from "../../panel/index.ts";
 import { printLine } from "./print-feed.ts";
 import type { Words } from "../../wording/sentences/index.ts";
@@ -8,6 +8,7 @@ import type { Words } from "../../wording/sentences/index.ts";
 const shownPrints = 3;
 /** The changes of a variable come in fixed pages, so that a line stays under the pointer that clicks it. */
 const pageSize = 8;
+const shownLines = 3;
 const valueLength = 200;
 
 export interface ProgramOptions {
@@ -63,6 +64,7 @@ export function programDetail(
         time: each.time,
         value: short(each.value),
         before: short(each.before),
+        lines: linesOf(each.writes),
       })),
       earlier: others(from - first, from - 1),
       later: others(end - to, to),
@@ -79,6 +81,12 @@ function testAround(
     from: timeline.chapters.findLast((chapter) => chapter.seq <= seq)?.seq ?? 0,
     to: timeline.chapters.find((chapter) => chapter.seq > seq)?.seq ?? Infinity,
   };
+}
+
+/** A loop that writes each item of a list is one line. */
+function linesOf(writes: readonly VariableWrite[]): VariablePast["changes"][number]["lines"] {
+  const byPlace = new Map(writes.map(({ file, line }) => [`${file}:${line}`, { file, line }]));
+  return [...byPlace.values()].slice(-shownLines);
 }
 
 function short(value: string | null): string | null {

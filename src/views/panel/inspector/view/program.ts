@@ -34,13 +34,14 @@ export function programPart(
   </div>`;
 }
 
-/** The keys up and down go through the variables and the changes of the chosen one. */
+/** The keys up and down go through the variables and the changes of the chosen one. Tab reaches their lines. */
 function moveFocus(event: KeyboardEvent): void {
   const { key, currentTarget: list, target } = event;
   if ((key !== "ArrowDown" && key !== "ArrowUp") || !(list instanceof Element)) return;
   used(event);
-  const buttons = [...list.querySelectorAll("button")];
-  const at = buttons.findIndex((button) => button === target);
+  const buttons = [...list.querySelectorAll<HTMLElement>("button:not(.change-line)")];
+  const row = target instanceof Element ? target.closest(".change-row") : null;
+  const at = buttons.findIndex((button) => button === target || button.parentElement === row);
   buttons[at + (key === "ArrowDown" ? 1 : -1)]?.focus();
 }
 
@@ -114,8 +115,9 @@ function valueText(value: string, before: string | null): unknown {
 
 function pastPart(
   { name, changes, earlier, later }: VariablePast,
-  { picture, say, send }: InspectorScene,
+  scene: InspectorScene,
 ): TemplateResult {
+  const { picture, say, send } = scene;
   const { seq: shown } = picture.clock;
   const now = changes.findLast(({ seq }) => seq <= shown);
   // A button without further changes stays, because it may have the focus.
@@ -137,19 +139,36 @@ function pastPart(
           </div>`
     }
     ${changes.length === 0 ? html`<p class="muted">${say("Its last change is no longer kept.")}</p>` : nothing}
-    ${changes.map(
-      (change) =>
-        html`<button
-          class=${`change mono${change.seq > shown ? " is-future" : ""}`}
-          aria-current=${change === now ? "true" : nothing}
-          @click=${() => send({ kind: "seek", seq: change.seq })}
-        >
-          <span class="change-time">${bareTimeText(change.time)}</span>
-          <span
-            >${change.value === null ? say("no value") : valueText(change.value, change.before)}</span
+    ${changes.map((change) => changeRow(change, change === now, scene))}
+  </div>`;
+}
+
+function changeRow(
+  { seq, time, value, before, lines }: VariablePast["changes"][number],
+  isNow: boolean,
+  { picture, say, send }: InspectorScene,
+): TemplateResult {
+  return html`<div class="change-row">
+    <button
+      class=${`change mono${seq > picture.clock.seq ? " is-future" : ""}`}
+      aria-current=${isNow ? "true" : nothing}
+      @click=${() => send({ kind: "seek", seq })}
+    >
+      <span class="change-time">${bareTimeText(time)}</span>
+      <span>${value === null ? say("no value") : valueText(value, before)}</span>
+    </button>
+    <div class="change-lines">
+      ${lines.map(
+        ({ file, line }) =>
+          html`<button
+            class="link-button change-line"
+            title=${say("Go to the line that made this change")}
+            @click=${() => send({ kind: "run", command: "goToCode", file, line })}
           >
-        </button>`,
-    )}
+            ${printPlace({ file, line })}
+          </button>`,
+      )}
+    </div>
   </div>`;
 }
 

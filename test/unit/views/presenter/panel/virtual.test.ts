@@ -163,6 +163,15 @@ test("the changes of a chosen variable come in pages, and each leads to the firs
   assert.deepEqual([valueAt(seq - 1), valueAt(seq)], ["2", "3"]);
 });
 
+test("a change names each line that made it once, and a first value names none", () => {
+  const { ask } = panelOf(virtualRun());
+  const linesOf = (name: string) =>
+    programOf(ask(selectLeader, { kind: "chooseVariable", name }))
+      .past?.changes.at(-1)
+      ?.lines.map(({ line }) => line);
+  assert.deepEqual(["nextIndex", "matchIndex", "me"].map(linesOf), [[287], [98, 286], []]);
+});
+
 test("of a list that kept its length, only the changed items stand out", () => {
   const marked = (value: string, before: string) =>
     changedPieces(value, before)

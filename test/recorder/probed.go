@@ -122,10 +122,6 @@ func (rf *Raft) scribble() {
 
 // Its goroutine ends the program before anything else is recorded.
 func (rf *Raft) stumble() {
-	if rf.me >= 0 {
-		rf.matchIndex[0] = -5 // runs before the panic
-	} else {
-		rf.matchIndex[0] = -6 // never runs
-	}
-	_ = rf.log[rf.matchIndex[0]]
+	rf.lastApplied = -5
+	_ = rf.log[rf.lastApplied]
 }

@@ -223,8 +223,11 @@ test("two votes in a term lead to the line that cleared the first", async () => 
 });
 
 test("the lines that ran just before a panic are known, and a suspect that never ran is dropped", async () => {
-  const { diagnoses } = await ran("stumbles");
-  const places = diagnoses[0]?.cause?.places.map(({ code }) => code).join("\n") ?? "";
-  assert.match(places, /runs before the panic/);
-  assert.doesNotMatch(places, /never runs/);
+  const guessesIn = async (lab: string) => {
+    const { diagnoses } = await ran("stumbles", {}, {}, lab);
+    const places = diagnoses[0]?.cause?.places ?? [];
+    return places.filter(({ precision }) => precision === "probable").map(({ code }) => code);
+  };
+  assert.equal((await guessesIn(plain)).length, 2);
+  assert.deepEqual(await guessesIn(root), ["rf.lastApplied = -5"]);
 });

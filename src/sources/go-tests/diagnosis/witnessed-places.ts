@@ -28,9 +28,9 @@ export function witnessedPlaces(
   const seen = witnesses.flatMap((each) => placeOf(each, lines.statements, code) ?? []);
   const sites = seen.length > 0 ? sitesOfHandler(scene) : undefined;
   const possible = rule.node === "did" ? withoutSkipped(sites) : guesses;
-  const left = possible.filter((guess) => !seen.some((place) => includes(place, guess)));
+  const left = possible.filter((guess) => !seen.some((place) => replaces(place, guess)));
   const isWrongItself = witnesses.some((each) => each.kind === "wrote" && each.isWrong);
-  const staysFirst = !isWrongItself && left[0] === guesses[0] && left[0]?.precision !== "function";
+  const staysFirst = !isWrongItself && left[0] === guesses[0];
   const shown = seen.map((place) => withoutRepeats(place, left));
   return left.toSpliced(staysFirst ? 1 : 0, 0, ...shown);
 }
@@ -44,9 +44,9 @@ function sitesOfHandler({ finding, handling }: WitnessedScene): ReadonlySet<numb
     : undefined;
 }
 
-/** Whether a place that was seen says all that a guess says. */
-function includes(seen: SourcePlace, guess: SourcePlace): boolean {
-  if (guess.precision === "function") return seen.function === guess.function;
+/** Whether a place that was seen makes a guess needless. A whole function is worth less than any line. */
+function replaces(seen: SourcePlace, guess: SourcePlace): boolean {
+  if (guess.precision === "function") return true;
   const writes = seen.related?.filter(({ role }) => role === "write") ?? [];
   return [seen, ...writes].some((each) => isSameLine(each, guess));
 }

@@ -24,6 +24,11 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
     /: the leader raises commitIndex without a majority in matchIndex\./,
     /^matched: .*>= n/,
   ],
+  "wrong-newer-term-wins-the-vote-at-once": [
+    "TestBehind2B",
+    /^(?!.*last terms decide).*vote/,
+    /args\.CandidateId, true/,
+  ],
   "wrong-replaces-a-conflict-but-does-not-save": [
     "TestRejoin2B",
     /^(?!.*has kept).*saved/,

@@ -89,7 +89,8 @@ export class LinesThatRan {
     const own = this.statements.flatMap((each, site) => {
       return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
     });
-    return own.length > 0 && !own.some((site) => sites.has(site));
+    const areProbesAwake = sites.size > 0;
+    return areProbesAwake && own.length > 0 && !own.some((site) => sites.has(site));
   }
 
   #takeHandling(handling: RawHandling): void {

@@ -78,10 +78,10 @@ export interface SourcePlace {
     | { readonly kind: "wrote"; readonly name: string; readonly value: string }
     | { readonly kind: "returned" };
   /** The lines that explain how it came to that. */
-  readonly related?: readonly RelatedLine[];
+  readonly related?: readonly SupportingLine[];
 }
 
-export interface RelatedLine extends Pick<SourcePlace, "file" | "line" | "function" | "code"> {
+export interface SupportingLine extends Pick<SourcePlace, "file" | "line" | "function" | "code"> {
   /**
    * `condition`: the `if` or `case` around the place. `else`: the `if` in whose other branch it is. `write`: the
    * assignment in a function that the place calls. `caller`: the call of the place's function.

@@ -16,7 +16,7 @@ export {
   type Clue,
   type Finding,
   type Premise,
-  type RelatedLine,
+  type SupportingLine,
   type SourcePlace,
 } from "./finding.ts";
 export type { Cause, Diagnosis } from "./diagnosis.ts";

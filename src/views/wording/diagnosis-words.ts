@@ -1,5 +1,5 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, RelatedLine, SourcePlace } from "../../rules/index.ts";
+import type { Cause, Diagnosis, SupportingLine, SourcePlace } from "../../rules/index.ts";
 import type { Say } from "./say.ts";
 
 /** Says in one line which test has failed, and why. */
@@ -51,7 +51,10 @@ export function placeText(place: SourcePlace, say: Say): string {
 }
 
 /** Names a line that stands below its place. */
-export function relatedText({ role, file, line, function: name }: RelatedLine, say: Say): string {
+export function relatedText(
+  { role, file, line, function: name }: SupportingLine,
+  say: Say,
+): string {
   const at = `${file}:${line}`;
   switch (role) {
     case "condition":

@@ -1,4 +1,4 @@
-import type { Finding, RelatedLine, SourcePlace } from "../../../rules/index.ts";
+import type { Finding, SupportingLine, SourcePlace } from "../../../rules/index.ts";
 import { isPanicOnIndex } from "../../../rules/observed/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
@@ -56,7 +56,10 @@ function withoutRepeats(place: SourcePlace, others: readonly SourcePlace[]): Sou
   return { ...place, related: related ?? [] };
 }
 
-function isSameLine(one: RelatedLine | SourcePlace, other: RelatedLine | SourcePlace): boolean {
+function isSameLine(
+  one: SupportingLine | SourcePlace,
+  other: SupportingLine | SourcePlace,
+): boolean {
   return one.file === other.file && one.line === other.line;
 }
 
@@ -78,7 +81,7 @@ function placeOf(
   const lineOf = ({ file, line, function: name }: ProbedStatement) => {
     return { file, line, function: name, code: shortenedCode(code.textAt(file, line)) };
   };
-  const related: RelatedLine[] = [];
+  const related: SupportingLine[] = [];
   if (guard !== undefined) {
     const role = guard.isElse ? "else" : "condition";
     related.push({ role, ...lineOf({ ...statement, line: guard.line }) });

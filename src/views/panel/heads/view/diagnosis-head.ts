@@ -1,5 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import type { Diagnosis, RelatedLine, SourcePlace } from "../../../../rules/index.ts";
+import type { Diagnosis, SupportingLine, SourcePlace } from "../../../../rules/index.ts";
 import {
   causeHeading,
   causeText,
@@ -73,7 +73,7 @@ function diagnosisPart(
 }
 
 function placeLine(place: SourcePlace, say: Say, { send }: ViewContext): TemplateResult {
-  const lineOf = ({ file, line, code }: SourcePlace | RelatedLine, text: string, kind = "") =>
+  const lineOf = ({ file, line, code }: SourcePlace | SupportingLine, text: string, kind = "") =>
     html`<p class=${`diagnosis-place${kind}`}>
       <button
         class="link-button"

@@ -196,11 +196,12 @@ test("a guess that did not run gives way to the line that wrote the reply, with 
   ]);
 });
 
-test("a guess that ran stays first, and stays a guess", async () => {
+test("of two lines that grant a vote, the one that ran is confirmed and the other is dropped", async () => {
   const rule = "vote-for-up-to-date-log";
-  const [first, second] = await placesOf(rule, rule, "TestBehind2B");
-  assert.match(first ?? "", /^probably at raft, in RequestVote: .{0,9}isBehind/);
-  assert.equal(second, "set VoteGranted to true at raft, in RequestVote: reply.VoteGranted = true");
+  const [first, second, ...rest] = await placesOf(rule, rule, "TestBehind2B");
+  assert.equal(first, "set VoteGranted to true at raft, in RequestVote: reply.VoteGranted = true");
+  assert.match(second ?? "", /^under the condition at raft: if isFree/);
+  assert.deepEqual(rest, []);
 });
 
 test("a write in a function that decides nothing is shown at its call", async () => {

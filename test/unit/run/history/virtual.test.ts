@@ -34,7 +34,13 @@ test("each moment has the variables and the prints of that moment, in whatever o
     assert.deepEqual(variablesAt(history, seq - 1), { me: "0", count: `${count - 1}` });
     const assignments = history.assignments.of("n0", "count");
     const last = assignments[assignedBy(assignments, seq) - 1];
-    assert.deepEqual(last, { seq, time: count, value: `${count}`, before: `${count - 1}` });
+    assert.deepEqual(last, {
+      seq,
+      time: count,
+      value: `${count}`,
+      before: `${count - 1}`,
+      writes: [],
+    });
     assert.equal(printedBy(history.prints.all, seq - 1), count);
     assert.equal(printedBy(history.prints.all, seq - 2), count - 1);
   }

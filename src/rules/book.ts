@@ -380,6 +380,14 @@ const conduct = {
       "The service continues from a wrong state, and lacks the commands in between for good.",
     foundIn: ["observed"],
   },
+  "received-snapshot-is-applied": {
+    claim:
+      "A node that installs a snapshot applies that snapshot, and not the one that it had before.",
+    section: "§7",
+    otherwise:
+      "The service stays at an old state, and lacks the commands up to the new snapshot for good.",
+    foundIn: ["observed"],
+  },
   "snapshot-is-newer": {
     claim: "A node applies a snapshot only if it is newer than all that the node has applied.",
     section: "§7",
@@ -390,6 +398,18 @@ const conduct = {
     claim: "A node removes the entries that its snapshot replaces.",
     section: "§7",
     otherwise: "The log grows without limit, and the tester reports that it is too large.",
+    foundIn: ["observed"],
+  },
+  "leader-accepts-commands": {
+    claim: "Start accepts a command on the leader, and refuses it on every other node.",
+    section: "",
+    otherwise: "No command reaches the leader's log, so none is committed.",
+    foundIn: ["observed"],
+  },
+  "start-returns-term": {
+    claim: "Start returns the term in which its node leads.",
+    section: "",
+    otherwise: "The service believes that the leader has changed, and gives up its command.",
     foundIn: ["observed"],
   },
   "start-returns-index": {
@@ -485,6 +505,12 @@ const progress = {
     claim: "A node that hears from no leader for an election timeout starts a new election.",
     section: "§5.2",
     otherwise: "The cluster stays without a leader, although a majority is running.",
+    foundIn: ["observed"],
+  },
+  "lost-calls-are-not-awaited": {
+    claim: "A leader or a candidate goes on while one of its calls does not return.",
+    section: "§5.2",
+    otherwise: "One node that is down or cut off stops the whole cluster.",
     foundIn: ["observed"],
   },
   "leader-sends-heartbeats": {

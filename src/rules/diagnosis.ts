@@ -13,6 +13,14 @@ export interface Diagnosis {
   readonly complaint: string;
   /** If the cause is not known: sentences about the last events that matter, and about each node at the end. */
   readonly lastEvents: readonly string[];
+  /** What was so when the test failed: locks, waiting goroutines, the last applied messages. It blames nobody. */
+  readonly evidence?: readonly EndFact[] | undefined;
+}
+
+export interface EndFact {
+  readonly text: string;
+  /** The line that completes the sentence. */
+  readonly place?: SourcePlace | undefined;
 }
 
 export interface Cause extends ExportedFinding {

@@ -41,6 +41,7 @@ const diagnosisSchema = v.object({
   seq: countSchema,
   complaint: v.string(),
   lastEvents: list(v.string()),
+  evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
 });
 
 /** Reads a diagnosis from JSON; undefined if the text is none. */

@@ -81,8 +81,8 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
     const { text, lines, diagnoses } = await record("returns-with-the-lock", "TestBasicAgree2B");
     assert.match(text, /^node \d hangs: Start \(raft\.go\) takes the lock and returns at/);
     assert.equal(lines?.[0], "return -1, 0, false");
-    // No stack shows which way the function has taken.
-    assert.equal(diagnoses[0]?.cause?.places[0]?.precision, "probable");
+    // The line of the last Lock is recorded, and only one way from there keeps the lock.
+    assert.equal(diagnoses[0]?.cause?.places[0]?.precision, "exact");
   });
 
   test("stacks that do not change are recorded once, so a hang does not fill the recording", async () => {

@@ -44,6 +44,21 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
     /Make \(raft\.go:\d+\) does not read the saved snapshot/,
     /^Make: rf\.readPersist/,
   ],
+  "wrong-applies-the-snapshot-it-had-before": [
+    "TestSnapshot2D",
+    /receives the snapshot up to entry \d+ .* SnapshotIndex 0 and no data/,
+    /^InstallSnapshot: before :=/,
+  ],
+  "wrong-leader-keeps-the-lock-and-the-test-ends-soon": [
+    "TestInitialElection2A",
+    /onDeadline .* returns at .* without Unlock/,
+    /^onDeadline: return$/,
+  ],
+  "wrong-waits-for-all-behind-a-harmless-slip": [
+    "TestFollowerDown2B",
+    /round .* waits for a WaitGroup/,
+    /^round: rf.calls.Wait/,
+  ],
 };
 
 /** For each right variant: its test. */

@@ -31,6 +31,7 @@ export type {
   RacingAccess,
   Blockage,
   BlockedService,
+  CallWait,
   ProgramLine,
   EndlessLoop,
   Hang,

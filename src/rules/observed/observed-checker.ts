@@ -22,10 +22,12 @@ import { Footing } from "./model/footing.ts";
 import type { Needs } from "./model/needs.ts";
 import { ObservedCluster, type LogOf } from "./model/observed-cluster.ts";
 import type { Coverage, Exercised, ReadingFact } from "./model/readings.ts";
+import { lostCallsAreNotAwaited } from "./program/awaited-calls.ts";
 import { callFitsHandler, fieldsAreExported } from "./program/encoding.ts";
 import { noDeadlock } from "./program/hangs.ts";
 import { noPanic, snapshotEntriesAreNotRead } from "./program/panics.ts";
 import { noDataRace } from "./program/races.ts";
+import { leaderAcceptsCommands, startReturnsTerm } from "./program/start-results.ts";
 import { commandIsAgreedOn } from "./progress/agreement.ts";
 import { heartbeatResetsTimer, leaderSendsHeartbeats } from "./progress/heartbeats.ts";
 import { newerTermIsAdopted } from "./progress/newer-terms.ts";
@@ -60,6 +62,7 @@ import {
 import { onlySuccessIsCounted } from "./replication/counted-replies.ts";
 import { followerCommitsWhatMatches } from "./replication/follower-commits.ts";
 import { oldRepliesAreDropped } from "./replication/old-replies.ts";
+import { receivedSnapshotIsApplied } from "./replication/received-snapshots.ts";
 import { observedLogMatching, observedStateMachineSafety } from "./replication/same-entries.ts";
 import {
   conflictIsRemoved,
@@ -104,11 +107,15 @@ export const observedDetectors: readonly ObservedDetector[] = [
   observedLeaderCommitsOwnTerm,
   saveKeepsSnapshot,
   snapshotMatchesIndex,
+  receivedSnapshotIsApplied,
   snapshotIsNewer,
   observedAppliedInOrder,
   observedStateMachineSafety,
   snapshotTrimsLog,
+  leaderAcceptsCommands,
+  startReturnsTerm,
   startReturnsIndex,
+  lostCallsAreNotAwaited,
   votesAreAskedAtOnce,
   majorityMakesLeader,
   leaderSaysSo,

@@ -41,7 +41,9 @@ function isBehind(mistake: Finding, stall: Finding): boolean {
     mistake.rule === "call-fits-handler" || mistake.rule === "fields-are-exported";
   const isWrongRequest = mistake.rule === "request-describes-own-log";
   const isRefused = mistake.method !== undefined && mistake.method === stall.method;
-  return losesFields || (isWrongRequest && isRefused);
+  const isOfStart =
+    mistake.rule === "leader-accepts-commands" || mistake.rule === "start-returns-term";
+  return losesFields || isOfStart || (isWrongRequest && isRefused);
 }
 
 function mistakeBefore(cause: Finding | undefined, findings: readonly Finding[]) {

@@ -8,6 +8,8 @@ import {
   causeText,
   diagnosisText,
   earlierLabel,
+  evidenceHeading,
+  evidenceTexts,
   placeText,
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
@@ -101,10 +103,11 @@ function diagnosedMatter({ test: name, cause, seq }: Diagnosis, history: History
 
 /** The cause comes before the tester's complaint, which is only its last effect. */
 function diagnosedText(
-  { test: name, cause, earlier, complaint, lastEvents }: Diagnosis,
+  diagnosis: Diagnosis,
   { test, verdict }: Matter,
   { say }: Words,
 ): readonly string[] {
+  const { test: name, cause, earlier, complaint, lastEvents } = diagnosis;
   const time = verdict && timeText(verdict.time - (test?.from ?? 0), 100);
   const how =
     time === undefined
@@ -118,16 +121,18 @@ function diagnosedText(
           `**${earlierLabel(earlier, say)}** ${inLine(causeText(earlier, say))}`,
           ...listOf(earlier.places.map((place) => placeText(place, say))),
         ];
+  const facts = listOf(evidenceTexts(diagnosis, say));
+  const evidence = facts.length === 0 ? [] : [evidenceHeading(say), ...facts];
   if (cause === null) {
     const unknown = `**${say("The cause is not known.")}**`;
-    return [how, unknown, ...listOf(lastEvents), ...ending, ...second];
+    return [how, unknown, ...listOf(lastEvents), ...ending, ...second, ...evidence];
   }
   const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
   const what = `**${label}** ${inLine(causeText(cause, say) + paper)}`;
   // Students paste this text into forums, where their course forbids code. So it names the lines only.
   const places = listOf(cause.places.map((place) => placeText(place, say)));
-  return [how, what, ...places, ...ending, ...second];
+  return [how, what, ...places, ...ending, ...second, ...evidence];
 }
 
 function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {

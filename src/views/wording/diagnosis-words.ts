@@ -70,6 +70,16 @@ export function relatedText(
   }
 }
 
+export function evidenceHeading(say: Say): string {
+  return say("When the test failed:");
+}
+
+/** The facts about the end of the test, for a view that cannot fold them. Beside a sure cause they only distract. */
+export function evidenceTexts({ cause, evidence = [] }: Diagnosis, say: Say): readonly string[] {
+  if (cause?.isHint === false) return [];
+  return evidence.map(({ text, place }) => (place ? `${text} ${placeText(place, say)}` : text));
+}
+
 /** The tester's complaint; undefined if there is none. Its further lines are about goroutines, or repeat the first. */
 export function endingText({ complaint }: Diagnosis, say: Say): string | undefined {
   const [words = ""] = complaint.split("\n", 1);

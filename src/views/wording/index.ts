@@ -11,6 +11,8 @@ export {
   diagnosisText,
   earlierLabel,
   endingText,
+  evidenceHeading,
+  evidenceTexts,
   placeText,
   relatedText,
   repeatsText,

@@ -14,6 +14,8 @@ import {
   diagnosisText,
   earlierLabel,
   endingText,
+  evidenceHeading,
+  evidenceTexts,
   placeText,
   relatedText,
   recordingSummary,
@@ -88,6 +90,8 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
     earlier === undefined
       ? []
       : [earlierLabel(earlier, inEnglish), ...listedLines({ ...earlier, test })];
+  const facts = evidenceTexts(diagnosis, inEnglish).map(indented);
+  const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
   if (cause === null) {
     const events = lastEvents.length === 0 ? "" : " The last events:";
     return [
@@ -95,11 +99,12 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
       ...lastEvents.map(indented),
       ...ending,
       ...second,
+      ...evidence,
     ];
   }
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
   const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
-  return [head, ...listedLines({ ...cause, test }), ...ending, ...second];
+  return [head, ...listedLines({ ...cause, test }), ...ending, ...second, ...evidence];
 }
 
 export function listedLines(finding: Listed): readonly string[] {

@@ -1,7 +1,15 @@
-import type { LogIndex } from "../../../raft/index.ts";
+import type { LogIndex, Millis } from "../../../raft/index.ts";
 
 /** A fault that the program's own stacks show. Its `node` counts from 0, and is undefined if they do not show it. */
-export type ProgramFault = Hang | EndlessLoop | Panic | Exit | Race | Misfit | HiddenFields;
+export type ProgramFault =
+  | Hang
+  | EndlessLoop
+  | Panic
+  | Exit
+  | Race
+  | Misfit
+  | HiddenFields
+  | CallWait;
 
 /** A line of the observed program. `name` is its function. */
 export interface ProgramLine {
@@ -51,6 +59,15 @@ export type Blockage =
       readonly waiter: ProgramLine;
       readonly leaks: readonly LockLeak[];
     }
+  /** The lock has been held since it was `taken`, and no goroutine is on its way to release it. */
+  | {
+      readonly kind: "left";
+      readonly taken: ProgramLine;
+      /** All ways from that line that keep the lock. The function has taken one of them. */
+      readonly leaks: readonly LockLeak[];
+      readonly heldFor: Millis;
+      readonly waiter: ProgramLine;
+    }
   /** The service will read applyCh only after `call` has returned, and that call waits for the sender. */
   | { readonly kind: "unread"; readonly sender: ProgramLine; readonly call: ProgramLine }
   /** The goroutine of the service that reads applyCh waits for something else. */
@@ -70,7 +87,18 @@ export type Wait =
   /** `name` is the channel or the other lock. */
   | { readonly kind: "send" | "receive" | "lock"; readonly name: string }
   /** `work`: it runs, or waits for the processor. */
-  | { readonly kind: "select" | "reply" | "goroutines" | "sleep" | "work" | "panic" };
+  | { readonly kind: "select" | "reply" | "goroutines" | "signal" | "sleep" | "work" | "panic" };
+
+/**
+ * When the test failed, a loop of the node was waiting for goroutines that make calls. This is a fault only if the
+ * node has fallen silent, too.
+ */
+export interface CallWait {
+  readonly kind: "callWait";
+  readonly node: number;
+  readonly at: ProgramLine;
+  readonly wait: Wait;
+}
 
 /** A way through a function that takes the lock and does not release it. */
 export interface LockLeak {
@@ -108,8 +136,14 @@ export interface RestartFlaw {
 /** The student's code has ended the program on purpose. */
 interface Exit {
   readonly kind: "exit";
-  readonly message: string;
+  readonly node?: number | undefined;
+  /** Undefined if we have not found it in the output. */
+  readonly message: string | undefined;
   readonly at: ProgramLine;
+  /** The calls that lead to `at`, the innermost first. */
+  readonly callers?: readonly ProgramLine[];
+  /** A sentence about the request whose handler has ended the program. */
+  readonly request?: string | undefined;
 }
 
 /** The network has ended the program, because a call has passed a value of the wrong type. */

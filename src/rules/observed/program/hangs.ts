@@ -3,6 +3,7 @@ import type { ObservedDetector } from "../model/detector.ts";
 import { withoutMessages } from "../model/needs.ts";
 import type { Blockage, LockLeak, ProgramLine, Wait } from "../model/program-faults.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
+import { durationText } from "../progress/stall.ts";
 import {
   blameOnLines,
   faultyNodeText,
@@ -84,6 +85,14 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
     }
     case "abandoned":
       return abandoned(blockage.waiter, blockage.leaks, lastAnswer);
+    case "left": {
+      const { taken, leaks, heldFor, waiter } = blockage;
+      const ways = leaks.slice(0, mostLeaks);
+      const more = leaks.length > mostLeaks ? " or elsewhere" : "";
+      const text = `${functionText(taken)} takes the lock and ${ways.map(leavingText).join(" or ")}${more} without Unlock; ${durationText(heldFor)} later the lock is still held, and ${functionText(waiter)} waits for it`;
+      const exits = ways.map(({ left }) => ({ ...left, isGuess: leaks.length > 1 }));
+      return { text, lines: leaks.length > 1 ? [taken, ...exits] : [...exits, taken] };
+    }
     case "unread": {
       const { sender, call } = blockage;
       const text = `${functionText(sender)} sends on applyCh, but the service reads applyCh only after ${functionText(call)} has returned, which waits for this send`;
@@ -124,15 +133,18 @@ function abandoned(
   // A handler that keeps the lock is the last one that its node finishes.
   const isLast = ({ taken }: LockLeak) => Number(taken.name === lastAnswer);
   const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, mostLeaks);
-  const ways = likeliest.map(({ taken, left, by }) => {
-    const leaves = by === "return" ? "returns" : "continues its loop";
-    return `${functionText(taken)} takes the lock and ${leaves} at ${fileLineText(left)} without Unlock`;
+  const ways = likeliest.map((leak) => {
+    return `${functionText(leak.taken)} takes the lock and ${leavingText(leak)} without Unlock`;
   });
   const text = `${ways.join(", or ")}, so ${functionText(waiter)} waits for a lock that nobody will release`;
   return { text, lines: [...likeliest.map(({ left }) => ({ ...left, isGuess: true })), waiter] };
 }
 
-function waitText(wait: Wait): string {
+function leavingText({ left, by }: LockLeak): string {
+  return `${by === "return" ? "returns" : "continues its loop"} at ${fileLineText(left)}`;
+}
+
+export function waitText(wait: Wait): string {
   switch (wait.kind) {
     case "send":
       return `sends on ${wait.name}`;
@@ -146,6 +158,8 @@ function waitText(wait: Wait): string {
       return "waits for the reply to a call";
     case "goroutines":
       return "waits for a WaitGroup";
+    case "signal":
+      return "waits for a signal";
     case "sleep":
       return "sleeps";
     case "work":

@@ -40,9 +40,13 @@ export const noPanic: ObservedDetector = {
         const text = `${faultyNodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}`;
         found(panicFound(panic, text, past));
       }
-      for (const { at, message } of faultsIn(fact, "exit")) {
-        const text = `${functionText(at)} ends the program with log.Fatal: "${message}"`;
-        found({ about: functionText(at), text, ...blameOnLines(undefined, [at]) });
+      for (const { node, at, callers = [], message, request } of faultsIn(fact, "exit")) {
+        const who = placeOf({ at, callers }) + (callers.length === 0 ? "" : ",");
+        const words = message === undefined ? "" : `: "${message}"`;
+        const when = request === undefined ? "" : `; ${request}`;
+        const text = `${who} ends the program with log.Fatal${words}${when}`;
+        const because = past.eventsOf(node);
+        found({ about: functionText(at), text, because, ...blameOnLines(node, [at, ...callers]) });
       }
     };
   },
@@ -69,7 +73,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
   return `. The node has just restarted, and ${functionText(at)} ${mistake}`;
 }
 
-function placeOf({ at, callers }: Panic): string {
+function placeOf({ at, callers }: Pick<Panic, "at" | "callers">): string {
   return [at, ...callers].map((line) => functionText(line)).join(", called by ");
 }
 

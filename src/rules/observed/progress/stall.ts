@@ -13,7 +13,7 @@ import {
   type ExchangeOf,
   type ObservedExchange,
 } from "../model/recent-past.ts";
-import { complains } from "../model/test-end.ts";
+import { complains, faultsIn } from "../model/test-end.ts";
 
 /** Says why nothing moved, and who must change; undefined if the evidence does not show this cause. */
 export type StallExplanation = (
@@ -49,10 +49,18 @@ export function stallDetector(
       const calm = calmBefore(fact, cluster);
       if (calm === undefined) return;
       const cause = explain(calm, cluster, fact.complaints);
-      if (cause !== undefined) found({ about: "", certainty: "likely", ...cause });
+      const isBlocked = faultsIn(fact, "callWait").some(({ node }) => node === cause?.node);
+      if (cause === undefined || (isBlocked && aboutTimers.includes(id))) return;
+      found({ about: "", certainty: "likely", ...cause });
     },
   };
 }
+
+/** A loop that waits for its calls does not look at the election timer, so the timer is not to blame. */
+const aboutTimers: readonly ObservedDetector["id"][] = [
+  "refusal-keeps-timer",
+  "timeout-starts-election",
+];
 
 /** A node whose handlers do not return is in a deadlock, and that explains all that it fails to do. */
 function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedCluster): boolean {

@@ -105,7 +105,7 @@ function covers(place: SourcePlace, later: SourcePlace): boolean {
 }
 
 /** A stack has whole paths, which may lead through links. So the name of the file decides. */
-function namedPlace(
+export function namedPlace(
   { file: path, line: number, isGuess = false }: Extract<Clue, { readonly kind: "line" }>,
   code: StudentCode,
 ): SourcePlace {

@@ -11,8 +11,7 @@ export function fatalCallIn(
 ): { readonly message: string; readonly at: ProgramLine } | undefined {
   const calls = files.flatMap((file) => callsIn(file));
   for (const line of lines.toReversed()) {
-    // The package log puts the time and perhaps the place before the text.
-    const message = line.replace(/^[\d/:. ]*/, "").replace(/^[\w/.-]+:\d+: /, "");
+    const message = withoutTime(line);
     const [best, second] = calls
       .filter(({ pieces }) => fits(pieces, message))
       .toSorted((one, other) => other.length - one.length);
@@ -21,6 +20,17 @@ export function fatalCallIn(
     return { message: message.trim(), at: best.at };
   }
   return undefined;
+}
+
+/** The last text that the package log has printed; undefined if no line begins with its date or time. */
+export function lastLoggedIn(lines: readonly string[]): string | undefined {
+  const line = lines.findLast((each) => /^\d{2,4}[/:]\d\d[/:]\d\d/.test(each));
+  return line === undefined ? undefined : withoutTime(line).trim();
+}
+
+/** The package log puts the time and perhaps the place before the text. */
+function withoutTime(line: string): string {
+  return line.replace(/^[\d/:. ]*/, "").replace(/^[\w/.-]+:\d+: /, "");
 }
 
 /** A shorter text could be part of any line. */

@@ -2,15 +2,20 @@ import { basename } from "node:path";
 import type {
   RacingAccess,
   EndlessLoop,
+  Hang,
+  NodeNumber,
   Panic,
   ProgramFault,
 } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
 import { encodingFaultIn, hiddenFieldsOf, replyByValueIn } from "./encoding-faults.ts";
-import { fatalCallIn } from "./fatal-calls.ts";
+import { fatalCallIn, lastLoggedIn } from "./fatal-calls.ts";
 import { GoReports, type GoAccess, type GoReport } from "../output/go-reports.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import { HangWatch, type Sight } from "./hang-watch.ts";
+import { LastLook, type Look } from "./last-look.ts";
+import { LastSteps } from "./last-steps.ts";
+import type { SeenFact } from "./seen-fact.ts";
 import { StackSource } from "./stack-source.ts";
 import { LogBeginnings } from "./log-beginnings.ts";
 import { restartFlawIn } from "./restart-flaws.ts";
@@ -26,6 +31,12 @@ export class FaultFinder {
   /** Undefined between two tests. */
   #watch: HangWatch | undefined;
   #beginnings = new LogBeginnings();
+  #steps = new LastSteps();
+  /** The stacks at the first call of `Fatal` in this test, or else those of the watchdog's last look. */
+  #look: Look | undefined;
+  /** What the stacks have shown at the end of this test. */
+  #seen: readonly SeenFact[] = [];
+  readonly #evidence = new Map<string, readonly SeenFact[]>();
 
   constructor(code = new StackSource()) {
     this.#code = code;
@@ -53,8 +64,26 @@ export class FaultFinder {
     this.#reports.add(output);
   }
 
+  /** The facts about the end of a test; undefined unless it has failed. */
+  evidenceOf(test: string): readonly SeenFact[] | undefined {
+    return this.#evidence.get(test);
+  }
+
   see(sight: Sight): void {
-    this.#watch?.see(sight);
+    if (this.#watch === undefined) return;
+    if (sight.kind === "made" || sight.isFatal !== true) this.#watch.see(sight);
+    if (sight.kind === "made" || this.#hasFailed) return;
+    this.#look = { record: sight, lives: this.#watch.livesIn(sight.process) };
+  }
+
+  /** The node has sent an `ApplyMsg` that is neither a command nor a snapshot. */
+  seeInvalidApply(node: NodeNumber): void {
+    if (!this.#hasFailed) this.#steps.takeInvalid(node);
+  }
+
+  /** Whether `Fatal` was called. What happens after that is only the shutdown. */
+  get #hasFailed(): boolean {
+    return this.#look?.record.isFatal === true;
   }
 
   take(fact: ObservedFact): void {
@@ -62,7 +91,12 @@ export class FaultFinder {
       this.#watch = new HangWatch(this.#code);
       this.#beginnings = new LogBeginnings();
       this.#races.clear();
+      [this.#steps, this.#look] = [new LastSteps(), undefined];
     }
+    if (fact.kind === "testEnded" && fact.hasFailed) {
+      this.#evidence.set(fact.name, [...this.#seen, ...this.#steps.factsFor(fact.text)]);
+    }
+    if (!this.#hasFailed) this.#steps.take(fact);
     this.#beginnings.take(fact);
     this.#watch?.take(fact);
   }
@@ -71,12 +105,19 @@ export class FaultFinder {
   end(test: string, { isLast = false, wasCutShort = false } = {}): readonly ProgramFault[] {
     const reports = this.#reports.takeFor(test, isLast);
     const faults = reports.flatMap((report) => this.#faultOf(report) ?? []);
-    const hang = this.#watch?.hang;
     const standstill = wasCutShort ? standstillIn(this.#reports.lastLines) : undefined;
     const loop = standstill?.kind === "endless loop" ? this.#loopIn(standstill.frames) : undefined;
     const wasEnded = this.isHopeless || standstill !== undefined;
     const hasExited = wasCutShort && !wasEnded && !reports.some(({ kind }) => kind === "panic");
-    const fatal = hasExited ? fatalCallIn(this.#reports.lastLines, this.#code.files) : undefined;
+    // The watchdog's last look shows the end only if the test has stood still since.
+    const isLastLook = this.#hasFailed || this.isHopeless || standstill?.kind === "deadlock";
+    const look = isLastLook && this.#look ? new LastLook(this.#look, this.#code) : undefined;
+    const hang = clearerOf(this.#watch?.hang, look?.leftLock);
+    const exit = hasExited ? this.#exitOf(look?.fatal ?? []) : undefined;
+    const requests = reports.flatMap((report) => {
+      return (report.kind === "panic" && this.#requestIn(report.frames)) || [];
+    });
+    this.#seen = [...requests.map(({ text }) => ({ text })), ...(look?.facts ?? [])];
     const misfit = hasExited ? replyByValueIn(this.#reports.lastLines) : undefined;
     const hidden = [...this.#reports.lowerCaseTypes].flatMap((type) => {
       return hiddenFieldsOf(type, this.#code.files) ?? [];
@@ -86,10 +127,38 @@ export class FaultFinder {
       ...(loop === undefined ? [] : [loop]),
       ...(hang === undefined ? [] : [hang]),
       ...faults,
-      ...(fatal === undefined ? [] : [{ kind: "exit", ...fatal } as const]),
+      ...(exit === undefined ? [] : [exit]),
       ...(misfit === undefined ? [] : [misfit]),
       ...hidden,
+      ...(look?.callWaits ?? []),
     ];
+  }
+
+  /** `frames` is the stack of the first call of `Fatal`; empty if it was not recorded. */
+  #exitOf(frames: readonly StackFrame[]): ProgramFault | undefined {
+    const { lastLines } = this.#reports;
+    const printed = fatalCallIn(lastLines, this.#code.files);
+    const own = this.#code.own(frames);
+    const [top, ...callers] = own;
+    const isStudents = top !== undefined && top === frames[0];
+    if (!isStudents || !this.#code.statementOf(top).includes("log.Fatal")) {
+      return printed && { kind: "exit", ...printed };
+    }
+    const at = this.#code.lineOf(top);
+    const request = this.#requestIn(own);
+    return {
+      kind: "exit",
+      node: request?.node ?? this.#watch?.nodeIn(own),
+      message: printed?.at.line === at.line ? printed.message : lastLoggedIn(lastLines),
+      at,
+      callers: callers.slice(0, mostHelpers).map((frame) => this.#code.lineOf(frame)),
+      request: request?.text,
+    };
+  }
+
+  #requestIn(frames: readonly StackFrame[]) {
+    const own = this.#code.own(frames);
+    return this.#steps.requestIn(own, this.#watch?.nodeIn(own));
   }
 
   #loopIn(frames: readonly StackFrame[]): EndlessLoop | undefined {
@@ -175,6 +244,12 @@ export class FaultFinder {
           : undefined,
     };
   }
+}
+
+/** The line that has left a lock locked says more than the watchdog can, unless another node surely hangs. */
+function clearerOf(watched: Hang | undefined, left: Hang | undefined): Hang | undefined {
+  const isOfOtherNode = watched?.isCertain === true && (watched.node ?? left?.node) !== left?.node;
+  return isOfOtherNode ? watched : (left ?? watched);
 }
 
 /** No wrong index leads to these panics. */

@@ -3,7 +3,7 @@ import type { Hang, NodeNumber } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
 import { goroutinesIn, type StackFrame } from "../output/goroutines.ts";
 import type { RawRecord } from "../records/records.ts";
-import { stallsIn, type RecordedLife, type Stall } from "./stalls.ts";
+import { stallsIn, type RecordedLife, type RecordedLives, type Stall } from "./stalls.ts";
 import type { StackSource } from "./stack-source.ts";
 
 /** A record of the watchdog. */
@@ -17,6 +17,14 @@ interface PlacedLife extends RecordedLife {
   isKilled: boolean;
   /** When it last sent or answered a call. */
   lastSign: Millis;
+}
+
+/** A life of a node, as it was when the stacks were taken. */
+export interface LifeAtLook extends RecordedLife {
+  /** False, too, for a node of another group. */
+  readonly isRunning: boolean;
+  /** How long it had neither sent nor answered a call. */
+  readonly silentFor: Millis;
 }
 
 /** A stall that several looks in a row have shown. */
@@ -97,6 +105,17 @@ export class HangWatch {
     );
     const running = lives.filter(({ isKilled }) => !isKilled);
     return (running.toSorted((one, other) => one.lastSign - other.lastSign)[0] ?? lives[0])?.node;
+  }
+
+  /** The lives in a process as they are now. Later facts do not change the answer. */
+  livesIn(process: number): RecordedLives<LifeAtLook> {
+    const lives = this.#lives
+      .filter((life) => life.process === process)
+      .map((life) => {
+        const isRunning = !life.isKilled && isInGroup(life);
+        return { ...life, isRunning, silentFor: this.#now - life.lastSign };
+      });
+    return { at: (address) => lives.findLast((life) => isAt(life, address)), newest: lives.at(-1) };
   }
 
   see(sight: Sight): void {

@@ -74,6 +74,21 @@ export function stallsIn<Owner extends RecordedLife>(
   ];
 }
 
+/** What a goroutine does in the student's code. */
+export interface Occupation<Owner> extends Pick<Worker<Owner>, "own" | "life"> {
+  readonly wait: Wait;
+}
+
+export function occupationsIn<Owner>(
+  goroutines: readonly Goroutine[],
+  code: StackSource,
+  lives: RecordedLives<Owner>,
+): readonly Occupation<Owner>[] {
+  return goroutines
+    .flatMap((goroutine) => workerOf(goroutine, code, lives) ?? [])
+    .map((worker) => ({ own: worker.own, life: worker.life, wait: waitOf(worker, code) }));
+}
+
 function workerOf<Owner>(
   goroutine: Goroutine,
   code: StackSource,
@@ -279,13 +294,16 @@ function waitOf({ frames, own: [top], state, wanted }: Worker<unknown>, code: St
   const below = frames.slice(0, frames.indexOf(top)).map(({ name }) => name);
   if (below.some((name) => name.endsWith("ClientEnd).Call"))) return { kind: "reply" };
   if (below.some((name) => name.endsWith("WaitGroup).Wait"))) return { kind: "goroutines" };
+  if (below.some((name) => name.endsWith("Cond).Wait"))) return { kind: "signal" };
   if (below.includes("time.Sleep")) return { kind: "sleep" };
   if (wanted !== undefined) return { kind: "lock", name: wanted };
   const [left = "", right = ""] = code.statementOf(top).split("<-");
   if (below.some((name) => !name.startsWith("runtime."))) return { kind: "work" };
   if (state === "chan send")
     return { kind: "send", name: channelIn(left.replace(/^\s*case /, "")) };
-  if (state === "chan receive") return { kind: "receive", name: channelIn(right) };
+  if (state === "chan receive") {
+    return { kind: "receive", name: channelIn(right || (left.split("range ")[1] ?? "")) };
+  }
   return { kind: state === "select" ? "select" : "work" };
 }
 

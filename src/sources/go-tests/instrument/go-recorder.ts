@@ -11,6 +11,7 @@ export const goRecorderImports: Readonly<Record<string, string>> = {
   raftlabStrings: "strings",
   raftlabLocks: "sync",
   raftlabTime: "time",
+  raftlabUnsafe: "unsafe",
 };
 
 /**

@@ -14,6 +14,7 @@ func RaftLabMade(persister interface{}, node interface{}) {
 	if !ok || raftlab.file == nil || v.Kind() != raftlabReflect.Ptr {
 		return
 	}
+	raftlabFindLock(persister, v)
 	raftlabBegin('M')
 	raftlabInt(me)
 	raftlabInt(int(v.Pointer()))
@@ -36,8 +37,8 @@ func raftlabWatch() {
 		hasService := raftlabMembers.lives > 0
 		raftlab.Unlock()
 		var stacks []byte
+		begin := raftlabTime.Now()
 		if quiet%4 == 1 || quiet > 0 && hasWritten {
-			begin := raftlabTime.Now()
 			stacks = raftlabStacks(&room)
 			if pause += 30 * raftlabTime.Since(begin); pause > 3*tick {
 				pause = 3 * tick
@@ -54,6 +55,7 @@ func raftlabWatch() {
 		if !isOver && (stacks != nil || hasWritten) {
 			raftlabBegin('G')
 			raftlabText(news)
+			raftlabHeldLocks(begin)
 			raftlabEnd()
 		}
 		raftlab.Unlock()

@@ -12,6 +12,7 @@ import {
   type Patched,
 } from "./patch.ts";
 import { persisterFieldIn } from "./service-calls.ts";
+import { withWitness } from "./witness-calls.ts";
 
 export interface Overlay {
   /** The file for `go build -overlay`; undefined if nothing can be recorded and Go needs no overlay. */
@@ -47,6 +48,7 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
   }
   if (lab.raftFolder !== lab.folder) {
     missing.push(...(await addService(patched, lab)));
+    await addWitness(patched, lab);
     return { path: await write(patched, lab, folder), missing };
   }
   const names = (await readdir(lab.folder)).filter((name) => name.endsWith(".go"));
@@ -56,6 +58,7 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
     if (isOfTester(name, text)) patched.set(path, patchHarness(text, lab.module));
   }
   await addRaft(patched, lab.folder, lab.module);
+  await addWitness(patched, lab);
   return { path: await write(patched, lab, folder), missing: [...missing, ...told(patched)] };
 }
 
@@ -100,6 +103,21 @@ async function addRaft(patched: Map<string, Patched>, folder: string, module: st
   for (const [at, path] of paths.entries()) {
     if (patched.get(path)?.text !== undefined) continue;
     patched.set(path, patchRaft(texts[at] ?? "", module, field));
+  }
+}
+
+/** Adds the calls that record how a test stands when it fails. They come last, on top of all others. */
+async function addWitness(patched: Map<string, Patched>, lab: GoLab): Promise<void> {
+  for (const folder of new Set([lab.raftFolder, lab.folder, ...lab.serviceFolders])) {
+    for (const name of (await readdir(folder)).filter((each) => each.endsWith(".go"))) {
+      const path = join(folder, name);
+      const { text: before = await readFile(path, "utf8"), missing = [] } = patched.get(path) ?? {};
+      const isTesters =
+        name === "config.go" || name === "persister.go" || name.endsWith("_test.go");
+      const isOfRaft = folder === lab.raftFolder && !isTesters;
+      const text = withWitness(before, lab.module, { isOfRaft });
+      if (text !== undefined) patched.set(path, { text, missing });
+    }
   }
 }
 

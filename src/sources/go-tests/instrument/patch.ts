@@ -4,6 +4,7 @@ import { goRecorder, goRecorderImports } from "./go-recorder.ts";
 import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import { goWatchdog } from "./go-watchdog.ts";
+import { goWitness } from "./go-witness.ts";
 import { addServiceCalls } from "./service-calls.ts";
 import { addServiceCode } from "./service-code.ts";
 
@@ -78,7 +79,7 @@ export function patchNetwork(text: string): Patched {
   }
   insertions.addImports(code, goRecorderImports);
   return {
-    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}`,
+    text: `${insertions.toString()}\n${goRecorder}${goServiceRecorder}${goGroupRecorder}${goWatchdog}${goWitness}`,
     missing,
   };
 }

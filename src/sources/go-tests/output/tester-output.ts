@@ -14,7 +14,7 @@ export function complaintsIn(verdict: string): readonly TesterComplaint[] {
   if (verdict.includes("failed to reach agreement")) {
     complaints.push({ kind: "noAgreement", command: commandIn(verdict) });
   }
-  if (/too many RPCs/i.test(verdict)) complaints.push({ kind: "tooManyMessages" });
+  if (/too many (?:or few )?RPCs/i.test(verdict)) complaints.push({ kind: "tooManyMessages" });
   if (/too many RPC bytes/i.test(verdict)) complaints.push({ kind: "tooManyBytes" });
   return [...complaints, ...progressComplaintsIn(verdict)];
 }

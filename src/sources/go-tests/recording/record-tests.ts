@@ -8,6 +8,7 @@ import { Builds } from "../running/builds.ts";
 import { Diagnoses } from "../diagnosis/diagnoses.ts";
 import { LinesThatRan } from "../diagnosis/lines-that-ran.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
+import { TestEvidence } from "../diagnosis/test-evidence.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
 import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
@@ -62,6 +63,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
     const diagnoses = new Diagnoses(code, withService, lines);
     const faults = new FaultFinder(await readStackSource(lab));
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
+    const evidence = new TestEvidence(withService ?? code, (test) => faults.evidenceOf(test));
     const reader = readerFor(lab, options.group, {
       faults,
       source: {
@@ -74,6 +76,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       onEvent: (event) => {
         tests.take(event);
         diagnoses.take(event);
+        evidence.take(event);
         listener.onEvent?.(event);
       },
       onFinding: (found) => {
@@ -146,7 +149,9 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
       coverage: reader.coverage,
       findings,
-      diagnoses: diagnoses.list(output.failed, (test) => output.verdictOf(test)),
+      diagnoses: diagnoses
+        .list(output.failed, (test) => output.verdictOf(test))
+        .map((each) => evidence.addTo(each)),
     };
     return seed === undefined ? recorded : verdictOnSeed(seed, recorded, output, diagnoses);
   } finally {

@@ -56,6 +56,12 @@ interface Seen {
   readonly insight: Insight | undefined;
 }
 
+/** An `ApplyMsg` that is neither a command nor a snapshot is no fact for the rules. */
+interface InvalidApply {
+  readonly kind: "invalidApply";
+  readonly node: number;
+}
+
 /** Reads a recording piece by piece while the tests write it, and reports events and findings at once. */
 export class RecordingReader {
   readonly #options: ReaderOptions;
@@ -69,7 +75,7 @@ export class RecordingReader {
   #test: string | null = null;
   #isDamaged = false;
   #isFull = false;
-  #waiting: (ObservedFact | ((Sight | Seen) & { readonly time: Millis }))[] = [];
+  #waiting: (ObservedFact | ((Sight | Seen | InvalidApply) & { readonly time: Millis }))[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
 
@@ -126,6 +132,10 @@ export class RecordingReader {
     this.#waiting.push(...this.#interpreter.take(record));
     if (record.kind === "made" || record.kind === "stacks") {
       this.#waiting.push({ ...record, time: this.#interpreter.time });
+    }
+    const isInvalid = record.kind === "applied" && record.command === null && !record.snapshot;
+    if (isInvalid && this.#interpreter.isRunning(record.node)) {
+      this.#waiting.push({ kind: "invalidApply", node: record.node, time: this.#interpreter.time });
     }
     if (isRawInsight(record)) this.#see(record, this.#interpreter.time);
     this.#tell((this.#waiting.at(-1)?.time ?? 0) - lookahead);
@@ -199,6 +209,7 @@ export class RecordingReader {
       const fact = this.#waiting[this.#told];
       if (fact === undefined || fact.time > until) break;
       if (fact.kind === "made" || fact.kind === "stacks") this.#faults.see(fact);
+      else if (fact.kind === "invalidApply") this.#faults.seeInvalidApply(fact.node);
       else if (fact.kind === "insight") this.#show(fact, fact.time);
       else if (fact.kind !== "testEnded") this.#take(fact);
       else if (!this.#tellEnd(fact, isEnd)) break;

@@ -1,5 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
+import type { StackFrame } from "../output/goroutines.ts";
 import { insightIn, type RawInsight } from "./insight-records.ts";
 
 /** A record that the Go side wrote. The records are in the order in which things happened. */
@@ -51,10 +52,26 @@ export type RawHappening =
       readonly member?: { readonly life: number; readonly isForeign: boolean };
     }
   /** The stacks of all goroutines, as Go prints them; empty if no goroutine waits any longer. */
-  | { readonly kind: "stacks"; readonly text: string }
+  | {
+      readonly kind: "stacks";
+      readonly text: string;
+      readonly locks?: readonly RawLock[];
+      /** True if a call of `Fatal` has taken the stacks, and not the watchdog. */
+      readonly isFatal?: boolean;
+    }
   | RawInsight
   /** The file has reached its size limit. No more records follow. */
   | { readonly kind: "full" };
+
+/** The lock of a node, while it is held. */
+export interface RawLock {
+  /** That of the node. */
+  readonly address: number;
+  /** In milliseconds. */
+  readonly heldFor: number;
+  /** The line that has taken it last, and the calls that have led there. */
+  readonly callers: readonly StackFrame[];
+}
 
 export interface RawApplied {
   /** Null if the node did not apply a command. */
@@ -195,7 +212,9 @@ export class RecordDecoder {
       case "M":
         return { kind: "made", node: fields.int(), address: fields.int(), size: fields.int() };
       case "G":
-        return { kind: "stacks", text: this.#stacksIn(fields) };
+        return { kind: "stacks", text: this.#stacksIn(fields), ...locksIn(fields) };
+      case "H":
+        return { kind: "stacks", text: fields.text(), ...locksIn(fields), isFatal: true };
       case "L":
         return { kind: "full" };
       default:
@@ -320,6 +339,19 @@ function serviceHappened(fields: RecordFields): ServiceFact | undefined {
     default:
       return undefined;
   }
+}
+
+/** Reads what `go-witness.ts` adds to the stacks. */
+function locksIn(fields: Fields): { readonly locks?: readonly RawLock[] } {
+  const locks: RawLock[] = [];
+  while (fields.hasMore) {
+    const [address, heldFor] = [fields.int(), fields.int()];
+    const callers = Array.from({ length: 3 }, () => {
+      return { name: fields.text(), file: fields.text(), line: fields.int(), receiver: undefined };
+    });
+    locks.push({ address, heldFor, callers });
+  }
+  return locks.length === 0 ? {} : { locks };
 }
 
 function digestIn(fields: RecordFields): SnapshotDigest {

@@ -41,7 +41,7 @@ function diagnosisPart(
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
-  const { test, cause, earlier, lastEvents } = diagnosis;
+  const { test, cause, earlier, lastEvents, evidence = [] } = diagnosis;
   const ending = endingText(diagnosis, say);
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
   return html`<div class="diagnosis">
@@ -68,22 +68,42 @@ function diagnosisPart(
               ${lastEvents.map((sentence) => html`<p>${sentence}</p>`)}
             </details>`
       }
+      ${
+        evidence.length === 0
+          ? null
+          : html`<details class="diagnosis-more">
+              <summary>${say("When the test failed")}</summary>
+              ${evidence.map(({ text, place }) => {
+                const link = place && codeLink(place, placeText(place, say), say, surroundings);
+                return html`<p>${text} ${link}</p>`;
+              })}
+            </details>`
+      }
     </div>
   </div>`;
 }
 
-function placeLine(place: SourcePlace, say: Say, { send }: ViewContext): TemplateResult {
+function placeLine(place: SourcePlace, say: Say, surroundings: ViewContext): TemplateResult {
   const lineOf = ({ file, line, code }: SourcePlace | SupportingLine, text: string, kind = "") =>
     html`<p class=${`diagnosis-place${kind}`}>
-      <button
-        class="link-button"
-        title=${say("Go to Code")}
-        @click=${() => send({ kind: "run", command: "goToCode", file, line })}
-      >
-        ${text}
-      </button>
+      ${codeLink({ file, line }, text, say, surroundings)}
       ${place.precision === "function" ? null : html`<span class="mono muted">${code}</span>`}
     </p>`;
   return html`${lineOf(place, placeText(place, say))}
   ${place.related?.map((each) => lineOf(each, relatedText(each, say), " is-related"))}`;
+}
+
+function codeLink(
+  { file, line }: Pick<SourcePlace, "file" | "line">,
+  text: string,
+  say: Say,
+  { send }: ViewContext,
+): TemplateResult {
+  return html`<button
+    class="link-button"
+    title=${say("Go to Code")}
+    @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+  >
+    ${text}
+  </button>`;
 }

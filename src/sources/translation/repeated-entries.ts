@@ -15,8 +15,10 @@ export class RepeatedEntries implements Inquiry {
   choice: boolean | undefined;
   #isConfirmed = false;
   #hasWaited = false;
-  /** True if only a placeholder was repeated, and no index in an entry says so. That is a common bug. */
-  #looksLikeMistake = true;
+  /** One entry proves nothing: a test may send a command twice, and sending the placeholder is a common bug. */
+  readonly #repeated = new Set<Entry>();
+  /** True if the index in an entry has shown that a request begins at prevLogIndex. */
+  #isShownByIndex = false;
   readonly #sent = new Map<LogIndex, Entry>();
   /** For each index: the entry that a follower holds there if requests repeat an entry, and if they do not. */
   readonly #rivals = new Map<LogIndex, readonly [repeated: Entry | undefined, plain: Entry]>();
@@ -36,13 +38,13 @@ export class RepeatedEntries implements Inquiry {
   }
 
   beginTest(): void {
-    for (const each of [this.#sent, this.#rivals, this.#leaders]) each.clear();
+    for (const each of [this.#sent, this.#rivals, this.#leaders, this.#repeated]) each.clear();
   }
 
   stopWaiting(): void {
     if (!this.isOpen) return;
     this.#hasWaited = true;
-    this.choice = !this.#looksLikeMistake;
+    this.choice = this.#isShownByIndex || this.#repeated.size > 1;
   }
 
   /** `emptyTerm` is the term of the placeholder. `lastIndex` gives the index that the last entry carries. */
@@ -56,12 +58,15 @@ export class RepeatedEntries implements Inquiry {
     const previous = this.#sent.get(prevLogIndex);
     const isRepeated = isPlaceholder || first === previous;
     if (!isRepeated && previous !== undefined) return this.#confirm(false);
+    // The entry at prevLogIndex has the term prevLogTerm. With another term, the request shows neither way.
+    if (isRepeated && first.term !== (request.prevLogTerm ?? first.term)) return;
     const start = prevLogIndex + (isRepeated ? 0 : 1);
     for (const [at, entry] of entries.entries()) this.#sent.set(start + at, entry);
     if (!isRepeated) return;
     this.choice ??= true;
     const end = prevLogIndex + entries.length - 1;
-    this.#looksLikeMistake &&= isPlaceholder && !(end > 0 && lastIndex() === end);
+    this.#isShownByIndex ||= end > 0 && lastIndex() === end;
+    this.#repeated.add(first);
     this.#leaders.add(from);
     for (const [at, entry] of entries.entries()) {
       this.#rivals.set(prevLogIndex + 1 + at, [entries[at + 1], entry]);

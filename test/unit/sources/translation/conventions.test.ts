@@ -313,6 +313,18 @@ test("what a follower applies shows whether a request repeats the entry at PrevL
   }
 });
 
+test("a command that the test sends twice is not taken for a repeated entry", () => {
+  for (const prevLogTerm of [1, -1]) {
+    const { vote, append, conventions } = solution();
+    vote(0, 0);
+    append(0, 0, [101]);
+    const again = append(1, prevLogTerm, [101]);
+    conventions.stopWaiting();
+    assert.doesNotMatch(JSON.stringify(conventions.takeNews().at(-1)), /begin with the entry/);
+    assert.equal(again.entries.length, 1);
+  }
+});
+
 test("the term of an entry is not taken for the term of a request", () => {
   const { send, conventions } = solution();
   send("AppendEntries", { Era: 1, BaseIndex: 0, BaseTerm: 0, Entries: [] });

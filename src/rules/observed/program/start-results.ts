@@ -27,9 +27,10 @@ export const startReturnsTerm: ObservedDetector = {
         const { node, term: returned } = fact;
         const own = leads.get(node);
         if (own !== undefined && own !== returned && suspects.get(node)?.leadsOn !== true) {
-          const text = `Start on node ${node} returns term ${returned}, but the node leads term ${own}: Start must return currentTerm`;
+          const text = `Start on node ${node} returns term ${returned}, but the node leads term ${own}`;
+          const advice = "Start must return currentTerm";
           const clues = [{ kind: "start", mentions: ["term", "return"] }] as const;
-          const finding = { about: "", text, call: null, node, at, clues };
+          const finding = { about: "", text, advice, call: null, node, at, clues };
           suspects.set(node, { returned, own, leadsOn: false, finding });
         }
       }
@@ -75,12 +76,16 @@ export const leaderAcceptsCommands: ObservedDetector = {
         const leader = follows.get(node);
         const blame = { about: "", call: null, node, at };
         if (index < 0) {
-          const text = `Start on node ${node} returns true with index ${index}, and no call of Start returns an index: the leader must append the command and return its index, and any other node must return false`;
-          unwritten ??= { ...blame, text, clues: [{ kind: "start", mentions: ["-1", "return"] }] };
+          const text = `Start on node ${node} returns true with index ${index}, and no call of Start returns an index`;
+          const advice =
+            "The leader must append the command and return its index, and any other node must return false";
+          const clues = [{ kind: "start", mentions: ["-1", "return"] }] as const;
+          unwritten ??= { ...blame, text, advice, clues };
         } else accepting.add(node);
         if (index >= 0 && leader !== undefined) {
-          const text = `Start on node ${node} returns true, although the node follows node ${leader}, and no leader accepts a command: only the leader may return true`;
-          inverted ??= { ...blame, text, clues: [{ kind: "start", mentions: ["leader"] }] };
+          const text = `Start on node ${node} returns true, although the node follows node ${leader}, and no leader accepts a command`;
+          const advice = "Only the leader may return true";
+          inverted ??= { ...blame, text, advice, clues: [{ kind: "start", mentions: ["leader"] }] };
         }
       }
       if (!complains(fact, "noAgreement", "wrongIndex")) return;

@@ -39,7 +39,7 @@ const asking = exchange(100, [0, 2], requestVote(1), null);
 test("a leader or a candidate that falls silent behind a lost call is named with the line of its wait", () => {
   assert.match(
     said(lost),
-    /^node 0 sends no request for 3\.9 s: round \(raft\.go:7\) waits for a WaitGroup; as the leader of term 1, the node has called node 2, /,
+    /^node 0 sends no request for 3\.9 s; as the leader of term 1, the node has called node 2, .* round \(raft\.go:7\) waits for a WaitGroup\. A leader must/,
   );
   assert.match(said(asking), /as a candidate in term 1, /);
   // Its loop cannot start an election either, after the node has lost its term.

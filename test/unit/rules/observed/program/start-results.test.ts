@@ -18,7 +18,7 @@ test("a term that Start's node has never led is named if the tester complains ab
   const changes = "term changed too often";
   assert.equal(
     said(changes, leading(0, 2), start(250, 0, 1, -1)),
-    "0: Start on node 0 returns term -1, but the node leads term 2: Start must return currentTerm",
+    "0: Start on node 0 returns term -1, but the node leads term 2. Start must return currentTerm",
   );
   assert.equal(said(noAgreement, leading(0, 2), start(250, 0, 1, -1)), "");
   assert.equal(said(changes, leading(0, 2), start(250, 0, 1, 2)), "");

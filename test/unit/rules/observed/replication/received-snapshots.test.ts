@@ -23,9 +23,9 @@ function said(complaint: string, ...stories: readonly Story[]): string {
 test("a node that applies the snapshot that it had before is named", () => {
   assert.match(
     said("nil snapshot", at(30, restored(1, 0))),
-    /^1: node 1 receives the snapshot up to entry 19 from node 0, but then applies a snapshot with SnapshotIndex 0 and no data:/,
+    /^1: node 1 receives the snapshot up to entry 19 from node 0, but then applies a snapshot with SnapshotIndex 0 and no data\. The ApplyMsg/,
   );
-  assert.match(said(outOfOrder, own, at(30, restored(1, 9))), /with SnapshotIndex 9:/);
+  assert.match(said(outOfOrder, own, at(30, restored(1, 9))), /with SnapshotIndex 9\. /);
 });
 
 test("an older snapshot is no mistake if a request has brought it, or the right one follows", () => {

@@ -1,6 +1,10 @@
 import { majorityOf, type NodeId } from "../../../raft/index.ts";
 import type { Finding, Premise } from "../../../rules/index.ts";
-import { withoutExcludedCauses, type NodeNumber } from "../../../rules/observed/index.ts";
+import {
+  isAboutSafety,
+  withoutExcludedCauses,
+  type NodeNumber,
+} from "../../../rules/observed/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
@@ -56,15 +60,30 @@ export class QuotedVariables {
   narrowed(finding: Finding): Finding {
     const { node, at } = finding;
     if (node === undefined || at.kind !== "sent") return finding;
+    // A finding may have waited. A stall lasts, but what came after a single wrong act does not explain it.
+    const until = isAboutSafety(finding) ? at.seq : Infinity;
+    const states = this.#lifeAt(idOf(node), at.seq).filter(({ seq }) => seq <= until);
     return withoutExcludedCauses(finding, (premise) => {
-      return this.#hasReached(node, at.message.term, premise) === !premise.isReached;
+      return this.#hasReached(node, states, at.message.term, premise) === !premise.isReached;
     });
   }
 
+  /** The states between the node's last start before this event and its next crash. */
+  #lifeAt(id: NodeId, event: number): readonly State[] {
+    const states = this.#states.get(id) ?? [];
+    const begin = states.findLastIndex(({ seq, variables }) => variables === none && seq <= event);
+    const end = states.findIndex(({ seq, variables }) => variables === none && seq > event);
+    return states.slice(begin + 1, end === -1 ? undefined : end);
+  }
+
   /** Undefined if the variables do not tell. */
-  #hasReached(node: NodeNumber, term: number, { variable, index }: Premise): boolean | undefined {
-    const states = this.#states.get(idOf(node)) ?? [];
-    const shift = states.at(-1)?.indexShift;
+  #hasReached(
+    node: NodeNumber,
+    states: readonly State[],
+    term: number,
+    { variable, index }: Premise,
+  ): boolean | undefined {
+    const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
     const values = states
       .map(({ variables }) => recogniseVariables(variables))
       .filter(({ currentTerm }) => currentTerm?.value === term)

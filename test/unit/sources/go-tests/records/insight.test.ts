@@ -301,4 +301,21 @@ test("the variables exclude a possible cause, and its place with it", () => {
   const undecided = [finding.text, "high", "miscounted"];
   assert.deepEqual(narrowed("[0, 4, 0]", {}), undecided);
   assert.deepEqual(narrowed("[0, 4, 0]", { indexShift: 0 }, "2"), undecided);
+
+  const matched = (seq: number, matchIndex: string) => {
+    return { ...variablesAt(seq, { ...ofLeader, currentTerm: "1", matchIndex }), indexShift: 0 };
+  };
+  const after = (...events: readonly TraceEvent[]) => {
+    const quoted = new QuotedVariables();
+    for (const event of events) quoted.take(event);
+    const at = { ...finding.at, seq: 50 };
+    return quoted.narrowed({ ...finding, rule: "quorum-holds-committed", at }).text;
+  };
+  // Neither a later success nor an earlier life says what the leader knew when it committed.
+  assert.equal(after(matched(1, "[0, 3, 0]"), matched(60, "[0, 4, 0]")), "seen: miscounted");
+  const restart = { seq: 2, time: 2, node: "n0", kind: "appeared", members: [] } as const;
+  assert.equal(
+    after(matched(1, "[0, 4, 0]"), restart, matched(3, "[0, 3, 0]")),
+    "seen: miscounted",
+  );
 });

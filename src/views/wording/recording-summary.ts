@@ -34,7 +34,7 @@ export function recordingSummary(
     result: search === null ? testsResult(recorded, say) : searchResult(search, say),
     exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, say)],
     gaps: [...gapsIn(coverage, say), ...(search === null ? [] : searchGaps(search, say))],
-    notes: missing.filter((note) => coverage.unjudged.every(({ text }) => !note.startsWith(text))),
+    notes: missing,
   };
 }
 
@@ -62,8 +62,11 @@ function testsResult(recorded: SummedTests, say: Say): string {
   }
   if (exitCode === null) return say("You stopped the run after {0} had begun: {1}.", all, counts);
   if (exitCode !== 0) return say("go test failed, but not during a test: {0}.", counts);
-  if (errors > 0)
-    return say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
+  if (errors > 0) {
+    return names.length === 1
+      ? say("{0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts)
+      : say("At least one of {0} broke a rule of Raft, unnoticed by the tester: {1}.", all, counts);
+  }
   const last = new Map(tests.map(({ name, outcome }) => [name, outcome]));
   return [...last.values()].every((outcome) => outcome === "passed")
     ? say("{0} passed: {1}.", all, counts)

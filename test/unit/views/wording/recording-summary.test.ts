@@ -58,6 +58,13 @@ test("the result says only what the tester and the rules have said", () => {
       { findings: [{ isHint: false }], diagnoses: [{ test: "TestA" }] },
       "TestA broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",
     ],
+    [
+      {
+        findings: [{ isHint: false }],
+        tests: ["TestA", "TestB"].map((name) => ({ name, outcome: "passed" })),
+      },
+      "At least one of 2 tests broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",
+    ],
   ];
   for (const [recorded, result] of cases) assert.equal(linesOf(recorded)[0], result);
 });
@@ -71,6 +78,13 @@ test("what was not read comes with its count, one example and the line for the u
     "  Name it.",
     "No room.",
   ]);
+});
+
+test("a note is not lost if its gap is one too many to be shown whole", () => {
+  const texts = ["One.", "Two.", "Three.", "Four.", "The recording is full."];
+  const unjudged = texts.map((text) => ({ text, rules: ["log-matching"] as const }));
+  const lines = linesOf({ coverage: { ...noCoverage, unjudged }, missing: texts.slice(3) });
+  assert.deepEqual(lines.slice(-2), ["Not judged: 1 rule.", "The recording is full."]);
 });
 
 test("a search whose rules could not judge says so, and claims nothing else", () => {

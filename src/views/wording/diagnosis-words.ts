@@ -15,7 +15,10 @@ export function causeHeading({ cause, earlier }: Diagnosis, say: Say): string {
   if (earlier === undefined) {
     return cause.isHint ? say("The likely cause:") : say("The first mistake:");
   }
-  return cause.isHint ? say("What probably stopped the test:") : say("What stopped the test:");
+  const isFromStack = cause.places.some(({ precision, did }) => precision === "exact" && !did);
+  return isFromStack && !cause.isHint
+    ? say("What stopped the test:")
+    : say("What probably stopped the test:");
 }
 
 export function earlierLabel({ isHint }: Cause, say: Say): string {

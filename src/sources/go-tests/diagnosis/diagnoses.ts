@@ -129,10 +129,9 @@ export class Diagnoses {
       const proved = test.findings.filter(({ certainty }) => certainty === "proved");
       // A hint is the cause only if it explains a panic. Nothing else has failed that it could explain.
       const suspects = proved.some(isPanicOnIndex) ? test.findings : proved;
-      const answers = twoAnswers(suspects, test.events.restarts, []);
-      const onlyRule = { cause: answers.earlier ?? proved[0], earlier: undefined };
-      const chosen = answers.cause === undefined ? onlyRule : answers;
-      return chosen.cause === undefined ? [] : [diagnosisOf(test, "", chosen)];
+      const cause = firstCause(suspects, test.events.restarts) ?? proved[0];
+      // Nothing has stopped the test, so there is only one answer.
+      return cause === undefined ? [] : [diagnosisOf(test, "", { cause, earlier: undefined })];
     });
   }
 

@@ -8,6 +8,8 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../../../src/trace/index.ts";
+import { causeHeading } from "../../../../../src/views/wording/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 type Happening =
@@ -51,6 +53,7 @@ function recording(source = "", text = "no leader") {
       take(time, { node: null, kind: "testEnded", outcome, text });
     },
     list: (...failed: readonly string[]) => diagnoses.list(new Set(failed), () => "a race"),
+    ofBrokenRules: () => diagnoses.ofBrokenRules(),
   };
 }
 
@@ -69,6 +72,19 @@ test("each failed test has one diagnosis, from its own findings, with their repe
     ["TestFailed", "no leader", []],
   );
   assert.deepEqual([text, node, seconds, repeats], ["at 1500", 2, 0.5, 2]);
+});
+
+test("a broken rule has only probably stopped a failed test, and has not stopped one that passes", () => {
+  const headings = (["failed", "passed"] as const).map((outcome) => {
+    const { begin, reply, find, end, list, ofBrokenRules } = recording();
+    begin(0, "TestVotes");
+    find(reply(10, "n1"), "candidate-votes-for-itself");
+    find(reply(900, "n1"));
+    end(1000, outcome);
+    const [diagnosis] = outcome === "failed" ? list() : ofBrokenRules();
+    return causeHeading(diagnosis ?? assert.fail(), inEnglish);
+  });
+  assert.deepEqual(headings, ["What probably stopped the test:", "The first mistake:"]);
 });
 
 test("without a cause, a diagnosis has the last events, but not the tester's shutdown", () => {

@@ -164,3 +164,13 @@ test("under harsh faults, no rule about progress counts as judged", () => {
   assert.deepEqual(reportedCoverage(all, "own").judged, all.judged);
   assert.deepEqual(reportedCoverage(all, "harsh").judged, ["election-safety"]);
 });
+
+test("a finding that waits is not lost when the next test begins without an end", () => {
+  assert.deepEqual(judged(flag("guessed"), ...twoVotes, ...began).told(), hint);
+});
+
+test("a rule whose finding was withheld does not count as judged", () => {
+  const facts = [flag("missing"), ...twoVotes, flag("confirmed"), ended];
+  const { told, coverage } = judged(...facts);
+  assert.deepEqual([told(), whyNot(coverage)], [[], "Ok means yes."]);
+});

@@ -44,6 +44,7 @@ function recording(source = "", text = "no leader") {
         ...cited,
         certainty: "proved",
         text: `at ${at.time}`,
+        parts: { fact: "at" },
         at,
         because: [],
       });
@@ -66,12 +67,12 @@ test("each failed test has one diagnosis, from its own findings, with their repe
   for (const time of [1500, 1900, 2300]) find(reply(time, "n2"));
   end(3000, "failed");
   const [diagnosis, ...others] = list();
-  const { text, node, seconds, repeats } = diagnosis?.cause ?? assert.fail();
+  const { text, fact, node, seconds, repeats } = diagnosis?.cause ?? assert.fail();
   assert.deepEqual(
     [diagnosis?.test, diagnosis?.complaint, others],
     ["TestFailed", "no leader", []],
   );
-  assert.deepEqual([text, node, seconds, repeats], ["at 1500", 2, 0.5, 2]);
+  assert.deepEqual([text, fact, node, seconds, repeats], ["at 1500", "at", 2, 0.5, 2]);
 });
 
 test("a broken rule has only probably stopped a failed test, and has not stopped one that passes", () => {

@@ -58,7 +58,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
       ],
     ]);
     assert.equal(check, "messages-are-few");
-    assert.match(text, /Each follower gets about \d+ heartbeats a second/);
+    assert.match(text, /each follower gets about \d+ heartbeats a second/);
     assert.deepEqual(lines, [pause, "const heartbeat = 20 * time.Millisecond"]);
   });
 });

@@ -24,6 +24,7 @@ const understood: readonly Partial<Ways>[] = [
   { repeat: "always", entryIndex: "carried" },
   { repeat: "withEntries", body: "header" },
   { trial: "flag", body: "parts", savedVote: "plus1", savedLog: "map" },
+  { count: "prevIsNext", flag: "status" },
 ];
 
 for (const ways of understood) {
@@ -46,11 +47,11 @@ test("a correct Raft gets no error in any disguise, and many are judged in full"
     );
     return gaps.length === 0;
   });
-  assert(judged.length > 0.4 * seeds.length, `only ${judged.length} are judged`);
+  assert(judged.length > 0.6 * seeds.length, `only ${judged.length} are judged`);
 });
 
 // A few seeds say little about a share. So these bounds are loose, and the long series measures the goals.
 test("most planted bugs are seen in disguise", () => {
   const seen = seeds.filter((seed) => isSeen(runFor(seed, wrong), new Disguise(seed)));
-  assert(seen.length > seeds.length / 2, `only ${seen.length} of ${seeds.length} are seen`);
+  assert(seen.length > 0.6 * seeds.length, `only ${seen.length} of ${seeds.length} are seen`);
 });

@@ -168,7 +168,7 @@ export class AnswerFlag implements Inquiry {
   #fitsAll(): boolean {
     const isNamed = ["true", "false", this.#suggestion.yes].includes(this.choice);
     return [...this.#tallies].every(([value, { refusals, isZero: isUnset }]) => {
-      if (value !== this.choice) return isNamed || refusals.size > 0;
+      if (value !== this.choice) return isNamed || refusals.size > 0 || isSought(value, "refusal");
       return [...refusals].every((reason) => {
         return this.#refusesFor(reason) || (isUnset && reason === "olderTerm");
       });

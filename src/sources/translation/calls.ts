@@ -191,11 +191,16 @@ export function absentFields(
   );
 }
 
-/** Whether a request has numbers or lists that we do not know, apart from the number of its sender. */
-export function hidesField(kind: Request["kind"], values: Fields, names: GivenFieldNames = {}) {
+/** The fields of a request that have no meaning of the paper. */
+export function unknownFields(kind: Request["kind"], values: Fields, names: GivenFieldNames = {}) {
   const meanings: readonly Meaning[] = ["term", ...fieldsOfFigure[kind]];
   const known = new Set(meanings.map((each) => names[each] ?? fieldNameOf(values, each)));
-  const others = Object.keys(values).filter((name) => !known.has(name));
+  return Object.keys(values).filter((name) => !known.has(name));
+}
+
+/** Whether a request has numbers or lists that we do not know, apart from the number of its sender. */
+export function hidesField(kind: Request["kind"], values: Fields, names?: GivenFieldNames) {
+  const others = unknownFields(kind, values, names);
   const numbers = others.filter((name) => typeof values[name] === "number");
   return numbers.length > 1 || others.some((name) => Array.isArray(values[name]));
 }

@@ -14,8 +14,8 @@ import {
   adviceFor,
   correctionsName,
   correctionsPlace,
+  placeAndLineFor,
   type Corrections,
-  type MethodCorrection,
 } from "./corrections.ts";
 import { Entries, isBlank } from "./entries.ts";
 import { ExpectedAnswers } from "./expected-answers.ts";
@@ -35,6 +35,7 @@ import { openedBody } from "./opened-body.ts";
 import { RepeatedEntries } from "./repeated-entries.ts";
 import { SavedStates } from "./saved-states.ts";
 import { StatedReadings } from "./stated-readings.ts";
+import { UnnamedField } from "./unnamed-field.ts";
 import { isSought, type Meaning } from "./vocabulary.ts";
 
 type Route = Pick<Call, "from" | "to" | "method">;
@@ -73,6 +74,7 @@ export class Conventions {
   readonly #seen = new Set<CallForm>();
   /** For each method whose prevLogIndex has no name of the paper: the field that we take for it. */
   readonly #guessedPlaces = new Map<string, string>();
+  readonly #unnamed = new Map<CallForm, UnnamedField>();
   /** For each method that we cannot read: how often it was called. */
   readonly #unread = new Map<string, number>();
   /** The methods whose replies have another number in the field that looks like the term. */
@@ -102,7 +104,7 @@ export class Conventions {
 
   /** Whether we wait for evidence that decides between two readings. */
   get isUnsure(): boolean {
-    if (this.#repeats.isOpen || this.counting.isOpen) return true;
+    if (this.#repeats.isOpen || this.counting.isOpen || this.counting.hasOpenField) return true;
     for (const flag of this.#flags.values()) if (flag.isOpen) return true;
     for (const form of this.#forms.all) if (form.isOpen) return true;
     return false;
@@ -144,14 +146,22 @@ export class Conventions {
     const term = numberFieldOf(values, "term", names);
     if (term !== undefined) this.#forms.learn(form, route, term);
     const store = { entries: this.#entries, stream };
-    const own = requestOf(form.name, values, store, { is: form.choice, request: names ?? {} });
-    if (!this.#seen.has(form)) this.#inspect(form, values, own, correction);
+    const unnamed = this.#unnamedIn(form, values, names);
+    const all = { ...names, ...unnamed?.namesIn(values, route.from) };
+    const own = requestOf(form.name, values, store, { is: form.choice, request: all });
+    if (!this.#seen.has(form)) this.#inspect(form, values, own, all);
     this.#stateForm(form);
     if (own === undefined) return this.#skip(method, values);
     this.#newestTerm = Math.max(this.#newestTerm, own.term);
     const stripped = this.#withoutRepeat(route, own, values, names);
     const counted = this.counting.count(route, stripped);
     const { request, shown } = counted;
+    if (unnamed !== undefined && form.choice !== "PreVote") {
+      unnamed.learn(this.counting.predicts(route.from, shown));
+      // No rule rests on an index while all logs are empty.
+      const matters = this.counting.hasEntries || unnamed.strength === "missing";
+      if (matters) this.#readings.state(unnamed.reading, form.key, unnamed);
+    }
     this.#asked.set(request, { form, shown });
     this.#expected.send(route, shown, form.key);
     if (shown.kind === "AppendEntries") {
@@ -219,6 +229,13 @@ export class Conventions {
     this.#stateIndexes();
   }
 
+  #unnamedIn(form: CallForm, values: Fields, names?: GivenFieldNames): UnnamedField | undefined {
+    if (this.#seen.has(form) || form.choice === "other") return this.#unnamed.get(form);
+    const unnamed = UnnamedField.in(form.method, form.choice, values, names);
+    if (unnamed !== undefined) this.#unnamed.set(form, unnamed);
+    return unnamed;
+  }
+
   #withoutRepeat({ from }: Route, own: Request, values: Fields, names?: GivenFieldNames): Request {
     if (own.kind !== "AppendEntries") return own;
     this.#repeats.learn(from, own, this.counting.emptyTerm, () => {
@@ -244,7 +261,7 @@ export class Conventions {
     const term = numberFieldOf(values, "term", names);
     if ((term ?? 0) > this.#newestTerm + mostUnseenTerms) {
       this.#termless.add(method);
-      this.#lack(`reply of ${method}`, ["term"]);
+      this.#lack(method, "reply", ["term"]);
     }
     return this.#termless.has(method) ? undefined : term;
   }
@@ -258,7 +275,7 @@ export class Conventions {
     else if (names[meaning] === undefined) {
       const isNeeded =
         "entries" in request ? request.entries.length > 0 : request.kind !== "PreVote";
-      this.#lack(`reply of ${method}`, [meaning], isNeeded ? [meaning] : []);
+      this.#lack(method, "reply", [meaning], isNeeded ? [meaning] : []);
     }
     return flag;
   }
@@ -295,16 +312,15 @@ export class Conventions {
   }
 
   /** Looks at the fields of the first call of a form. */
-  #inspect(form: CallForm, values: Fields, own?: Request, correction?: MethodCorrection): void {
+  #inspect(form: CallForm, values: Fields, own?: Request, names?: GivenFieldNames): void {
     const { method } = form;
-    const names = correction?.request;
     if (Object.keys(values).length > 0) this.#checkNames(`request of ${method}`, values, names);
     if (own === undefined) return;
     this.#seen.add(form);
     const absent = absentFields(form.name, own.kind, values, names);
     const mayBeHidden = own.kind !== "PreVote" && hidesField(own.kind, values, names);
     const readings = mayBeHidden ? absent.flatMap((each) => readingOfField[each] ?? []) : [];
-    this.#lack(`request of ${method}`, absent, readings);
+    this.#lack(method, "request", absent, readings);
     const place = own.kind === "AppendEntries" ? fieldNameOf(values, "prevLogIndex") : undefined;
     if (place === undefined || names?.prevLogIndex !== undefined) return;
     if (!isSought(place, "prevLogIndex")) this.#guessedPlaces.set(method, place);
@@ -325,10 +341,17 @@ export class Conventions {
   }
 
   /** A struct may really lack a field. `readings` are those that the rules miss because we may not know its name. */
-  #lack(struct: string, meanings: readonly string[], readings: readonly ReadingName[] = []): void {
+  #lack(
+    method: string,
+    part: "request" | "reply",
+    meanings: readonly Meaning[],
+    readings: readonly ReadingName[] = [],
+  ): void {
     if (meanings.length === 0) return;
+    const struct = `${part} of ${method}`;
+    const fields = Object.fromEntries(meanings.map((meaning) => [meaning, "YourField"]));
     const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot judge.`;
-    const advice = `If it has one, name it in ${correctionsPlace}.`;
+    const advice = `If it has one, name it in ${placeAndLineFor(method, { [part]: fields })}.`;
     this.#missing.add(`${text} ${advice}`);
     for (const name of readings) {
       this.#readings.state(name, struct, {

@@ -36,7 +36,12 @@ export const correctionsPlace = `${correctionsName} beside the tests`;
 
 /** The sentence that tells the user how to make a guess about a method certain, or to correct it. */
 export function adviceFor(method: string, correction: MethodCorrection): string {
-  return `Confirm or correct it in ${correctionsPlace}: "methods": ${JSON.stringify({ [method]: correction })}.`;
+  return `Confirm or correct it in ${placeAndLineFor(method, correction)}.`;
+}
+
+/** The file, and the line that has this correction. */
+export function placeAndLineFor(method: string, correction: MethodCorrection): string {
+  return `${correctionsPlace}: "methods": ${JSON.stringify({ [method]: correction })}`;
 }
 
 export const noCorrections: Corrections = { methods: new Map(), entry: {}, mistakes: [] };

@@ -21,23 +21,26 @@ export class ExpectedAnswers {
   /** The nodes whose logs may have entries, and those whose logs we cannot follow. */
   readonly #filled = new Set<number>();
   readonly #unknown = new Set<number>();
-  #hasLeader = false;
+  /** The nodes that have led, or have answered a leader. */
+  readonly #led = new Set<number>();
 
   send({ from }: Route, request: Request, form: string): void {
     if (request.kind === "AppendEntries") {
-      this.#hasLeader = true;
+      this.#led.add(from);
       this.#filled.add(from);
       this.#held.raise(`${from} ${request.term}`, Infinity);
-    } else if (!this.#hasLeader) this.#ballots.set(`${form} ${from} ${request.term}`, "candidate");
+    } else if (!this.#led.has(from))
+      this.#ballots.set(`${form} ${from} ${request.term}`, "candidate");
   }
 
   /** `term` is the term of the reply. */
   answer({ to }: Route, request: Request, form: string, term: Term = 0): ExpectedAnswer {
+    if (request.kind === "AppendEntries" || request.kind === "InstallSnapshot") this.#led.add(to);
     if (term > request.term) return "olderTerm";
     if (request.kind === "AppendEntries") return this.#append(to, request);
     if (request.kind === "InstallSnapshot") this.#unknown.add(to);
-    // Until a node leads, all logs are empty, and nobody ignores a candidate for its leader's sake.
-    if (this.#hasLeader) return undefined;
+    // Until a node knows a leader, its log is empty, and it ignores no candidate for its leader's sake.
+    if (this.#led.has(to)) return undefined;
     const key = `${form} ${to} ${request.term}`;
     const ballot = this.#ballots.get(key);
     if (ballot !== undefined) return ballot === "candidate" ? "hasVoted" : undefined;

@@ -1,6 +1,13 @@
 import { getOrInsert } from "../../platform/index.ts";
 import type { FieldValue } from "./field-value.ts";
-import { borrowedAmong, hasWord, soughtAmong, spellingOf, type Meaning } from "./vocabulary.ts";
+import {
+  borrowedAmong,
+  hasWord,
+  isSought,
+  soughtAmong,
+  spellingOf,
+  type Meaning,
+} from "./vocabulary.ts";
 
 /** A struct of the student's program: the names of its fields and their values. */
 export type Fields = { readonly [name: string]: FieldValue };
@@ -71,7 +78,7 @@ export function fieldNameOf(fields: Fields, meaning: Meaning): string | undefine
   const [index, term] = pairIn(fields) ?? [];
   const named: { readonly [M in Meaning]?: string | undefined } =
     list === undefined
-      ? { lastLogIndex: index, lastLogTerm: term, lastIncludedTerm: term }
+      ? { lastLogIndex: index, lastLogTerm: term, lastIncludedIndex: index, lastIncludedTerm: term }
       : { prevLogIndex: index, prevLogTerm: term };
   return named[meaning];
 }
@@ -109,7 +116,8 @@ function canMean(name: string, value: FieldValue, meaning: Meaning): boolean {
 function otherInEntry(fields: Fields, meaning: "term" | "command"): string | undefined {
   const names = Object.keys(fields).filter((name) => !/index|idx/i.test(name));
   const known = meaning === "term" ? /^(?:command|cmd)$/i : /term/i;
-  const others = names.filter((name) => !known.test(name));
+  const other = meaning === "term" ? "command" : "term";
+  const others = names.filter((name) => !known.test(name) && !isSought(name, other));
   return names.length === 2 && others.length === 1 ? others[0] : undefined;
 }
 

@@ -88,8 +88,36 @@ export class IndexCounting {
     return !this.isEstablished && this.#doubt === undefined && !this.#hasWaited;
   }
 
+  /** Whether a request waits for the recording to show how one of its fields counts. */
+  get hasOpenField(): boolean {
+    return this.#lastLog.isOpen || this.#commit.isOpen || this.#snapshot.isOpen;
+  }
+
+  /** Whether an entry was sent in this test. */
+  get hasEntries(): boolean {
+    return this.#test.highest > 0;
+  }
+
   stopWaiting(): void {
     this.#hasWaited ||= this.isOpen;
+    for (const field of [this.#lastLog, this.#commit, this.#snapshot]) field.stopWaiting();
+  }
+
+  /** Whether the lastLogIndex or leaderCommit of a counted request fits the run; undefined if that shows nothing. */
+  predicts(from: NodeNumber, request: Request): boolean | undefined {
+    const { highest, applied, held } = this.#test;
+    if (request.kind === "InstallSnapshot" || this.#doubt !== undefined) return undefined;
+    if (request.kind === "AppendEntries") {
+      const { leaderCommit = 0 } = request;
+      if (leaderCommit > highest) return false;
+      // While the leader has applied its whole log, the length of the log would fit, too.
+      return leaderCommit === applied.get(from) && leaderCommit < highest ? true : undefined;
+    }
+    const { lastLogIndex = 0, lastLogTerm } = request;
+    const last = held.get(from);
+    if (last === undefined) return highest === 0 && lastLogIndex > 0 ? false : undefined;
+    if (lastLogIndex === 0) return false;
+    return last.index === lastLogIndex && last.term === lastLogTerm ? true : undefined;
   }
 
   /** The student's prevLogIndex for an index of the tester. */
@@ -123,6 +151,7 @@ export class IndexCounting {
       ["leaderCommit", "LeaderCommit", this.#commit],
       ["lastIncluded", "LastIncludedIndex", this.#snapshot],
     ] as const) {
+      shift.catchUp(this.#shift);
       if (!shift.wasLeftOut) continue;
       shift.wasLeftOut = false;
       const text = `${field} does not count like PrevLogIndex, and some requests came before the recording showed how it counts.`;
@@ -147,9 +176,8 @@ export class IndexCounting {
         const value = request.lastIncludedIndex;
         if (value === undefined) return { request, shown: request };
         this.#test.offered.set(route.to, value);
-        const { sure, guess } = this.#indexOf(value, this.#snapshot);
-        const shown = { ...request, lastIncludedIndex: guess };
-        return { request: { ...request, lastIncludedIndex: sure }, shown };
+        const counted = { request: { ...request }, shown: { ...request } };
+        return this.#fill(counted, "lastIncludedIndex", value, this.#snapshot);
       }
       default:
         return unreachable(request);
@@ -220,9 +248,8 @@ export class IndexCounting {
     if (held !== undefined && held.term === term) {
       this.#lastLog.observe(value, held.index, this.#shift);
     }
-    const { sure, guess } = this.#indexOf(value, this.#lastLog);
-    const shown = { ...request, lastLogIndex: guess };
-    return { request: { ...request, lastLogIndex: sure }, shown };
+    const counted = { request: { ...request }, shown: { ...request } };
+    return this.#fill(counted, "lastLogIndex", value, this.#lastLog);
   }
 
   #append({ from, method }: Route, request: Append): CountedRequest {
@@ -238,12 +265,18 @@ export class IndexCounting {
     const counted = { ...request, prevLogTerm: isFirst ? 0 : request.prevLogTerm };
     // A request that says nothing about the log may have left leaderCommit at Go's zero, too.
     const isUnset = index === undefined && request.leaderCommit === 0;
-    const commit = isUnset ? undefined : this.#commitOf(from, request.leaderCommit);
+    const commit = isUnset ? undefined : request.leaderCommit;
+    // Otherwise the first commit index that we get would pass for the value of an empty log.
+    if (isUnset) this.#commit.empty = Math.min(this.#commit.empty ?? 0, 0);
+    if (commit !== undefined) this.#learnCommit(from, commit);
+    const leaderCommit = commit === undefined ? undefined : 0;
     const sure = this.#isSure && this.#doubt === undefined ? index : undefined;
-    return {
-      request: { ...counted, prevLogIndex: sure, leaderCommit: commit?.sure },
-      shown: { ...counted, prevLogIndex: index, leaderCommit: commit?.guess },
+    const both = {
+      request: { ...counted, prevLogIndex: sure, leaderCommit },
+      shown: { ...counted, prevLogIndex: index, leaderCommit },
     };
+    if (commit === undefined || commit === this.#commit.empty) return both;
+    return this.#fill(both, "leaderCommit", commit, this.#commit);
   }
 
   #learn(value: number, { prevLogTerm = 0, entries }: Append): void {
@@ -280,19 +313,32 @@ export class IndexCounting {
     }
   }
 
-  #commitOf(leader: NodeNumber, value: number | undefined): CountedIndex | undefined {
-    if (value === undefined) return undefined;
+  #learnCommit(leader: NodeNumber, value: number): void {
     this.#commit.empty = Math.min(this.#commit.empty ?? value, value);
     const { applied, highest } = this.#test;
     if (applied.get(leader) === highest) this.#commit.observe(value, highest, this.#shift);
-    return value === this.#commit.empty
-      ? { sure: 0, guess: 0 }
-      : this.#indexOf(value, this.#commit);
+    if (value !== this.#commit.empty) this.#commit.limit(value, highest, this.#shift);
+  }
+
+  /** Writes the index for this value into the request: now, and again once the shift of the field is established. */
+  #fill(
+    counted: CountedRequest,
+    name: "lastLogIndex" | "leaderCommit" | "lastIncludedIndex",
+    value: number,
+    field: FieldShift,
+  ): CountedRequest {
+    const write = (): void => {
+      const { sure, guess } = this.#indexOf(value, field);
+      Object.assign(counted.request, { [name]: sure });
+      Object.assign(counted.shown, { [name]: guess });
+    };
+    write();
+    if (field.beside(this.#shift) === undefined) field.postpone(write);
+    return counted;
   }
 
   #indexOf(value: number, field: FieldShift): CountedIndex {
     const shift = field.beside(this.#shift);
-    field.wasLeftOut ||= shift === undefined;
     const guess = Math.max(value + (shift ?? Math.min(this.#shift, field.own)), 0);
     return { sure: shift !== undefined && this.isEstablished ? guess : undefined, guess };
   }
@@ -325,10 +371,12 @@ function newTest() {
 class FieldShift {
   /** The value of the field while the log is empty. */
   empty: number | undefined;
-  /** True if the last request had a value in the field before its shift was established. */
+  /** True if the rules get a request without its value in the field, because the shift was not established. */
   wasLeftOut = false;
   readonly #needed: number;
   #seen = { shift: 0, times: 0 };
+  /** Each of these completes a request. Undefined once we have waited in vain. */
+  #postponed: (() => void)[] | undefined = [];
 
   /** A shift is established when so many requests in a row have shown it. */
   constructor(needed: number) {
@@ -339,11 +387,39 @@ class FieldShift {
     return 0 - (this.empty ?? 0);
   }
 
+  get isOpen(): boolean {
+    return this.#postponed !== undefined && this.#postponed.length > 0;
+  }
+
+  postpone(write: () => void): void {
+    if (this.#postponed === undefined) this.wasLeftOut = true;
+    else this.#postponed.push(write);
+  }
+
+  /** Completes the requests that wait, if the shift is established by now. */
+  catchUp(usual: number): void {
+    if (this.beside(usual) === undefined) return;
+    for (const write of this.#postponed?.splice(0) ?? []) write();
+  }
+
+  stopWaiting(): void {
+    if (this.isOpen) [this.#postponed, this.wasLeftOut] = [undefined, true];
+  }
+
   /** The shift of this field if prevLogIndex has the shift `usual`; undefined if it is not established. */
   beside(usual: number): number | undefined {
     // -1 and 0 may stand for "no entry" alone. A higher value for an empty log can only be a length.
     if (usual === this.own || this.own < 0) return this.own;
+    // A prevLogIndex that is the next index says nothing about a field that begins at 0.
+    if (usual < 0 && this.own === 0) return 0;
     return this.#seen.times >= this.#needed ? this.#seen.shift : undefined;
+  }
+
+  /** Notes that this value can name no index after `highest`. That may leave only one of the two shifts. */
+  limit(value: number, highest: LogIndex, usual: number): void {
+    const [shift, other] = [usual, this.own].filter((each) => value + each <= highest);
+    if (this.beside(usual) !== undefined || shift === undefined || other !== undefined) return;
+    this.#seen = { shift, times: this.#needed };
   }
 
   /** Notes that the field had this value when it should have named this index. */

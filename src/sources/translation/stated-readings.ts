@@ -22,10 +22,12 @@ export class StatedReadings {
   readonly #choices = new Map<string, Inquiry["choice"]>();
   #news: ReadingFact[] = [];
 
-  /** The readings that we have not found, as sentences for the user. */
+  /** The readings that we have not found, as sentences for the user. Of each name, the first is the cause. */
   get missing(): readonly string[] {
     const missing = [...this.#stated.values()].filter(({ strength }) => strength === "missing");
-    return missing.map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`));
+    return missing
+      .filter((reading) => reading === missing.find(({ name }) => name === reading.name))
+      .map(({ text, advice }) => (advice === undefined ? text : `${text} ${advice}`));
   }
 
   state(name: ReadingName, subject: string, inquiry: Inquiry): void {

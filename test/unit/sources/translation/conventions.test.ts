@@ -92,8 +92,55 @@ test("in a log that counts from 0, the applied entries show whether leaderCommit
     apply(1, 101);
     apply(2, 102);
     const commits = Array.from({ length: 8 }, () => append(1, 1, [], value).leaderCommit);
-    assert.deepEqual([commits[0], commits[7]], [undefined, 2]);
+    // As an index, 2 would name an entry that nobody has sent.
+    assert.deepEqual([commits[0], commits[7]], [value === 2 ? 2 : undefined, 2]);
   }
+});
+
+test("a request waits until the recording shows how its leaderCommit counts", () => {
+  for (const isInTime of [true, false]) {
+    const { vote, append, conventions } = solution();
+    vote(-1, 0);
+    append(-1, 0, [101, 102]);
+    const early = append(1, 1, [], 1);
+    assert.equal(conventions.isUnsure, true);
+    if (!isInTime) conventions.stopWaiting();
+    append(1, 1, [], 2);
+    const isLeftOut = conventions.takeNews().some(({ kind }) => kind === "leftOut");
+    assert.deepEqual([early.leaderCommit, isLeftOut], isInTime ? [1, false] : [undefined, true]);
+  }
+});
+
+test("a commit index in the first request with entries is not the value for an empty log", () => {
+  const { vote, append } = solution();
+  vote(1, 0);
+  append(0, 0, []);
+  assert.equal(append(0, 0, [101], 1).leaderCommit, 1);
+});
+
+test("the number beside the sender is leaderCommit if it follows what the leader applies", () => {
+  for (const [X, strength] of [
+    [1, "confirmed"],
+    [2, "guessed"],
+    [3, "missing"],
+  ] as const) {
+    const { send, apply, conventions } = solution();
+    const Entries = [101, 102].map((Command) => ({ Term: 1, Command }));
+    const values = { Term: 1, X: 0, Y: 0, PrevLogIndex: 0, PrevLogTerm: 0, Entries };
+    send("AppendEntries", values);
+    apply(1, 101);
+    send("AppendEntries", { ...values, X });
+    assert.deepEqual(stated(conventions, "leaderCommit"), [strength, false]);
+  }
+});
+
+test("fields with unknown names are reported once, with the line for the student's file", () => {
+  const { send, conventions } = solution();
+  const Entries = [{ Term: 1, Command: 101 }];
+  send("AppendEntries", { Term: 1, LeaderId: 0, A: 0, B: 0, Entries, LeaderCommit: 0 });
+  const [sentence = "", ...others] = conventions.missing;
+  assert.deepEqual(others, []);
+  assert.match(sentence, /"AppendEntries":\{"request":\{"prevLogIndex":"YourField","prevLogTerm"/);
 });
 
 test("in a log that counts from 0, the tester shows how lastIncludedIndex counts", () => {

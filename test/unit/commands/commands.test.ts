@@ -23,6 +23,7 @@ const ofTheHost = {
   "a student's program": [
     "goToCode",
     "runSeedAgain",
+    "debugMoment",
     "startOwnNodes",
     "runFaultSeries",
     "openNodesFile",

@@ -61,6 +61,7 @@ export const panelCommands = [
   "crashMidWrite",
   "goToCode",
   "runSeedAgain",
+  "debugMoment",
   "startOwnNodes",
   "runFaultSeries",
   "openNodesFile",
@@ -77,6 +78,10 @@ export interface Target {
   /** One side of a partition. */
   readonly nodes?: readonly NodeId[];
   readonly message?: number;
+  /** A moment, or the event, print or change that leads to it: the `seq` of its line. */
+  readonly seq?: number;
+  /** The diagnosis of the test with this name. */
+  readonly diagnosis?: string;
   /** With `to`: the link between two nodes. */
   readonly from?: NodeId;
   readonly to?: NodeId;

@@ -28,6 +28,8 @@ const request = v.variant("kind", [
     node: v.exactOptional(name),
     nodes: v.exactOptional(v.pipe(v.array(name), v.maxLength(100), v.readonly())),
     message: v.exactOptional(count),
+    seq: v.exactOptional(count),
+    diagnosis: v.exactOptional(name),
     from: v.exactOptional(name),
     to: v.exactOptional(name),
     method: v.exactOptional(name),

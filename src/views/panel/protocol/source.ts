@@ -112,6 +112,11 @@ export function virtualSeedOf(about: About | null): string | undefined {
   return about?.kind === "recording" ? about.seed : undefined;
 }
 
+/** Whether the panel offers `debugMoment`, for a `diagnosis`, a `message` or a `seq`. */
+export function canBeDebugged(source: Source): boolean {
+  return virtualSeedOf(source.about) !== undefined && !isGoingOn(source);
+}
+
 /** Whether the run still goes on. */
 export function isGoingOn({ state }: Source): boolean {
   return state !== "ended";

@@ -24,3 +24,21 @@ export type {
 export { seedIn, seedText, type Seed, type WholeSeed } from "./request/seed.ts";
 export { searchJob, type TriedSeed } from "./search/search-job.ts";
 export { virtualSource, type VirtualTask } from "./virtual-source.ts";
+export {
+  placeOfDiagnosis,
+  placeOfMessage,
+  placeOfMoment,
+  type DebugPlace,
+} from "./debugging/debug-place.ts";
+export {
+  debugStopEvent,
+  lastWriteRequest,
+  type DapMessage,
+  type DebugAdapter,
+  type DebugLaunch,
+  type DebugStop,
+  type LastWriteArguments,
+  type SeedDifference,
+} from "./debugging/debug-protocol.ts";
+export { findDelve, type FoundDelve } from "./debugging/find-delve.ts";
+export { digestOfLab } from "./debugging/lab-digest.ts";

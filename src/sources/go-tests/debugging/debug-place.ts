@@ -1,0 +1,120 @@
+import type { Diagnosis, SourcePlace } from "../../../rules/index.ts";
+import type { History } from "../../../run/history/index.ts";
+import type { EventOf, MessageId, NodeEvent, TraceEvent } from "../../../trace/index.ts";
+import { nodeNumberOf } from "../diagnosis/last-events.ts";
+
+/** Where the debugger stops first. Nodes are counted from 0, and statements as in `CodePosition`. */
+export type DebugPlace =
+  | { readonly kind: "start" }
+  /** The step that begins with this statement. */
+  | { readonly kind: "step"; readonly node: number; readonly step: number }
+  /** The step that follows this one in its goroutine. */
+  | { readonly kind: "nextStep"; readonly node: number; readonly step: number }
+  /** The first call of the node after this statement. `method` is null if any call will do. */
+  | {
+      readonly kind: "call";
+      readonly node: number;
+      readonly after: number;
+      readonly method: string | null;
+    }
+  /** The last work of a kind up to a statement, or else the last step. Null stands for any node, or no limit. */
+  | {
+      readonly kind: "last";
+      readonly node: number | null;
+      readonly until: number | null;
+      readonly work: NodeWork;
+    };
+
+export type NodeWork =
+  | { readonly kind: "step" }
+  | { readonly kind: "apply" }
+  | { readonly kind: "handler"; readonly method: string }
+  /** The debugger stops at the line itself, and not at the start of its step. */
+  | ({ readonly kind: "line" } & Pick<SourcePlace, "file" | "line">);
+
+type Past = Pick<History, "events" | "journey">;
+
+/**
+ * The start of the step that has led to a moment of a run in virtual time. A moment is a number of events, so
+ * that of an event is its `seq` plus 1. Undefined if the tester or the network has done it.
+ */
+export function placeOfMoment(past: Past, moment: number): DebugPlace | undefined {
+  const event = eventBefore(past, moment);
+  if (event?.kind === "dropped") return placeOfMessage(past, event.id);
+  if (event === undefined || event.node === null) return undefined;
+  const [node, after] = [nodeNumberOf(event.node), event.statement];
+  if (event.kind === "appeared") return { kind: "call", node, after: after ?? 0, method: "Make" };
+  if (event.kind === "crashed" || after === undefined) return undefined;
+  if (event.kind === "requested") return { kind: "call", node, after, method: "Start" };
+  if (event.kind === "received") return placeOfArrival(past, event.id, node, after);
+  if (event.step !== undefined) return { kind: "step", node, step: event.step };
+  return { kind: "last", node, until: after, work: workOf(event) };
+}
+
+/** The start of the step that has sent a message. */
+export function placeOfMessage(past: Past, id: MessageId): DebugPlace | undefined {
+  const sent = sendingOf(past, id);
+  return sent && placeOfMoment(past, sent.seq + 1);
+}
+
+/** The start of the step that has broken the rule. A panic or a hang stops at its line. */
+export function placeOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
+  const event = eventBefore(past, seq);
+  const [node, place] = [cause?.node ?? null, cause?.places[0]];
+  const isOfStack = place?.precision === "exact" && place.did === undefined;
+  const isOwn =
+    event?.node != null && (node ?? nodeNumberOf(event.node)) === nodeNumberOf(event.node);
+  const own = isOwn && !isOfStack ? placeOfMoment(past, seq) : undefined;
+  if (own !== undefined) return own;
+  // A panic comes after the last event. After a stall, the tester's shutdown is of no interest.
+  const until = isOfStack ? null : lastMessageBefore(past, seq);
+  const work: NodeWork = place
+    ? { kind: "line", file: place.file, line: place.line }
+    : { kind: "step" };
+  return { kind: "last", node, until, work };
+}
+
+/** In a recording, the id of a reply is that of its request plus 1. */
+function placeOfArrival(past: Past, id: MessageId, node: number, after: number): DebugPlace {
+  const sent = sendingOf(past, id);
+  if (sent !== undefined && isReply(sent)) {
+    const step = sendingOf(past, id - 1)?.step;
+    if (step !== undefined) return { kind: "nextStep", node, step };
+    return { kind: "last", node, until: after, work: { kind: "step" } };
+  }
+  // Two requests may arrive before the first handler begins. Only the reply tells them apart.
+  const step = sendingOf(past, id + 1)?.step;
+  if (step !== undefined) return { kind: "step", node, step };
+  return { kind: "call", node, after, method: sent?.original?.method ?? null };
+}
+
+/** Since 2026 another goroutine sends the reply of a handler. The tester notes what is applied. */
+function workOf(event: NodeEvent): NodeWork {
+  if (event.kind === "sent" && isReply(event) && event.original !== undefined) {
+    return { kind: "handler", method: event.original.method };
+  }
+  return { kind: event.kind === "applied" || event.kind === "restored" ? "apply" : "step" };
+}
+
+function isReply({ message }: EventOf<"sent">): boolean {
+  return message.kind.endsWith("Reply");
+}
+
+function eventBefore(past: Past, moment: number): TraceEvent | undefined {
+  return past.events(moment - 1, moment)[0];
+}
+
+function sendingOf(past: Past, id: MessageId): EventOf<"sent"> | undefined {
+  const moment = past.journey(id)?.sentSeq;
+  const event = moment === undefined ? undefined : eventBefore(past, moment);
+  return event?.kind === "sent" ? event : undefined;
+}
+
+/** The last message is among this many events before the end of a test, unless the nodes were silent. */
+const mostSkipped = 1000;
+
+function lastMessageBefore(past: Past, moment: number): number | null {
+  const events = past.events(moment - mostSkipped, moment);
+  const last = events.findLast((each) => each.kind === "sent" || each.kind === "received");
+  return last?.statement ?? null;
+}

@@ -120,8 +120,7 @@ export class NodeOutput {
       case "appeared":
         return ["starts"];
       case "printed":
-        // A process prints a line without a place. The prints of a recorded test have their own list.
-        return event.file === "" ? [visible(event.text)] : [];
+        return [visible(event.text)];
       case "variablesChanged":
       case "termChanged":
         return [];

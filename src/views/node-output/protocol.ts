@@ -46,6 +46,8 @@ export interface NodeOutputHeading {
   readonly hasLater: boolean;
   /** Whether the node output is in files. That of a simulation is not. */
   readonly hasFiles: boolean;
+  /** Only for a student's program, whose lines are its prints. */
+  readonly prints?: "recorded" | "unrecorded";
 }
 
 /** The state of a node at the moment that is shown. */

@@ -93,7 +93,8 @@ export class NodeOutputView implements Disposable {
     const { run } = this.#panel;
     if (run !== this.#run) {
       this.#run = run;
-      const hasOwnLines = run?.description.about?.kind === "ownNodes";
+      const about = run?.description.about;
+      const hasOwnLines = about?.kind === "ownNodes" || about?.kind === "recording";
       this.#session =
         run &&
         new NodeOutputSession({
@@ -101,6 +102,7 @@ export class NodeOutputView implements Disposable {
           members: run.members,
           hasFiles: run === this.#lab.run && !hasOwnLines,
           hasOwnLines,
+          lacksPrints: about?.kind === "recording" && about.seed === undefined,
           strings: pageStrings(),
         });
     }

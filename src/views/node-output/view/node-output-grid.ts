@@ -37,6 +37,7 @@ export class NodeOutputGrid {
   readonly #scroller = document.createElement("div");
   readonly #grid = document.createElement("div");
   readonly #newest = document.createElement("div");
+  readonly #none = document.createElement("p");
   readonly #title = document.createElement("h1");
   #chosen: Arrangement | null;
   #model: OpenModel | null = null;
@@ -56,7 +57,8 @@ export class NodeOutputGrid {
     this.#scroller.className = "scroller";
     this.#newest.className = "newest";
     this.#grid.setAttribute("role", "grid");
-    this.#scroller.append(this.#grid);
+    this.#none.className = "no-prints";
+    this.#scroller.append(this.#grid, this.#none);
     this.#title.className = "visually-hidden";
     this.element.append(this.#title, this.#scroller, this.#newest);
     this.#scroller.addEventListener("scroll", () => this.#scrolled());
@@ -88,6 +90,13 @@ export class NodeOutputGrid {
     this.#grid.style.setProperty("--time-length", String(longest));
     this.#title.textContent = say("Node output");
     this.#grid.setAttribute("aria-label", this.#title.textContent);
+    this.#none.hidden = surroundings.prints === undefined || model.lines.length > 0;
+    this.#none.textContent =
+      surroundings.prints === "unrecorded"
+        ? say(
+            "In real time, your prints are in the test output. In virtual time, they appear here.",
+          )
+        : say("Your nodes have printed nothing.");
     const head = headRow(surroundings, arrangement, say, {
       arrange: (wanted) => this.#arrange(wanted),
       open: (node) => this.#options.send({ kind: "open", node }),

@@ -11,17 +11,9 @@ const pieceSize = 128;
 /** How many lines are kept, or up to a tenth more. Older lines are only in the files. */
 const defaultKeep = 20_000;
 
-/** The events that a terminal of the node would show. */
-const ofProcess: ReadonlySet<TraceEvent["kind"]> = new Set([
-  "printed",
-  "appeared",
-  "crashed",
-  "failed",
-]);
-
 export interface NodeOutputLinesOptions {
   readonly keep?: number;
-  /** True if the nodes are processes. Our lines between theirs would look like their own. */
+  /** True if the nodes run a student's program. Our lines between its prints would look like its own. */
   readonly hasOwnLines?: boolean;
 }
 
@@ -133,7 +125,7 @@ export class NodeOutputLines {
     }
     if (event.node !== null) {
       const told = this.#writers.get(event.node)?.tell(event) ?? [];
-      const isShown = !this.#hasOwnLines || ofProcess.has(event.kind);
+      const isShown = !this.#hasOwnLines || event.kind === "printed";
       return isShown ? this.#keepAll(told) : undefined;
     }
     if (event.kind !== "nodeAdded") return;

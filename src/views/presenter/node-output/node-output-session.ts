@@ -15,6 +15,8 @@ export interface NodeOutputSessionOptions extends Pick<NodeOutputLinesOptions, "
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
   readonly hasFiles: boolean;
+  /** True if the program may have printed, but the run does not have its prints. */
+  readonly lacksPrints?: boolean;
   /** Translations of the page's own texts. */
   readonly strings?: Strings;
 }
@@ -116,7 +118,7 @@ export class NodeOutputSession {
   }
 
   #surroundingsAt(seq: number): NodeOutputHeading {
-    const { history, hasFiles } = this.#options;
+    const { history, hasFiles, hasOwnLines = false, lacksPrints = false } = this.#options;
     const moment = history.moment(seq);
     const { heartbeatMillis } = moment.timing ?? paperTiming;
     const { from, to } = this.#told ?? { from: 0, to: 0 };
@@ -127,6 +129,7 @@ export class NodeOutputSession {
       hasEarlier: from > this.#lines.start,
       hasLater: to < this.#lines.end,
       hasFiles,
+      ...(hasOwnLines && { prints: lacksPrints ? "unrecorded" : "recorded" }),
     };
   }
 

@@ -169,7 +169,7 @@ longTest(
     const own = lines.between(0, lines.end).filter((line) => line.node === node);
     assert.deepEqual(
       own.map(({ text }) => text.replace(/\d+/, "N")),
-      ["starts", "pid N", "crashed", "starts", "pid N"],
+      ["pid N", "pid N"],
     );
 
     await lab.close();

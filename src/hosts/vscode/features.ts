@@ -81,7 +81,7 @@ export class Features {
       this.checklist,
       this.practice,
       failedLines,
-      announce(lab),
+      announce(lab, panel),
     );
   }
 

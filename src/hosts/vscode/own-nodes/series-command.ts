@@ -34,10 +34,12 @@ export async function runFaultSeries(
   // Only the end of the run judges all that the clients were told, and finds the first cause.
   if (lab.latestStarted === running) await lab.stopStarted();
   const { findings } = running.history;
-  const { missing = [] } = running.run.description;
+  const { missing = [], diagnoses = [] } = running.run.description;
   const isQuiet = findings.length === 0 && result.ending === "done" && result.remarks.length === 0;
   const text = seriesVerdict({ ...result, findings, missing }, running.words);
   const save = { label: l10n.t("Save Run…"), command: "raftLab.saveRun" } as const;
-  notify(isQuiet ? "information" : "warning", text, [save]);
+  const isInSight = diagnoses.length > 0 && panel.isVisible && panel.run === running.run;
+  if (!isInSight) notify(isQuiet ? "information" : "warning", text, [save]);
+  else if (result.remarks.length > 0) notify("warning", result.remarks.join(" "), []);
   return { ending: result.ending, findings: findings.map(({ code }) => code) };
 }

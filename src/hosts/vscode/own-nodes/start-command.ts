@@ -57,7 +57,7 @@ export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
 
 /** Starts the very setup that the user has seen. The file is not read again. */
 async function start(setup: Setup, file: Uri, parts: Parts): Answer {
-  const { lab, extension, channel } = parts;
+  const { lab, panel, extension, channel } = parts;
   await rememberSetupFile(file, extension);
   // Another cluster may have been started while the user was asked.
   if (lab.started.kind !== "idle") return refuseBusy(parts);
@@ -67,7 +67,7 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
     command: "raftLab.openNodesFile",
   };
   const listener = {
-    onWarning: warningTeller(channel),
+    onWarning: warningTeller(channel, () => panel.isVisible && panel.otherRun === undefined),
     onBreak: (text: string, lastLines: readonly string[]) => {
       channel.error([text, ...lastLines].join("\n"));
       // Most programs end with the line that names their error.
@@ -111,16 +111,19 @@ async function showFile(file: Uri, line = 1): Promise<void> {
 
 /**
  * Makes the listener for the warnings of one run. The output gets each with its last lines. Only the first of
- * each kind is a notification, because the other nodes mostly have the same trouble.
+ * each kind is a notification, because the other nodes mostly have the same trouble. The very first one
+ * heads the panel, so it needs none while the user sees that.
  */
 function warningTeller(
   channel: Pick<LogOutputChannel, "warn">,
+  isPanelInSight: () => boolean,
 ): (warning: OwnNodesWarning) => void {
   const told = new Set<OwnNodesWarning["kind"]>();
   return ({ kind, text, lastLines }) => {
     channel.warn([text, ...lastLines].join("\n    "));
     if (told.has(kind)) return;
     told.add(kind);
+    if (told.size === 1 && isPanelInSight()) return;
     const offer = { label: l10n.t("Show Node Output"), command: "raftLab.followAccounts" } as const;
     notify("warning", text, kind === "forgetful" ? [] : [offer]);
   };

@@ -19,13 +19,20 @@ export interface RecordingResultText {
   readonly isRepeated: boolean;
   /** Whether the panel still shows the recording: only the run on the panel can be explained. */
   readonly isShown: boolean;
+  /** Whether the user also sees the panel. A notification would then cover the diagnosis that it repeats. */
+  readonly isInSight?: boolean;
 }
 
 /** Tells the user the result of a recording. */
 export function tellResult(told: RecordingResultText): void {
-  const { name, recorded, isRepeated, isShown } = told;
+  const { name, recorded, isRepeated, isShown, isInSight = false } = told;
   const { exitCode, findings, diagnoses, run, tests } = recorded;
   const explain = offersToExplain(isShown);
+  if (diagnoses.length > 0 && isInSight) {
+    // The panel does not say how many runs it took.
+    if (isRepeated) notify("warning", l10n.t("{0} failed in run {1}.", name, run), []);
+    return undefined;
+  }
   if (diagnoses.length > 0 || findings.some(({ isHint }) => !isHint)) {
     const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
     return notify("warning", recordingFailureText(told), [problems, ...explain]);

@@ -145,19 +145,20 @@ export class TestRuns {
     const again = seedToRepeat(order, progress);
     const run = { name, same: { ...argumentsFor(tests), isRace, group }, again };
     const isShown = this.#parts.panel.otherRun === this.#kept[0];
+    const isInSight = isShown && this.#parts.panel.isVisible;
     if (recorded === undefined) {
       if (search === undefined) return;
       tellStoppedSearch(run, progress);
       if (again !== undefined) await this.#failing.remember(again);
     } else if (isVirtual(recorded)) {
-      tellVirtualResult(run, recorded, isShown);
+      tellVirtualResult(run, recorded, isShown, isInSight);
       if (again === undefined) return;
       await (hasSeedPassed(recorded) ? this.#failing.forget(again) : this.#failing.remember(again));
     } else {
       // Without virtual time, a search repeats the tests in real time. After an endless loop, one test runs once.
       const hasLooped = recorded.virtual?.notices.some(({ about }) => about === "neverWaits");
       const isRepeated = repeat !== null || (search !== undefined && hasLooped !== true);
-      tellResult({ name, recorded, isRepeated, isShown });
+      tellResult({ name, recorded, isRepeated, isShown, isInSight });
     }
   }
 }

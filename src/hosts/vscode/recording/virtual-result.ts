@@ -41,12 +41,13 @@ export function hasSeedPassed({ exitCode, findings }: VirtualTestsResult): boole
 
 /**
  * Tells the user the result of a search or of a seed, and offers the next step. A notification covers a part
- * of the panel, so it does not repeat all that the panel says.
+ * of the panel, so it does not repeat a diagnosis that is in sight.
  */
 export function tellVirtualResult(
   { name, same, again }: VirtualRun,
   recorded: VirtualTestsResult,
   isShown: boolean,
+  isInSight = false,
 ): void {
   const { seed, search, notices } = recorded.virtual;
   const textsAbout = (...kinds: readonly VirtualNotice["about"][]) =>
@@ -64,10 +65,14 @@ export function tellVirtualResult(
   }
   const [sameRun] = textsAbout("sameRun");
   if (search === null && sameRun !== undefined) return sayDone(sameRun);
-  const isOnPanel = isShown && recorded.diagnoses.length > 0;
+  if (isInSight && recorded.diagnoses.length > 0) {
+    // The panel folds these notes, and the user expects the same run.
+    const differences = textsAbout("otherGo", "otherRun");
+    return differences.length === 0 ? undefined : notify("warning", differences.join(" "), []);
+  }
   const sentences = [
     failingText(seed, search),
-    ...(isOnPanel ? [] : [recordingFailureText({ name: seed.test, recorded, isRepeated: false })]),
+    recordingFailureText({ name: seed.test, recorded, isRepeated: false }),
     ...(sameRun === undefined
       ? textsAbout("otherGo", "otherRun")
       : [l10n.t("You can add prints and run this seed again: the run stays the same.")]),

@@ -1,11 +1,11 @@
 import { l10n, type Disposable } from "vscode";
-import type { Lab } from "../../../commands/index.ts";
+import type { Lab, Panel } from "../../../commands/index.ts";
 import { eventText, inNames, eventLevelOf } from "../../../views/wording/sentences/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import { Announcer } from "./announcer.ts";
 
 /** Notifies the user of problems that the nodes report, and of what the checks find. */
-export function announce(lab: Lab): Disposable {
+export function announce(lab: Lab, panel: Pick<Panel, "isVisible" | "run">): Disposable {
   const announcer = new Announcer((severity, text, more) => {
     const whole = more === 0 ? text : l10n.t("{0} (And {1} more.)", text, more);
     notify(severity, whole, [offerOutput()]);
@@ -20,6 +20,8 @@ export function announce(lab: Lab): Disposable {
     }
   });
   lab.onDidFind(({ running, what }) => {
+    // A bug of a student gives many findings, and their notifications would cover the panel that lists them.
+    if (running.history.isObserved && panel.isVisible && panel.run === running.run) return;
     const told = inNames(what.text, running.words);
     if (what.certainty === "proved") {
       announcer.tell("error", l10n.t("A rule of Raft is broken: {0}", told));

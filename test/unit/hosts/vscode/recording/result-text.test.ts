@@ -20,7 +20,12 @@ const finding = {
 };
 
 /** The notifications about a result, with their buttons. */
-function said(result: Partial<TestRecorded>, isRepeated = false, isShown = true) {
+function said(
+  result: Partial<TestRecorded>,
+  isRepeated = false,
+  isShown = true,
+  isInSight = false,
+) {
   const calls = vscodeCalls(vscode);
   const recorded = {
     tests: [passed],
@@ -36,6 +41,7 @@ function said(result: Partial<TestRecorded>, isRepeated = false, isShown = true)
     recorded: { ...recorded, diagnoses: [], ...result },
     isRepeated,
     isShown,
+    isInSight,
   });
   return calls.shown.map(({ text, choices }) => [text, ...choices].join(" | "));
 }
@@ -54,6 +60,12 @@ test("a failed test is told with its diagnosis, whatever else was found", () => 
   assert.deepEqual(said({ exitCode: 1, run: 7, diagnoses: [undiagnosed, diagnosis] }, true), [
     "In run 7: 2 tests failed. TestBackup3B failed, and the cause is not known. | Show Problems | Explain",
   ]);
+});
+
+test("no notification repeats a diagnosis that is in sight", () => {
+  const failed = { exitCode: 1, run: 7, diagnoses: [diagnosis] };
+  assert.deepEqual(said(failed, false, true, true), []);
+  assert.deepEqual(said(failed, true, true, true), ["TestRejoin3B failed in run 7."]);
 });
 
 test("a diagnosis does not say that a test has failed if only a rule is broken", () => {

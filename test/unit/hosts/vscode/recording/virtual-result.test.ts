@@ -32,10 +32,19 @@ test("a failure is told with its seed, and its button runs that seed", async () 
   const found = failedWith({ search: countOf(12), notices });
   assert.deepEqual(await told(() => tellVirtualResult(run, found, true)), {
     said: [
-      "TestReElection3A fails with seed 4711h, found in 12 tries. You can add prints and run this seed again: the run stays the same. | Run This Seed Again | Explain",
+      "TestReElection3A fails with seed 4711h, found in 12 tries. TestReElection3A failed, and the cause is not known. You can add prints and run this seed again: the run stays the same. | Run This Seed Again | Explain",
     ],
     called: ["raftLab.runSeedAgain", { ...same, test: seed.test, seed: "4711h-k3f9-ReElection3A" }],
   });
+});
+
+test("no notification repeats a diagnosis that is in sight, but one says if the run differs", async () => {
+  const inSight = async (kind: "sameRun" | "otherRun") => {
+    const found = failedWith({ search: countOf(12), notices: noticesOf("harsh", kind) });
+    return (await told(() => tellVirtualResult(run, found, true, true))).said;
+  };
+  assert.deepEqual(await inSight("sameRun"), []);
+  assert.deepEqual(await inSight("otherRun"), ["<otherRun>"]);
 });
 
 test("a broken rule is a failure, although the tester passes", async () => {

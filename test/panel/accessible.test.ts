@@ -37,6 +37,13 @@ const looks: readonly Look[] = [
   { sample: "recorded", selection: { kind: "entry", index: 2 }, sizes: ends },
   { sample: "recording", sizes: ends },
   { sample: "virtual-past", sizes: wide },
+  {
+    sample: "diagnosed",
+    sizes: [
+      [460, 670],
+      [640, 700],
+    ],
+  },
   { sample: "tour", sizes: wide },
   { sample: "branch", sizes: ends },
   { sample: "n25", sizes: wide },

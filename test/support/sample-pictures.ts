@@ -2,6 +2,7 @@
  * Sample pictures for the page of the panel outside VS Code. Simulated clusters make them, at moments that
  * are worth a look.
  */
+import assert from "node:assert/strict";
 import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
 import { History } from "../../src/run/history/index.ts";
@@ -17,6 +18,7 @@ import type { NodeId } from "../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
 import type { OpenRun } from "../../src/views/presenter/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
+import { diagnosis, undiagnosed } from "./diagnoses.ts";
 import { findingOf } from "./findings.ts";
 import { observedRun } from "./observed-run.ts";
 import { virtualRun, virtualSource } from "./virtual-run.ts";
@@ -367,6 +369,31 @@ function virtual(): SampleRun {
   return run;
 }
 
+/** That test has failed, and so has another. The fact looks like HTML, but must stay text. */
+function diagnosed(): SampleRun {
+  const run = virtual();
+  const seq = (run.history.prints.all[60]?.seq ?? 0) + 1;
+  const fact = "node 0 commits entry 6, although only <b>1 node</b> of 3 is known to hold it";
+  const at = { file: "raft.go", function: "advance" };
+  const condition = { ...at, line: 304, code: "if copies >= 1 {", role: "condition" } as const;
+  const place = { ...at, line: 305, code: "rf.commitIndex = n", precision: "exact" } as const;
+  const known = diagnosis.cause ?? assert.fail();
+  const text = `${fact}. Perhaps it counts itself twice`;
+  const cause = { ...known, fact, text, node: 0, places: [{ ...place, related: [condition] }] };
+  const earlier = { ...known, seq: seq - 40 };
+  const evidence = [{ text: "node 1 holds its lock, which it took", place }];
+  const own = { ...diagnosis, test: "TestBackup3B", seq, cause, earlier, evidence };
+  run.source = {
+    ...virtualSource,
+    verdict: { outcome: "failed" },
+    diagnoses: [own, { ...undiagnosed, test: "TestRejoin3B", seq: 0 }],
+    remarks: ["This is the same run as the one that failed."],
+    missing: ["3 calls of Sync were not checked."],
+  };
+  run.session.seek(seq);
+  return run;
+}
+
 /** The log of another program. It does not mention any entries. */
 function played(): SampleRun {
   const run = new SampleRun([]);
@@ -405,6 +432,7 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
   recorded: () => recorded("failed"),
   recording: () => recorded(null),
   virtual,
+  diagnosed,
   tour,
   branch,
   played,

@@ -34,8 +34,9 @@ suite(`a rare failure in VS Code ${version}`, () => {
     const panel = await workbench.panel();
     const cause = await panel.locator(".diagnosis-cause").innerText();
     assert.match(cause, /node 1 removes entry 2 .* AppendEntries from node 0/);
-    const seed = await panel.locator(".seed").innerText();
     await workbench.picture("seed-found");
+    await panel.locator('[data-fold="run"]').click();
+    const seed = await panel.locator(".seed").innerText();
 
     // The file is not saved: the command must do that.
     await panel.locator(".diagnosis-place button").first().click();
@@ -46,15 +47,17 @@ suite(`a rare failure in VS Code ${version}`, () => {
     await page.keyboard.insertText(print);
     await workbench.press("Control+Home");
     await panel.getByRole("button", { name: "Run This Seed Again" }).click();
-    await panel
-      .getByText("This is the same run as the one that failed.")
-      .waitFor({ timeout: 120_000 });
-
+    const printed = panel.locator(".print-row:has(.is-now)", { hasText: "the log ends at" });
+    await printed.waitFor({ timeout: 120_000 });
+    await panel.locator(".diagnosis").waitFor();
     // The node at fault is selected.
-    const printed = panel.locator(".last-prints li", { hasText: "the log ends at" });
+    await panel.locator("#tab-node", { hasText: "node 1" }).waitFor();
     assert.match(await printed.first().innerText(), /the log ends at 2, the request at 1/);
     assert.equal(await panel.locator(".diagnosis-cause").innerText(), cause);
+    await panel.locator('[data-fold="run"]').click();
+    await panel.getByText("This is the same run as the one that failed.").waitFor();
     assert.equal(await panel.locator(".seed").innerText(), seed);
+    await panel.locator('[data-fold="run"]').click();
     await printed
       .first()
       .getByRole("button", { name: `raft.go:${bugLine}` })

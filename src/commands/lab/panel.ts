@@ -1,3 +1,4 @@
+import { momentWorthSeeing } from "../../run/history/index.ts";
 import type { Prediction, Run } from "../../run/index.ts";
 import type {
   ClosedBecause,
@@ -39,6 +40,7 @@ export abstract class Panel {
   readonly #sessions = new WeakMap<Run, PanelSession>();
   readonly #guides = new WeakMap<Run, Guide>();
   readonly #scenarioEnds = new WeakMap<Run, () => void>();
+  readonly #diagnosed = new WeakSet<Run>();
   /** The run that the session shows. */
   #sessionRun: Run | undefined;
   #isUnattended = false;
@@ -170,9 +172,10 @@ export abstract class Panel {
     this.#changed.fire();
   }
 
-  /** When the user opens the panel the next time, they want to see the present. */
+  /** When the user opens the panel the next time, they want to see the present, or why a run has failed. */
   protected pageClosed(): void {
     this.#session?.goLive();
+    this.#toDiagnosis(this.#sessionRun, this.#session);
     this.#changed.fire();
   }
 
@@ -210,7 +213,20 @@ export abstract class Panel {
       this.#otherRun = undefined;
       if (this.opensWithCluster()) this.show();
     }
+    // A student's own nodes get their diagnosis when they stop.
+    const { run } = this;
+    if (run?.description.diagnoses !== undefined && !this.#diagnosed.has(run)) {
+      this.#diagnosed.add(run);
+      if (run === this.#lab.run) this.#toDiagnosis(run, this.session);
+    }
     this.refresh();
+  }
+
+  /** Goes to the moment of the run's diagnosis, unless the user looks at another moment of the past. */
+  #toDiagnosis(run: Run | undefined, session: PanelSession | undefined): void {
+    const { diagnoses = [] } = run?.description ?? {};
+    if (run === undefined || diagnoses.length === 0 || session?.isPast !== false) return;
+    session.seek(momentWorthSeeing(run.history, diagnoses));
   }
 
   async #hearClosed(raw: unknown): Promise<void> {

@@ -99,12 +99,12 @@ class Page {
     this.#model = modelAfter(before, update);
     const { picture, phase, run, selection } = this.#model;
     if (run !== null && run !== before.run) this.#beginRun();
-    if (phase !== before.phase || run !== before.run) this.#keep();
+    const isSelected = selection !== null && selection !== before.selection;
+    if (phase !== before.phase || run !== before.run || isSelected) this.#keep();
     // After the panel was closed and opened again, the page or the host may have lost the
     // selection. What the page has selected counts.
-    if (update.kind === "opened" && (selection !== null || picture?.detail !== null)) {
-      this.#host.send({ kind: "select", selection });
-    }
+    const mayDiffer = update.kind === "opened" && (selection !== null || picture?.detail !== null);
+    if (isSelected || mayDiffer) this.#host.send({ kind: "select", selection });
     if (picture !== null) this.#clock.tell(picture.clock, performance.now());
     this.#attention.take(picture, performance.now());
     this.#tellOfAttention();

@@ -1,5 +1,7 @@
 import { unreachable, type NodeId } from "../../raft/index.ts";
+import { nodeAtFault, shownDiagnosis } from "./cluster/failure.ts";
 import {
+  hasDiagnosis,
   keptEvents,
   virtualSeedOf,
   type ClosedBecause,
@@ -57,7 +59,13 @@ const keptMarks = 3000;
  */
 const landedShownMillis = 1500;
 
-export function modelAfter(model: PanelModel, update: PanelUpdate): PanelModel {
+export function modelAfter(before: PanelModel, update: PanelUpdate): PanelModel {
+  const model = updated(before, update);
+  const atFault = newlyAtFault(before, model);
+  return atFault === undefined ? model : { ...model, selection: atFault };
+}
+
+function updated(model: PanelModel, update: PanelUpdate): PanelModel {
   switch (update.kind) {
     case "closed": {
       const { why, hasLastRun = false, strings } = update;
@@ -236,15 +244,26 @@ function since<Item extends { readonly from: number }>(
   return first > 0 ? items.slice(first) : items;
 }
 
-/** When a seed runs again, the user wants to read the new prints: of the selected node, or of the one at fault. */
+/** When a seed runs again, the user wants to read the variables of the same node. */
 function nodeToFollow(
   { picture: before, selection }: PanelModel,
   { source }: Picture,
 ): Selection | null {
   const seed = virtualSeedOf(source.about);
-  if (before === null || seed === undefined || seed !== virtualSeedOf(before.source.about))
-    return null;
-  if (selection?.kind === "node") return selection;
-  const atFault = before.members[before.source.diagnoses?.[0]?.cause?.node ?? -1];
-  return atFault === undefined ? null : { kind: "node", node: atFault.id };
+  const isSameSeed = seed !== undefined && seed === virtualSeedOf(before?.source.about ?? null);
+  return isSameSeed && selection?.kind === "node" ? selection : null;
+}
+
+/** The node to select if a diagnosis has just come. What was selected before a reload stays, too. */
+function newlyAtFault(
+  before: PanelModel,
+  { run, picture, selection }: PanelModel,
+): Selection | undefined {
+  if (picture === null) return undefined;
+  const wasKnown =
+    run === before.run &&
+    (before.picture === null ? selection !== null : hasDiagnosis(before.picture.source));
+  const isFollowed =
+    selection?.kind === "node" && virtualSeedOf(picture.source.about) !== undefined;
+  return wasKnown || isFollowed ? undefined : nodeAtFault(shownDiagnosis(picture)?.cause, picture);
 }

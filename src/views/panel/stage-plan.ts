@@ -15,6 +15,8 @@ export interface StagePlan {
   readonly isLow: boolean;
   readonly inspector: InspectorPlace;
   readonly tour: "rail" | "top" | "none";
+  /** The height of the ring and the log table, if the plan sets it. */
+  readonly pictureHeight?: number;
 }
 
 export type InspectorPlace =
@@ -26,6 +28,8 @@ export type InspectorPlace =
   | "ring"
   /** Below the log table of a page without a ring. */
   | "below"
+  /** Beside the events, below the ring and the log table. */
+  | "split"
   | "none";
 
 export interface StageRoom {
@@ -36,6 +40,8 @@ export interface StageRoom {
   readonly hasSelection: boolean;
   /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
   readonly isLesson?: boolean;
+  /** The user reads the prints and the variables of a program, so both must be in sight. */
+  readonly isBugHunt?: boolean;
   /** The part of the panel that the guided tour explains; undefined without a tour. */
   readonly tourFocus: "ring" | "logTable" | "timeline" | null | undefined;
   /** The height of the timeline with a lane for each node, and without these lanes. */
@@ -64,6 +70,8 @@ const [tableLegendHeight, scrollHeight] = [24, 16];
 const legendHeight = 56;
 /** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
+/** The height of the prints and the variables if they stand side by side. */
+const splitHeight = { least: 130, enough: 190, good: 280 };
 const [oneEvent, leastEvents, leastInspector] = [40, 96, 210];
 
 /** Ways to save height, from the best page to the lowest one. */
@@ -83,6 +91,7 @@ function lowest(nodes: number): Saving {
 
 export function stagePlan(room: StageRoom): StagePlan {
   const { width, nodes, hasSelection, tourFocus } = room;
+  if (room.isBugHunt === true && width < widthForRail) return { tour: "none", ...split(room) };
   const hasTour = tourFocus !== undefined;
   const tour = hasTour ? (width >= leastForTourRail ? "rail" : "top") : "none";
   const besideTour = width - (tour === "rail" ? railWidth : 0);
@@ -196,6 +205,32 @@ function forLesson(parts: Parts): Arrangement | undefined {
   const below = heightWithout(parts, savings[2]) - heightOfLogTable(parts, false);
   if (below < 0 || (usual.hasLanes && !usual.isLow)) return usual;
   return { ...usual, ...savings[2], hasEvents: below >= leastEvents };
+}
+
+/** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */
+function split(room: StageRoom): Arrangement {
+  const { nodes, width } = room;
+  const { least, good } = heightOfRing(nodes);
+  const tableIn = (part: number, isLow: boolean) =>
+    heightOfLogTable({ ...room, width: width * part }, isLow);
+  const rest = { hasLegend: false, hasEvents: true, inspector: "split" } as const;
+  const [withLanes, withoutLanes] = [savings[1], savings[3]];
+  const leastRing = Math.max(least - lowerBeside, tableIn(0.5, true));
+  const spare = heightWithout(room, withoutLanes) - splitHeight.enough;
+  if (width >= leastForBoth && nodes <= mostFullRows && spare >= leastRing) {
+    const goodRing = Math.max(good, leastRing);
+    const hasLanes = heightWithout(room, withLanes) >= goodRing + splitHeight.good;
+    const pictureHeight = Math.min(goodRing, (leastRing + spare) / 2);
+    const isLow = tableIn(0.5, false) > pictureHeight;
+    return { ring: "beside", hasTimeline: true, hasLanes, isLow, ...rest, pictureHeight };
+  }
+  const table = tableIn(1, true);
+  const hasTimeline = heightWithout(room, withoutLanes) >= table + splitHeight.least;
+  const saving = hasTimeline ? withoutLanes : lowest(nodes);
+  const height = heightWithout(room, saving);
+  // The rows of a large cluster scroll.
+  const pictureHeight = nodes > mostFullRows ? height / 2 : height;
+  return { ring: "none", ...saving, ...rest, pictureHeight };
 }
 
 /** There is no ring, and the inspector stands below the log table. */

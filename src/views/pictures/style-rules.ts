@@ -174,6 +174,12 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   [".ballot.is-granted path:first-child", { fill: "var(--term)", stroke: "var(--term)" }],
   [".ballot.is-granted path:last-child", { stroke: "var(--bg)" }],
   [".ballot.is-none path:first-child", { "stroke-dasharray": "2 2" }],
+  [".blame-disc", { fill: "var(--error)", stroke: "var(--bg)", "stroke-width": "1.5" }],
+  [".blame.is-likely .blame-disc", { fill: "var(--warning)" }],
+  [
+    ".blame-sign",
+    { fill: "none", stroke: "var(--bg)", "stroke-width": "1.8", "stroke-linecap": "round" },
+  ],
   [".flight-way", { fill: "none", stroke: "var(--term)", "stroke-width": "1.3" }],
   [".flight-ahead", { fill: "none", stroke: "var(--term)", "stroke-width": "1.3" }],
   [".flight-way", { "stroke-width": "1", opacity: "0.7" }],

@@ -1,5 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, SupportingLine, SourcePlace } from "../../rules/index.ts";
+import { withFullStop } from "./full-stop.ts";
 import type { Say } from "./say.ts";
 
 /** Says in one line which test has failed, and why. */
@@ -27,6 +28,31 @@ export function earlierLabel({ isHint }: Cause, say: Say): string {
 
 export function causeText({ text, repeats }: Cause, say: Say): string {
   return repeats === 0 ? text : `${text} (${repeatsText(repeats, say)})`;
+}
+
+/** The one sentence that the panel shows of a failure: what was seen, else the tester's complaint. */
+export function diagnosisSentence(diagnosis: Diagnosis, say: Say): string {
+  const { cause } = diagnosis;
+  if (cause === null) return endingText(diagnosis, say) ?? say("The tester gave no reason.");
+  return withFullStop(factOf(cause));
+}
+
+/** What `diagnosisSentence` leaves out of a cause: why it happened, the advice, and how often it happened. */
+export function reasonsTexts(cause: Cause, say: Say): readonly string[] {
+  const { text, repeats } = cause;
+  const rest = text.slice(factOf(cause).length);
+  const words = rest.slice(1).trim();
+  const reasons = rest.startsWith(":") ? say("The cause: {0}", words) : words;
+  const again =
+    repeats === 1
+      ? say("It happened at least 1 more time.")
+      : say("It happened at least {0} more times.", repeats);
+  return [...(words === "" ? [] : [withFullStop(reasons)]), ...(repeats === 0 ? [] : [again])];
+}
+
+/** The text goes on after the fact with a colon and the cause, or with another sentence. */
+function factOf({ text, fact = text }: Cause): string {
+  return text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`) ? fact : text;
 }
 
 export function repeatsText(repeats: number, say: Say): string {

@@ -130,7 +130,9 @@ suite("recording a student's own Raft", () => {
       await vscode.commands.executeCommand("workbench.action.closePanel");
       await vscode.commands.executeCommand("workbench.action.closeSidebar");
       await until("the finding", async () =>
-        (await texts(".say")).some((text) => /one vote per term” is broken/.test(text))
+        (await texts(".say, .diagnosis-cause")).some((text) =>
+          /votes for node \d and for/.test(text),
+        )
           ? true
           : undefined,
       );
@@ -159,6 +161,7 @@ suite("recording a student's own Raft", () => {
     this.timeout(120_000);
     process.env[breaking] = "refusal-has-reason";
     await record({ test: "TestManyElections2A" });
+    await click('[data-fold="ending"]');
     await until("the reason", async () =>
       (await texts(".scenario")).some((text) => /failed.*expected one leader, got none/s.test(text))
         ? true
@@ -173,6 +176,7 @@ suite("recording a student's own Raft", () => {
     const { diagnoses } = await record({ test: "TestSnapshot2D" });
     const {
       text,
+      fact = text,
       places: [place],
     } = diagnoses[0]?.cause ?? assert.fail("no cause");
     assert(place !== undefined);
@@ -187,7 +191,7 @@ suite("recording a student's own Raft", () => {
     assert.match(document.getText(problem.range), code);
     if (hasWindow) {
       await until("the diagnosis on the panel", async () =>
-        (await texts(".diagnosis")).some((shown) => shown.includes(text)) ? true : undefined,
+        (await texts(".diagnosis")).some((shown) => shown.includes(fact)) ? true : undefined,
       );
       await screenshot(`recording-${rule}`);
       await click(".diagnosis-place button");

@@ -1,6 +1,7 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { isOfOwnNodes, type NodePicture, type Picture } from "../protocol/protocol.ts";
 import type { Say } from "../../wording/index.ts";
+import { blameOf } from "./failure.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -154,6 +155,13 @@ export function roundedMillis(millis: number): string {
  * leaves it out.
  */
 export function nodeLabel(node: NodePicture, picture: Picture, say: Say): string {
+  const state = stateLabel(node, picture, say);
+  const blame = blameOf(node.id, picture);
+  if (blame === undefined) return state;
+  return blame === "certain" ? say("{0}, at fault", state) : say("{0}, probably at fault", state);
+}
+
+function stateLabel(node: NodePicture, picture: Picture, say: Say): string {
   const name = nameIn(picture)(node.id);
   const role = shownRoleText(node, picture, say);
   if (node.life !== "running") {

@@ -9,7 +9,7 @@ import {
   strandedText,
   strandingOf,
 } from "./network-words.ts";
-import { joined, type Say } from "../../wording/index.ts";
+import { joined, withFullStop, type Say } from "../../wording/index.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -76,29 +76,18 @@ function brokenOf({ findings, clock, source }: Picture, say: Say): readonly Sent
   if (finding.check === "scenario") {
     return [strong(say("The scenario fails.")), plain(finding.text)];
   }
-  const text = finding.text === causeAbove(source) ? [] : [plain(ended(finding.text))];
-  if (finding.isHint === true) return [strong(say("This looks wrong.")), ...text];
-  return [strong(say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))), ...text];
-}
-
-/** The text of the diagnosis that is shown above the sentence. The sentence does not repeat it. */
-export function causeAbove({ diagnoses }: Picture["source"]): string | undefined {
-  return diagnoses?.[0]?.cause?.text;
-}
-
-/** Adds a period to a text that ends without one. */
-function ended(text: string): string {
-  return /[.!?…]$/.test(text) ? text : `${text}.`;
+  const text = plain(withFullStop(finding.text));
+  if (finding.isHint === true) return [strong(say("This looks wrong.")), text];
+  // The id of a rule means nothing to a student who looks for a bug.
+  if (source.isObserved) return [strong(say("A rule of Raft is broken.")), text];
+  return [strong(say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))), text];
 }
 
 /** What happened at the moment shown; null if the sentence already tells it. */
-export function happenedNow(
-  { event, source }: Picture,
-  pieces: readonly SentencePiece[],
-): string | null {
-  if (event === null || event.text === causeAbove(source)) return null;
-  const text = ended(event.text);
-  const isTold = pieces.some((piece) => piece.kind !== "term" && ended(piece.text) === text);
+export function happenedNow({ event }: Picture, pieces: readonly SentencePiece[]): string | null {
+  if (event === null) return null;
+  const text = withFullStop(event.text);
+  const isTold = pieces.some((piece) => piece.kind !== "term" && withFullStop(piece.text) === text);
   return isTold ? null : event.text;
 }
 

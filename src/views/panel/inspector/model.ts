@@ -4,6 +4,7 @@ import { nodeFaults } from "../cluster/fault-actions.ts";
 import { offeredBy } from "../cluster/offered.ts";
 import type { PanelAction } from "../cluster/panel-action.ts";
 import {
+  hasDiagnosis,
   isLive,
   isOnlyWatched,
   type FlightEnd,
@@ -57,12 +58,12 @@ export function isWithFiles(source: Picture["source"]): boolean {
 }
 
 /**
- * The buttons for a node. There are none if the user can only watch, as in a scenario or a saved
- * run.
+ * The buttons for a node. There are none if the user can only watch, as in a scenario, a saved
+ * run, or a run that has failed.
  */
 export function nodeActions(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
   const { source } = picture;
-  if (isOnlyWatched(source)) return [];
+  if (isOnlyWatched(source) || hasDiagnosis(source)) return [];
   const canAct = isLive(source);
   const isUp = canAct && node.life === "running";
   const leader = shownLeaderIn(picture);

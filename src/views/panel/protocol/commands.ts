@@ -60,6 +60,7 @@ export const panelCommands = [
   "timeOutNode",
   "crashMidWrite",
   "goToCode",
+  "findFailure",
   "runSeedAgain",
   "debugMoment",
   "startOwnNodes",

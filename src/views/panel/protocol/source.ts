@@ -117,6 +117,16 @@ export function canBeDebugged(source: Source): boolean {
   return virtualSeedOf(source.about) !== undefined && !isGoingOn(source);
 }
 
+/** Whether the run has a diagnosis. */
+export function hasDiagnosis({ diagnoses = [] }: Source): boolean {
+  return diagnoses.length > 0;
+}
+
+/** Whether the user looks for a bug in their program, and reads its prints and its variables together. */
+export function isBugHunt(source: Source): boolean {
+  return hasDiagnosis(source) || virtualSeedOf(source.about) !== undefined;
+}
+
 /** Whether the run still goes on. */
 export function isGoingOn({ state }: Source): boolean {
   return state !== "ended";

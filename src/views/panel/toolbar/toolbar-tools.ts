@@ -3,6 +3,8 @@ import type { Say } from "../../wording/index.ts";
 import { isWithFiles } from "../inspector/model.ts";
 import { offeredBy } from "../cluster/offered.ts";
 import {
+  canBeDebugged,
+  hasDiagnosis,
   isGoingOn,
   isLive,
   isOfOwnNodes,
@@ -50,9 +52,10 @@ export function toolbarOf(
   const hasCluster = !isOnlyWatched(picture.source);
   const groups = [
     timeTools(picture, say),
+    canBeDebugged(picture.source) ? [debug(picture, say)] : [],
     bookmarkTools(picture, say),
     hasCluster ? clusterTools(picture, node, say) : [],
-    [nodeOutput(say), ...(hasCluster ? fileTools(picture, node, say) : []), report(say)],
+    [nodeOutput(say), ...(hasCluster ? fileTools(picture, node, say) : []), report(picture, say)],
     [...keepingTools(say), ...(isLive(picture.source) ? [stop(say)] : [])],
   ].map((tools) => offeredBy(picture.source, tools));
   const isButton = ({ button }: Tool) => button !== undefined && width >= button.from[0];
@@ -282,14 +285,26 @@ function nodeOutput(say: Say): Tool {
   };
 }
 
-function report(say: Say): Tool {
+function debug({ clock }: Picture, say: Say): Tool {
+  return {
+    command: "debugMoment",
+    icon: "debug-alt",
+    title: say("Debug the Moment That Is Shown"),
+    key: "",
+    isEnabled: clock.seq > 0,
+    button: { words: say("Debug"), from: [0, 1100] },
+  };
+}
+
+function report({ source }: Picture, say: Say): Tool {
   return {
     command: "writeReport",
     icon: "notebook",
     title: say("Write Lab Report"),
     key: "",
     isEnabled: true,
-    button: { words: say("Report"), from: [0, 380] },
+    // Below a diagnosis, the way back to its moment needs the room.
+    ...(!hasDiagnosis(source) && { button: { words: say("Report"), from: [0, 380] } }),
   };
 }
 

@@ -1,4 +1,5 @@
 import type { PanelModel } from "../model.ts";
+import { isBugHunt } from "../protocol/protocol.ts";
 import { narrowBelow, stagePlan, type StagePlan } from "../stage-plan.ts";
 import { EventsView } from "../events/view/events-view.ts";
 import { GroupView } from "../ring/view/group-view.ts";
@@ -149,6 +150,7 @@ export class StageView implements View {
       nodes,
       hasSelection: this.#model?.selection != null,
       isLesson: picture.source.lesson !== undefined,
+      isBugHunt: isBugHunt(picture.source),
       tourFocus: picture.tour?.focus,
       timeline: {
         lanes: timelineShape(load, width, false).height + 1 + this.#legendHeight,
@@ -165,7 +167,8 @@ export class StageView implements View {
     const timeline = plan.hasLanes ? room.timeline.lanes : plan.hasTimeline ? room.timeline.run : 0;
     // A height below 0 would make the whole grid invalid. All sizes that are measured later would
     // then be wrong.
-    style.setProperty("--picture-height", `${Math.max(leastPicture, room.height - timeline)}px`);
+    const height = Math.max(leastPicture, plan.pictureHeight ?? room.height - timeline);
+    style.setProperty("--picture-height", `${Math.round(height)}px`);
     dataset["ring"] = plan.ring;
     dataset["inspector"] = plan.inspector;
     dataset["tour"] = plan.tour;

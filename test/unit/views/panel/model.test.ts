@@ -152,7 +152,25 @@ test("a seed that runs again keeps the selected node, or selects the node at fau
   const first = { kind: "node", node: "n0" } as const;
   assert.equal(selectedAfter(first, "7"), first);
   assert.deepEqual(selectedAfter({ kind: "message", id: 7 }, "7"), { kind: "node", node: "n2" });
-  assert.equal(selectedAfter(first, "8"), null);
+  assert.deepEqual(selectedAfter(first, "8"), { kind: "node", node: "n2" });
+});
+
+test("a diagnosis selects the node at fault when it comes, and only then", () => {
+  const members = ["a", "b", "c"].map((id) => ({ id, name: id, address: "" }));
+  const running = { ...picture([]), members };
+  const source = { ...running.source, diagnoses: [diagnosis] };
+  const selection = { kind: "node", node: "a" } as const;
+  const update = { kind: "changed", change: { source } } as const;
+  const failed = modelAfter({ ...loading, run: "a", picture: running, selection }, update);
+  assert.deepEqual(failed.selection, { kind: "node", node: "c" });
+  assert.equal(modelAfter({ ...failed, selection }, update).selection, selection);
+  const reopened = {
+    kind: "opened",
+    run: "a",
+    picture: { ...running, source },
+    strings: {},
+  } as const;
+  assert.equal(modelAfter({ ...loading, run: "a", selection }, reopened).selection, selection);
 });
 
 test("a change before anything was opened is of no use", () => {

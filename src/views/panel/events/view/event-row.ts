@@ -2,6 +2,7 @@ import { bareTimeText, type Say } from "../../../wording/index.ts";
 import { iconOf } from "../event-filter.ts";
 import { leftOverText, printPlace, type ListLine } from "../print-list.ts";
 import type { PrintLine } from "../../protocol/protocol.ts";
+import { debugButton } from "../../drawing/view/debug-button.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -11,37 +12,49 @@ export interface EventRow {
   readonly element: HTMLElement;
   /** The part that leads to the line's moment. */
   readonly button: HTMLElement;
-  /** The link from a print to the student's code. */
-  readonly link?: HTMLElement;
+  /** The buttons after it: the link from a print to its code, and the debugger. */
+  readonly extras: readonly HTMLElement[];
 }
 
-export function eventRow(line: ListLine, say: Say, send: Send): EventRow {
+export function eventRow(line: ListLine, hasDebugger: boolean, say: Say, send: Send): EventRow {
+  const button = momentButton(line, say);
+  const kind = "icon" in line ? "event" : line.kind;
+  // A process prints lines, and does not say where in its code.
+  const hasPlace = "file" in line && line.file !== "";
+  const extras = [
+    ...(hasPlace ? [placeLink(line, say, send)] : []),
+    ...(hasDebugger && kind !== "folded" ? [debugButton(line.seq, say, send)] : []),
+  ];
+  if (extras.length === 0) return { element: button, button, extras };
+  return { element: html("div", `list-row ${kind}-row`, button, ...extras), button, extras };
+}
+
+function momentButton(line: ListLine, say: Say): HTMLElement {
   if ("icon" in line) {
     const { icon, text, section } = line;
     const button = buttonOf(line, icon, codicon(iconOf(icon)), text);
     button.append(html("span", "event-section", section));
     button.title = text;
-    return { element: button, button };
+    return button;
   }
-  if (line.kind === "print") return printRow(line, say, send);
-  const button = buttonOf(line, "folded", codicon("ellipsis"), say("{0} prints", line.count));
-  return { element: button, button };
-}
-
-function printRow(print: PrintLine, say: Say, send: Send): EventRow {
-  const { by, isLeftOver, text, file, line } = print;
+  if (line.kind === "folded") {
+    return buttonOf(line, "folded", codicon("ellipsis"), say("{0} prints", line.count));
+  }
+  const { by, isLeftOver, text } = line;
   const who = isLeftOver ? `${by} ${leftOverText(say)}` : by;
   const words = who === null ? [text] : [html("span", "print-by", `${who}: `), text];
-  const button = buttonOf(print, "print", codicon("quote"), ...words);
+  const button = buttonOf(line, "print", codicon("quote"), ...words);
   button.title = text;
-  // A process prints lines, and does not say where in its code.
-  if (file === "") return { element: button, button };
+  return button;
+}
+
+function placeLink(print: PrintLine, say: Say, send: Send): HTMLElement {
+  const { file, line } = print;
   const link = html("button", "link-button print-place", printPlace(print));
   link.title = say("Go to Code");
-  link.tabIndex = -1;
   link.addEventListener("click", () => send({ kind: "run", command: "goToCode", file, line }));
   link.addEventListener("keydown", keepForButton);
-  return { element: html("div", "print-row", button, link), button, link };
+  return link;
 }
 
 function buttonOf(

@@ -1,6 +1,6 @@
 import type { PanelModel } from "../../model.ts";
 import { listLines, type ListLine } from "../print-list.ts";
-import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
+import { canBeDebugged, isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
 import { bareTimeText, sayIn, type Say } from "../../../wording/index.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
@@ -35,6 +35,7 @@ export class EventsView implements View {
     readonly event: Picture["event"];
     readonly reason: Picture["reason"];
     readonly prints: Picture["prints"];
+    readonly hasDebugger: boolean;
   } | null = null;
   #last: PanelModel | null = null;
   #clicked: { readonly seq: number; readonly top: number; readonly hasFocus: boolean } | null =
@@ -98,18 +99,22 @@ export class EventsView implements View {
     this.#switch.draw(model, filter);
     const seq = clock.position === "past" ? clock.seq : Number.POSITIVE_INFINITY;
     const before = this.#drawn;
-    const isSame = before?.events === events && before.seq === seq && before.reason === reason;
-    if (isSame && before.event === event && before.filter === filter && before.prints === prints)
-      return;
+    const hasDebugger = canBeDebugged(picture.source);
+    const isSameList =
+      before?.events === events && before.prints === prints && before.hasDebugger === hasDebugger;
+    const isSameMoment = before?.seq === seq && before.event === event && before.reason === reason;
+    if (isSameList && isSameMoment && before.filter === filter) return;
     const say = sayIn(model.strings);
     this.#drawHead(say);
     this.#title.classList.toggle("visually-hidden", prints !== null);
     // A hidden list is drawn as soon as it becomes visible.
     if (!this.#isSeen) return;
-    this.#drawn = { events, seq, filter, event, reason, prints };
+    this.#drawn = { events, seq, filter, event, reason, prints, hasDebugger };
     const shown = listLines(picture, filter);
     this.#list.classList.toggle("has-only-prints", prints?.choice.isAlone === true);
-    this.#drawRows(shown, say);
+    // The rows get their buttons for the debugger when the run has ended.
+    if (before?.hasDebugger !== hasDebugger) this.#drawRows([], hasDebugger, say);
+    this.#drawRows(shown, hasDebugger, say);
     this.#drawMoment(shown, seq);
     this.#drawReason(reason);
     this.#none.hidden = shown.length > 0;
@@ -136,7 +141,7 @@ export class EventsView implements View {
   }
 
   /** Keeps the rows that stay, so that the focus and the place of the list stay too. */
-  #drawRows(shown: readonly ListLine[], say: Say): void {
+  #drawRows(shown: readonly ListLine[], hasDebugger: boolean, say: Say): void {
     const wanted = new Map(shown.map((line) => [line.seq, line]));
     for (const [seq, { element, line }] of this.#rows) {
       if (isSameLine(line, wanted.get(seq))) continue;
@@ -147,7 +152,7 @@ export class EventsView implements View {
     for (const line of shown.toReversed()) {
       let row = this.#rows.get(line.seq);
       if (row === undefined) {
-        row = { ...eventRow(line, say, this.#send), line };
+        row = { ...eventRow(line, hasDebugger, say, this.#send), line };
         this.#rows.set(line.seq, row);
         this.#lines.insertBefore(row.element, next);
       }
@@ -169,13 +174,13 @@ export class EventsView implements View {
   #drawMoment(shown: readonly ListLine[], seq: number): void {
     const isPast = Number.isFinite(seq);
     const last = shown.findLast((line) => line.seq <= seq);
-    for (const [at, { button, link }] of this.#rows) {
+    for (const [at, { button, extras }] of this.#rows) {
       const isNow = isPast && at === last?.seq;
       button.classList.toggle("is-future", at > seq);
       button.classList.toggle("is-now", isNow);
       if (isNow) button.setAttribute("aria-current", "true");
       else button.removeAttribute("aria-current");
-      if (link !== undefined) link.tabIndex = at === last?.seq ? 0 : -1;
+      for (const extra of extras) extra.tabIndex = at === last?.seq ? 0 : -1;
     }
     this.#leadTo(last ?? shown.at(-1));
     const after = shown.find((line) => line.seq > seq);
@@ -221,14 +226,16 @@ export class EventsView implements View {
   #toMoment(): void {
     // The moment stands at two thirds of the list's height. The last third shows later events, if
     // there are enough.
-    const { offsetTop } = this.#now;
-    const { scrollTop, clientHeight } = this.#list;
-    const place = offsetTop - this.#list.offsetTop;
-    if (place < scrollTop + 44 || place > scrollTop + clientHeight - 44) {
+    const { clientHeight } = this.#list;
+    const placeOf = (line: Element) =>
+      line.getBoundingClientRect().top - this.#list.getBoundingClientRect().top;
+    const [now, event] = [
+      placeOf(this.#now),
+      placeOf(this.#lines.querySelector(".is-now") ?? this.#now),
+    ];
+    if (event < 0 || now < 44 || now > clientHeight - 44) {
       // If the explanation of the event is longer than the list, the list begins with the event.
-      const event = this.#lines.querySelector<HTMLElement>(".is-now")?.offsetTop ?? offsetTop;
-      const top = Math.min(offsetTop - clientHeight * 0.66, event);
-      this.#list.scrollTop = top - this.#list.offsetTop;
+      this.#list.scrollTop += Math.min(now - clientHeight * 0.66, event);
     }
     this.#isAtEnd = this.#endIsNear();
   }

@@ -1,6 +1,7 @@
 import { html as template, nothing, render } from "lit";
 import { sayIn } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
+import { hasDiagnosis } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import { html } from "../../drawing/view/html.ts";
 import { keepForButton } from "../../drawing/view/rove.ts";
@@ -13,7 +14,8 @@ export class PrintSwitch {
   readonly element = html("div", "print-switch");
   readonly #send: Send;
   readonly #changed: () => void;
-  #wanted: Shown = "events";
+  /** Undefined until the user has chosen. */
+  #wanted: Shown | undefined;
   #asked = "";
   #drawn = "";
 
@@ -28,7 +30,10 @@ export class PrintSwitch {
   draw({ picture, selection, strings }: PanelModel, filter: string): void {
     if (picture?.prints == null) return;
     const selected = selection?.kind === "node" ? selection.node : null;
-    const shown = this.#wanted === "node" && selected === null ? "prints" : this.#wanted;
+    const { count } = picture.prints;
+    const wanted =
+      this.#wanted ?? (hasDiagnosis(picture.source) && count > 0 ? "prints" : "events");
+    const shown = wanted === "node" && selected === null ? "prints" : wanted;
     const choice = {
       isAlone: shown !== "events",
       node: shown === "node" ? selected : null,
@@ -37,7 +42,6 @@ export class PrintSwitch {
     const asked = JSON.stringify(choice);
     if (asked !== this.#asked) this.#send({ kind: "choosePrints", choice });
     this.#asked = asked;
-    const { count } = picture.prints;
     const drawn = `${shown} ${selected} ${count}`;
     if (drawn === this.#drawn) return;
     this.#drawn = drawn;

@@ -1,109 +1,137 @@
-import { html, type TemplateResult } from "lit";
-import type { Diagnosis, SupportingLine, SourcePlace } from "../../../../rules/index.ts";
-import {
-  causeHeading,
-  causeText,
-  earlierLabel,
-  endingText,
-  placeText,
-  relatedText,
-  type Say,
-} from "../../../wording/index.ts";
-import type { ViewContext } from "../../drawing/view/view.ts";
+import { html, nothing, type TemplateResult } from "lit";
+import type { Diagnosis } from "../../../../rules/index.ts";
+import { causeHeading, diagnosisSentence, type Say } from "../../../wording/index.ts";
+import { isMomentKept } from "../../cluster/failure.ts";
+import type { PanelAction } from "../../cluster/panel-action.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
+import { canBeDebugged, isOfOwnNodes, type Source } from "../../protocol/protocol.ts";
+import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
+import { momentLink, placeLine, type DiagnosisScene } from "./diagnosis-parts.ts";
+import { againButton, problemLine, testTitle } from "./run-head.ts";
 
-/**
- * Says why the tests have failed. Only the first diagnosis is open, so that the picture keeps its room. A
- * diagnosis names its test unless that is the `title` above it.
- */
-export function diagnosesHead(
-  [first, ...others]: readonly Diagnosis[],
-  title: string,
-  say: Say,
-  surroundings: ViewContext,
-): TemplateResult | null {
-  if (first === undefined) return null;
-  const more =
-    others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
-  return html`${diagnosisPart(first, title, say, surroundings)}
-  ${
-    others.length === 0
-      ? null
-      : html`<details class="diagnosis-more">
-          <summary>${more}</summary>
-          ${others.map((each) => diagnosisPart(each, "", say, surroundings))}
-        </details>`
-  }`;
+/** The name of the open fold, if one is open, and how to open another. */
+export interface OpenFold {
+  readonly name: string | null;
+  readonly open: (name: string | null) => void;
 }
 
-function diagnosisPart(
+/** The head of a run that has failed: one sentence, its line, and one main button. All else unfolds. */
+export function diagnosisHead(
   diagnosis: Diagnosis,
-  title: string,
-  say: Say,
-  surroundings: ViewContext,
+  fold: OpenFold,
+  scene: DiagnosisScene,
 ): TemplateResult {
-  const { test, cause, earlier, lastEvents, evidence = [] } = diagnosis;
-  const ending = endingText(diagnosis, say);
+  const { picture, say, send } = scene;
+  const { source } = picture;
+  const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
-  return html`<div class="diagnosis">
-    <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
-    <div>
-      <p class="diagnosis-cause">
-        ${test === title ? null : say("{0} failed.", test)} <b>${causeHeading(diagnosis, say)}</b>
-        ${cause && causeText(cause, say)}
-      </p>
-      ${cause?.places.map((place) => placeLine(place, say, surroundings))}
-      ${ending === undefined ? null : html`<p class="muted">${ending}</p>`}
-      ${
-        earlier &&
-        html`<p class="diagnosis-cause">
-            <b>${earlierLabel(earlier, say)}</b> ${causeText(earlier, say)}
-          </p>
-          ${earlier.places.slice(0, 1).map((place) => placeLine(place, say, surroundings))}`
-      }
-      ${
-        lastEvents.length === 0
-          ? null
-          : html`<details class="diagnosis-more">
-              <summary>${say("The last events")}</summary>
-              ${lastEvents.map((sentence) => html`<p>${sentence}</p>`)}
-            </details>`
-      }
-      ${
-        evidence.length === 0
-          ? null
-          : html`<details class="diagnosis-more">
-              <summary>${say("When the test failed")}</summary>
-              ${evidence.map(({ text, place }) => {
-                const link = place && codeLink(place, placeText(place, say), say, surroundings);
-                return html`<p>${text} ${link}</p>`;
-              })}
-            </details>`
-      }
+  const [place] = cause?.places ?? [];
+  const close = source.file === undefined ? say("Close the Test") : say("Close the Run");
+  return html`<section class="scenario diagnosis" aria-label=${say("Diagnosis")}>
+    <div class="diagnosis-title">
+      <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>
+      <div>
+        <h2>${titleOf(diagnosis, source, say)}</h2>
+        <span class="muted"
+          >${outcomeOf(diagnosis, source, say)} ${causeHeading(diagnosis, say)}</span
+        >
+      </div>
+      ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
-  </div>`;
+    <p class="diagnosis-cause">${diagnosisSentence(diagnosis, say)}</p>
+    ${cause === null ? momentLine(diagnosis, scene) : place && placeLine(place, scene)}
+    <div class="diagnosis-buttons">
+      ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source.about, say, scene)}
+    </div>
+    ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, scene), fold)}
+  </section>`;
 }
 
-function placeLine(place: SourcePlace, say: Say, surroundings: ViewContext): TemplateResult {
-  const lineOf = ({ file, line, code }: SourcePlace | SupportingLine, text: string, kind = "") =>
-    html`<p class=${`diagnosis-place${kind}`}>
-      ${codeLink({ file, line }, text, say, surroundings)}
-      ${place.precision === "function" ? null : html`<span class="mono muted">${code}</span>`}
+function titleOf({ test }: Diagnosis, { file, about, group }: Source, say: Say): string {
+  return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, say));
+}
+
+/** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
+function outcomeOf({ test }: Diagnosis, source: Source, say: Say): string {
+  if (isOfOwnNodes(source)) return "·";
+  if (source.file !== undefined) return `· ${say("{0} failed.", test)}`;
+  return source.verdict?.outcome === "passed" ? say("passed, but broke a rule.") : say("failed.");
+}
+
+/** Without a cause there is no line, so the head leads to the moment at which to begin. */
+function momentLine(diagnosis: Diagnosis, scene: DiagnosisScene): TemplateResult {
+  const { picture, say } = scene;
+  if (!isMomentKept(diagnosis.seq, picture)) {
+    return html`<p class="diagnosis-place">
+      ${say("The recording does not have the end of this test.")}
     </p>`;
-  return html`${lineOf(place, placeText(place, say))}
-  ${place.related?.map((each) => lineOf(each, relatedText(each, say), " is-related"))}`;
+  }
+  const finding = picture.findings.find(({ seq, isHint }) => seq === diagnosis.seq && !isHint);
+  const text =
+    finding === undefined
+      ? say("Begin at the last message of the test, and step back")
+      : say("Begin where it first shows: {0}", finding.text);
+  return html`<p class="diagnosis-place">${momentLink(diagnosis, text, scene)}</p>`;
 }
 
-function codeLink(
-  { file, line }: Pick<SourcePlace, "file" | "line">,
-  text: string,
-  say: Say,
-  { send }: ViewContext,
+function nextStep({ test, seq, cause }: Diagnosis, { picture, say }: DiagnosisScene): PanelAction {
+  const step = (command: PanelAction["command"], icon: string, text: string, target = {}) => {
+    return { command, icon, text, target, isEnabled: true };
+  };
+  if (canBeDebugged(picture.source) && seq > 0) {
+    return step("debugMoment", "debug-alt", say("Debug This Moment"), { diagnosis: test });
+  }
+  const [place] = cause?.places ?? [];
+  if (place !== undefined) {
+    const { file, line } = place;
+    return step("goToCode", "go-to-file", say("Go to Code"), { file, line });
+  }
+  // Only a seed has prints, variables and the debugger.
+  return isOfOwnNodes(picture.source)
+    ? step("followAccounts", "output", say("Show Node Output"))
+    : step("findFailure", "search", say("Find a Failure in Virtual Time"));
+}
+
+function mainButton(
+  { command, icon, text, target }: PanelAction,
+  { send }: DiagnosisScene,
 ): TemplateResult {
   return html`<button
-    class="link-button"
-    title=${say("Go to Code")}
-    @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+    class="button primary"
+    data-command=${command}
+    @click=${() => send({ kind: "run", command, ...target })}
   >
-    ${text}
+    <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
   </button>`;
+}
+
+/** The titles keep their places, and the one open fold stands below them all. */
+function foldsPart(folds: readonly DiagnosisFold[], { name, open }: OpenFold): TemplateResult {
+  const opened = folds.find((each) => each.name === name);
+  const title = (fold: DiagnosisFold) =>
+    html`<button
+      class="link-button"
+      data-fold=${fold.name}
+      aria-expanded=${String(fold === opened)}
+      aria-controls="diagnosis-fold"
+      @click=${() => open(fold === opened ? null : fold.name)}
+    >
+      <i
+        class=${`codicon codicon-chevron-${fold === opened ? "down" : "right"}`}
+        aria-hidden="true"
+      ></i
+      >${fold.title}
+      ${fold.icon && html`<i class=${`codicon codicon-${fold.icon}`} aria-hidden="true"></i>`}
+    </button>`;
+  return html`<div class="diagnosis-folds">${folds.map(title)}</div>
+    <div
+      id="diagnosis-fold"
+      class="diagnosis-fold"
+      role="group"
+      tabindex="0"
+      aria-label=${opened?.title ?? nothing}
+      ?hidden=${opened === undefined}
+    >
+      ${opened?.content}
+    </div>`;
 }

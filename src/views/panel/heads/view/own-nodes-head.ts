@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { unseenText, type Say } from "../../../wording/index.ts";
 import type { GuessPicture, Source, WarningPicture } from "../../protocol/protocol.ts";
-import { diagnosesHead } from "./diagnosis-head.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
 /** Says whose nodes run, how their messages are read, what is not judged, and what went wrong. */
@@ -11,24 +10,31 @@ export function ownNodesHead(
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
-  const { guesses = [], missing = [], warnings = [], diagnoses = [] } = source;
-  const openFile = () => surroundings.send({ kind: "run", command: "openNodesFile" });
-  const file = html`<button class="link-button" @click=${openFile}>raft-nodes.jsonc</button>`;
+  const { guesses = [], missing = [], warnings = [] } = source;
   return html`<section class="scenario" aria-label=${say("Your Own Nodes")}>
     <div class="scenario-words">
       <h2>${name}</h2>
-      <p class="muted">${say("Your own nodes")} · ${wire} · ${file}</p>
+      <p class="muted">${say("Your own nodes")} · ${wire} · ${nodesFileLink(surroundings)}</p>
       ${guesses.length === 0 ? nothing : guessesPart(guesses, say)}
       ${missingPart([...missing, unseenText(say)], say)} ${warningsPart(warnings, say)}
-      ${diagnosesHead(diagnoses, name, say, surroundings)}
     </div>
   </section>`;
+}
+
+export function nodesFileLink({ send }: ViewContext): TemplateResult {
+  const open = () => send({ kind: "run", command: "openNodesFile" });
+  return html`<button class="link-button" @click=${open}>raft-nodes.jsonc</button>`;
 }
 
 function guessesPart(guesses: readonly GuessPicture[], say: Say): TemplateResult {
   return html`<details class="head-fold guesses">
     <summary>${say("How messages are read")}</summary>
-    <p class="muted">
+    ${guessList(guesses, say)}
+  </details>`;
+}
+
+export function guessList(guesses: readonly GuessPicture[], say: Say): TemplateResult {
+  return html`<p class="muted">
       ${say('Raft Lab guesses this from the fields. If a guess is wrong, correct it under "messages" in raft-nodes.jsonc.')}
     </p>
     <dl>
@@ -41,8 +47,7 @@ function guessesPart(guesses: readonly GuessPicture[], say: Say): TemplateResult
               ${isCorrected ? html`<span class="muted">${say("as the file says")}</span>` : nothing}
             </dd>`,
       )}
-    </dl>
-  </details>`;
+    </dl>`;
 }
 
 /** What could not be read or judged. Without it, "no findings" would sound like "no faults". */
@@ -64,10 +69,10 @@ function warningsPart(
   if (first === undefined) return nothing;
   const more =
     others.length === 1 ? say("1 more warning") : say("{0} more warnings", others.length);
-  return html`<div class="diagnosis node-warning">
+  return html`<div class="node-warning">
     <i class="codicon codicon-warning" aria-hidden="true"></i>
     <div>
-      <p class="diagnosis-cause">${first.text}</p>
+      <p>${first.text}</p>
       <div class="head-folds">
         ${
           first.lastLines.length === 0
@@ -82,16 +87,17 @@ function warningsPart(
             ? nothing
             : html`<details class="head-fold">
                 <summary>${more}</summary>
-                ${others.map(
-                  (each) =>
-                    html`<p>${each.text}</p>
-                      ${linesOf(each)}`,
-                )}
+                ${others.map(warningLines)}
               </details>`
         }
       </div>
     </div>
   </div>`;
+}
+
+export function warningLines(warning: WarningPicture): TemplateResult {
+  return html`<p>${warning.text}</p>
+    ${linesOf(warning)}`;
 }
 
 function linesOf({ lastLines }: WarningPicture): TemplateResult | typeof nothing {

@@ -9,7 +9,6 @@ import {
   type VerdictPicture,
 } from "../../protocol/protocol.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
-import { diagnosesHead } from "./diagnosis-head.ts";
 import { missingPart } from "./own-nodes-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
@@ -19,27 +18,17 @@ import type { ViewContext } from "../../drawing/view/view.ts";
  * missing.
  */
 export function runHead(
-  { about: of, without, isObserved, diagnoses = [], missing = [] }: Source,
-  { name, date, problem }: FilePicture,
+  { about: of, without, isObserved, missing = [] }: Source,
+  file: FilePicture,
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
-  const about = [
-    ...(of === null ? [] : [ofText(of, say)]),
-    ...(date === null ? [] : [whenText(date)]),
-  ];
+  const { name } = file;
+  const about = savedText(of, file, say);
   const words = html`
-    ${about.length === 0 ? null : html`<p class="muted">${about.join(" · ")}${seedPart(of, say)}</p>`}
+    ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, say)}</p>`}
     ${againButton(of, say, surroundings)} ${rulesLeftOut(without, say)}
-    ${isObserved ? unrecorded(say, of) : null} ${missingPart(missing, say)}
-    ${diagnosesHead(diagnoses, name, say, surroundings)}
-    ${
-      problem === null
-        ? null
-        : html`<p class="run-problem">
-            <i class="codicon codicon-warning" aria-hidden="true"></i>${problem}
-          </p>`
-    }
+    ${isObserved ? unrecorded(say, of) : null} ${missingPart(missing, say)} ${problemLine(file)}
   `;
   return headOf(
     { label: say("Saved Run"), name, words, close: say("Close the Run") },
@@ -47,22 +36,37 @@ export function runHead(
   );
 }
 
+/** What kind of run a file holds, and when it took place. Empty if the file says neither. */
+export function savedText(of: About | null, { date }: FilePicture, say: Say): string {
+  return [...(of ? [ofText(of, say)] : []), ...(date === null ? [] : [whenText(date)])].join(" · ");
+}
+
+export function problemLine(file: FilePicture | undefined): TemplateResult | null {
+  if (file?.problem == null) return null;
+  return html`<p class="run-problem">
+    <i class="codicon codicon-warning" aria-hidden="true"></i>${file.problem}
+  </p>`;
+}
+
+export function testTitle(test: string, group: string | undefined, say: Say): string {
+  return group === undefined ? test : `${test} · ${say("Group {0}", group)}`;
+}
+
 /** Shows the name and the result of the recorded test. */
 export function recordingHead(
-  { about, group, diagnoses = [], remarks = [] }: Source,
+  { about, group, remarks = [] }: Source,
   { outcome, complaint }: VerdictPicture,
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
   const name = about?.kind === "recording" ? about.test : "";
-  const told =
-    diagnosesHead(diagnoses, name, say, surroundings) ??
-    html`${complaint === undefined ? null : html`<p>${complaint}</p>`} ${unrecorded(say, about)}`;
+  const told = html`${complaint === undefined ? null : html`<p>${complaint}</p>`}
+  ${unrecorded(say, about)}`;
   const words = html`<p class="muted">${outcomeText(outcome, say)}${seedPart(about, say)}</p>
     ${outcome === null ? null : againButton(about, say, surroundings)} ${told}
     ${remarks.map(remarkLine)}`;
   const close = say("Close the Test");
-  const title = group === undefined ? name : `${name} · ${say("Group {0}", group)}`;
+  const title = testTitle(name, group, say);
   return headOf({ label: say("Recording"), name: title, words, close }, surroundings);
 }
 
@@ -84,7 +88,7 @@ function headOf({ label, name, words, close }: Head, { send }: ViewContext): Tem
 }
 
 /** Says that a test ran in virtual time. One click selects the whole seed, so that it is easy to copy. */
-function seedPart(of: About | null, say: Say): TemplateResult | null {
+export function seedPart(of: About | null, say: Say): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
   const why = say("The times are those of a virtual clock. The same seed gives the same run.");
@@ -98,7 +102,11 @@ function remarkLine(remark: string): TemplateResult {
   </p>`;
 }
 
-function againButton(of: About | null, say: Say, { send }: ViewContext): TemplateResult | null {
+export function againButton(
+  of: About | null,
+  say: Say,
+  { send }: ViewContext,
+): TemplateResult | null {
   if (virtualSeedOf(of) === undefined) return null;
   return html`<button
     class="link-button seed-again"
@@ -109,17 +117,18 @@ function againButton(of: About | null, say: Say, { send }: ViewContext): Templat
   </button>`;
 }
 
-/** Says which values are missing, so that nobody takes this for a mistake of the program. */
 function unrecorded(say: Say, of: About | null): TemplateResult | null {
+  const text = unrecordedText(of, say);
+  return text === undefined ? null : html`<p class="muted">${text}</p>`;
+}
+
+/** Says which values are missing, so that nobody takes this for a mistake of the program. */
+export function unrecordedText(of: About | null, say: Say): string | undefined {
   // Only the timers are missing, and the head needs its room for the seed.
-  if (virtualSeedOf(of) !== undefined) return null;
-  return html`<p class="muted">
-    ${
-      of?.kind === "logs"
-        ? say("The panel shows only what appears in the logs.")
-        : say("Timers and nextIndex are not shown: they were not recorded.")
-    }
-  </p>`;
+  if (virtualSeedOf(of) !== undefined) return undefined;
+  return of?.kind === "logs"
+    ? say("The panel shows only what appears in the logs.")
+    : say("Timers and nextIndex are not shown: they were not recorded.");
 }
 
 function outcomeText(outcome: VerdictPicture["outcome"], say: Say): string {

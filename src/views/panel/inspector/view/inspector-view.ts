@@ -4,9 +4,9 @@ import { closeButton } from "../../drawing/view/close-button.ts";
 import { inspectedNode, inspectorTabs, tabAfter, tabOf, type InspectorTab } from "../model.ts";
 import { isReplaced } from "../../log-table/model.ts";
 import type { PanelModel } from "../../model.ts";
-import type { Picture } from "../../protocol/protocol.ts";
+import { isBugHunt, type Picture } from "../../protocol/protocol.ts";
 import { nameIn } from "../../cluster/node-look.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { sayIn } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { linkPart } from "./link.ts";
 import { nodePart } from "./node.ts";
@@ -113,7 +113,7 @@ export class InspectorView implements View {
           (each) =>
             template`<button role="tab" id=${`tab-${each}`} class=${`tab${each === tab ? " is-chosen" : ""}`}
               aria-selected=${String(each === tab)} aria-controls="inspector-pane" tabindex=${each === tab ? 0 : -1}
-              @click=${() => this.#open(each)}>${tabText(each, model.selection, say)}${badge(each, scene)}</button>`,
+              @click=${() => this.#open(each)}>${tabText(each, model.selection, scene)}${badge(each, scene)}</button>`,
         )}
         </div>
         <span class="grow"></span>
@@ -173,10 +173,18 @@ export class InspectorView implements View {
   }
 }
 
-function tabText(tab: InspectorTab, selection: PanelModel["selection"], say: Say): string {
+function tabText(
+  tab: InspectorTab,
+  selection: PanelModel["selection"],
+  scene: InspectorScene,
+): string {
+  const { picture, nameOf, say } = scene;
   switch (tab) {
-    case "node":
-      return say("Node");
+    case "node": {
+      // Beside the prints, the variables need the room of a heading.
+      const node = isBugHunt(picture.source) ? inspectedNode(picture, selection) : undefined;
+      return node === undefined ? say("Node") : nameOf(node.id);
+    }
     case "entry":
       return say("Entry");
     case "message":

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from "lit";
 import { timeText, type CitedSentence } from "../../../wording/index.ts";
 import { messageFaults } from "../../cluster/fault-actions.ts";
 import { flightStanding } from "../model.ts";
-import { isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
+import { canBeDebugged, isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
 import {
   actionButtons,
   factList,
@@ -54,16 +54,20 @@ export function messagePart(detail: MessageDetail | null, scene: InspectorScene)
     ])}`;
 }
 
-/** A message as the student's program sent it, with a button that opens its handler in a lab in Go. */
+/** A message as the student's program sent it, with buttons that lead to its handler in a lab in Go. */
 function originalPart(
   { method, fields }: NonNullable<MessageDetail["original"]>,
   message: number,
   scene: InspectorScene,
 ): TemplateResult {
   const { say, picture } = scene;
+  const debug = { command: "debugMoment", icon: "debug-alt", isEnabled: true } as const;
+  const debugging = canBeDebugged(picture.source)
+    ? [{ ...debug, text: say("Debug This Moment") }]
+    : [];
   const head = isOfOwnNodes(picture.source)
     ? html`<h3>${say("Fields")}</h3>`
-    : html`${actionButtons([toCode(say)], { message }, scene)}
+    : html`${actionButtons([toCode(say), ...debugging], { message }, scene)}
         <h3 class="mono">${method}</h3>`;
   return html`${head} ${fields.length === 0 ? hint(say("It has no fields.")) : fieldList(fields)}`;
 }

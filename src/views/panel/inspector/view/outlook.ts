@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { roundedMillis } from "../../cluster/node-look.ts";
-import type { OutlookPicture } from "../../protocol/protocol.ts";
+import { hasDiagnosis, type OutlookPicture } from "../../protocol/protocol.ts";
 import type { Outlook } from "../../../wording/index.ts";
 import { sectionMark } from "../../drawing/view/section-mark.ts";
 import type { InspectorScene } from "./parts.ts";
@@ -15,6 +15,8 @@ export function outlookBox(
 ): TemplateResult | typeof nothing {
   const { picture, say } = scene;
   const { outlook } = picture;
+  // Beside a diagnosis, a forecast would read like a second one.
+  if (hasDiagnosis(picture.source)) return nothing;
   if (outlook.about !== about || outlook.lines.length === 0) return nothing;
   const title =
     about === "cluster" ? say("What happens next in the cluster") : say("What happens next");

@@ -1,14 +1,17 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { guard } from "lit/directives/guard.js";
 import { bareTimeText, timeText } from "../../../wording/index.ts";
 import { changedPieces } from "../changed-pieces.ts";
 import { leftOverText, printPlace } from "../../events/print-list.ts";
-import type {
-  NodePicture,
-  OtherChanges,
-  PrintLine,
-  ProgramDetail,
-  VariableLine,
-  VariablePast,
+import { debugButton } from "../../drawing/view/debug-button.ts";
+import {
+  canBeDebugged,
+  type NodePicture,
+  type OtherChanges,
+  type PrintLine,
+  type ProgramDetail,
+  type VariableLine,
+  type VariablePast,
 } from "../../protocol/protocol.ts";
 import type { InspectorScene } from "./parts.ts";
 import { keepForButton, used } from "../../drawing/view/rove.ts";
@@ -24,7 +27,7 @@ export function programPart(
     ${
       program.prints.length === 0
         ? nothing
-        : html`<div>
+        : html`<div class="program-prints">
             <h3>${scene.say("Last prints")}</h3>
             <ul class="last-prints">
               ${program.prints.map((print) => printItem(print, scene))}
@@ -39,7 +42,9 @@ function moveFocus(event: KeyboardEvent): void {
   const { key, currentTarget: list, target } = event;
   if ((key !== "ArrowDown" && key !== "ArrowUp") || !(list instanceof Element)) return;
   used(event);
-  const buttons = [...list.querySelectorAll<HTMLElement>("button:not(.change-line)")];
+  const buttons = [
+    ...list.querySelectorAll<HTMLElement>("button:not(.change-line, .debug-moment)"),
+  ];
   const row = target instanceof Element ? target.closest(".change-row") : null;
   const at = buttons.findIndex((button) => button === target || button.parentElement === row);
   buttons[at + (key === "ArrowDown" ? 1 : -1)]?.focus();
@@ -58,10 +63,16 @@ function variablesPart(
           ? nothing
           : html`<button
               class="link-button"
-              title=${say("Go to that moment")}
+              title=${say("Go to the last change")}
               @click=${() => send({ kind: "seek", seq: changed.seq })}
             >
-              ${say("last change at {0}", timeText(changed.time))}
+              <span class="last-change-words"
+                >${say("last change at {0}", timeText(changed.time))}</span
+              >
+              <span class="last-change-time"
+                ><i class="codicon codicon-history" aria-hidden="true"></i
+                >${timeText(changed.time)}</span
+              >
             </button>`
       }
     </div>
@@ -169,6 +180,7 @@ function changeRow(
           </button>`,
       )}
     </div>
+    ${canBeDebugged(picture.source) ? guard([seq], () => debugButton(seq, say, send)) : nothing}
   </div>`;
 }
 

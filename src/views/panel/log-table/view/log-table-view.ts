@@ -87,6 +87,7 @@ export class LogTableView implements View {
     return (
       drawn.picture.nodes === picture.nodes &&
       drawn.picture.logTable === picture.logTable &&
+      drawn.picture.source === picture.source &&
       drawn.selection === selection &&
       drawn.width === this.#width &&
       drawn.room === this.#room

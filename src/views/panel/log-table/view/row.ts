@@ -3,6 +3,8 @@ import type { LogTableCell, LogTableModel, LogTableRow } from "../model.ts";
 import type { LogTableShape } from "../shape.ts";
 import { isStaleLeader, nodeLabel, shownRoleText, timerOf } from "../../cluster/node-look.ts";
 import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
+import { blameOf } from "../../cluster/failure.ts";
+import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import type { Say } from "../../../wording/index.ts";
 import { CellMark } from "./cell.ts";
@@ -55,6 +57,7 @@ export class RowMark {
   readonly #commit = svg("path", { class: "commit" });
   readonly #match = svg("circle");
   readonly #next = svg("path", { class: "next" });
+  readonly #blame = new BlameMark(this.element, 6);
   readonly #cells: Pool<number, CellMark>;
 
   constructor() {
@@ -86,9 +89,11 @@ export class RowMark {
     const { shape, columns, model, isCommittedNow } = scene;
     const isLeading = row.node.id === model.leader?.id;
     const isDown = row.node.life !== "running";
+    const blame = row.nodes.length === 1 ? blameOf(row.node.id, scene.picture) : undefined;
     set(this.element, {
       class: `log-table-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}`,
     });
+    this.#blame.draw(blame, 8, shape.cell / 2 - 6);
     // If there is a lane below the cells, the background covers this lane, but not the lane of the
     // row above.
     const over = hasLane(shape) ? 3 : (shape.row - shape.cell - 1) / 2;

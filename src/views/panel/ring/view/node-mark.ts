@@ -9,6 +9,8 @@ import {
   timerOf,
   timerText,
 } from "../../cluster/node-look.ts";
+import { blameOf, type Blame } from "../../cluster/failure.ts";
+import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import type { NodePicture, Picture } from "../../protocol/protocol.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import type { WordPlace, WordSize } from "../word-places.ts";
@@ -39,6 +41,7 @@ export interface NodeScene {
 interface Drawn extends Omit<NodeScene, "picture"> {
   readonly node: NodePicture;
   readonly isStale: boolean;
+  readonly blame: Blame | undefined;
   /** The text of the node's role. It also depends on other nodes, because they know who is a member. */
   readonly role: string;
 }
@@ -50,6 +53,7 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
     drawn.isSelected === before.isSelected &&
     drawn.isFocusable === before.isFocusable &&
     drawn.isStale === before.isStale &&
+    drawn.blame === before.blame &&
     drawn.role === before.role &&
     drawn.say === before.say
   );
@@ -81,6 +85,7 @@ export class NodeMark {
   readonly #term = svg("text", { class: "node-term mono", ...words });
   readonly #title = svg("text", { class: "node-title", ...words });
   readonly #sub = svg("text", { class: "node-sub mono", ...words });
+  readonly #blame = new BlameMark(this.element, 8);
   #isShort = false;
   readonly #ballots: Pool<string, BallotMark>;
   #label = "";
@@ -103,7 +108,8 @@ export class NodeMark {
     const { picture, layout, isSelected, isFocusable, say } = scene;
     const isStale = isStaleLeader(node, picture);
     const role = shownRoleText(node, picture, say);
-    const drawn = { node, layout, isSelected, isFocusable, isStale, role, say };
+    const blame = blameOf(node.id, picture);
+    const drawn = { node, layout, isSelected, isFocusable, isStale, blame, role, say };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
     const { radius, kind } = layout;
@@ -139,6 +145,7 @@ export class NodeMark {
     const hasTrack = hangs || node.electionDeadline !== null || node.heartbeatDeadline !== null;
     set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
     set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
+    this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
     if (radius < leastForSigns) this.#drawSmall(node, scene, mark);
     else this.#drawLarge(node, scene, mark);
     // If the nodes have text beside them, there is also room for the votes around them.

@@ -96,6 +96,7 @@ export class RingView implements View {
       before.picture.nodes === picture.nodes &&
       before.picture.cutLinks === picture.cutLinks &&
       before.picture.disturbances === picture.disturbances &&
+      before.picture.source === picture.source &&
       before.selection === selection;
     const say = isSame ? before.say : sayIn(strings);
     if (!isSame) this.#drawStill(picture, layout, selection, say);

@@ -10,13 +10,15 @@ import {
   type Picture,
 } from "../../protocol/protocol.ts";
 import {
-  causeAbove,
   happenedNow,
   sentenceOf,
   sentenceText,
   type SentencePiece,
 } from "../../cluster/sentence.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
+import { shownDiagnosis } from "../../cluster/failure.ts";
+import { diagnosisHead } from "../../heads/view/diagnosis-head.ts";
+import type { Diagnosis } from "../../../../rules/index.ts";
+import { diagnosisSentence, sayIn, withFullStop, type Say } from "../../../wording/index.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ownNodesHead } from "../../heads/view/own-nodes-head.ts";
@@ -31,7 +33,7 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
 /** A screen reader gets a new text at most this often. */
 const tellMillis = 1500;
 
-/** The sentence about the cluster's state now, and the name of the run. */
+/** The sentence about the cluster's state now, and the name of the run. A diagnosis takes the place of both. */
 export class StatusView implements View {
   readonly element = html("header", "status");
   readonly #shown = html("div", "status-line");
@@ -45,6 +47,7 @@ export class StatusView implements View {
   #told = "";
   #isWaiting = false;
   #wasAsking = false;
+  #openFold: string | null = null;
 
   constructor(surroundings: ViewContext) {
     this.#surroundings = surroundings;
@@ -56,7 +59,33 @@ export class StatusView implements View {
 
   draw({ picture, strings, refusal }: PanelModel): void {
     if (picture === null) return;
-    const say = sayIn(strings);
+    const diagnosis = shownDiagnosis(picture);
+    if (diagnosis === undefined) this.#drawStatus(picture, refusal, sayIn(strings));
+    else this.#drawDiagnosis(diagnosis, picture, refusal, sayIn(strings));
+  }
+
+  /** A sentence about the cluster would name other nodes than the diagnosis, and seem to blame them. */
+  #drawDiagnosis(diagnosis: Diagnosis, picture: Picture, refusal: string | null, say: Say): void {
+    const { source, runs, members, findings, clock, event } = picture;
+    const isThere = clock.seq === diagnosis.seq || event === null;
+    this.#speak(isThere ? diagnosisSentence(diagnosis, say) : withFullStop(event.text));
+    const parts = [source, runs, members, findings.length, refusal];
+    const key = JSON.stringify([diagnosis.test, this.#openFold, ...parts]);
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    const open = (name: string | null) => {
+      this.#openFold = name;
+      this.#drawDiagnosis(diagnosis, picture, refusal, say);
+    };
+    const scene = { ...this.#surroundings, picture, say };
+    render(
+      template`${runsHead(runs, say, scene)}
+        ${diagnosisHead(diagnosis, { name: this.#openFold, open }, scene)} ${refusalLine(refusal)}`,
+      this.#shown,
+    );
+  }
+
+  #drawStatus(picture: Picture, refusal: string | null, say: Say): void {
     const { source, clock, findings, reason, runs, prediction } = picture;
     // The sentence about the cluster may answer a lesson's question.
     const isAsking = prediction?.kind === "asked" && source.lesson !== undefined;
@@ -76,12 +105,12 @@ export class StatusView implements View {
         <p class="say">${pieces.map(pieceOf)}</p>
         <div class="chips">${this.#chips(picture, say)}</div>
         ${event === null ? null : template`<p class="status-event">${event}</p>`}
-        ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}`,
+        ${refusalLine(refusal)}`,
       this.#shown,
     );
     if (isAsking && !this.#wasAsking) this.#focusQuestion();
     this.#wasAsking = isAsking;
-    const happened = [causeAbove(source), event].flatMap((text) => (text ? [`${text}.`] : []));
+    const happened = event ? [`${event}.`] : [];
     this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
   }
 
@@ -157,6 +186,10 @@ export class StatusView implements View {
     this.#surroundings.select({ kind: "finding", seq, check });
     this.#surroundings.send({ kind: "seek", seq });
   }
+}
+
+function refusalLine(refusal: string | null): TemplateResult | null {
+  return refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`;
 }
 
 function chip(icon: string, text: string, look = "chip"): TemplateResult {

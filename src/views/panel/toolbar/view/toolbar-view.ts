@@ -2,6 +2,7 @@ import { html as template, nothing, render, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import type { PanelModel } from "../../model.ts";
 import type { Picture } from "../../protocol/protocol.ts";
+import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/failure.ts";
 import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
 import { sayIn, timeText, type Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -58,7 +59,8 @@ export class ToolbarView implements View {
     const node = picture.nodes.find(({ id }) => id === selected);
     const { buttons, menu } = toolbarOf(picture, node, this.#width, say);
     const hasRules = selection?.kind === "rules";
-    const key = JSON.stringify([buttons, menu, this.#isMenuOpen, hasRules]);
+    const back = wayBack(picture, say);
+    const key = JSON.stringify([buttons, menu, this.#isMenuOpen, hasRules, back]);
     if (key === this.#drawn) return;
     this.#drawn = key;
     this.element.setAttribute("aria-label", say("Cluster"));
@@ -72,6 +74,7 @@ export class ToolbarView implements View {
           ${menu.map((tools) => template`<div role="group">${repeat(tools, commandOf, (tool) => this.#item(tool))}</div>`)}
           <div role="group">${this.#rulesItem(hasRules, say)}</div>
         </div>
+        ${back === undefined ? nothing : this.#backButton(back)}
         <span class="clock mono">${this.#now}${this.#place}</span>`,
       this.element,
     );
@@ -97,6 +100,16 @@ export class ToolbarView implements View {
     ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${words === "" ? nothing : template`<span>${words}</span>`}</button>`;
   }
 
+  /** At the moment itself, the button stays, so that it keeps the focus. */
+  #backButton({ seq, node, text, isThere }: WayBack): TemplateResult {
+    const go = () => {
+      if (node !== undefined) this.#select(node);
+      this.#send({ kind: "seek", seq });
+    };
+    return template`<button class=${`tool wordy to-diagnosis${isThere ? "" : " is-away"}`} @click=${go}
+    ><i class=${`codicon codicon-${isThere ? "location" : "discard"}`} aria-hidden="true"></i><span>${text}</span></button>`;
+  }
+
   #item(tool: Tool): TemplateResult {
     return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
       ?disabled=${!tool.isEnabled} @click=${() => this.#run(tool)}
@@ -116,9 +129,11 @@ export class ToolbarView implements View {
 
   #run({ command, node, isAgain }: Tool): void {
     this.#leaveMenu();
+    const seq = this.#model?.picture?.clock.seq ?? 0;
     this.#send({
       kind: "run",
       command,
+      ...(command === "debugMoment" && { seq }),
       ...(node === undefined ? {} : { node }),
       ...(isAgain && { isAgain }),
     });
@@ -170,6 +185,26 @@ export class ToolbarView implements View {
     used(event);
     all.at(next)?.focus();
   }
+}
+
+/** Says whether the panel shows the moment of the diagnosis, and leads back to it. */
+interface WayBack {
+  readonly seq: number;
+  readonly node: PanelModel["selection"] | undefined;
+  readonly text: string;
+  readonly isThere: boolean;
+}
+
+function wayBack(picture: Picture, say: Say): WayBack | undefined {
+  const diagnosis = shownDiagnosis(picture);
+  if (diagnosis === undefined || !isMomentKept(diagnosis.seq, picture)) return undefined;
+  const { seq, cause } = diagnosis;
+  const isThere = picture.clock.seq === seq;
+  const [there, away] =
+    cause === null
+      ? [say("At the failure"), say("Back to the failure")]
+      : [say("At the fault"), say("Back to the fault")];
+  return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
 }
 
 function commandOf({ command }: Tool): string {

@@ -110,13 +110,15 @@ test("a finding comes first, once it has happened, and of several the one that s
   assert.match(at(10), /^The rule “leader completeness” is broken/);
 });
 
-test("the sentence does not repeat the diagnosis that is shown above it", () => {
+test("the sentence about a student's program names no rule by its id", () => {
   const { check, text } = diagnosis.cause ?? assert.fail();
   const finding = { check, text, details: "", section: "", seq: 0, because: [] };
   const shown = picture([node("n1")], { findings: [finding] });
-  const diagnosed = { ...shown, source: { ...shown.source, diagnoses: [diagnosis] } };
-  assert.match(sentenceText(sentenceOf(shown, say), say), /is broken\. node 2 votes twice\./);
-  assert.match(sentenceText(sentenceOf(diagnosed, say), say), /is broken\. No leader/);
+  const observed = { ...shown, source: { ...shown.source, isObserved: true } };
+  assert.match(
+    sentenceText(sentenceOf(observed, say), say),
+    /^A rule of Raft is broken\. node 2 votes twice\./,
+  );
 });
 
 test("an event is told beside the sentence, unless that is what the sentence tells", () => {

@@ -1,0 +1,64 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { Cause, SourcePlace, SupportingLine } from "../../../../rules/index.ts";
+import { placeText, relatedText, type Say } from "../../../wording/index.ts";
+import { isMomentKept, nodeAtFault } from "../../cluster/failure.ts";
+import type { ViewContext } from "../../drawing/view/view.ts";
+import type { Picture } from "../../protocol/protocol.ts";
+
+/** What the parts of a diagnosis need to draw themselves. */
+export interface DiagnosisScene extends ViewContext {
+  readonly picture: Picture;
+  readonly say: Say;
+}
+
+/** A place as a link, with its code. */
+export function placeLine(place: SourcePlace, scene: DiagnosisScene): TemplateResult {
+  const code = place.precision === "function" ? "" : place.code;
+  return codeLine({ ...place, code }, placeText(place, scene.say), scene);
+}
+
+/** The condition around a place, and its caller. */
+export function relatedLines({ related = [] }: SourcePlace, scene: DiagnosisScene): unknown {
+  return related.map((each) => codeLine(each, relatedText(each, scene.say), scene));
+}
+
+function codeLine(
+  line: SourcePlace | SupportingLine,
+  text: string,
+  scene: DiagnosisScene,
+): TemplateResult {
+  const { code } = line;
+  return html`<p class="diagnosis-place">
+    ${codeLink(line, text, scene)}
+    ${code === "" ? nothing : html`<code class="mono" title=${code}>${code}</code>`}
+  </p>`;
+}
+
+export function codeLink(
+  { file, line }: Pick<SourcePlace, "file" | "line">,
+  text: string,
+  { say, send }: DiagnosisScene,
+): TemplateResult {
+  return html`<button
+    class="link-button"
+    title=${say("Go to Code")}
+    @click=${() => send({ kind: "run", command: "goToCode", file, line })}
+  >
+    ${text}
+  </button>`;
+}
+
+/** A link to the moment of a mistake, which also selects its node. There is none if the moment is not kept. */
+export function momentLink(
+  { seq, cause }: { readonly seq: number; readonly cause: Cause | null },
+  text: string,
+  { picture, send, select }: DiagnosisScene,
+): TemplateResult | typeof nothing {
+  if (!isMomentKept(seq, picture)) return nothing;
+  const go = () => {
+    const node = nodeAtFault(cause, picture);
+    if (node !== undefined) select(node);
+    send({ kind: "seek", seq });
+  };
+  return html`<button class="link-button" @click=${go}>${text}</button>`;
+}

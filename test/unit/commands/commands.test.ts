@@ -22,6 +22,7 @@ const ofTheHost = {
   "a file to write": ["saveRun", "exportPicture", "writeReport"],
   "a student's program": [
     "goToCode",
+    "findFailure",
     "runSeedAgain",
     "debugMoment",
     "startOwnNodes",

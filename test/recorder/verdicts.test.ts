@@ -151,7 +151,7 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert(!told?.findings.some(({ text }) => text.includes("never waits")));
       assert.deepEqual([begun, about], [[election], { kind: "recording", test: election }]);
       assert.equal(told?.virtual?.seed, null);
-      assert.match(remarks.join(), /that of one run in real time/);
+      assert.match(remarks.join(), /that of one run in real time\. Seed 1-.* endless in rare runs/);
     });
   });
 });

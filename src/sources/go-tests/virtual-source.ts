@@ -151,10 +151,10 @@ class VirtualRun {
       return count;
     };
     const failures: TriedSeed[] = [];
-    const loops = new Map<string, string>();
+    const loops = new Map<string, { readonly text: string; readonly seed: WholeSeed }>();
     const onTried = (tried: TriedSeed): void => {
       if (tried.endlessLoop === null) tally.add(tried);
-      else loops.set(tried.seed.test, tried.endlessLoop);
+      else loops.set(tried.seed.test, { text: tried.endlessLoop, seed: tried.seed });
       if (tried.hasFailed) failures.push(tried);
       this.#task.onTried?.(tried);
     };
@@ -173,8 +173,9 @@ class VirtualRun {
     const [loop] = loops.values();
     if (loop !== undefined) {
       const tests = ground.tests.filter((test) => loops.has(test));
-      if (failure === undefined && !signal.aborted) return this.#realTimeFor(tests, loop);
-      this.#say(neverWaitsNotice(loop, tests, false));
+      if (failure === undefined && !signal.aborted)
+        return this.#realTimeFor(tests, loop.text, loop.seed);
+      this.#say(neverWaitsNotice(loop.text, tests, false, loop.seed));
     }
     if (failure === undefined) {
       this.#say(nothingFoundNotice(this.#count, ground.tests, tally.hinted));
@@ -200,7 +201,7 @@ class VirtualRun {
     let recorded = await record(found ? {} : { onEndlessLoop: (loop) => void loops.push(loop) });
     const [loop] = loops;
     if (loop !== undefined && !signal.aborted) {
-      if (!hasBrokenRule(recorded)) return this.#realTimeFor([seed.test], loop);
+      if (!hasBrokenRule(recorded)) return this.#realTimeFor([seed.test], loop, seed);
       // The rule was broken before the clock stood still, so this run counts.
       recorded = await record({});
     }
@@ -238,8 +239,8 @@ class VirtualRun {
   }
 
   /** A loop that waits for a deadline without sleeping never ends in virtual time, but it does in real time. */
-  #realTimeFor(tests: readonly string[], loop: string): VirtualResult {
-    const notice = neverWaitsNotice(loop, tests, true);
+  #realTimeFor(tests: readonly string[], loop: string, seed: WholeSeed): VirtualResult {
+    const notice = neverWaitsNotice(loop, tests, true, seed);
     this.#say(notice);
     this.#into.describe({ diagnoses: [], verdict: { outcome: null }, remarks: [notice.text] });
     return this.#realTime(true, `^(${tests.join("|")})$`);

@@ -1,5 +1,5 @@
 import type { SearchCount, VirtualNotice } from "../request/search.ts";
-import { seedText } from "../request/seed.ts";
+import { seedText, type WholeSeed } from "../request/seed.ts";
 import type { Hinted } from "./tally.ts";
 import { complaintsIn } from "../output/tester-output.ts";
 
@@ -12,6 +12,7 @@ export function neverWaitsNotice(
   loop: string,
   tests: readonly string[],
   isRun: boolean,
+  seed: WholeSeed,
 ): VirtualNotice {
   const names = tests.length > 3 ? `${tests.length} tests` : tests.join(", ");
   const sentences = [
@@ -19,6 +20,7 @@ export function neverWaitsNotice(
     isRun
       ? "So the result is that of one run in real time."
       : "Only a run in real time can judge that.",
+    `Seed ${seedText(seed)} has met the loop. Even if real time passes, the loop may be endless in rare runs.`,
     "Add a time.Sleep if the loop waits for something; otherwise check that it always ends.",
   ];
   return { about: "neverWaits", text: sentences.join(" ") };

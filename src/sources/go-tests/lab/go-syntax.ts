@@ -66,8 +66,10 @@ const reportsPerStep = 10;
 function* stepsOfParse(parser: Parser, text: string): Generator<void, GoSyntax> {
   let reports = 0;
   const options = { progressCallback: () => ++reports % reportsPerStep === 0 };
-  let tree = parser.parse(text, null, options);
-  for (; tree === null; tree = parser.parse(text, null, options)) yield;
+  // Go needs no line end after the last declaration, but the grammar does.
+  const ended = text.endsWith("\n") ? text : `${text}\n`;
+  let tree = parser.parse(ended, null, options);
+  for (; tree === null; tree = parser.parse(ended, null, options)) yield;
   const cursor = tree.walk();
   try {
     return { text, root: yield* copyOfTree(cursor, text), hasErrors: tree.rootNode.hasError };

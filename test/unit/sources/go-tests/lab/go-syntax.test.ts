@@ -64,3 +64,8 @@ test("long files are parsed in slices, and two at once do not disturb each other
   );
   assert(turns > 1);
 });
+
+test("a file may end with a type and no line end", async () => {
+  const { hasErrors } = await parseGo("package raft\n\ntype Ack struct {\n\tTerm int\n}");
+  assert.equal(hasErrors, false);
+});

@@ -32,7 +32,8 @@ export function twoAnswers(
   const stall = missesProgress ? stallAmong(findings) : undefined;
   const isStallExplained = first !== undefined && stall !== undefined && isBehind(first, stall);
   const cause = endingFault(findings) ?? (isStallExplained ? first : (stall ?? first));
-  return { cause, earlier: first === cause ? mistakeBefore(cause, findings) : first };
+  const isFirstEarlier = first !== cause && (first?.at.time ?? 0) <= (cause?.at.time ?? Infinity);
+  return { cause, earlier: isFirstEarlier ? first : mistakeBefore(cause, findings) };
 }
 
 /** Whether the stall is only this mistake again, seen from the other side. */

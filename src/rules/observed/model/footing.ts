@@ -134,7 +134,8 @@ function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
 /** The term and the vote are two numbers, unless the vote is saved in a form that we do not know. */
 function hiddenVoteIn(fact: ClusterFact): EvidenceGap | undefined {
   if (fact.kind !== "saved" || fact.state.numbers.length >= 2) return undefined;
-  const text = "Some saved states have fewer than two numbers, so Raft Lab finds no vote in them.";
+  const text =
+    "Some saved states are empty or have fewer than two numbers, so Raft Lab finds no vote in them.";
   return { text, mayBe: ["savedVote"] };
 }
 

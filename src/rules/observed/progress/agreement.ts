@@ -20,7 +20,10 @@ export const commandIsAgreedOn: ObservedDetector = {
     const applied = remembered<string, Set<NodeNumber>>();
     let last: Call | undefined;
     return (fact, found) => {
-      last = callIn(fact, "called", "AppendEntries") ?? last;
+      const call = callIn(fact, "called", "AppendEntries");
+      // An old leader that is cut off goes on sending.
+      const isOfOldLeader = (call?.request.term ?? 0) < (last?.request.term ?? 0);
+      if (call !== undefined && (!isOfOldLeader || cluster.lacksTerm(call))) last = call;
       if (fact.kind === "applied") {
         const nodes = applied.get(fact.command) ?? new Set<NodeNumber>();
         applied.set(fact.command, nodes.add(fact.node));

@@ -134,8 +134,13 @@ function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
     const text = `goes back and forth between ${Math.max(...indexes)} and ${Math.min(...indexes)}`;
     return {
       text,
-      advice: "Nothing may raise nextIndex again before the logs match",
-      clues: [replies, tells],
+      possibleCauses: [
+        maybe("the leader raises nextIndex again before the logs match", replies),
+        maybe(
+          "the follower refuses a place that matches, as after a restart from a snapshot",
+          tells,
+        ),
+      ],
     };
   }
   const step = Math.max(1, Math.round((first - last) / downs.length));

@@ -97,8 +97,11 @@ function misplaced(
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
     return { ...blame, text, clues: [{ kind: "apply", mentions: ["CommandIndex"] }] };
   }
-  // If the command is at both indexes, `Start` was right, and the second entry is a copy.
-  if (started.starts.length === 1 && started.applied.has(index)) return undefined;
+  // The other entry may be a copy, or come from a much earlier `Start` with the same random command.
+  const own = started.starts.filter((each) => each.node === node);
+  if (own.every((each) => started.applied.has(each.index))) return undefined;
+  const isOfOlderTerm = own.every((each) => (log?.entryAt(applied)?.term ?? Infinity) < each.term);
+  if (isOfOlderTerm && holds(applied)) return undefined;
   const twin = all
     .flatMap((each) => (each === started ? [] : each.starts))
     .find((each) => each.node === node && each.term === term && each.index === index);

@@ -4,7 +4,7 @@ import { isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.t
 import { handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber, PlacedLog } from "../model/facts.ts";
-import { hasCommand } from "../model/log-mistakes.ts";
+import { hasCommand, isSameCommand } from "../model/log-mistakes.ts";
 import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
@@ -164,7 +164,12 @@ export const entriesAreSaved: ObservedDetector = {
       const { from, to, request } = call;
       const index = endOf(request);
       const isShortThroughout = logs.every((log) => log !== undefined && lastIndexOf(log) < index);
-      if (!isShortThroughout) return;
+      // A log that was trimmed wrongly has the entry at a place that we take for another index.
+      const taken = request.entries.at(-1);
+      const mayBeMisplaced =
+        cluster.services.of(to).snapshotIndex > 0 &&
+        last.entries.some((each) => each.term === taken?.term && isSameCommand(each, taken));
+      if (!isShortThroughout || mayBeMisplaced) return;
       const saved = lastIndexOf(last) === 0 ? "an empty log" : `up to entry ${lastIndexOf(last)}`;
       const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only ${saved}`;
       const advice = "A follower must store and save the entries before it says success";

@@ -55,3 +55,8 @@ test("neither a repeat nor a later finding is an earlier mistake", () => {
   const later = [found("election-safety", 950), found("conflict-is-removed", 2000)];
   assert.deepEqual(rulesOf([...votes, ...later]), ["one-vote-per-term", undefined]);
 });
+
+test("a mistake after the stall is not called earlier", () => {
+  const late = found("conflict-is-removed", stall.at.time + 100);
+  assert.deepEqual(rulesOf([stall, late]), [stall.rule, undefined]);
+});

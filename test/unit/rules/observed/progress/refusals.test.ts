@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { UntimedFact, NodeNumber } from "../../../../../src/rules/observed/index.ts";
 import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
-import { append, install } from "../story.ts";
+import { append, applied, install } from "../story.ts";
 
 function said(facts: readonly UntimedFact[], complaint?: string): readonly string[] {
   return findingsIn(facts, complaint).map(({ text }) => text);
@@ -71,4 +71,20 @@ test("a voter's log is not taken to be empty if it is unknown, or only not saved
   const savedEmpty = { kind: "saved", node: 1, state: { numbers: [1, -1], placed } } as const;
   const facts = [savedEmpty, ...answer(2, 1, append(1, 0, 1), true), ...vote(0, 1, 3)];
   assert.doesNotMatch(said(facts).join(), /refuses its vote/);
+});
+
+test("the last leader is that of the newest term, even if an old one sends later", () => {
+  const facts = [...heartbeat(0, 1, 1), ...heartbeat(1, 2, 2), ...heartbeat(0, 0, 1)];
+  const texts = said(facts, "config.go:594: one(101) failed to reach agreement");
+  assert.match(texts.join(), /the last leader was node 1, in term 2/);
+});
+
+test("a command that an earlier Start has submitted, too, does not make Start wrong", () => {
+  const start = (index: number) =>
+    ({ kind: "started", node: 0, command: "101", index, term: 1, isLeader: true }) as const;
+  const blames = (indexes: readonly number[]) => {
+    const facts = [start(2), start(3), ...indexes.map((index) => applied(0, index, "101"))];
+    return said(facts, "one(101) failed to reach agreement").join().includes("returns index");
+  };
+  assert.deepEqual([blames([1, 2, 3]), blames([1, 2]), blames([3, 4])], [false, true, true]);
 });

@@ -57,7 +57,7 @@ test("a nextIndex that stays, rises or starts again is named", () => {
   assert.match(backoff(rounds((round) => append(1, 7 + round, 1), no)), /goes up from 7 to 105/);
   assert.match(
     backoff(rounds((round) => append(1, 9 - (round % 4), 1), no)),
-    /back and forth between 9 and 6/,
+    /back and forth between 9 and 6.*Perhaps the leader .* or the follower/,
   );
 });
 

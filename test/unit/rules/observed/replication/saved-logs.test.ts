@@ -54,3 +54,20 @@ for (const [name, facts, expected] of cases) {
     assert.match(said.join("\n"), expected);
   });
 }
+
+test("after a snapshot, an entry that is saved at another place is not called unsaved", () => {
+  const snapshot = {
+    kind: "snapshotTaken",
+    node: 1,
+    index: 1,
+    snapshot: { hash: 1, size: 1 },
+  } as const;
+  const isAccused = (...before: readonly UntimedFact[]) =>
+    findingsIn([...before, ...answer(0, 1, append(2, 1, 1), true)]).some(({ text }) => {
+      return text.includes("has saved only");
+    });
+  const entries = [{ kind: "command", term: 2, command: "102" }] as const;
+  const placed = { start: 0, startTerm: 0, entries };
+  const misplaced = { kind: "saved", node: 1, state: { numbers: [], placed } } as const;
+  assert.deepEqual([isAccused(snapshot, misplaced), isAccused(snapshot, saved(1))], [false, true]);
+});

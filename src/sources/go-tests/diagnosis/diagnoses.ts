@@ -22,6 +22,8 @@ import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
 import { distinctPlaces, sourcePlaceAt, sourcePlacesOf } from "./source-places.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import { plainCode } from "../lab/student-function.ts";
+import { goStatementsIn } from "../lab/statements.ts";
 import { complaintsIn, withoutLogged } from "../output/tester-output.ts";
 
 interface FollowedTest {
@@ -46,7 +48,7 @@ export class Diagnoses {
   readonly #withService: StudentCode | undefined;
   readonly #lines: LinesThatRan;
   readonly #tests: FollowedTest[] = [];
-  readonly #variables = new QuotedVariables();
+  readonly #variables = new QuotedVariables((name) => !isOnlyInMake(name, this.#code));
 
   /** `code` is the student's Raft. In a lab on top of Raft, `withService` also has the service. */
   constructor(code: StudentCode, withService?: StudentCode, lines = new LinesThatRan([])) {
@@ -157,6 +159,13 @@ export class Diagnoses {
   }
 }
 
+/** Some programs declare a variable of Figure 2, and then count in another way. */
+function isOnlyInMake(name: string, code: StudentCode): boolean {
+  const word = plainCode(name.slice(name.lastIndexOf(".") + 1));
+  const uses = goStatementsIn(code).filter(({ words }) => words.includes(word));
+  return uses.length > 0 && uses.every(({ owner }) => owner === code.make);
+}
+
 /** Many mistakes could lead to an effect. None is worth a guess if the recording shows a cause. */
 function isExplained(finding: Finding, { findings, events }: FollowedTest): boolean {
   const cause = isOnlyEffect(finding) ? firstCause(findings, events.restarts) : undefined;
@@ -177,6 +186,7 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
   return new Set([
     ...(events.restarts.size > 0 ? (["restart"] as const) : []),
     ...(events.hasSnapshot ? (["snapshot"] as const) : []),
+    ...(events.hasAbsence ? (["absence"] as const) : []),
     ...(hasSuccess ? (["success"] as const) : []),
   ]);
 }

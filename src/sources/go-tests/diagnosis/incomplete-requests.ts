@@ -87,7 +87,8 @@ function isMissing(
   if (mayWait && goStatementsIn(code).some(({ target }) => target.endsWith(field))) return false;
   // A heartbeat needs only its term if the handler is done with it early.
   const isHeartbeat = !has(literal, /^entries|^leadercommit/) && has(literal, /^(?:leader)?term$/);
-  if (isHeartbeat && isSentElsewhere && endsHeartbeatEarly(handler)) return false;
+  const endsEarly = endsHeartbeatEarly(handler) || isMarkedAsHeartbeat(literal, handler);
+  if (isHeartbeat && isSentElsewhere && endsEarly) return false;
   const { owner } = literal.statement;
   const near = [owner, ...code.callersOf(owner)].flatMap(({ statements }) => statements);
   const isSetLater = withCalled(near, code).some((each) => {
@@ -104,4 +105,12 @@ function endsHeartbeatEarly({ statements }: StudentFunction): boolean {
   if (first === undefined || first.words.includes("prevlog")) return false;
   const inside = statementsInside(first);
   return anyMatches(inside, /^return\b/) && !anyMatches(inside, /prevlog/);
+}
+
+/** Whether the request has -1 in a field, and the handler returns when it sees that. */
+function isMarkedAsHeartbeat({ fields }: RequestLiteral, { statements }: StudentFunction): boolean {
+  const marks = fields.filter(({ value }) => value === "-1");
+  return statements
+    .filter(({ words }) => marks.some(({ target }) => words.endsWith(`.${target}==-1{`)))
+    .some((head) => statementsInside(head).some(({ node }) => node.type === "return_statement"));
 }

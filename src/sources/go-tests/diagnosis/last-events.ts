@@ -23,6 +23,8 @@ export class LastEvents {
   readonly restarts = new Map<NodeNumber, Millis>();
   /** Whether any node has replaced entries by a snapshot. */
   hasSnapshot = false;
+  /** Whether any node has crashed or was cut off. */
+  hasAbsence = false;
   readonly #began: Millis;
   readonly #nodes = new Map<NodeId, NodeState>();
   readonly #cut = new Set<string>();
@@ -105,6 +107,7 @@ export class LastEvents {
       if (event.kind !== "crashed") continue;
       const state = this.#nodes.get(event.node);
       if (state !== undefined) state.role = "down";
+      this.hasAbsence = true;
       this.#say(event.time, `node ${nodeNumberOf(event.node)} crashes`);
     }
     const hasLinks = this.#pending.some(({ kind }) => kind !== "crashed");
@@ -112,6 +115,7 @@ export class LastEvents {
     if (!hasLinks) return;
     const network = this.#networkText();
     if (network !== this.#network) this.#say(time, network);
+    this.hasAbsence ||= network !== wholeNetwork;
     this.#network = network;
   }
 
@@ -130,7 +134,7 @@ export class LastEvents {
     if (role === "down") return "is down";
     if (sent === undefined) return "has never sent a request or a reply";
     const log = `last entry ${lastIndex}, last applied ${applied}`;
-    return `is ${role} in term ${term}: ${log}, last message sent at ${this.#timeText(sent)}`;
+    return `was last seen as ${role} in term ${term}: ${log}, last message sent at ${this.#timeText(sent)}`;
   }
 
   #say(time: Millis, text: string): void {

@@ -33,6 +33,12 @@ interface State {
 export class QuotedVariables {
   /** The newest state comes last. */
   readonly #states = new Map<NodeId, State[]>();
+  readonly #isUsed: (name: string) => boolean;
+
+  /** `isUsed` says whether the program works with its variable of this name. Otherwise the value proves nothing. */
+  constructor(isUsed: (name: string) => boolean = () => true) {
+    this.#isUsed = isUsed;
+  }
 
   take(event: TraceEvent): void {
     const { kind, seq, node } = event;
@@ -84,8 +90,10 @@ export class QuotedVariables {
     { variable, index }: Premise,
   ): boolean | undefined {
     const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
-    const values = states
-      .map(({ variables }) => recogniseVariables(variables))
+    const recognised = states.map(({ variables }) => recogniseVariables(variables));
+    const name = recognised.at(-1)?.[variable]?.name;
+    if (name !== undefined && !this.#isUsed(name)) return undefined;
+    const values = recognised
       .filter(({ currentTerm }) => currentTerm?.value === term)
       .flatMap((known) => {
         return (

@@ -145,6 +145,8 @@ export const replicationMistakes: readonly Mistake[] = [
   {
     rule: "majority-commits",
     symptoms: ["noAgreement"],
+    // If all nodes answer, the followers alone are a majority.
+    needs: ["absence"],
     text: "counts the nodes that hold an entry, but seems to leave out the leader itself",
     find: (code) => goStatementsIn(code).filter((each) => omitsLeader(each, code)),
   },

@@ -50,12 +50,24 @@ export function sourcePlacesOf(
     });
   // A rule that gives an empty list knows that the call is not to blame.
   if (finding.clues?.length === 0) return [];
+  const senders = rivalSendersOf(finding, code);
+  if (senders.length > 1) return distinctPlaces(senders);
   const clues = finding.clues ?? [];
   // A vote that is cleared within its term explains a second vote, so the other lines about votes are sound.
   const cleared = placesFor(clues.filter(isAboutClearedVote));
   const found = cleared.length > 0 ? cleared : placesFor(clues);
   const places = found.length > 0 ? found : placesFor(cluesInCall(finding));
   return distinctPlaces([...places, ...originsOf(finding, places, code)]);
+}
+
+/** If several functions send a method, a name such as `heartbeat` does not show which one sends too much. */
+function rivalSendersOf({ rule, method }: Finding, code: StudentCode): readonly SourcePlace[] {
+  if (rule !== "messages-are-few" || method === undefined) return [];
+  const type = code.named(method)[0]?.parameters[0]?.type.replace("*", "");
+  return code.functions
+    .filter((each) => type !== undefined && each.code.includes(`${type}{`))
+    .flatMap((each) => callStatementIn(each, method, code) ?? [])
+    .map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
 }
 
 function isAboutClearedVote(clue: Clue): boolean {
@@ -138,6 +150,9 @@ function likelyPlaces(clue: JobClue, code: StudentCode): readonly SourcePlace[] 
     const innocent = innocentIn(owner, clue, code);
     return (call === undefined ? statements : restOfBlock(call))
       .filter((statement) => !innocent.includes(statement))
+      .filter(
+        (each) => clue.kind !== "caller" || owner !== code.make || !isAllocation.test(each.code),
+      )
       .map((statement) => {
         const at = statements.indexOf(statement);
         const near = statements.slice(Math.max(at - nearStatements, 0), at + nearStatements + 1);

@@ -333,6 +333,14 @@ function withoutOffset(code: StudentCode): readonly GoStatement[] {
   const trims = withCalled(named(/^Snapshot$/, code), code).some(
     ({ target }) => target === "rf.log",
   );
+  // Some programs keep positions in nextIndex, and shift them at each snapshot.
+  const shiftsPositions = withCalled(named(/^Snapshot$/, code), code).some(
+    ({ words, target, value }) => {
+      const isLowered = words.includes("]-=") || value.startsWith(`${target}-`);
+      return words.startsWith("rf.nextindex[") && isLowered;
+    },
+  );
+  if (shiftsPositions) return [];
   const mixed = goStatementsIn(code).filter(({ owner, heads, words, target, value }) => {
     // The code may have checked that there is no snapshot, or have moved the request's index into the slice.
     if (anyMatches(heads, /(?:include|snap)\w{0,12}(?:==|<=?)(?:0|-1|nil)/)) return false;

@@ -9,7 +9,7 @@ import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-cod
 import { parsedFiles, parsedGo } from "../../../../support/parsed-go.ts";
 import { layouts } from "./layouts.ts";
 
-const everything = new Set(["restart", "snapshot", "success"] as const);
+const everything = new Set(["restart", "snapshot", "success", "absence"] as const);
 
 function mistakesOf(source: string, layout = (text: string) => text): Mistakes {
   const text = layout(`package raft\n${source}`);
@@ -511,6 +511,17 @@ func (n *Raft) push() { in.LeaderCommit = min(n.commitIndex, n.matchIndex[to]) }
 	if in.PrevLogIndex+len(in.Entries) <= n.matched { return }
 	n.log = append(n.log[:in.PrevLogIndex+1], in.Entries...)
 }`,
+  "a heartbeat that is marked with -1": `func (n *Raft) Push(in *PushArgs, out *Ack) {
+	if in.PrevLogIndex == -1 { return }
+	n.check(in.Term, in.PrevLogTerm)
+}
+func (n *Raft) beat() { n.send(PushArgs{Term: n.term, PrevLogIndex: -1}) }
+func (n *Raft) push() { n.send(PushArgs{Term: n.term, PrevLogIndex: at, PrevLogTerm: old}) }`,
+  "a position that each snapshot shifts": `func (n *Raft) Snapshot(index int) {
+	n.logs = n.logs[cut:]
+	n.next_idx[i] -= cut
+}
+func (n *Raft) lead() { n.next_idx[i] = len(n.logs) }`,
   "a state that is saved without gob": `func (n *Raft) persist() { n.disk.Save(n.bytes(), nil) }
 func (n *Raft) readPersist(data []byte) { binary.Read(data, order, &n.saved) }`,
   "first values in a helper of Make, or under a condition": `${saving}func (n *Raft) setUp() { n.votedFor = -1 }
@@ -545,4 +556,14 @@ func (n *Raft) apply() {
 	n.lastApplied = upTo
 }`);
   assert.equal(mistakes.behind(["lowIndex", "highIndex"], everything)?.text, undefined);
+});
+
+test("a count without the leader explains nothing while all nodes answer", () => {
+  const [, , program = ""] = cases.find(([, words]) => words === "leave out the leader") ?? [];
+  const wrong = program.split("«").map((part, at) => {
+    return at === 0 ? part : part.slice(0, part.indexOf("¦")) + part.slice(part.indexOf("»") + 1);
+  });
+  const mistakes = mistakesOf(wrong.join(""));
+  assert(mistakes.behind(["majority-commits"], everything) !== undefined);
+  assert.equal(mistakes.behind(["majority-commits"], new Set(["success"])), undefined);
 });

@@ -497,3 +497,51 @@ func (n *Node) Snapshot() {}`;
     "probable raft.go:5 Start",
   ]);
 });
+
+test("the line in Make that only makes room for matchIndex is not blamed for its value", () => {
+  const source = `package raft
+func (n *Node) push() { n.peers[0].Call("Node.Push", n.term, &out) }
+func Make() *Node {
+	n.matchIndex = make([]int, 3)
+	go n.push()
+	return n
+}`;
+  const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
+  const clues = [{ kind: "caller", method: "Push", mentions: ["matchIndex"] }] as const;
+  const finding: Finding = {
+    ...cite("observed", "majority-commits"),
+    certainty: "likely",
+    text: "",
+    at,
+    because: [],
+    clues,
+  };
+  const found = sourcePlacesOf(finding, new StudentCode(parsedFiles([["raft.go", source]])));
+  assert.deepEqual(
+    found.map((place) => place.function),
+    ["push"],
+  );
+});
+
+test("if two functions send too many requests, both are named, and not the sleep with the best name", () => {
+  const source = `package raft
+func (n *Node) Push(in *Batch, out *Ack) {}
+func (n *Node) beat() { n.peer.Call("Node.Push", Batch{n.term}, &out); time.Sleep(heartbeat) }
+func (n *Node) repair() { n.peer.Call("Node.Push", Batch{n.term}, &out); time.Sleep(pause) }`;
+  const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
+  const clues = [{ kind: "caller", method: "Push", mentions: ["Sleep", "heartbeat"] }] as const;
+  const finding: Finding = {
+    ...cite("observed", "messages-are-few"),
+    certainty: "likely",
+    text: "",
+    method: "Push",
+    at,
+    because: [],
+    clues,
+  };
+  const found = sourcePlacesOf(finding, new StudentCode(parsedFiles([["raft.go", source]])));
+  assert.deepEqual(
+    found.map((place) => place.function),
+    ["beat", "repair"],
+  );
+});

@@ -301,6 +301,11 @@ test("the variables exclude a possible cause, and its place with it", () => {
   const undecided = [finding.text, "high", "miscounted"];
   assert.deepEqual(narrowed("[0, 4, 0]", {}), undecided);
   assert.deepEqual(narrowed("[0, 4, 0]", { indexShift: 0 }, "2"), undecided);
+  const unused = new QuotedVariables((name) => name !== "matchIndex");
+  const untouched = variablesAt(1, { ...ofLeader, currentTerm: "1", matchIndex: "[0, 0, 0]" });
+  const shifted = { ...untouched, indexShift: 0 };
+  unused.take(shifted);
+  assert.equal(unused.narrowed(finding).text, finding.text);
 
   const matched = (seq: number, matchIndex: string) => {
     return { ...variablesAt(seq, { ...ofLeader, currentTerm: "1", matchIndex }), indexShift: 0 };

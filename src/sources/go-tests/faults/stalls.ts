@@ -168,7 +168,9 @@ function lockStall<Owner extends RecordedLife>(
   const needed = unread?.waiter ?? queue.find((each) => isNeededBy(holder, wait, each, code));
   const blockage = {
     kind: "held",
-    holder: code.lineOf(holder.own[0]),
+    holder:
+      (wait.kind === "work" ? loopWithLock(holder.own, taken, code) : undefined) ??
+      code.lineOf(holder.own[0]),
     isGuess,
     taken,
     wait,
@@ -311,6 +313,27 @@ function waitOf({ frames, own: [top], state, wanted }: Worker<unknown>, code: St
 function channelIn(expression: string): string {
   const parts = /^[\w.]*/.exec(expression.trim())?.[0].split(".") ?? [];
   return parts.slice(parts.at(-1) === "C" ? -2 : -1).join(".") || "a channel";
+}
+
+/** The innermost loop without a counter that has begun since the lock was taken. Its helpers are not to blame. */
+function loopWithLock(
+  frames: readonly StackFrame[],
+  taken: ProgramLine,
+  code: StackSource,
+): ProgramLine | undefined {
+  const taker = frames.findIndex((frame) => code.lineOf(frame).name === taken.name);
+  return frames
+    .slice(0, taker + 1)
+    .flatMap((frame, depth) => {
+      const since = depth === taker ? taken.line : 0;
+      return code
+        .loopsOf(frame)
+        .filter(({ head, lastLine }) => {
+          return since < head.line && head.line <= frame.line && frame.line <= lastLine;
+        })
+        .toReversed();
+    })
+    .find(({ isCounted }) => !isCounted)?.head;
 }
 
 /** Whether the holder of the lock cannot go on before this goroutine has got the lock. */

@@ -95,6 +95,16 @@ func (rf *Raft) poll() {
 	}
 }
 
+func (rf *Raft) campaign() {
+	for {
+		rf.mu.Lock()
+		for !rf.isLeader { // campaigning
+			rf.termAt(0) // asking
+		}
+		rf.mu.Unlock()
+	}
+}
+
 func (kv *KVServer) Get() {
 	kv.mu.Lock()
 	defer kv.mu.Unlock()
@@ -317,6 +327,19 @@ test("a call of the tester that loops for half a minute is a hang", () => {
   assert.deepEqual(judged(looks(60, [looping])).texts, [
     "node 1 hangs: Start (@command) keeps running, so the tester's call does not return",
   ]);
+});
+
+test("a loop that keeps the lock is placed at the loop, and not in the helper that it calls", () => {
+  const stacks = [
+    stack(1, "sync.Mutex.Lock", [
+      "sync.(*Mutex).Lock",
+      "lock wrapped",
+      "GetState state",
+      "testing.tRunner",
+    ]),
+    stack(7, "runnable", ["termAt index", "campaign asking"]),
+  ];
+  assert.equal(judged(looks(60, stacks)).clues?.[0], "campaigning");
 });
 
 test("a node that goes on between the looks does not hang", () => {

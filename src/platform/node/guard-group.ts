@@ -11,8 +11,24 @@ const guardScript = 'read -r line || kill -s KILL -- "-$0"';
  * and a guard that runs Node would take longer to start than they run.
  */
 export function guardGroup(leader: ChildProcess): void {
-  if (leader.pid === undefined || process.platform === "win32") return;
-  const guard = spawn("/bin/sh", ["-c", guardScript, String(leader.pid)], {
+  if (leader.pid === undefined) return;
+  // After its exit, the system may give the leader's id to a process that is not ours.
+  leader.once("exit", guardGroupOf(leader.pid));
+}
+
+/** As `guardGroup`, for a group that another program has started. Call the result when the leader has ended. */
+export function guardGroupOf(leader: number): () => void {
+  return startGuard(guardScript, String(leader));
+}
+
+/** Removes a temporary folder if we end before the result is called. The programs that use it end first. */
+export function guardFolder(folder: string): () => void {
+  return startGuard('read -r line || { sleep 1; rm -rf -- "$0"; }', folder);
+}
+
+function startGuard(script: string, parameter: string): () => void {
+  if (process.platform === "win32") return () => {};
+  const guard = spawn("/bin/sh", ["-c", script, parameter], {
     stdio: ["pipe", "ignore", "ignore"],
     // A signal to our own group must not end the guard, too.
     detached: true,
@@ -20,6 +36,5 @@ export function guardGroup(leader: ChildProcess): void {
   // The work can go on without a guard.
   guard.on("error", () => {});
   guard.stdin?.on("error", () => {});
-  // From now on, the system may give the leader's id to a process that is not ours.
-  leader.once("exit", () => guard.stdin?.end("\n"));
+  return () => void guard.stdin?.end("\n");
 }

@@ -24,7 +24,7 @@ export {
 } from "./regular-file.ts";
 export { pathExists } from "./path-exists.ts";
 export { keepOld } from "./keep-old.ts";
-export { guardGroup } from "./guard-group.ts";
+export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";
 export {

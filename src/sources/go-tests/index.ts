@@ -40,5 +40,6 @@ export {
   type LastWriteArguments,
   type SeedDifference,
 } from "./debugging/debug-protocol.ts";
+export { startDebugAdapter } from "./debugging/debug-adapter.ts";
 export { findDelve, type FoundDelve } from "./debugging/find-delve.ts";
 export { digestOfLab } from "./debugging/lab-digest.ts";

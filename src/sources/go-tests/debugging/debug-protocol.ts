@@ -58,6 +58,12 @@ export interface LastWriteArguments {
   readonly frameId?: number;
 }
 
+/** The body of the event `terminated`, if the test has run to its end. */
+export interface DebugEnd {
+  /** The fingerprint of the run. */
+  readonly schedule: string;
+}
+
 /** This event comes before each event `stopped`, and again if a value is set. Its body is a `DebugStop`. */
 export const debugStopEvent = "raftLab/stop";
 

@@ -7,8 +7,11 @@ export interface ProbedStatement {
   readonly lastLine: number;
   /** The declared function around it; empty outside all of them. */
   readonly function: string;
-  /** A `setter` assigns only parameters of its function, so the caller has chosen the value. */
-  readonly kind: "return" | "setter" | "other";
+  /**
+   * A `setter` assigns only parameters of its function, so the caller has chosen the value. An `apply` sends on
+   * the channel of the service.
+   */
+  readonly kind: "return" | "setter" | "apply" | "other";
   /** The line of the innermost `if` or `case` around it in its function. */
   readonly guard: { readonly line: number; readonly isElse: boolean } | undefined;
 }

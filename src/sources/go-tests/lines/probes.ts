@@ -40,12 +40,17 @@ class Probes {
   readonly #statements: ProbedStatement[];
   /** The fields, parameters and variables that the file declares as channels. `C` is that of a ticker. */
   readonly #channels: ReadonlySet<string>;
+  /** Those of `ApplyMsg`, and the usual names, because another file may declare the channel. */
+  readonly #applyChannels: ReadonlySet<string>;
 
   constructor(root: GoNode, text: string, file: string, statements: ProbedStatement[]) {
     [this.#root, this.#file, this.#statements] = [root, file, statements];
     this.#insertions = new Insertions(text);
     const types = nodesWithin(root).filter(({ type }) => type === "channel_type");
     this.#channels = new Set(["C", "Tick", ...types.flatMap(({ parent }) => namesIn(parent))]);
+    const ofService = types.filter((type) => type.text.endsWith("ApplyMsg"));
+    const declared = ofService.flatMap(({ parent }) => namesIn(parent));
+    this.#applyChannels = new Set(["applyCh", "applyChan", ...declared]);
   }
 
   textWithImport(path: string): string | undefined {
@@ -140,16 +145,22 @@ class Probes {
     const opening = head.find(({ type }) => type === "func_literal" || hasStatements(type));
     const values = namedChildren(childAs(statement, "right"));
     const isGiven = values.length > 0 && values.every(({ text }) => parameters.includes(text));
+    const otherKind = head.some((part) => this.#applies(part)) ? "apply" : "other";
     const site = this.#statements.length;
     this.#statements.push({
       file: this.#file,
       line: statement.line,
       lastLine: lastLineOfHead(statement, opening),
       function: name,
-      kind: statement.type === "return_statement" ? "return" : isGiven ? "setter" : "other",
+      kind: statement.type === "return_statement" ? "return" : isGiven ? "setter" : otherKind,
       guard,
     });
     return `${alias}.RaftLabRuns(${site}, ${does[effectOf(statement, head)]}); `;
+  }
+
+  #applies(part: GoNode): boolean {
+    if (part.type !== "send_statement") return false;
+    return this.#applyChannels.has(lastNameOf(childAs(part, "channel")));
   }
 }
 

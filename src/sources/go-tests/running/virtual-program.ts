@@ -41,11 +41,19 @@ export type VirtualBuild =
   /** The student's code cannot be built at all, or the build was stopped. */
   | { readonly kind: "failed" };
 
+/** What a build has in addition. */
+export interface BuildAdditions {
+  readonly flags: readonly string[];
+  /** Entries for `Replace` in the overlay. */
+  readonly replaced: Readonly<Record<string, string>>;
+}
+
 /** Builds the tests for virtual time into `folder`. */
 export async function buildVirtual(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
+  added: BuildAdditions = { flags: [], replaced: {} },
 ): Promise<VirtualBuild> {
   const { go, isRace, environment, signal, onBuilding } = options;
   const edition = await virtualEditionFor(lab, folder);
@@ -68,7 +76,7 @@ export async function buildVirtual(
     let output = "";
     // `go vet` would examine Go's whole library again. A run in real time still has it.
     const flags = ["-c", "-vet=off", "-o", path, ...buildFlags(options, overlay)];
-    const exitCode = await runGo(["test", ...flags], lab.folder, {
+    const exitCode = await runGo(["test", ...flags, ...added.flags], lab.folder, {
       go,
       buildFolder: folder,
       environment: { ...environment, ...lab.environment, ...own },
@@ -81,7 +89,8 @@ export async function buildVirtual(
   const overlay = await joined(lab, recorder, { ...edition.replaced, ...found.replaced }, folder);
   const compileWith = async ({ replaced }: ProbedRaft) => {
     const file = join(folder, "virtual.json");
-    await writeFile(file, JSON.stringify({ Replace: { ...overlay.replaced, ...replaced } }));
+    const all = { ...overlay.replaced, ...replaced, ...added.replaced };
+    await writeFile(file, JSON.stringify({ Replace: all }));
     return await compile(file, found.environment);
   };
   let probed = overlay.hasInsight ? await probedRaft(lab, overlay.replaced, folder) : noProbes;
@@ -175,20 +184,31 @@ export interface RanSeed extends Ran {
 export async function runSeed(
   program: VirtualProgram,
   lab: GoLab,
-  { number, faults, test }: RunnableSeed,
+  seed: RunnableSeed,
   folder: string,
   order: Omit<TestOrder, "go">,
 ): Promise<RanSeed> {
-  const path = join(folder, "schedule");
-  await writeFile(path, "");
+  const { parameters, environment: own, schedule } = await startOfSeed(program, seed, folder);
+  const environment = { ...order.environment, ...own };
+  const ran = await runProgram({ ...program, parameters }, lab, folder, { ...order, environment });
+  return { ...ran, schedule: await readFile(schedule, "utf8") };
+}
+
+/** How the program is started for a seed. It then writes its fingerprint to the file `schedule` in `folder`. */
+export async function startOfSeed(
+  program: VirtualProgram,
+  { number, faults, test }: RunnableSeed,
+  folder: string,
+) {
+  const schedule = join(folder, "schedule");
+  await writeFile(schedule, "");
   const environment = {
-    ...order.environment,
     ...program.environment,
     RAFTLAB_SEED: String(number),
     RAFTLAB_FAULTS: faults,
-    RAFTLAB_SCHEDULE: path,
+    RAFTLAB_SCHEDULE: schedule,
   };
+  // The timeout is in virtual time, so it stands still at a debugger's stop.
   const parameters = ["-test.paniconexit0", "-test.timeout=10m0s", `-test.run=^${test}$`];
-  const ran = await runProgram({ ...program, parameters }, lab, folder, { ...order, environment });
-  return { ...ran, schedule: await readFile(path, "utf8") };
+  return { parameters, environment, schedule };
 }

@@ -49,14 +49,18 @@ const insightFiles = [
   "writes",
 ];
 
-/** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go`. */
+/** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go` and `lives.go`. */
 function withPositions(text: string): string {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
-  for (const { name, parameters, body } of goFunctionsIn(code)) {
+  for (const { self, type, name, parameters, body } of goFunctionsIn(code)) {
     const last = parameters.at(-1)?.name;
     if (name === "raftlabBegin") insertions.add(body + 1, ` raftlabBeforeRecord(${last});`);
-    if (name === "raftlabCall") insertions.add(body + 1, ` raftlabBeforeCall(${last}.replyCh);`);
+    if (name === "raftlabCall") insertions.add(body + 1, ` raftlabBeforeCall(${last});`);
+    if (name === "RaftLabMade") insertions.add(body + 1, ` raftlabBeforeMade(${last});`);
+    if (type === "ClientEnd" && name === "Call") {
+      insertions.add(body + 1, ` raftlabBeforeWay(${self}.endname, ${parameters[0]?.name});`);
+    }
   }
   for (const { index } of code.matchAll(/\bmake\(chan replyMsg\b/g)) {
     insertions.add(index, "raftlabMadeInStep(");

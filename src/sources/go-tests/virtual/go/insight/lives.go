@@ -72,6 +72,13 @@ func raftlabBeginLife(persister interface{}) {
 	raftlabRunning = running
 }
 
+// Is called at the beginning of the recorder's RaftLabMade.
+func raftlabBeforeMade(node interface{}) {
+	if raftlabDebugger != nil {
+		runtime.RaftLabAside(func() { raftlabDebugger.made(node) })
+	}
+}
+
 // RaftLabEndMake is deferred in Make, with the address of its result. Only now do the variables have their
 // first values.
 func RaftLabEndMake(before int, result interface{}) {

@@ -17,7 +17,24 @@ var (
 	// The step that has made each call that the network has not recorded yet, and that of the next one.
 	raftlabSteps      = map[chan replyMsg]int{}
 	raftlabStepOfCall int
+	// Since 2026 the tester makes each call anew for the server. These are the steps of those on their way to it.
+	raftlabStepsOnWay = map[raftlabWay][]int{}
 )
+
+type raftlabWay struct {
+	end    interface{}
+	method string
+}
+
+// Is called at the beginning of the lab's Call.
+func raftlabBeforeWay(end interface{}, method string) {
+	if raftlabHasInsight && runtime.RaftLabProcess() != 0 {
+		runtime.RaftLabAside(func() {
+			way := raftlabWay{end, method}
+			raftlabStepsOnWay[way] = append(raftlabStepsOnWay[way], raftlabOwnStep())
+		})
+	}
+}
 
 // Wraps the making of a request's channel. The network records a call in a goroutine of its own.
 func raftlabMadeInStep(replies chan replyMsg) chan replyMsg {
@@ -32,11 +49,17 @@ func raftlabMadeInStep(replies chan replyMsg) chan replyMsg {
 }
 
 // Is called at the beginning of the recorder's raftlabCall.
-func raftlabBeforeCall(replies chan replyMsg) {
+func raftlabBeforeCall(request reqMsg) {
 	if raftlabHasInsight {
 		runtime.RaftLabAside(func() {
-			raftlabStepOfCall = raftlabSteps[replies]
-			delete(raftlabSteps, replies)
+			raftlabStepOfCall = raftlabSteps[request.replyCh]
+			delete(raftlabSteps, request.replyCh)
+			way := raftlabWay{request.endname, request.svcMeth}
+			if steps := raftlabStepsOnWay[way]; len(steps) > 0 {
+				raftlabStepOfCall, raftlabStepsOnWay[way] = steps[0], steps[1:]
+			}
+			// The debugger steps back from the handler to this step.
+			runtime.RaftLabSetMark(raftlabStepOfCall)
 		})
 	}
 }

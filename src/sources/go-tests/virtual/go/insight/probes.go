@@ -32,6 +32,17 @@ type raftlabRoutine struct {
 	// The number of frames when it began a statement that may wait; 0 if it is in none.
 	waitsAt  int
 	handling *raftlabHandling
+	// Only for the debugger: its first site, Go's own number for it, and its tag.
+	entry, goID, tag int
+}
+
+// Is nil unless the program has the files of the folder debugging.
+var raftlabDebugger interface {
+	// A statement is counted, and runs next. Before is the statement that the same call has run last.
+	begins(routine *raftlabRoutine, before raftlabFrame)
+	returns(routine *raftlabRoutine, last raftlabFrame)
+	mayHaveWritten(routine *raftlabRoutine)
+	made(node interface{})
 }
 
 var (
@@ -90,7 +101,11 @@ func raftlabPushFrame() {
 func raftlabPopFrame() {
 	routine := raftlabCatchUp()
 	last := routine.frames[len(routine.frames)-1]
-	if routine.frames = routine.frames[:len(routine.frames)-1]; len(routine.frames) > 0 {
+	routine.frames = routine.frames[:len(routine.frames)-1]
+	if raftlabDebugger != nil {
+		raftlabDebugger.returns(routine, last)
+	}
+	if len(routine.frames) > 0 {
 		return
 	}
 	delete(raftlabRoutines, routine.serial)
@@ -114,12 +129,16 @@ func raftlabRuns(site int, does int) {
 		if does == raftlabMayWait {
 			routine.waitsAt = depth
 		}
+		before := routine.frames[depth-1]
 		routine.frames[depth-1] = raftlabFrame{site, does, raftlabStatements}
 		if raftlabHaveRun.add(site) {
 			raftlabFirstRuns = append(raftlabFirstRuns, site)
 		}
 		if routine.handling != nil {
 			routine.handling.note(site)
+		}
+		if raftlabDebugger != nil {
+			raftlabDebugger.begins(routine, before)
 		}
 	})
 }
@@ -139,6 +158,9 @@ func raftlabCatchUp() *raftlabRoutine {
 	}
 	if does == raftlabOnlyReads {
 		return routine
+	}
+	if raftlabDebugger != nil {
+		raftlabDebugger.mayHaveWritten(routine)
 	}
 	// While a goroutine waits, any other one may write. We then name no line.
 	writer := routine

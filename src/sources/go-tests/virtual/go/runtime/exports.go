@@ -32,6 +32,18 @@ func RaftLabSetProcess(process int) { getg().raftlab.process = process }
 // If the caller is one of them, it runs until it next waits.
 func RaftLabKill(process int) { raftlabKilled[process] = true }
 
+// RaftLabMark returns a number that the calling goroutine keeps. A new goroutine has that of its parent.
+func RaftLabMark() int { return getg().raftlab.mark }
+
+// RaftLabSetMark changes that number.
+func RaftLabSetMark(mark int) { getg().raftlab.mark = mark }
+
+// RaftLabGoID returns Go's own number of the calling goroutine, by which a debugger knows it.
+func RaftLabGoID() int { return int(getg().goid) }
+
+// RaftLabDebugged lets a turn take any time. Only a loop that fills the memory is still ended.
+func RaftLabDebugged() { raftlabIsDebugged = true }
+
 // RaftLabOnUnlock sets a function that is called just before the lab's code unlocks a Mutex or an RWMutex
 // (not at RUnlock). It gets the address of the lock, and the place of the call for FuncForPC(pc - 1).
 // It runs as in RaftLabAside.

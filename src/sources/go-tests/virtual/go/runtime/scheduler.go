@@ -24,6 +24,7 @@ type raftlabGoroutine struct {
 	// Go's own numbers also count the bystanders.
 	serial        uint64
 	node, process int
+	mark          int
 	rank          uint64
 	// How many calls of RaftLabAside it is in.
 	asides int
@@ -85,6 +86,7 @@ func raftlabBegin() {
 func raftlabCreated(gp *g, parent *g) {
 	role := raftlabRoleOf(funcname(findfunc(gp.startpc)))
 	gp.raftlab = raftlabGoroutine{role: role, node: parent.raftlab.node, process: parent.raftlab.process}
+	gp.raftlab.mark = parent.raftlab.mark
 	if role != raftlabBystander {
 		raftlabSerials++
 		gp.raftlab.serial = raftlabSerials

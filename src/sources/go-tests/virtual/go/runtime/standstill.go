@@ -31,6 +31,8 @@ var (
 	// The number of a turn that has taken too long, plus 1.
 	raftlabEndlessTurn uint64
 	raftlabHasSlowed   bool
+	// Under a debugger a turn takes as long as somebody thinks.
+	raftlabIsDebugged bool
 )
 
 // When the test will have waited too long.
@@ -95,7 +97,10 @@ func raftlabMonitor() {
 		if readgstatus(gp) != _Grunning {
 			continue
 		}
-		if looks++; looks >= raftlabMostLooks || raftlabHeap() > raftlabHeapLimit+raftlabMostGrowth {
+		if !raftlabIsDebugged {
+			looks++
+		}
+		if looks >= raftlabMostLooks || raftlabHeap() > raftlabHeapLimit+raftlabMostGrowth {
 			raftlabEndlessTurn = turn + 1
 			preemptone(allp[0])
 		}

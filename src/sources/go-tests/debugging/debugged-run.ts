@@ -1,0 +1,171 @@
+import { appendFile, open, readFile, rm, type FileHandle } from "node:fs/promises";
+import * as v from "valibot";
+import { guardGroupOf } from "../../../platform/node/index.ts";
+import { startOfSeed } from "../running/virtual-program.ts";
+import type { ConsolePrints } from "./console-prints.ts";
+import { lastReportIn, prepareRun, type DebugProgram } from "./debug-program.ts";
+import { Delve } from "./delve.ts";
+import { greetingSchema, haltSchema, type Halt, type StopOrder } from "./orders.ts";
+import { framesIn, type StudentFrame } from "./student-frames.ts";
+
+export type RunOutcome =
+  | { readonly kind: "halted"; readonly halt: Halt }
+  /** The program would end next. `frame` is the student's innermost one. */
+  | { readonly kind: "panicked"; readonly text: string; readonly frame: StudentFrame | undefined }
+  /** It was asked to pause, but no statement has begun since this one. */
+  | { readonly kind: "stuck"; readonly statement: number }
+  | { readonly kind: "ended" };
+
+const valueSchema = v.looseObject({
+  result: v.string(),
+  type: v.optional(v.string(), ""),
+  variablesReference: v.optional(v.number(), 0),
+});
+
+/** A program that does not obey a pause in this time is in a loop without statements. */
+const stuckMillis = 1500;
+
+/** The frames of a probe lie above the student's. They are fewer than this. */
+const probeFrames = 14;
+
+/** One run of the seed under Delve. It only goes forwards. */
+export class DebuggedRun {
+  /** The statement at which a value was first set by hand. */
+  alteredAt: number | undefined;
+  readonly #built: DebugProgram;
+  #files: { folder: string; orders: string; schedule: string } | undefined;
+  #reports: FileHandle | undefined;
+  #delve: Delve | undefined;
+  /** Delve gives the program a process group of its own. */
+  #process: { readonly id: number; readonly release: () => void } | undefined;
+  #starting: Promise<unknown> = Promise.resolve();
+  #ordering: Promise<unknown> = Promise.resolve();
+  #closing: Promise<void> | undefined;
+  #stuck: NodeJS.Timeout | undefined;
+
+  constructor(built: DebugProgram) {
+    this.#built = built;
+  }
+
+  get delve(): Delve {
+    if (this.#delve === undefined) throw new Error("The test has not started.");
+    return this.#delve;
+  }
+
+  /** Starts the program, which then waits before its first statement. */
+  async start(prints: ConsolePrints): Promise<void> {
+    const starting = this.#startDelve(prints);
+    this.#starting = starting.catch(() => {});
+    const parameters = await starting;
+    const { lab, program } = this.#built;
+    const client = {
+      adapterID: "go",
+      pathFormat: "path",
+      linesStartAt1: true,
+      columnsStartAt1: true,
+    };
+    const skills = { supportsVariableType: true, supportsVariablePaging: true };
+    await this.delve.request("initialize", { ...client, ...skills });
+    const launch = { mode: "exec", program: program.path, args: parameters, cwd: lab.folder };
+    await this.delve.request("launch", launch);
+    await this.delve.resume("configurationDone");
+    const greeting = await this.#report(greetingSchema);
+    if (greeting === undefined) throw new Error("The test did not start under Delve.");
+    if (this.#closing !== undefined) return;
+    this.#process = { id: greeting.process, release: guardGroupOf(greeting.process) };
+  }
+
+  async #startDelve(prints: ConsolePrints): Promise<readonly string[]> {
+    const { launch, lab, program } = this.#built;
+    const { folder, orders, reports, environment } = await prepareRun(this.#built, {});
+    const start = await startOfSeed(program, launch.seed, folder);
+    this.#files = { folder, orders, schedule: start.schedule };
+    this.#reports = await open(reports);
+    this.#delve = await Delve.start({
+      path: launch.delve,
+      folder: lab.folder,
+      environment: { ...environment, ...start.environment },
+      onOutput: prints.listenerFor(() => this.alteredAt !== undefined),
+    });
+    return start.parameters;
+  }
+
+  /** Runs until the order is fulfilled. Without one, the last order still holds. */
+  async go(order?: StopOrder): Promise<RunOutcome> {
+    await (order === undefined ? this.#ordering : this.order(order));
+    const stop = await this.delve.resume("continue");
+    clearTimeout(this.#stuck);
+    if (stop === undefined) return { kind: "ended" };
+    const halt = await this.#report(haltSchema);
+    if (halt !== undefined && stop.reason !== "pause") return { kind: "halted", halt };
+    if (stop.reason === "pause") {
+      const { result } = await this.evaluate("labrpc.raftlabStatements");
+      return { kind: "stuck", statement: Number(result) };
+    }
+    // The student's own code may call runtime.Breakpoint.
+    if (stop.reason !== "exception") return this.go();
+    const frames = await this.framesOf(stop.threadId).catch(() => []);
+    return { kind: "panicked", text: stop.text, frame: frames.find((each) => each.hasProbes) };
+  }
+
+  /** A running program takes the new order within a moment. */
+  order(order: StopOrder): Promise<unknown> {
+    const [path, line] = [this.#files?.orders ?? "", `${JSON.stringify(order)}\n`];
+    // If the file is gone, so is the program, and Delve says so.
+    return (this.#ordering = this.#ordering.then(() => appendFile(path, line)).catch(() => {}));
+  }
+
+  /** Interrupts the program, unless it stops by itself soon. */
+  insist(): void {
+    clearTimeout(this.#stuck);
+    const pause = () => void this.delve.request("pause", { threadId: 1 }).catch(() => {});
+    this.#stuck = setTimeout(pause, stuckMillis);
+  }
+
+  /** The innermost comes first. `depth` is the number of the student's calls, if it is known. */
+  async framesOf(goroutine: number, depth = Infinity, levels = 100) {
+    const stack = await this.delve.request("stackTrace", { threadId: goroutine, levels });
+    return framesIn(stack, this.#built, depth);
+  }
+
+  /** The id of the frame in which the program has halted. */
+  async frameOf({ thread }: Halt): Promise<number | undefined> {
+    return (await this.framesOf(thread.goroutine, Infinity, probeFrames))[0]?.id;
+  }
+
+  async evaluate(expression: string, frameId?: number, context = "watch") {
+    const body = await this.delve.request("evaluate", { expression, frameId, context });
+    return v.parse(valueSchema, body);
+  }
+
+  /** The fingerprint of the run so far. */
+  schedule(): Promise<string> {
+    return readFile(this.#files?.schedule ?? "", "utf8");
+  }
+
+  close(): Promise<void> {
+    return (this.#closing ??= this.#close());
+  }
+
+  async #close(): Promise<void> {
+    await this.#starting;
+    clearTimeout(this.#stuck);
+    await this.#delve?.close(() => this.#kill());
+    this.#process?.release();
+    await this.#reports?.close();
+    if (this.#files) await rm(this.#files.folder, { recursive: true, force: true, maxRetries: 3 });
+  }
+
+  #kill(): void {
+    try {
+      if (this.#process !== undefined) process.kill(this.#process.id, "SIGKILL");
+    } catch {
+      // It has ended by itself.
+    }
+  }
+
+  /** Each call reads on from where the last one has ended. */
+  async #report<Report>(schema: v.GenericSchema<unknown, Report>): Promise<Report | undefined> {
+    return lastReportIn((await this.#reports?.readFile("utf8")) ?? "", schema);
+  }
+}

@@ -1,0 +1,87 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { ProbedStatement } from "../lines/probed-statement.ts";
+import type { DebugPlace, NodeWork } from "./debug-place.ts";
+import { scout, type DebugProgram } from "./debug-program.ts";
+import { foundStatementSchema, type StatementPattern, type StopOrder } from "./orders.ts";
+
+/** The order that takes a new run to a place. Undefined if the run has no such place. */
+export async function orderFor(
+  place: DebugPlace,
+  built: DebugProgram,
+  signal: AbortSignal,
+): Promise<StopOrder | undefined> {
+  const { statements } = built.program;
+  switch (place.kind) {
+    case "start":
+      return { statement: 1 };
+    case "step":
+      return { statement: place.step };
+    case "nextStep":
+      return { afterStep: place.step };
+    case "call": {
+      const sites = firstSitesOf(statements, place.method);
+      const next = { node: place.node, sites: sites.length > 0 ? sites : undefined };
+      return { after: place.after, next };
+    }
+    case "last": {
+      const { node, until, work } = place;
+      for (const each of work.kind === "step" ? [work] : [work, { kind: "step" } as const]) {
+        const statement = await lastStatementOf(built, { node, until, work: each }, signal);
+        if (statement !== undefined) return { statement };
+      }
+      return undefined;
+    }
+    default:
+      return unreachable(place);
+  }
+}
+
+/** Runs the seed to find the statement. Undefined if the node has never done that work. */
+export async function lastStatementOf(
+  built: DebugProgram,
+  { node, until, work }: Omit<Extract<DebugPlace, { readonly kind: "last" }>, "kind">,
+  signal: AbortSignal,
+): Promise<number | undefined> {
+  const pattern = patternOf(work, built.program.statements);
+  if ((pattern.sites ?? pattern.entries)?.length === 0) return undefined;
+  const order = { last: { node, ...pattern }, end: until === null ? null : until + 1 };
+  const found = await scout(built, order, foundStatementSchema, signal);
+  return work.kind === "line" ? found?.statement : found?.step;
+}
+
+function patternOf(
+  work: NodeWork,
+  statements: readonly ProbedStatement[],
+): Omit<StatementPattern, "node"> {
+  const sitesOf = (isWanted: (statement: ProbedStatement) => boolean) =>
+    statements.flatMap((statement, site) => (isWanted(statement) ? [site] : []));
+  switch (work.kind) {
+    case "step":
+      // The tester calls these two all the time, and at the end.
+      return {
+        entries: sitesOf((each) => each.function !== "GetState" && each.function !== "Kill"),
+      };
+    case "apply":
+      return { sites: sitesOf(({ kind }) => kind === "apply") };
+    case "handler":
+      return { entries: firstSitesOf(statements, work.method) };
+    case "line": {
+      const inFile = sitesOf(({ file, lastLine }) => file === work.file && lastLine >= work.line);
+      const inLine = inFile.filter((site) => (statements[site]?.line ?? 0) <= work.line);
+      // The line may be the head of a function, or that of a `case`.
+      return { sites: inLine.length > 0 ? inLine : inFile.slice(0, 1) };
+    }
+    default:
+      return unreachable(work);
+  }
+}
+
+/** The first statement of each function with this name. */
+function firstSitesOf(
+  statements: readonly ProbedStatement[],
+  name: string | null,
+): readonly number[] {
+  return statements.flatMap((statement, site) => {
+    return statement.function === name && statements[site - 1]?.function !== name ? [site] : [];
+  });
+}

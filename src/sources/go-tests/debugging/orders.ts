@@ -1,0 +1,71 @@
+/** What the program is told, and what it answers. `virtual/go/debugging/stops.go` explains the fields. */
+import * as v from "valibot";
+
+export interface StopOrder {
+  readonly statement?: number;
+  readonly follow?: { readonly serial: number; readonly depth: number };
+  readonly afterStep?: number;
+  readonly next?: StatementPattern;
+  readonly breakpoints?: readonly number[];
+  readonly conditional?: readonly number[];
+  readonly after?: number;
+  readonly stays?: true;
+}
+
+/** With such an order the program needs no Delve, and never stops. */
+export type ScoutOrder = { readonly end: number | null } & (
+  | { readonly last: StatementPattern }
+  | { readonly watch: { readonly life: number; readonly path: readonly string[] } }
+);
+
+/** The sites are in ascending order. */
+export interface StatementPattern {
+  readonly node: number | null;
+  readonly sites?: readonly number[] | undefined;
+  readonly entries?: readonly number[];
+}
+
+/** The depth of Step Into. */
+export const anyDepth = 2 ** 30;
+
+const threadSchema = v.object({
+  /** The same in each run of a seed, unlike Go's own number `goroutine`. */
+  serial: v.number(),
+  goroutine: v.number(),
+  node: v.pipe(
+    v.number(),
+    v.transform((node) => (node < 0 ? null : node)),
+  ),
+  life: v.number(),
+  isLeftOver: v.boolean(),
+  entry: v.number(),
+  depth: v.number(),
+  back: v.number(),
+});
+
+export const haltSchema = v.object({
+  statement: v.number(),
+  site: v.number(),
+  /** False if only a breakpoint has stopped the program. */
+  hasArrived: v.boolean(),
+  /** The statement has run already, and its goroutine now leaves the student's code. */
+  isLeaving: v.boolean(),
+  thread: threadSchema,
+  others: v.optional(v.array(threadSchema), []),
+  hits: v.optional(v.array(v.number()), []),
+});
+
+export const greetingSchema = v.object({ process: v.pipe(v.number(), v.minValue(2)) });
+
+export const foundStatementSchema = v.object({ statement: v.number(), step: v.number() });
+
+/** A text is empty while the node has no such value. */
+export const foundWriteSchema = v.object({
+  statement: v.number(),
+  isFirst: v.boolean(),
+  before: v.string(),
+  after: v.string(),
+});
+
+export type Halt = v.InferOutput<typeof haltSchema>;
+export type StudentThread = Halt["thread"];

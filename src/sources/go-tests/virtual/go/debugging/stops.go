@@ -1,0 +1,277 @@
+package labrpc
+
+// Only a program for the debugger has the files of this folder. It stops itself at the statement that its order
+// names, and reports where it is. A condition in Delve would stop the program at every statement to test it.
+//
+// The adapter appends orders to one file, and we append reports to another. orders.ts has the same fields.
+// All of this runs in RaftLabAside, so it does not change the run.
+
+import (
+	"bytes"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"runtime"
+	"sort"
+)
+
+const (
+	// A running program looks for a new order, such as a pause, after so many statements.
+	raftlabPollStatements = 1024
+	// Thousands of goroutines may wait for replies.
+	raftlabMostThreads = 200
+)
+
+type raftlabOrder struct {
+	// The program stops at the first statement that one of these four describes.
+	Statement int
+	Follow    *raftlabFollowed
+	AfterStep int
+	Next      *raftlabPattern
+	// It also stops at these sites, and is brief at the conditional ones.
+	Breakpoints, Conditional raftlabSiteList
+	// Next and the breakpoints count only after this statement.
+	After int
+	// It reports in full, and stays where it is.
+	Stays bool
+
+	// With one of these two, the program runs without Delve, reports each find, and exits before the statement End.
+	Last  *raftlabPattern
+	Watch *raftlabWatchpoint
+	End   int
+}
+
+// The program stops when this goroutine is at most so many calls deep, or leaves the student's code.
+type raftlabFollowed struct {
+	Serial uint64
+	Depth  int
+}
+
+// Describes statements. A missing field allows all.
+type raftlabPattern struct {
+	Node  *int
+	Sites raftlabSiteList
+	// The sites with which the goroutine may have entered the student's code.
+	Entries raftlabSiteList
+}
+
+// In ascending order.
+type raftlabSiteList []int
+
+func (list raftlabSiteList) has(site int) bool {
+	at := sort.SearchInts(list, site)
+	return at < len(list) && list[at] == site
+}
+
+func (pattern *raftlabPattern) fits(routine *raftlabRoutine, site int) bool {
+	return pattern != nil && (pattern.Node == nil || *pattern.Node == raftlabNodeOf(routine)) &&
+		(pattern.Sites == nil || pattern.Sites.has(site)) &&
+		(pattern.Entries == nil || pattern.Entries.has(routine.entry))
+}
+
+// Returns -1 if the goroutine works for no node.
+func raftlabNodeOf(routine *raftlabRoutine) int {
+	if life := raftlabLives[routine.tag]; life != nil {
+		return life.node
+	}
+	return -1
+}
+
+type raftlabObject = map[string]interface{}
+
+type raftlabStops struct {
+	orders, reports *os.File
+	// What is read of an order that is still being written.
+	unread []byte
+	order  raftlabOrder
+	// The last statement that has begun at each site.
+	hits      []int
+	foundStep int
+}
+
+func init() {
+	open := func(name string, flag int) *os.File {
+		file, err := os.OpenFile(name, flag, 0)
+		if err != nil {
+			panic(err)
+		}
+		return file
+	}
+	folder := os.Getenv("RAFTLAB_DEBUG")
+	stops := &raftlabStops{
+		orders:  open(filepath.Join(folder, "orders"), os.O_RDONLY),
+		reports: open(filepath.Join(folder, "reports"), os.O_WRONLY|os.O_APPEND),
+	}
+	raftlabDebugger = stops
+	// The recorder knows the nodes only while it has a file. Opened like this, it starts no watchdog.
+	raftlabOpen()
+	raftlab.file = open(os.DevNull, os.O_WRONLY)
+	raftlabPrints.isUsedUp, raftlabChanges.isUsedUp, raftlabHandlings.isUsedUp = true, true, true
+	stops.readOrder()
+	// The search for a last statement may have no end but that of an endless loop.
+	if stops.order.Last != nil {
+		return
+	}
+	runtime.RaftLabDebugged()
+	if stops.order.Watch == nil {
+		stops.wait(raftlabObject{"process": os.Getpid()})
+	}
+}
+
+func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) {
+	depth := len(routine.frames)
+	site, back := routine.frames[depth-1].site, before.statement
+	if back == 0 && depth > 1 {
+		back = routine.frames[depth-2].statement
+	} else if back == 0 {
+		routine.entry, routine.goID, back = site, runtime.RaftLabGoID(), runtime.RaftLabMark()
+	}
+	routine.tag = runtime.RaftLabNode()
+	// A goroutine that this statement starts can so step back to it.
+	runtime.RaftLabSetMark(raftlabStatements)
+	if raftlabStatements%raftlabPollStatements == 0 {
+		stops.readOrder()
+	}
+	order := &stops.order
+	if order.End == raftlabStatements {
+		os.Exit(1)
+	}
+	if order.Last.fits(routine, site) && (order.Last.Sites != nil || routine.step != stops.foundStep) {
+		stops.foundStep = routine.step
+		stops.report(raftlabObject{"statement": raftlabStatements, "step": routine.step})
+	}
+	if order.AfterStep == raftlabStatements {
+		order.Follow = &raftlabFollowed{routine.serial, depth}
+	}
+	// Other goroutines pass their breakpoints during a step.
+	counts := raftlabStatements > order.After && (order.Follow == nil || order.Follow.Serial == routine.serial)
+	hasArrived := order.endsAt(routine, site)
+	if isSure := hasArrived || counts && order.Breakpoints.has(site); isSure || counts && order.Conditional.has(site) {
+		stops.stop(routine, raftlabHalt{site: site, back: back, hasArrived: hasArrived}, isSure)
+	}
+	for len(stops.hits) <= site {
+		stops.hits = append(stops.hits, 0)
+	}
+	stops.hits[site] = raftlabStatements
+}
+
+func (order *raftlabOrder) endsAt(routine *raftlabRoutine, site int) bool {
+	if order.Statement != 0 && raftlabStatements >= order.Statement {
+		return true
+	}
+	if followed := order.Follow; followed != nil && followed.Serial == routine.serial {
+		if order.AfterStep != 0 {
+			return routine.step != order.AfterStep
+		}
+		return len(routine.frames) <= followed.Depth
+	}
+	return raftlabStatements > order.After && order.Next.fits(routine, site)
+}
+
+func (stops *raftlabStops) returns(routine *raftlabRoutine, last raftlabFrame) {
+	depth, followed := len(routine.frames), stops.order.Follow
+	if depth == 0 {
+		runtime.RaftLabSetMark(0)
+	}
+	if followed == nil || followed.Serial != routine.serial {
+		return
+	}
+	// After the end of f in f() + g(), a step does not enter g.
+	if depth < followed.Depth && followed.Depth != raftlabAnyDepth {
+		followed.Depth = depth
+	}
+	if depth == 0 && !raftlabIsPanicking() {
+		stops.stop(routine, raftlabHalt{site: last.site, back: last.statement, hasArrived: true, isLeaving: true}, true)
+	}
+}
+
+// The depth of Step Into.
+const raftlabAnyDepth = 1 << 30
+
+func raftlabIsPanicking() bool {
+	var places [16]uintptr
+	for _, place := range places[:runtime.Callers(1, places[:])] {
+		if runtime.FuncForPC(place-1).Name() == "runtime.gopanic" {
+			return true
+		}
+	}
+	return false
+}
+
+type raftlabHalt struct {
+	site, back            int
+	hasArrived, isLeaving bool
+}
+
+func (stops *raftlabStops) stop(routine *raftlabRoutine, halt raftlabHalt, isFull bool) {
+	for {
+		report := raftlabObject{
+			"statement": raftlabStatements, "site": halt.site, "hasArrived": halt.hasArrived,
+			"isLeaving": halt.isLeaving, "thread": raftlabThreadOf(routine, halt.back),
+		}
+		if isFull {
+			report["others"], report["hits"] = raftlabThreadsBeside(routine), append([]int{}, stops.hits...)
+		}
+		if stops.wait(report); !stops.order.Stays {
+			return
+		}
+		isFull = true
+	}
+}
+
+// Back is the statement to which Step Back leads; 0 if there is none.
+func raftlabThreadOf(routine *raftlabRoutine, back int) raftlabObject {
+	life := raftlabLives[routine.tag]
+	return raftlabObject{
+		"serial": routine.serial, "goroutine": routine.goID, "node": raftlabNodeOf(routine), "life": routine.tag,
+		"isLeftOver": life != nil && life.isOver, "entry": routine.entry, "depth": len(routine.frames), "back": back,
+	}
+}
+
+// The other goroutines of the nodes that run. If there are too many, those that have waited longest are left out.
+func raftlabThreadsBeside(own *raftlabRoutine) []raftlabObject {
+	var routines []*raftlabRoutine
+	for _, routine := range raftlabRoutines {
+		if life := raftlabLives[routine.tag]; routine != own && life != nil && !life.isOver {
+			routines = append(routines, routine)
+		}
+	}
+	latest := func(at int) int { return routines[at].frames[len(routines[at].frames)-1].statement }
+	sort.Slice(routines, func(one int, other int) bool { return latest(one) > latest(other) })
+	threads := []raftlabObject{}
+	for at := 0; at < len(routines) && at < raftlabMostThreads; at++ {
+		threads = append(threads, raftlabThreadOf(routines[at], latest(at)))
+	}
+	return threads
+}
+
+// If Delve is gone, the breakpoint ends the program.
+func (stops *raftlabStops) wait(report raftlabObject) {
+	stops.report(report)
+	runtime.Breakpoint()
+	stops.readOrder()
+}
+
+func (stops *raftlabStops) report(report raftlabObject) {
+	text, _ := json.Marshal(report)
+	if _, err := stops.reports.Write(append(text, '\n')); err != nil {
+		panic(err)
+	}
+}
+
+// Only the newest order counts.
+func (stops *raftlabStops) readOrder() {
+	var room [4096]byte
+	for count := len(room); count == len(room); {
+		count, _ = stops.orders.Read(room[:])
+		stops.unread = append(stops.unread, room[:count]...)
+	}
+	lines := bytes.Split(stops.unread, []byte("\n"))
+	if len(lines) == 1 {
+		return
+	}
+	stops.order, stops.unread = raftlabOrder{}, lines[len(lines)-1]
+	if err := json.Unmarshal(lines[len(lines)-2], &stops.order); err != nil {
+		panic(err)
+	}
+}

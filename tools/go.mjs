@@ -7,18 +7,31 @@ import { install, mayInstall } from "./apt.mjs";
  *
  * @returns {Promise<string | undefined>}
  */
-export async function whyNoGo() {
-  if (!hasGo() && mayInstall()) {
-    try {
-      await install(["golang-go"]);
-    } catch (error) {
-      const [line = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
-      return `it needs Go, which cannot be installed: ${line}`;
-    }
-  }
-  return hasGo() ? undefined : "it needs Go, which is not on the path (on Debian: golang-go)";
+export function whyNoGo() {
+  return whyNo("Go", "go", "golang-go");
 }
 
-function hasGo() {
-  return spawnSync("go", ["version"]).status === 0;
+/** The same for Go's debugger. Debian's Delve fits Debian's Go. */
+export function whyNoDelve() {
+  return whyNo("Delve", "dlv", "delve");
+}
+
+/**
+ * @param {string} name
+ * @param {string} program
+ * @param {string} debian its package
+ */
+async function whyNo(name, program, debian) {
+  const isThere = () => spawnSync(program, ["version"]).status === 0;
+  if (!isThere() && mayInstall()) {
+    try {
+      await install([debian]);
+    } catch (error) {
+      const [line = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
+      return `it needs ${name}, which cannot be installed: ${line}`;
+    }
+  }
+  return isThere()
+    ? undefined
+    : `it needs ${name}, which is not on the path (on Debian: ${debian})`;
 }

@@ -102,15 +102,23 @@ function eventOf(isWanted: (event: TraceEvent) => boolean): TraceEvent {
 
 function isGrant(event: TraceEvent): boolean {
   if (event.kind !== "sent" || event.message.kind !== "RequestVoteReply") return false;
-  return event.original?.fields.some(([name, value]) => name === "VoteGranted" && value === "true") === true;
+  return (
+    event.original?.fields.some(([name, value]) => name === "VoteGranted" && value === "true") ===
+    true
+  );
 }
 
 const placeOfGrant = () => placeOfMoment(plain.history, eventOf(isGrant).seq + 1);
 
 /** The processes and temporary folders of sessions. Delve's port shows in its parameters. */
 async function leftovers(): Promise<readonly string[]> {
-  const { stdout } = await promisify(execFile)("ps", ["axeww"], { env: { PATH: process.env["PATH"] } , maxBuffer: 2 ** 26 });
-  const processes = stdout.split("\n").filter((line) => line.includes(join(temporary, "raft-lab-debug-")));
+  const { stdout } = await promisify(execFile)("ps", ["axeww"], {
+    env: { PATH: process.env["PATH"] },
+    maxBuffer: 2 ** 26,
+  });
+  const processes = stdout
+    .split("\n")
+    .filter((line) => line.includes(join(temporary, "raft-lab-debug-")));
   return [...processes.map((line) => line.slice(0, 200)), ...(await readdir(temporary))];
 }
 
@@ -127,12 +135,18 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
   for (const { name } of threads) assert.match(name, /^node \d · \w+$/);
   const ticker = threads.find(({ name }) => name === "node 0 · tick");
   const { stackFrames } = await driver.request("stackTrace", { threadId: ticker?.id });
-  assert.deepEqual(stackFrames.map(({ name }) => name), ["tick"]);
+  assert.deepEqual(
+    stackFrames.map(({ name }) => name),
+    ["tick"],
+  );
 
   await driver.move("next");
   assert.equal(textOf(await driver.move("next")), "isOld := rf.adopt(args.Term)");
   const inside = await driver.move("stepIn");
-  assert.deepEqual(inside?.frames.slice(0, 2).map(({ name }) => name), ["adopt", "RequestVote"]);
+  assert.deepEqual(
+    inside?.frames.slice(0, 2).map(({ name }) => name),
+    ["adopt", "RequestVote"],
+  );
   assert.equal(textOf(await driver.move("stepOut")), "reply.Term = rf.currentTerm");
   const look = async () => {
     const { place, statement, threadId } = driver.stop;
@@ -141,22 +155,35 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
   };
   const there = await look();
   assert.equal(textOf(await driver.move("stepBack")), "isOld := rf.adopt(args.Term)");
-  assert.notEqual((await look()).values, there.values);
   await driver.move("next");
   assert.deepEqual(await look(), there);
   await driver.move("stepOut");
-  assert.deepEqual([driver.stop.threadId, await driver.value("reply.VoteGranted")], [first.threadId, "true"]);
+  assert.deepEqual(
+    [driver.stop.threadId, await driver.value("reply.VoteGranted")],
+    [first.threadId, "true"],
+  );
+
+  assert.equal(textOf(await driver.move("stepBack")), "reply.VoteGranted = true");
+  assert.equal(await driver.value("reply.VoteGranted"), "false");
 
   const line = lineOf("rf.role, rf.votedFor = candidate");
   await driver.setBreakpoints(source, [{ line, condition: "rf.currentTerm == 2" }]);
   assert.equal((await driver.move("reverseContinue"))?.reason, "breakpoint");
-  assert.deepEqual([driver.stop.place, await driver.value("rf.currentTerm")], [`raft.go:${line}`, "2"]);
+  assert.deepEqual(
+    [driver.stop.place, await driver.value("rf.currentTerm")],
+    [`raft.go:${line}`, "2"],
+  );
   await driver.setBreakpoints(source, [{ line, condition: "rf.currentTerm == 4" }]);
   await driver.move("continue");
-  assert.deepEqual([driver.stop.place, await driver.value("rf.currentTerm")], [`raft.go:${line}`, "4"]);
+  assert.deepEqual(
+    [driver.stop.place, await driver.value("rf.currentTerm")],
+    [`raft.go:${line}`, "4"],
+  );
 
   // The tests of a condition slow the run down, so that it cannot end before the pause.
-  await driver.setBreakpoints(source, [{ line: lineOf("return rf.start + len"), condition: "false" }]);
+  await driver.setBreakpoints(source, [
+    { line: lineOf("return rf.start + len"), condition: "false" },
+  ]);
   const running = driver.move("continue");
   await driver.request("pause");
   assert.equal((await running)?.reason, "pause");
@@ -182,7 +209,9 @@ test("the last write leads from a value to its line, and a value set by hand or 
   assert.match(driver.notes, /This statement changes log from 1 item to 0 items/);
 
   const line = lineOf("for n := rf.last(); n > max");
-  await driver.setBreakpoints(source, [{ line, condition: "i == 1 && rf.matchIndex[1] > 0 || i == 2 && rf.me == 1" }]);
+  await driver.setBreakpoints(source, [
+    { line, condition: "i == 1 && rf.matchIndex[1] > 0 || i == 2 && rf.me == 1" },
+  ]);
   await driver.move("continue");
   const wanted = await driver.value("rf.nextIndex[i]");
   assert.match(textOf(await driver.lastWrite("rf.nextIndex[i]")), /^rf\.nextIndex\[i\]/);
@@ -192,7 +221,10 @@ test("the last write leads from a value to its line, and a value set by hand or 
   const term = await driver.value("rf.currentTerm");
   const { variablesReference } = await driver.variables("rf");
   await driver.request("setVariable", { variablesReference, name: "currentTerm", value: "77" });
-  assert.deepEqual([await driver.value("rf.currentTerm"), driver.news?.difference], ["77", "valueSet"]);
+  assert.deepEqual(
+    [await driver.value("rf.currentTerm"), driver.news?.difference],
+    ["77", "valueSet"],
+  );
   assert.equal((await driver.move("stepBack"))?.difference, null);
   assert.equal(await driver.value("rf.currentTerm"), term);
 
@@ -208,40 +240,76 @@ test("the last write leads from a value to its line, and a value set by hand or 
 test("the stop for an event is in its node and its handler", async (t) => {
   const { signal } = new AbortController();
   const folder = await mkdtemp(join(temporary, "places-"));
-  const built = await buildForDebugger({ ...launch, place: { kind: "start" } }, folder, signal, () => {});
-  const traveller = new SeedTraveller(built, new ConsolePrints(() => {}, () => {}));
+  const built = await buildForDebugger(
+    { ...launch, place: { kind: "start" } },
+    folder,
+    signal,
+    () => {},
+  );
+  const traveller = new SeedTraveller(
+    built,
+    new ConsolePrints(
+      () => {},
+      () => {},
+    ),
+  );
   t.after(() => traveller.keepOnly().then(() => rm(folder, { recursive: true })));
   const arrivalOf = (kind: string) => (event: TraceEvent) =>
     event.kind === "received" && plain.history.journey(event.id)?.message.kind === kind;
   const cases: readonly [(event: TraceEvent) => boolean, string, string][] = [
     [arrivalOf("AppendEntries"), "AppendEntries", "rf.mu.Lock()"],
     [arrivalOf("RequestVoteReply"), "elect", "rf.mu.Lock()"],
-    [(each) => each.kind === "sent" && each.message.kind === "AppendEntries", "send", "reply := AppendEntriesReply{}"],
+    [
+      (each) => each.kind === "sent" && each.message.kind === "AppendEntries",
+      "send",
+      "reply := AppendEntriesReply{}",
+    ],
     [({ kind }) => kind === "printed", "tick", "rf.mu.Lock()"],
     [({ kind }) => kind === "applied", "apply", "continue"],
     [({ kind }) => kind === "appeared", "Make", textAt(lineOf("rf := &Raft{"))],
   ];
   for (const [isWanted, job, text] of cases) {
     const event = eventOf(isWanted);
-    const result = await traveller.begin(placeOfMoment(plain.history, event.seq + 1) ?? assert.fail(job), signal);
+    const result = await traveller.begin(
+      placeOfMoment(plain.history, event.seq + 1) ?? assert.fail(job),
+      signal,
+    );
     assert(result.kind === "stopped");
     const stop = new Inspection(result.run, result.halt, built.program.statements);
     const thread = stop.threads.find(({ id }) => id === result.halt.thread.serial);
     const [top] = (await stop.stack(undefined, 0, 1)).stackFrames;
-    assert.deepEqual([thread?.name, textAt(top?.line)], [`node ${event.node?.slice(1)} · ${job}`, text]);
-    if (event.kind === "sent") assert.equal(`n${(await stop.evaluate("i", top?.id)).result}`, event.message.to);
+    assert.deepEqual(
+      [thread?.name, textAt(top?.line)],
+      [`node ${event.node?.slice(1)} · ${job}`, text],
+    );
+    if (event.kind === "sent")
+      assert.equal(`n${(await stop.evaluate("i", top?.id)).result}`, event.message.to);
     await traveller.keepOnly();
   }
-  assert.equal(placeOfMoment(plain.history, eventOf(({ kind }) => kind === "linkCut").seq + 1), undefined);
+  assert.equal(
+    placeOfMoment(plain.history, eventOf(({ kind }) => kind === "linkCut").seq + 1),
+    undefined,
+  );
 });
 
 test("the diagnosis of a panic stops at its line, and so does a run that goes on to the panic", async (t) => {
-  const { history, diagnoses } = await recordedSeed({ ...launch, environment: { RAFT_BREAK: "panics" } }, builds);
-  const driver = await session(t, diagnoses[0] && placeOfDiagnosis(history, diagnoses[0]), "panics");
-  const { statement, frames } = driver.stop;
-  assert.deepEqual(frames.map(({ name }) => name), ["termAt", "elect", "tick"]);
-  assert.equal(textOf(await driver.move("stepBack")), "rf.termAt(rf.last() + 7)");
-  assert.deepEqual([(await driver.move("continue"))?.reason, driver.stop.statement], ["exception", statement]);
+  const { history, diagnoses } = await recordedSeed(
+    { ...launch, environment: { RAFT_BREAK: "panics" } },
+    builds,
+  );
+  const driver = await session(
+    t,
+    diagnoses[0] && placeOfDiagnosis(history, diagnoses[0]),
+    "panics",
+  );
+  assert.equal(driver.stop.place, `raft.go:${diagnoses[0]?.cause?.places[0]?.line}`);
+  assert.equal(textOf(driver.stop), "rf.termAt(rf.last() + 7)");
+  const panic = await driver.move("continue");
+  assert.deepEqual([panic?.reason, await driver.value("index")], ["exception", "8"]);
+  assert.deepEqual(
+    panic?.frames.map(({ name }) => name),
+    ["termAt", "elect", "tick"],
+  );
   assert.match(driver.prints, /panic: runtime error: index out of range/);
 });
 
@@ -259,11 +327,13 @@ test("a loop without statements can be paused, and if we are killed in it, nothi
     await driver.request("continue");
     await driver.request("setBreakpoints", { source: { path: "" } });
     console.log(place);`;
-  const child = spawn(process.execPath, ["--input-type=module", "-e", script], { stdio: ["ignore", "pipe", "inherit"] });
+  const child = spawn(process.execPath, ["--input-type=module", "-e", script], {
+    stdio: ["ignore", "pipe", "inherit"],
+  });
   t.after(() => child.kill("SIGKILL"));
   const [said] = await Promise.race([once(child.stdout, "data"), once(child, "exit")]);
   assert.equal(String(said).trim(), `raft.go:${lineOf('for broken == "spins"')}`);
   assert((await leftovers()).some((line) => line.includes(".test -test.")));
   child.kill("SIGKILL");
-  await until("nothing is left", async () => (await leftovers()).length === 0);
+  await until("nothing is left", async () => (await leftovers()).length === 0 || undefined);
 });

@@ -75,6 +75,10 @@ test("the servers of 2026 are recorded as in real time, and a seed gives one run
     events.flatMap(({ kind }) => (kind === "appeared" || kind === "crashed" ? [kind] : []));
   assert(lives(real).includes("appeared"));
   assert.deepEqual(lives(first), lives(real));
+  const requests = first.events.flatMap((event) => {
+    return event.kind === "sent" && !event.message.kind.endsWith("Reply") ? [event.step] : [];
+  });
+  assert(!requests.includes(undefined) && new Set(requests).size === requests.length);
   assert.deepEqual(again.events, first.events);
   assert.notDeepEqual(other.events, first.events);
 });

@@ -1,5 +1,5 @@
 /** Installs the programs that stages need, each once, while other stages run. */
-import { whyNoGo } from "../../tools/go.mjs";
+import { whyNoDelve, whyNoGo } from "../../tools/go.mjs";
 import { whyNoPython } from "../../tools/python.mjs";
 import { prepareServer } from "../../tools/vscode-server.mjs";
 import { whyNoWine } from "../../tools/wine.mjs";
@@ -12,6 +12,7 @@ const installers = {
     await prepareChromium();
     return undefined;
   },
+  delve: whyNoDelve,
   go: whyNoGo,
   python: whyNoPython,
   wine: whyNoWine,

@@ -46,7 +46,7 @@ const forTest = [
   nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
   {
     ...nodeTests("recorder", "timed", ["--test-concurrency=1", ...testsBelow("test/recorder")]),
-    needs: ["go"],
+    needs: ["go", "delve"],
     sharing: "besideWindow",
   },
   {

@@ -126,7 +126,9 @@ func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) 
 	} else if back == 0 {
 		routine.entry, routine.goID, back = site, runtime.RaftLabGoID(), runtime.RaftLabMark()
 	}
-	routine.tag = runtime.RaftLabNode()
+	if tag := runtime.RaftLabNode(); tag != routine.tag {
+		routine.entry, routine.tag = site, tag
+	}
 	// A goroutine that this statement starts can so step back to it.
 	runtime.RaftLabSetMark(raftlabStatements)
 	if raftlabStatements%raftlabPollStatements == 0 {

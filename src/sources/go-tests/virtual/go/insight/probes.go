@@ -32,7 +32,7 @@ type raftlabRoutine struct {
 	// The number of frames when it began a statement that may wait; 0 if it is in none.
 	waitsAt  int
 	handling *raftlabHandling
-	// Only for the debugger: its first site, Go's own number for it, and its tag.
+	// Only for the debugger: the site at which it began to work for its node, Go's own number for it, and its tag.
 	entry, goID, tag int
 }
 

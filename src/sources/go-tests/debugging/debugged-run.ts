@@ -6,7 +6,7 @@ import type { ConsolePrints } from "./console-prints.ts";
 import { lastReportIn, prepareRun, type DebugProgram } from "./debug-program.ts";
 import { Delve } from "./delve.ts";
 import { greetingSchema, haltSchema, type Halt, type StopOrder } from "./orders.ts";
-import { framesIn, type StudentFrame } from "./student-frames.ts";
+import { studentFramesIn, type StudentFrame } from "./student-frames.ts";
 
 export type RunOutcome =
   | { readonly kind: "halted"; readonly halt: Halt }
@@ -125,7 +125,7 @@ export class DebuggedRun {
   /** The innermost comes first. `depth` is the number of the student's calls, if it is known. */
   async framesOf(goroutine: number, depth = Infinity, levels = 100) {
     const stack = await this.delve.request("stackTrace", { threadId: goroutine, levels });
-    return framesIn(stack, this.#built, depth);
+    return studentFramesIn(stack, this.#built, depth);
   }
 
   /** The id of the frame in which the program has halted. */

@@ -171,7 +171,7 @@ function plainValue(shown: string): string {
 }
 
 /** The names and indexes of an expression like `(*rf).log[i+1].Term`; none if it has another form. */
-export function partsOf(expression: string): readonly { text: string; isIndex: boolean }[] {
+function partsOf(expression: string): readonly { text: string; isIndex: boolean }[] {
   let part = { text: "", isIndex: false };
   const parts = [part];
   let depth = 0;

@@ -30,7 +30,7 @@ const stackSchema = v.object({
  * The frames of Delve's stack that the student knows: not Go's, the network's or ours. `depth` is the number of
  * calls that the probes have counted.
  */
-export function framesIn(
+export function studentFramesIn(
   stack: unknown,
   { lab, program }: Pick<DebugProgram, "lab" | "program">,
   depth: number,

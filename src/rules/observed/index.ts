@@ -44,5 +44,5 @@ export type {
   Wait,
 } from "./model/program-faults.ts";
 export type { LogOf } from "./model/observed-cluster.ts";
-export { isAboutSafety } from "./safety.ts";
+export { harshFaults, isAboutSafety } from "./safety.ts";
 export { twoAnswers } from "./two-answers.ts";

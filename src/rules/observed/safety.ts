@@ -1,5 +1,6 @@
 import type { RuleFoundIn } from "../book.ts";
 import type { Finding } from "../finding.ts";
+import type { Hindrance } from "../verdict.ts";
 
 /**
  * True for a rule that a correct Raft keeps however the network loses, delays and reorders its messages. The
@@ -69,3 +70,8 @@ const isSafetyRule: Readonly<Record<string, boolean>> = {
 export function isAboutSafety({ rule }: Pick<Finding, "rule">): boolean {
   return rule !== null && isSafetyRule[rule] === true;
 }
+
+/** Why the other rules do not judge. */
+export const harshFaults: Hindrance = {
+  text: "The rules about progress do not judge a seed with harsh faults.",
+};

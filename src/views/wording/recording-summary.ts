@@ -1,4 +1,4 @@
-import type { Coverage } from "../../rules/observed/index.ts";
+import { harshFaults, type Coverage } from "../../rules/observed/index.ts";
 import type { Say } from "./say.ts";
 import { exercisedIn, gapsIn, type VerdictGap, type VerdictSummary } from "./summary.ts";
 
@@ -30,10 +30,18 @@ export function recordingSummary(
 ): VerdictSummary {
   const { tests, messages, missing, coverage } = recorded;
   const sent = [say("no message"), say("1 message")][messages] ?? say("{0} messages", messages);
+  // A search names its harsh faults itself, with the number of seeds.
+  const gaps =
+    search === null
+      ? gapsIn(coverage, say)
+      : [
+          ...gapsIn(coverage, say).filter(({ text }) => text !== harshFaults.text),
+          ...searchGaps(search, say),
+        ];
   return {
     result: search === null ? testsResult(recorded, say) : searchResult(search, say),
     exercised: tests.length === 0 ? [] : [sent, ...exercisedIn(coverage, say)],
-    gaps: [...gapsIn(coverage, say), ...(search === null ? [] : searchGaps(search, say))],
+    gaps,
     notes: missing,
   };
 }

@@ -1,5 +1,11 @@
 import type { Finding } from "../../../rules/index.ts";
-import { isAboutSafety, type Coverage } from "../../../rules/observed/index.ts";
+import {
+  harshFaults,
+  isAboutSafety,
+  joinCoverage,
+  noCoverage,
+  type Coverage,
+} from "../../../rules/observed/index.ts";
 import type { Diagnoses } from "./diagnoses.ts";
 import type { RecordedTests } from "../request/recording.ts";
 import type { RunnableSeed, Seed } from "../request/seed.ts";
@@ -38,9 +44,10 @@ export function isReported(finding: Pick<Finding, "rule">, faults: Seed["faults"
 
 /** A rule whose findings are not reported under these faults has not judged. */
 export function reportedCoverage(coverage: Coverage, faults: Seed["faults"]): Coverage {
-  const unheard = coverage.judged.filter((rule) => !isReported({ rule }, faults));
-  const judged = coverage.judged.filter((rule) => !unheard.includes(rule));
-  return { ...coverage, judged, idle: [...coverage.idle, ...unheard] };
+  const rules = [...coverage.judged, ...coverage.idle].filter(
+    (rule) => !isReported({ rule }, faults),
+  );
+  return joinCoverage([coverage, { ...noCoverage, unjudged: [{ ...harshFaults, rules }] }]);
 }
 
 /** Whether a test has failed only because harsh faults have kept it from making progress. */

@@ -159,10 +159,17 @@ test("a saved log without indexes matters only once its node accepts entries", (
   assert.match(whyNot(coverage, "entries-are-saved") ?? "", /at which index it begins/);
 });
 
-test("under harsh faults, no rule about progress counts as judged", () => {
-  const all = { ...judged().coverage, judged: ["election-safety", "majority-commits"] } as const;
-  assert.deepEqual(reportedCoverage(all, "own").judged, all.judged);
-  assert.deepEqual(reportedCoverage(all, "harsh").judged, ["election-safety"]);
+test("under harsh faults, the rules about progress are listed as not judged", () => {
+  const all = {
+    ...judged().coverage,
+    judged: ["election-safety", "majority-commits"],
+    idle: ["log-matching", "messages-are-few"],
+  } as const;
+  assert.deepEqual(reportedCoverage(all, "own"), all);
+  const harsh = reportedCoverage(all, "harsh");
+  assert.deepEqual([harsh.judged, harsh.idle], [["election-safety"], ["log-matching"]]);
+  assert.match(whyNot(harsh, "majority-commits") ?? "", /harsh faults/);
+  assert.match(whyNot(harsh, "messages-are-few") ?? "", /harsh faults/);
 });
 
 test("a finding that waits is not lost when the next test begins without an end", () => {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { noCoverage, type Coverage } from "../../../../src/rules/observed/index.ts";
+import { harshFaults, noCoverage, type Coverage } from "../../../../src/rules/observed/index.ts";
 import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
 import type { SummedSearch, SummedTests } from "../../../../src/views/wording/recording-summary.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
@@ -95,6 +95,15 @@ test("a search whose rules could not judge says so, and claims nothing else", ()
 test("a search says how many seeds only the tester judged, and how many had harsh faults", () => {
   assert.deepEqual(linesOf({}, { judged: 150, harsh: 1 }).slice(2), [
     "Not judged by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester judged it.",
+    "Not judged: progress in 1 seed with harsh faults.",
+  ]);
+});
+
+test("one seed and a search both name harsh faults once", () => {
+  const unjudged = [{ ...harshFaults, rules: ["majority-commits" as const] }];
+  const recorded = { coverage: { ...noCoverage, unjudged } };
+  assert.deepEqual(linesOf(recorded).slice(2), [`Not judged: 1 rule. ${harshFaults.text}`]);
+  assert.deepEqual(linesOf(recorded, { harsh: 1 }).slice(2), [
     "Not judged: progress in 1 seed with harsh faults.",
   ]);
 });

@@ -160,6 +160,10 @@ export class AnswerFlag implements Inquiry {
 
   /** Whether the run makes sense if this value says yes. Otherwise the nodes may really refuse everything. */
   #isExplainedBy(yes: string): boolean {
+    // Handlers that overlap may answer in another order than they ran, so one reply can seem to be a wrong no.
+    const tally = this.#tallies.get(yes);
+    const mayBeOvertaken = tally?.yes === 1 && tally.refusals.has("hasVoted");
+    if (mayBeOvertaken && this.#suggestion.by === "paper") return false;
     const isHarmless = this.#isOnlyHeartbeats && this.#suggestion.by === "sound";
     return this.#hasProgressed || isHarmless || this.#refusesFor(undefined, yes);
   }

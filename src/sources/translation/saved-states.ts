@@ -7,6 +7,15 @@ import { isFields } from "./figure-names.ts";
 import type { IndexCounting } from "./index-counting.ts";
 import type { Inquiry, StatedReadings } from "./stated-readings.ts";
 
+const byChance =
+  "A saved number equals a vote, but was not seen to change with one, so it may be another number.";
+
+interface SavedNumbers {
+  readonly numbers: readonly number[];
+  /** For each place that has changed, the number before. Undefined in the node's first state of a test. */
+  readonly earlier: readonly (number | undefined)[] | undefined;
+}
+
 /** Finds the log and the numbers among the values that the nodes of one solution save. */
 export class SavedStates {
   readonly #readings: StatedReadings;
@@ -18,9 +27,9 @@ export class SavedStates {
   /** True if the solution saves unused places after the end of its log. */
   #isPadded = false;
   #hasSeveralLogs = false;
-  /** Undefined while a state has only numbers and a log. Otherwise the vote may be in another value. */
+  /** Undefined until a vote is found. False if the vote may be in a value that is no number. */
   #isVoteFound: boolean | undefined;
-  readonly #numbers = new Map<NodeNumber, readonly number[]>();
+  readonly #numbers = new Map<NodeNumber, SavedNumbers>();
 
   constructor(readings: StatedReadings, counting: IndexCounting) {
     this.#readings = readings;
@@ -29,17 +38,32 @@ export class SavedStates {
 
   beginTest(): void {
     this.#isEmpty = true;
+    this.#numbers.clear();
   }
 
   /** Notes a reply. A granted vote predicts two numbers of the voter's state. */
   noteReply({ from, to, request }: Call, isGranted: boolean | undefined): void {
     this.#isEmpty = false;
-    if (this.#isVoteFound !== false || request.kind !== "RequestVote" || isGranted !== true) return;
-    const numbers = this.#numbers.get(to) ?? [];
-    // Some programs add 1 to the candidate. A zero, or the term, would be there by chance.
-    const votes = [from, from + 1].filter((vote) => vote > 0 && vote !== request.term);
-    const hasVote = votes.some((vote) => numbers.includes(vote));
-    if (hasVote && numbers.includes(request.term)) this.#findVote(true);
+    if (this.#isVoteFound === true || request.kind !== "RequestVote" || isGranted !== true) return;
+    const { term } = request;
+    const { numbers = [], earlier } = this.#numbers.get(to) ?? {};
+    const places = numbers.flatMap((number, at) => {
+      // Some programs add 1 to the candidate.
+      const isVote = number === from || number === from + 1;
+      const isBesideTerm = numbers.some((other, place) => other === term && place !== at);
+      return isVote && isBesideTerm ? [{ number, before: earlier?.[at] }] : [];
+    });
+    if (places.length === 0) return;
+    const changed = places.filter(({ before }) => before !== undefined);
+    // One number that has risen to the term may be the term itself.
+    const hasChangedWithVote =
+      changed.length > 1 || changed.some(({ number, before = 0 }) => number !== term || before < 0);
+    // Nothing can change in a node's first state. But most programs save -1 as long as they have no vote.
+    const isFirstVote = earlier === undefined && !numbers.includes(-1);
+    const isRareNumber = places.some(({ number }) => number > 0 && number !== term);
+    if (hasChangedWithVote || (isFirstVote && isRareNumber)) return this.#findVote(true);
+    // This is a gap and no guess, because a later vote that no number shows is still surely unsaved.
+    if (!isFirstVote && numbers.length > 2) this.#readings.leaveOut("savedVote", byChance);
   }
 
   /** `saved` are the values that a node has saved, in their order. `stream` is as in `Entries.list`. */
@@ -51,7 +75,7 @@ export class SavedStates {
   ): ObservedState {
     const values = saved.flatMap((value) => partsOf(value, 2));
     const numbers = values.flatMap(numbersIn);
-    this.#numbers.set(node, numbers);
+    if (this.#isVoteFound !== true) this.#noteNumbers(node, numbers);
     const lists = values
       .map((value) => entries.list(value, stream))
       .filter((list) => list !== undefined);
@@ -62,6 +86,14 @@ export class SavedStates {
     if (this.#isEmpty && log?.length === 1) this.#placeholder ??= first;
     const hasPlaceholder = first !== undefined && this.#isPlaceholder(first);
     return { numbers, log, entries, hasPlaceholder, isCounted: this.#counting.isEstablished };
+  }
+
+  #noteNumbers(node: NodeNumber, numbers: readonly number[]): void {
+    const last = this.#numbers.get(node);
+    const earlier = last?.numbers.map((old, at) =>
+      old === numbers[at] ? last.earlier?.[at] : old,
+    );
+    this.#numbers.set(node, { numbers, earlier });
   }
 
   #logAmong(

@@ -330,6 +330,20 @@ test("a Success that is never true is read the other way only if entries are app
   }
 });
 
+test("a refusal that overtakes the vote for a rival does not invert VoteGranted", () => {
+  const { send, append, conventions } = solution();
+  const ask = (from: number, to: number, VoteGranted: boolean) =>
+    send("RequestVote", { Term: 1 }, { Term: 1, VoteGranted }, from, to).answer;
+  const answers = [ask(1, 2, false), ask(0, 2, true), ask(0, 1, false), ask(1, 0, false)];
+  append(0, 0, []);
+  conventions.stopWaiting();
+  assert.deepEqual(
+    answers.map((answer) => answer?.isGranted),
+    [false, true, false, false],
+  );
+  assert.deepEqual(stated(conventions, "voteGranted"), ["given", false]);
+});
+
 test("the student's file can name a flag that refuses", () => {
   const { send, conventions } = solution(
     `{ "methods": { "RequestVote": { "reply": { "refusal": "X" } } } }`,
@@ -381,6 +395,23 @@ test("the term of an entry is not taken for the term of a request", () => {
 test("a vote that is saved as a name counts among the numbers", () => {
   const { conventions } = solution();
   assert.deepEqual(conventions.state(0, [3, "node-2", "7 bytes"], "save").numbers, [3, 2]);
+});
+
+test("a saved number that equals the vote leaves a gap, unless it has changed with a vote", () => {
+  /** Node 1 saves these states, and votes for node 0 in term 1. */
+  const hasGap = (...states: readonly number[][]) => {
+    const { conventions, vote } = solution();
+    for (const state of states) conventions.state(1, state, "save");
+    vote(0, 0);
+    return conventions.takeNews().some((each) => {
+      return each.kind === "leftOut" && each.gap.readings?.includes("savedVote") === true;
+    });
+  };
+  assert.equal(hasGap([1, -1, 0]), true);
+  assert.equal(hasGap([0, -1, 1], [1, -1, 1]), true);
+  assert.equal(hasGap([1, 0, 0]), false);
+  assert.equal(hasGap([1, -1, 0], [1, 0, 0]), false);
+  assert.equal(hasGap([0, 0, 0], [1, 1, 0]), false);
 });
 
 test("of two elections with unknown names, the one that the winner holds first is a trial", () => {

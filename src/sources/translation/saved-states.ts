@@ -60,10 +60,14 @@ export class SavedStates {
       changed.length > 1 || changed.some(({ number, before = 0 }) => number !== term || before < 0);
     // Nothing can change in a node's first state. But most programs save -1 as long as they have no vote.
     const isFirstVote = earlier === undefined && !numbers.includes(-1);
+    // A state with other values may hold a flag or a name for "no vote", so no number need change.
+    const isGuess = this.#isVoteFound === false;
     const isRareNumber = places.some(({ number }) => number > 0 && number !== term);
-    if (hasChangedWithVote || (isFirstVote && isRareNumber)) return this.#findVote(true);
+    if (hasChangedWithVote || (isRareNumber && (isFirstVote || isGuess)))
+      return this.#findVote(true);
     // This is a gap and no guess, because a later vote that no number shows is still surely unsaved.
-    if (!isFirstVote && numbers.length > 2) this.#readings.leaveOut("savedVote", byChance);
+    const mayBeChance = !isGuess && !isFirstVote && numbers.length > 2;
+    if (mayBeChance) this.#readings.leaveOut("savedVote", byChance);
   }
 
   /** `saved` are the values that a node has saved, in their order. `stream` is as in `Entries.list`. */

@@ -7,6 +7,14 @@ import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
 
+/** A time in which some handler of a node is always running. In a flood, thousands wait for the lock at once. */
+interface BusySpell {
+  /** Every state that the node has had on its disk. */
+  readonly states: PersistedState[];
+  begun: number;
+  ended: number;
+}
+
 /** What the rules need to know about the cluster. */
 export class ObservedCluster {
   readonly logOf: LogOf;
@@ -26,14 +34,9 @@ export class ObservedCluster {
   readonly #leaders = new Map<NodeNumber, { readonly term: Term; readonly leader: NodeNumber }>();
   /** The first election is in term 0 if a program begins with the term -1. */
   #hasTermZero = false;
-  /**
-   * The calls whose handlers are running. `states` has every state that the receiver has had on its disk
-   * since the handler began.
-   */
-  readonly #open = new Map<
-    Call,
-    { readonly states: PersistedState[]; readonly term: Term; isAlone: boolean }
-  >();
+  /** The calls whose handlers are running. `first` is where their states begin in `#busy`. */
+  readonly #open = new Map<Call, { readonly first: number; readonly term: Term }>();
+  readonly #busy = new Map<NodeNumber, BusySpell>();
 
   constructor(logOf: LogOf) {
     this.logOf = logOf;
@@ -62,12 +65,13 @@ export class ObservedCluster {
 
   /** All states that the receiver has had on its disk since the handler began. */
   statesDuring(call: Call): readonly PersistedState[] {
-    return this.#open.get(call)?.states ?? [];
+    const open = this.#open.get(call);
+    return (open && this.#busy.get(call.to)?.states.slice(open.first)) ?? [];
   }
 
   /** Whether no other handler ran on the receiver at the same time. */
   isAlone(call: Call): boolean {
-    return this.#open.get(call)?.isAlone ?? false;
+    return this.#open.has(call) && this.#busy.get(call.to)?.begun === 1;
   }
 
   savedBy(node: NodeNumber): PersistedState | undefined {
@@ -84,17 +88,17 @@ export class ObservedCluster {
       case "saved":
         this.hasSaved = true;
         this.#saved.set(fact.node, fact.state);
-        for (const [call, { states }] of this.#open) {
-          if (call.to === fact.node) states.push(fact.state);
-        }
+        this.#busy.get(fact.node)?.states.push(fact.state);
         return;
       case "arrived": {
         const { call } = fact;
-        const others = [...this.#open].filter(([other]) => other.to === call.to);
-        for (const [, other] of others) other.isAlone = false;
         const saved = this.#saved.get(call.to);
         const states = saved === undefined ? [] : [saved];
-        this.#open.set(call, { states, term: this.termOf(call.to), isAlone: others.length === 0 });
+        const busy = this.#busy.get(call.to) ?? { states, begun: 0, ended: 0 };
+        this.#busy.set(call.to, busy);
+        busy.begun++;
+        const first = Math.max(busy.states.length - 1, 0);
+        this.#open.set(call, { first, term: this.termOf(call.to) });
         return;
       }
       default:
@@ -116,7 +120,10 @@ export class ObservedCluster {
     if (fact.kind === "answered" && fact.call.request.kind !== "PreVote") {
       this.#terms.raise(fact.call.to, fact.call.reply?.term ?? 0);
     }
-    if (fact.kind === "answered" || fact.kind === "returned") this.#open.delete(fact.call);
+    if (fact.kind !== "answered" && fact.kind !== "returned") return;
+    const busy = this.#busy.get(fact.call.to);
+    if (!this.#open.delete(fact.call) || busy === undefined) return;
+    if (++busy.ended === busy.begun) this.#busy.delete(fact.call.to);
   }
 }
 

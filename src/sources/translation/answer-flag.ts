@@ -1,4 +1,6 @@
 import { getOrInsert } from "../../platform/index.ts";
+import type { Term } from "../../raft/index.ts";
+import type { NodeNumber } from "../../rules/observed/index.ts";
 import { adviceFor } from "./corrections.ts";
 import type { ExpectedAnswer, RefusalReason } from "./expected-answers.ts";
 import { fieldNameOf, type Fields, type GivenFieldNames } from "./figure-names.ts";
@@ -24,12 +26,19 @@ interface Suggestion {
   readonly by: "file" | "paper" | "sound";
 }
 
+/** A node in one of its terms. */
+export interface Caller {
+  readonly from: NodeNumber;
+  readonly term: Term;
+}
+
 /** A name is refuted if the other value is this many times as common where a node must say yes. */
 const nearlyAlways = 4;
 
 /**
  * Finds out how the replies of one method say yes. The name of a flag suggests a reading. If the nodes then refuse
  * at nearly every chance where they must agree, we try the other reading, and take it if it explains the run.
+ * A broken Raft may refuse like that, too. So the paper's own name yields only to what the callers take for a yes.
  */
 export class AnswerFlag implements Inquiry {
   readonly meaning: "voteGranted" | "success";
@@ -39,9 +48,13 @@ export class AnswerFlag implements Inquiry {
   readonly #method: string;
   readonly #suggestion: Suggestion;
   readonly #tallies = new Map<string, Tally>();
+  /** The values that each node has got in its newest term. */
+  readonly #got = new Map<NodeNumber, { readonly term: Term; readonly values: Set<string> }>();
   /** Some followers never say yes to a heartbeat, so heartbeats count only until entries are answered. */
   #isOnlyHeartbeats: boolean;
   #hasProgressed = false;
+  /** A candidate has won with replies that fit both readings. */
+  #hasUnclearWin = false;
   #hasWaited = false;
   #isFinal = false;
 
@@ -71,19 +84,36 @@ export class AnswerFlag implements Inquiry {
     return !this.#isFinal && !this.#hasProgressed && !this.#isOnlyHeartbeats;
   }
 
+  beginTest(): void {
+    this.#got.clear();
+  }
+
   stopWaiting(): void {
     this.#hasWaited ||= this.isOpen;
     this.#choose();
   }
 
   /** The callers have taken some replies for a yes: a candidate leads, or a leader commits. */
-  noteProgress(): void {
-    this.#hasProgressed = true;
+  noteProgress(winner?: Caller): void {
+    if (winner === undefined || this.#suggestion.by !== "paper") this.#hasProgressed = true;
+    else {
+      const got = this.#got.get(winner.from);
+      if (got?.term !== winner.term || got.values.size > 1) this.#hasUnclearWin = true;
+      else if (!got.values.has("true")) this.#hasProgressed = true;
+      else [this.choice, this.strength, this.#isFinal] = ["true", "given", true];
+    }
     this.#choose();
   }
 
-  learn(reply: Fields, expected: ExpectedAnswer, hasEntries: boolean): void {
+  learn(reply: Fields, expected: ExpectedAnswer, hasEntries: boolean, caller: Caller): void {
     if (this.#isFinal) return;
+    const { from, term } = caller;
+    if (term > (this.#got.get(from)?.term ?? -1)) this.#got.set(from, { term, values: new Set() });
+    const got = this.#got.get(from);
+    if (got?.term === term) got.values.add(this.#valueIn(reply));
+    // A handler that returns early leaves even the term unset. That is no evidence against the paper's name.
+    const values = Object.values(reply);
+    if (this.#suggestion.by === "paper" && values.length > 1 && values.every(isZero)) return;
     if (hasEntries && this.#isOnlyHeartbeats && expected === "yes") {
       this.#isOnlyHeartbeats = false;
       for (const tally of this.#tallies.values()) tally.yes = 0;
@@ -134,6 +164,7 @@ export class AnswerFlag implements Inquiry {
   }
 
   #choose(): void {
+    if (this.#isFinal) return;
     const { yes: suggested, by } = this.#suggestion;
     const own = this.#tallies.get(suggested ?? "");
     const agreed = own?.yes ?? 0;
@@ -154,7 +185,11 @@ export class AnswerFlag implements Inquiry {
       return;
     }
     const isContradicted = common !== undefined || (agreed === 0 && (own?.refusals.size ?? 0) > 0);
-    this.strength = by === "paper" && isContradicted && !this.#hasWaited ? "guessed" : "given";
+    const fitsWin = this.#hasUnclearWin && common?.[1].refusals.size === 0;
+    const mayBeInverted =
+      fitsWin || (common !== undefined && this.#refusesFor(undefined, common[0]));
+    const isInDoubt = mayBeInverted || (isContradicted && !this.#hasWaited);
+    this.strength = by === "paper" && isInDoubt ? "guessed" : "given";
     this.#isFinal = by === "paper" && agreed > 1 && common === undefined;
   }
 
@@ -164,6 +199,7 @@ export class AnswerFlag implements Inquiry {
     const tally = this.#tallies.get(yes);
     const mayBeOvertaken = tally?.yes === 1 && tally.refusals.has("hasVoted");
     if (mayBeOvertaken && this.#suggestion.by === "paper") return false;
+    if (this.#suggestion.by === "paper") return this.#hasProgressed;
     const isHarmless = this.#isOnlyHeartbeats && this.#suggestion.by === "sound";
     return this.#hasProgressed || isHarmless || this.#refusesFor(undefined, yes);
   }

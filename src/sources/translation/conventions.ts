@@ -7,7 +7,7 @@ import type {
   Reply,
   Request,
 } from "../../rules/observed/index.ts";
-import { AnswerFlag } from "./answer-flag.ts";
+import { AnswerFlag, type Caller } from "./answer-flag.ts";
 import { CallForms, type CallForm } from "./call-forms.ts";
 import { absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
@@ -128,6 +128,7 @@ export class Conventions {
   }
 
   beginTest(): void {
+    for (const flag of this.#flags.values()) flag.beginTest();
     this.#entries = new Entries(this.#corrections.entry);
     this.#expected = new ExpectedAnswers();
     for (const each of [this.counting, this.#forms, this.#repeats, this.#saved]) each.beginTest();
@@ -167,7 +168,7 @@ export class Conventions {
     if (shown.kind === "AppendEntries") {
       let index = shown.prevLogIndex;
       if (index !== undefined) for (const each of shown.entries) this.#entries.place(each, ++index);
-      this.#noteProgress("voteGranted");
+      this.#noteProgress("voteGranted", { from: route.from, term: shown.term });
       if ((request.kind === "AppendEntries" ? (request.leaderCommit ?? 0) : 0) > 0) {
         this.#noteProgress("success");
       }
@@ -191,7 +192,8 @@ export class Conventions {
     const expected = this.#expected.answer(call, shown, form?.key ?? method, term);
     const flag = form && this.#flagOf(form, request, values, names);
     if (form !== undefined && flag !== undefined) {
-      flag.learn(values, expected, "entries" in shown && shown.entries.length > 0);
+      const hasEntries = "entries" in shown && shown.entries.length > 0;
+      flag.learn(values, expected, hasEntries, { from: call.from, term: shown.term });
       this.#stateForm(form);
       const read = (): void => {
         reply.isGranted = flag.read(values, expected);
@@ -280,11 +282,11 @@ export class Conventions {
     return flag;
   }
 
-  #noteProgress(meaning: AnswerFlag["meaning"]): void {
+  #noteProgress(meaning: AnswerFlag["meaning"], winner?: Caller): void {
     const doubted = [...this.#flags.values()].filter((flag) => {
       return flag.meaning === meaning && flag.mayChange;
     });
-    for (const flag of doubted) flag.noteProgress();
+    for (const flag of doubted) flag.noteProgress(winner);
     if (doubted.length > 0) for (const form of this.#seen) this.#stateForm(form);
   }
 

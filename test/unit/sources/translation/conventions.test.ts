@@ -344,6 +344,45 @@ test("a refusal that overtakes the vote for a rival does not invert VoteGranted"
   assert.deepEqual(stated(conventions, "voteGranted"), ["given", false]);
 });
 
+test("VoteGranted is read the other way only if a candidate wins with nothing but false", () => {
+  const cases = [
+    { votes: [true, true], yes: true, strength: "given" },
+    { votes: [true, false], yes: true, strength: "guessed" },
+    { votes: [false, false], yes: false, strength: "confirmed" },
+  ];
+  for (const { votes, yes, strength } of cases) {
+    const { send, conventions } = solution();
+    const ask = (Term: number, VoteGranted: boolean, to: number) =>
+      send("RequestVote", { Term }, { Term, VoteGranted }, 0, to).answer;
+    // The nodes refuse where they must agree.
+    for (const term of [1, 2, 3]) for (const to of [1, 2]) ask(term, false, to);
+    conventions.stopWaiting();
+    for (const [at, vote] of votes.entries()) ask(4, vote, 2 + at);
+    send("AppendEntries", { Term: 4 });
+    assert.equal(stated(conventions, "voteGranted")[0], strength, votes.join());
+    assert.equal(ask(5, yes, 1)?.isGranted, true, votes.join());
+  }
+});
+
+test("replies that the handler has left empty cast no doubt on VoteGranted", () => {
+  const { send, conventions } = solution();
+  for (const Term of [1, 2, 3]) send("RequestVote", { Term }, { Term: 0, VoteGranted: false });
+  send("AppendEntries", { Term: 3 });
+  const { answer } = send("RequestVote", { Term: 4 }, { Term: 0, VoteGranted: false });
+  assert.deepEqual(
+    [answer?.isGranted, stated(conventions, "voteGranted")],
+    [false, ["given", false]],
+  );
+});
+
+test("a node that grants only stale requests does not turn VoteGranted around", () => {
+  const { send } = solution();
+  send("RequestVote", { Term: 2 }, { Term: 2, VoteGranted: false });
+  send("RequestVote", { Term: 1 }, { Term: 2, VoteGranted: true }, 2);
+  const { answer } = send("RequestVote", { Term: 3 }, { Term: 3, VoteGranted: false });
+  assert.equal(answer?.isGranted, false);
+});
+
 test("the student's file can name a flag that refuses", () => {
   const { send, conventions } = solution(
     `{ "methods": { "RequestVote": { "reply": { "refusal": "X" } } } }`,

@@ -7,6 +7,7 @@ import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { before, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import {
   findGo,
   findLab,
@@ -74,6 +75,23 @@ test("when a recording reaches its size limit, the result says so and the tests 
   const recorded = await recordTests(options);
   assert.equal(recorded.exitCode, 0);
   assert.match(recorded.missing.join(), /reached its size limit/);
+});
+
+test("cancelling ends a reading that lags behind, and keeps what was read", async () => {
+  const stopping = new AbortController();
+  const { missing, tests } = await recordTests({
+    folder: lab,
+    run: "TestBasicAgree2B",
+    go,
+    signal: stopping.signal,
+    onOutput: () => stopping.abort(),
+    rest: () => setTimeout(200),
+  });
+  assert.match(missing.join(), /stopped before Raft Lab had read the whole recording/);
+  assert.deepEqual(
+    tests.map(({ outcome }) => outcome),
+    ["unfinished"],
+  );
 });
 
 test("a lab that cannot be built with the recorder runs without it", async (t) => {

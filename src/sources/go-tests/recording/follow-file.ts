@@ -13,7 +13,8 @@ const sliceMillis = 8;
 /**
  * Reads a file while another process writes it, until `isOver` is true and the file ends. `take` reads
  * one piece in small steps. `caughtUp` is called each time a read has reached the end of the file. A busy
- * writer may never leave the file idle. `rest` can hold the reading back between two steps.
+ * writer may never leave the file idle. `rest` can hold the reading back between two steps. Once
+ * `isEnough` is true, the rest is left unread. Returns whether the file was read to its end.
  */
 export async function followFile(
   path: string,
@@ -21,7 +22,8 @@ export async function followFile(
   take: (piece: Buffer) => Iterable<void>,
   caughtUp: (isIdle: boolean) => void,
   rest: () => Promise<void> | undefined = () => undefined,
-): Promise<void> {
+  isEnough: () => boolean = () => false,
+): Promise<boolean> {
   const file = await open(path, "r");
   const opened = performance.now();
   const room = Buffer.allocUnsafe(pieceLength);
@@ -31,12 +33,13 @@ export async function followFile(
       const wasOver = isOver();
       const { bytesRead } = await file.read(room, 0, pieceLength, at);
       if (bytesRead === 0) {
-        if (wasOver) return;
+        if (wasOver) return true;
         caughtUp(true);
         const millis = pause.share * (performance.now() - opened);
         await setTimeout(Math.min(Math.max(millis, pause.leastMillis), pause.mostMillis));
         continue;
       }
+      if (isEnough()) return false;
       at += bytesRead;
       let begin = performance.now();
       // `take` gets a copy, because it may keep a part of the piece.
@@ -44,6 +47,7 @@ export async function followFile(
         const resting = rest();
         if (resting === undefined && performance.now() - begin < sliceMillis) continue;
         await (resting ?? setImmediate());
+        if (isEnough()) return false;
         begin = performance.now();
       }
       if (bytesRead < pieceLength) caughtUp(false);

@@ -26,6 +26,11 @@ import { runSeed } from "../running/virtual-program.ts";
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
 const largestRecording = 1024 * 1024 * 1024;
 
+/** After the user has stopped the tests, we read on for this long, which is enough unless we lag far behind. */
+const lastReadingMillis = 500;
+
+const stoppedEarly = "The run was stopped before Raft Lab had read the whole recording.";
+
 /** It stands in place of the tester's own words. */
 const hangVerdict = "a hanging node, so Raft Lab stopped it and ran no later test";
 
@@ -120,6 +125,11 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
         options.onEndlessLoop(loop);
       }
     }
+    let stopped: number | undefined;
+    const isEnough = () => {
+      if (options.signal?.aborted === true) stopped ??= performance.now();
+      return !reader.isWhole || performance.now() > (stopped ?? Infinity) + lastReadingMillis;
+    };
     const reading = followFile(
       recording,
       () => isOver,
@@ -132,16 +142,19 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
         if (reader.isHopeless) stopping.abort(hangVerdict);
       },
       options.rest,
-    ).finally(() => stopping.abort());
+      isEnough,
+    );
+    reading.catch(() => stopping.abort());
     // Wait for both, even if one of them fails: after this, the folder is removed.
     await Promise.allSettled([run, reading]);
     const { exitCode: ownCode, missing } = await run;
-    await reading;
+    if (!(await reading)) reader.cut(stoppedEarly);
     const hasHung = ownCode === null && signal.reason === hangVerdict;
     if (hasHung) onOutput(`The test ended with ${hangVerdict}.\n`);
     const exitCode = hasHung ? 1 : ownCode;
     const lastWords = hasHung ? hangVerdict : output.lastWords;
     reader.end(exitCode === null || exitCode === 0 ? null : lastWords);
+    const { cutTest } = reader;
     const recorded = {
       exitCode,
       tests: tests.list(output.failed),
@@ -151,7 +164,11 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
       findings,
       diagnoses: diagnoses
         .list(output.failed, (test) => output.verdictOf(test))
-        .map((each) => evidence.addTo(each)),
+        .map((each) => {
+          if (each.test !== cutTest?.test) return evidence.addTo(each);
+          // We have not seen the end of this test, so we know neither its last events nor its last state.
+          return each.cause === null ? { ...each, lastEvents: [cutTest.why] } : each;
+        }),
     };
     return seed === undefined ? recorded : verdictOnSeed(seed, recorded, output, diagnoses);
   } finally {

@@ -19,6 +19,7 @@ import { isRawInsight, type RawInsight } from "../records/insight-records.ts";
 import { Interpreter } from "../records/interpreter.ts";
 import { RecordDecoder, type RawRecord } from "../records/records.ts";
 import { complaintsIn } from "../output/tester-output.ts";
+import { FloodWatch } from "./flood-watch.ts";
 
 export interface ReaderOptions {
   readonly onEvent: (event: TraceEvent) => void;
@@ -66,6 +67,7 @@ interface InvalidApply {
 export class RecordingReader {
   readonly #options: ReaderOptions;
   readonly #decoder = new RecordDecoder();
+  readonly #flood = new FloodWatch();
   readonly #interpreter: Interpreter;
   readonly #insight: InsightReader;
   readonly #writer: TraceWriter;
@@ -75,6 +77,9 @@ export class RecordingReader {
   #test: string | null = null;
   #isDamaged = false;
   #isFull = false;
+  #whyCut: string | undefined;
+  #cutTest: RecordingReader["cutTest"];
+  #lastRecord: RawRecord | undefined;
   #waiting: (ObservedFact | ((Sight | Seen | InvalidApply) & { readonly time: Millis }))[] = [];
   /** How many of the facts in `#waiting` have been passed on. */
   #told = 0;
@@ -92,9 +97,14 @@ export class RecordingReader {
     return this.#interpreter.messages;
   }
 
-  /** False if the recording has reached its size limit, or is damaged. */
+  /** False if the recording has reached its size limit, is damaged, or was cut. */
   get isWhole(): boolean {
     return !this.#isFull && !this.#isDamaged;
+  }
+
+  /** The test in which we have stopped reading, and why. Known after `end`. */
+  get cutTest(): { readonly test: string; readonly why: string } | undefined {
+    return this.#cutTest;
   }
 
   /** Whether a node hangs, and the test will not end by itself. */
@@ -118,9 +128,21 @@ export class RecordingReader {
   /** Yields after each record, so that the caller can pause. */
   *take(piece: Buffer): Generator<void, void> {
     for (const record of this.#recordsIn(piece)) {
+      this.#lastRecord = record;
       this.takeRecord(record);
+      const flood = this.#flood.take(record, this.messages);
+      if (flood !== undefined) this.cut(flood);
+      if (!this.isWhole) return;
       yield;
     }
+  }
+
+  /** The rest of the recording is not read. `why` says so to the user. */
+  cut(why: string): void {
+    const { process = 0, micros = 0 } = this.#lastRecord ?? {};
+    if (!this.isWhole) return;
+    this.#whyCut = why;
+    this.takeRecord({ kind: "full", why, process, micros });
   }
 
   takeRecord(record: RawRecord): void {
@@ -146,7 +168,7 @@ export class RecordingReader {
    * still reported.
    */
   *#recordsIn(piece: Buffer): Generator<RawRecord, void> {
-    if (this.#isDamaged) return;
+    if (!this.isWhole) return;
     const records = this.#decoder.take(piece);
     for (;;) {
       let next;
@@ -177,10 +199,17 @@ export class RecordingReader {
   end(words: string | null): void {
     this.#waiting.push(...this.#interpreter.settle());
     this.#tell(Number.POSITIVE_INFINITY, true);
+    const [test, why] = [this.#test, this.#whyCut];
+    if (test !== null && why !== undefined) this.#cutTest = { test, why };
     if (words === null || this.#test === null) return this.#rules.end();
     const [time, name] = [this.#writer.lastTime, this.#test];
+    // If the rest was not read, the test may have passed, and `words` be about a later one.
+    const text = this.isWhole ? words : this.#options.verdictOf(name);
+    if (text === undefined) return this.#rules.end();
     const faults = this.#faults.end(name, { isLast: true, wasCutShort: true });
-    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...this.#verdict(words) });
+    // The beginning of a test cannot explain a complaint about its end.
+    const verdict = this.isWhole ? this.#verdict(text) : { text, complaints: [] };
+    this.#take({ kind: "testEnded", time, name, hasFailed: true, faults, ...verdict });
   }
 
   #take(fact: ObservedFact): void {

@@ -167,8 +167,8 @@ export class Interpreter {
       case "limit":
         return [];
       case "full":
-        this.#missing.add(full);
-        return [{ kind: "cut", why: { text: full } }];
+        this.#missing.add(record.why ?? full);
+        return [{ kind: "cut", why: { text: record.why ?? full } }];
       default:
         return unreachable(record);
     }

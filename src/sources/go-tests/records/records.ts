@@ -61,7 +61,7 @@ export type RawHappening =
     }
   | RawInsight
   /** The file has reached its size limit. No more records follow. */
-  | { readonly kind: "full" };
+  | { readonly kind: "full"; readonly why?: string };
 
 /** The lock of a node, while it is held. */
 export interface RawLock {

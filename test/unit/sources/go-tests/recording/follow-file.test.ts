@@ -37,3 +37,25 @@ test("a piece does not change when the next one is read", async (t) => {
   );
   assert(Buffer.concat(pieces).equals(written));
 });
+
+test("the reading ends within a piece once it is enough, and says that it has left a rest", async (t) => {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-follow-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const path = join(folder, "recording");
+  await writeFile(path, Buffer.alloc(600_000));
+  let steps = 0;
+  function* take() {
+    for (let step = 0; step < 10; step++) yield void steps++;
+  }
+  const follow = (most: number) =>
+    followFile(
+      path,
+      () => true,
+      take,
+      () => {},
+      () => Promise.resolve(),
+      () => steps >= most,
+    );
+  assert.deepEqual([await follow(3), steps], [false, 3]);
+  assert.equal(await follow(Infinity), true);
+});

@@ -116,3 +116,35 @@ test("what cannot be decoded is counted and quoted, and the rules that miss it a
     assert(unjudged[0]?.rules.includes("entries-are-saved"), kind);
   }
 });
+
+test("a recording that is cut keeps what was read, and its last test does not get a later test's failure", () => {
+  const events: TraceEvent[] = [];
+  const onEvent = (event: TraceEvent) => events.push(event);
+  const reader = new RecordingReader({ onEvent, onFinding() {}, verdictOf: () => undefined });
+  const half = Math.floor(recording.length / 2);
+  for (const _ of reader.take(Buffer.from(recording.subarray(0, half))));
+  reader.cut("Stopped.");
+  for (const _ of reader.take(Buffer.from(recording.subarray(half))));
+  reader.end("FAIL");
+  assert(events.length > 10 && events.every(({ kind }) => kind !== "testEnded"));
+  assert.deepEqual([reader.missing, reader.coverage.judged], [["Stopped."], []]);
+});
+
+test("a flood ends the reading, and its test fails with the tester's words", () => {
+  class Flooded extends RecordingReader {
+    override get messages(): number {
+      return 20_000 * super.messages;
+    }
+  }
+  const events: TraceEvent[] = [];
+  const onEvent = (event: TraceEvent) => events.push(event);
+  const reader = new Flooded({ onEvent, onFinding() {}, verdictOf: () => "no leader" });
+  for (const _ of reader.take(Buffer.from(recording)));
+  reader.end("FAIL");
+  assert.equal(reader.coverage.exercised.requests, 1);
+  assert.equal(reader.cutTest?.test, "TestBasicAgree2B");
+  assert.match(reader.cutTest.why, /sends without sleeping/);
+  const last = events.at(-1);
+  assert(last?.kind === "testEnded");
+  assert.deepEqual([last.outcome, last.text], ["failed", "no leader"]);
+});

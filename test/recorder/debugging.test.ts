@@ -305,7 +305,7 @@ test("the diagnosis of a panic stops at its line, and so does a run that goes on
   assert.equal(driver.stop.place, `raft.go:${diagnoses[0]?.cause?.places[0]?.line}`);
   assert.equal(textOf(driver.stop), "rf.termAt(rf.last() + 7)");
   const panic = await driver.move("continue");
-  assert.deepEqual([panic?.reason, await driver.value("index")], ["exception", "8"]);
+  assert.deepEqual([panic?.reason, await driver.value("index - len(rf.log)")], ["exception", "6"]);
   assert.deepEqual(
     panic?.frames.map(({ name }) => name),
     ["termAt", "elect", "tick"],

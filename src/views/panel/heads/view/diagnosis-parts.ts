@@ -30,7 +30,7 @@ function codeLine(
   const { code } = line;
   return html`<p class="diagnosis-place">
     ${codeLink(line, text, scene)}
-    ${code === "" ? nothing : html`<code class="mono" title=${code}>${code}</code>`}
+    ${code === "" ? nothing : html`<span class="mono" title=${code}>${code}</span>`}
   </p>`;
 }
 

@@ -118,7 +118,7 @@ export class InspectorView implements View {
         </div>
         <span class="grow"></span>
         ${
-          model.selection === null
+          model.selection === null || isBugHunt(scene.picture.source)
             ? nothing
             : closeButton(say("Close"), () => this.#surroundings.select(null))
         }

@@ -48,6 +48,7 @@ export class StatusView implements View {
   #isWaiting = false;
   #wasAsking = false;
   #openFold: string | null = null;
+  #last: PanelModel | null = null;
 
   constructor(surroundings: ViewContext) {
     this.#surroundings = surroundings;
@@ -57,8 +58,10 @@ export class StatusView implements View {
     this.element.addEventListener("keydown", keepForButton);
   }
 
-  draw({ picture, strings, refusal }: PanelModel): void {
+  draw(model: PanelModel): void {
+    const { picture, strings, refusal } = model;
     if (picture === null) return;
+    this.#last = model;
     const diagnosis = shownDiagnosis(picture);
     if (diagnosis === undefined) this.#drawStatus(picture, refusal, sayIn(strings));
     else this.#drawDiagnosis(diagnosis, picture, refusal, sayIn(strings));
@@ -75,7 +78,7 @@ export class StatusView implements View {
     this.#drawn = key;
     const open = (name: string | null) => {
       this.#openFold = name;
-      this.#drawDiagnosis(diagnosis, picture, refusal, say);
+      if (this.#last !== null) this.draw(this.#last);
     };
     const scene = { ...this.#surroundings, picture, say };
     render(

@@ -203,7 +203,9 @@ function wayBack(picture: Picture, say: Say): WayBack | undefined {
   const [there, away] =
     cause === null
       ? [say("At the failure"), say("Back to the failure")]
-      : [say("At the fault"), say("Back to the fault")];
+      : cause.isHint
+        ? [say("At the likely fault"), say("Back to the likely fault")]
+        : [say("At the fault"), say("Back to the fault")];
   return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
 }
 

@@ -7,6 +7,8 @@ import { openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { answering, drawn, PreviewServer, showSample } from "./preview.ts";
 
+const main = ".diagnosis .primary";
+
 let server: PreviewServer;
 before(async () => {
   server = await PreviewServer.start();
@@ -61,7 +63,7 @@ function outOfSight(page: Page, selectors: readonly string[]): Promise<readonly 
 
 test("the fact, its line, the button, the node at fault, its variables and the last print are in sight together", async (context) => {
   const { page, textOf } = await failure(context);
-  const parts = [".diagnosis-cause", ".diagnosis-place", ".button.primary", ".diagnosis-folds"];
+  const parts = [".diagnosis-cause", ".diagnosis-place", main, ".diagnosis-folds"];
   const program = [".print-row:has(.is-now)", ".variable.is-changed", ".timeline"];
   for (const [width, height] of [
     [460, 670],
@@ -115,7 +117,7 @@ test("the keys open the debugger for the diagnosis, the moment, a print, an even
   };
   const debug = { kind: "run", command: "debugMoment" };
   const seqOfNow = async () => Number(await page.locator(".is-now").getAttribute("data-seq"));
-  assert.deepEqual(await debugged(".button.primary"), { ...debug, diagnosis: "TestBackup3B" });
+  assert.deepEqual(await debugged(main), { ...debug, diagnosis: "TestBackup3B" });
   assert.deepEqual(await debugged(".toolbar [data-command='debugMoment']"), { ...debug, seq });
   await click(".event.is-future");
   assert.deepEqual(await debugged(".is-now", "Tab", "Tab"), { ...debug, seq: await seqOfNow() });
@@ -133,7 +135,7 @@ test("without a debugger the main button is the next best step, and an unknown c
   const about = { kind: "recording", test: "TestBackup3B" } as const;
   await describe({ about });
   assert.equal(await page.locator(".debug-moment, [data-command='debugMoment']").count(), 0);
-  await click(".button.primary");
+  await click(main);
   assert.deepEqual(await ran(), { kind: "run", command: "goToCode", file: "raft.go", line: 305 });
 
   const diagnoses = [{ ...(source.diagnoses?.[0] ?? assert.fail()), cause: null, seq: seq + 9 }];
@@ -142,9 +144,11 @@ test("without a debugger the main button is the next best step, and an unknown c
     await textOf(".diagnosis"),
     /not known\.\s+The test ended with: expected one leader/,
   );
-  assert.equal(await textOf(".button.primary"), "Find a Failure in Virtual Time");
+  assert.equal(await textOf(main), "Find a Failure in Virtual Time");
   assert.equal(await page.locator(".blame").count(), 0);
   assert.equal(await textOf(".to-diagnosis"), "Back to the failure");
   await click(".diagnosis-place button");
+  // The sample has answered with its own diagnosis.
+  await describe({ about, diagnoses });
   assert.equal(await textOf(".to-diagnosis"), "At the failure");
 });

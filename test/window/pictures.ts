@@ -166,15 +166,9 @@ async function recordingScenes(): Promise<void> {
   await workbench.choose("TestRejoin2B");
   await workbench.choose("Run and Record");
   const panel = await workbench.panel();
-  await told(panel, /is broken/);
-  await panel.locator(".scenario", { hasText: "Recorded test" }).waitFor();
-  await until("the end of the test", async () =>
-    (await panel.locator(".scenario", { hasText: "still running" }).count()) === 0
-      ? true
-      : undefined,
-  );
+  await panel.locator(".scenario", { hasText: /passed|failed/ }).waitFor({ timeout: 90_000 });
   await take("recording");
-  await panel.locator(".chip.has-findings").click();
+  await panel.locator(".chip.has-findings, .diagnosis [data-fold]").first().click();
   await take("recording-finding");
   await panel.locator(".ring [data-flight]").first().dispatchEvent("click");
   await panel.locator('.inspector [data-command="goToCode"]').waitFor();

@@ -8,7 +8,8 @@ import { lateRequestLab } from "./late-request-lab.ts";
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
 const bug = "rf.log = rf.log[:prev+len(entries)+1-rf.start]";
-const print = 'DPrintf("the log ends at %d, the request at %d", rf.last(), prev+len(entries)); ';
+const print =
+  'DPrintf("the log ends at %d, the request at %d", rf.last(), prev+len(entries))\n\t\t';
 
 // The search draws its seeds. In this lab, they all fail in the same way.
 const files = await lateRequestLab();
@@ -19,7 +20,7 @@ suite(`a rare failure in VS Code ${version}`, () => {
   let workbench: Workbench;
   before(async () => {
     const settings = { "files.autoSave": "off" };
-    workbench = await Workbench.open({ version, files, settings, width: 1600, height: 1000 });
+    workbench = await Workbench.open({ version, files, settings, width: 1280, height: 800 });
   });
   after(() => workbench.close());
 

@@ -108,6 +108,19 @@ test("a step of the tour shows only the part that it speaks of, and the last ste
   assert.deepEqual(shown(null), ["beside", true, true, true]);
 });
 
+test("a bug hunt has the prints beside the variables, and gives up the ring and the timeline before them", () => {
+  const parts = (nodes: number, width: number, height: number) => {
+    const plan = stagePlan(room(nodes, width, height, { isBugHunt: true, hasSelection: true }));
+    return [plan.hasEvents, plan.inspector, plan.ring, plan.hasTimeline, plan.hasLanes].join(" ");
+  };
+  assert.equal(parts(3, 1400, 700), "true rail beside true true");
+  assert.equal(parts(3, 1000, 720), "true split beside true true");
+  assert.equal(parts(5, 640, 510), "true split beside true false");
+  assert.equal(parts(7, 640, 440), "true split none true false");
+  assert.equal(parts(3, 460, 440), "true split none true false");
+  assert.equal(parts(5, 460, 300), "true split none false false");
+});
+
 test("in a very low page the timeline goes before a node does", () => {
   const plan = stagePlan(room(5, 660, 200));
   assert.deepEqual([plan.ring, plan.hasTimeline], ["beside", false]);

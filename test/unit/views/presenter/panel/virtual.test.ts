@@ -12,6 +12,7 @@ import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { listLines } from "../../../../../src/views/panel/events/print-list.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { VirtualObserver, virtualRun, virtualSource } from "../../../../support/virtual-run.ts";
+import { NodeOutputLines } from "../../../../../src/views/presenter/node-output/node-output-lines.ts";
 import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
 
@@ -64,6 +65,16 @@ const flood = (() => {
   observer.at("n0", { kind: "termChanged", term: 2 });
   return observer.events;
 })();
+
+test("the node output of a test has its prints, and no line that the program has not printed", () => {
+  const history = historyOf(virtualRun());
+  const lines = new NodeOutputLines(history, [], { hasOwnLines: true });
+  lines.read(() => false);
+  assert.deepEqual(
+    lines.between(0, lines.end).map(({ seq }) => seq),
+    history.prints.all.filter(({ node }) => node !== null).map(({ seq }) => seq),
+  );
+});
 
 test("thousands of prints are folded, except for those around the moment, and hide no event", () => {
   const picture = panelOf(flood).ask({ kind: "seek", seq: 5005 });

@@ -24,6 +24,7 @@ export async function patchLibrary(goRoot: string): Promise<ReadonlyMap<string, 
   await patchPoints(library, callerPc);
   await patchEnds(library);
   await patchPrints(library);
+  await library.add("encoding/gob/encode.go", await goFile("library/entries.go"));
   await addRuntime(library, callerPc);
   return library.patched;
 }

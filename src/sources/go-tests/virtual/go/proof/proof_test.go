@@ -61,6 +61,7 @@ func TestProof(t *testing.T) {
 	if !loseUpdate() {
 		t.Fatal("no goroutine was interrupted before a lock")
 	}
+	checkEntries(t)
 	fmt.Printf("digest %x\n", digest.Sum64())
 }
 
@@ -78,6 +79,47 @@ func chances(t *testing.T) []byte {
 		t.Error(err)
 	}
 	return out.Bytes()
+}
+
+type entry struct {
+	Term    int
+	hidden  string
+	Index   int32
+	Command interface{}
+	Stamp   time.Duration
+}
+
+// A slice of entries takes our shorter way through gob, and an array does not. Both must come to the same.
+func checkEntries(t *testing.T) {
+	var entries [130]entry
+	for at := 1; at < len(entries); at++ {
+		number := (1 - at%2*2) << (at / 2) >> 1
+		entries[at] = entry{at % 3, "hidden", int32(number), number, time.Duration(number)}
+	}
+	for _, command := range []interface{}{nil, 0, "no number"} {
+		entries[100].Command = command
+		ours, ourTime := encodeEntries(t, entries[:])
+		own, ownTime := encodeEntries(t, entries)
+		if !bytes.Equal(ours, own) || ourTime != ownTime {
+			t.Fatal("gob encodes entries in another way")
+		}
+	}
+}
+
+// Answers the bytes without the types and the length, and the time that they take.
+func encodeEntries(t *testing.T, entries interface{}) ([]byte, time.Duration) {
+	var out bytes.Buffer
+	var begin time.Time
+	encoder := gob.NewEncoder(&out)
+	// Only the first value describes its types.
+	for round := 0; round < 2; round++ {
+		out.Reset()
+		begin = time.Now()
+		if err := encoder.Encode(entries); err != nil {
+			t.Error(err)
+		}
+	}
+	return out.Bytes()[5:], time.Since(begin)
 }
 
 // Does what prints do: it locks, reads the clock, walks a map, and makes the garbage collector run.

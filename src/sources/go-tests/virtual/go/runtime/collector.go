@@ -30,6 +30,17 @@ func raftlabCollected() {
 	raftlabHeapLimit = raftlabLeastHeapLimit + 2*raftlabHeap()
 }
 
+// Nearly every goroutine of a lab calls gob, which needs a stack of this size.
+const raftlabUsualStack = 8 << 10
+
+// Go would copy each stack as it grows, and again when the collector shrinks it.
+func raftlabKeepStacks() {
+	debug.adaptivestackstart, debug.gcshrinkstackoff = 0, 1
+	if startingStackSize < raftlabUsualStack {
+		startingStackSize = raftlabUsualStack
+	}
+}
+
 // The type of this field differs between the versions of Go.
 func raftlabHeap() uint64 {
 	return *(*uint64)(unsafe.Pointer(&gcController.heapLive))

@@ -78,6 +78,7 @@ func (list *raftlabList) remove(at int) *g {
 func raftlabBegin() {
 	raftlabModule = gogetenv("RAFTLAB_MODULE") + "/"
 	raftlabChooseNoise()
+	raftlabKeepStacks()
 	go raftlabCollect()
 	raftlabIsOn = true
 }

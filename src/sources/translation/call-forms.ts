@@ -14,6 +14,7 @@ const termOwners = new Set(["", "cur", "curr", "current", "my", "leader", "candi
 /** The calls of one method that have the same fields and flags. One method may serve for several messages. */
 export class CallForm implements Inquiry {
   readonly key: string;
+  readonly keyWithoutFlags: string;
   readonly method: string;
   /** The method, with the name of the message if a field has one. */
   readonly name: string;
@@ -28,6 +29,7 @@ export class CallForm implements Inquiry {
 
   constructor(key: string, method: string, values: Fields, correction: MethodCorrection = {}) {
     [this.key, this.method] = [key, method];
+    this.keyWithoutFlags = key.replaceAll("!", "");
     const { is, request: names } = correction;
     const field = names?.term ?? fieldNameOf(values, "term");
     const name = `${method}${tagIn(values)}`;

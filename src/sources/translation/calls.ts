@@ -160,7 +160,7 @@ function entriesIn(
   const field = fieldOf(values, "entries", names);
   if (field === undefined || field === null) return { entries: [], isClear: field === null };
   const list: readonly FieldValue[] = Array.isArray(field) ? field : [field];
-  const read = entries.list(list, stream)?.map(({ entry }) => entry);
+  const read = entries.plainList(list, stream);
   if (read !== undefined) {
     // A struct cannot be left out, so a heartbeat has an entry of the term 0 there.
     return { entries: isFields(field) && read[0]?.term === 0 ? [] : read, isClear: true };

@@ -40,6 +40,10 @@ import { isSought, type Meaning } from "./vocabulary.ts";
 
 type Route = Pick<Call, "from" | "to" | "method">;
 
+export interface RequestInForm extends CountedRequest {
+  readonly form: CallForm;
+}
+
 /** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
 const mostUnseenTerms = 1000;
 
@@ -68,7 +72,6 @@ export class Conventions {
   readonly #repeats = new RepeatedEntries();
   readonly #saved: SavedStates;
   readonly #flags = new Map<string, AnswerFlag>();
-  readonly #asked = new WeakMap<Request, { readonly form: CallForm; readonly shown: Request }>();
   readonly #missing = new Set<string>();
   /** The forms whose fields we have looked at. */
   readonly #seen = new Set<CallForm>();
@@ -135,7 +138,7 @@ export class Conventions {
   }
 
   /** Undefined if the call is no message of the paper. `stream` is as in `Entries.list`. */
-  request(route: Route, body: Fields, stream: string): CountedRequest | undefined {
+  request(route: Route, body: Fields, stream: string): RequestInForm | undefined {
     const { method } = route;
     const correction = this.#corrections.methods.get(method);
     if (correction?.is === "other") return undefined;
@@ -163,7 +166,6 @@ export class Conventions {
       const matters = this.counting.hasEntries || unnamed.strength === "missing";
       if (matters) this.#readings.state(unnamed.reading, form.key, unnamed);
     }
-    this.#asked.set(request, { form, shown });
     this.#expected.send(route, shown, form.key);
     if (shown.kind === "AppendEntries") {
       let index = shown.prevLogIndex;
@@ -175,10 +177,11 @@ export class Conventions {
     }
     this.#stateIndexes();
     if (this.isUnsure) this.#provisional.push(() => this.#correct(counted, form, own, stripped));
-    return counted;
+    return { request, shown, form };
   }
 
-  reply(call: Call, body: Fields): Reply {
+  /** `asked` is what `request` has returned for this call. */
+  reply(call: Call, asked: RequestInForm, body: Fields): Reply {
     const { to, method, request } = call;
     const names = this.#corrections.methods.get(method)?.reply;
     const values = openedBody(body, names);
@@ -188,10 +191,10 @@ export class Conventions {
       term,
       isGranted: undefined,
     };
-    const { form, shown = request } = this.#asked.get(request) ?? {};
-    const expected = this.#expected.answer(call, shown, form?.key ?? method, term);
-    const flag = form && this.#flagOf(form, request, values, names);
-    if (form !== undefined && flag !== undefined) {
+    const { form, shown } = asked;
+    const expected = this.#expected.answer(call, shown, form.key, term);
+    const flag = this.#flagOf(form, request, values, names);
+    if (flag !== undefined) {
       const hasEntries = "entries" in shown && shown.entries.length > 0;
       flag.learn(values, expected, hasEntries, { from: call.from, term: shown.term });
       this.#stateForm(form);
@@ -374,6 +377,6 @@ export class Conventions {
 }
 
 /** The replies to AppendEntries mean the same whichever flags the request has set. A trial's replies may not. */
-function flagKeyOf({ choice, key }: CallForm): string {
-  return choice === "AppendEntries" ? key.replaceAll("!", "") : key;
+function flagKeyOf({ choice, key, keyWithoutFlags }: CallForm): string {
+  return choice === "AppendEntries" ? keyWithoutFlags : key;
 }

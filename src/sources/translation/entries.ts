@@ -13,7 +13,11 @@ export interface StudentEntry {
 interface List {
   readonly values: readonly FieldValue[];
   readonly entries: readonly StudentEntry[];
+  /** The same entries without the student's indexes. */
+  readonly plain: readonly Entry[];
 }
+
+const emptyList: List = { values: [], entries: [], plain: [] };
 
 /** Longer commands are cut. Some tests send commands of thousands of characters. */
 const longestCommand = 80;
@@ -55,21 +59,12 @@ export class Entries {
    * are the same objects as in the previous list of the series, and need not be read again.
    */
   list(value: FieldValue | undefined, stream: string): readonly StudentEntry[] | undefined {
-    if (!Array.isArray(value)) return undefined;
-    const values: readonly FieldValue[] = value;
-    const before = this.#lists.get(stream);
-    const entries: StudentEntry[] = [];
-    for (let at = 0; at < values.length; at++) {
-      const each = values[at];
-      const known = before?.values[at] === each ? before?.entries[at] : undefined;
-      const entry = known ?? (isFields(each) ? this.#entryOf(each) : undefined);
-      if (entry === undefined) return undefined;
-      entries.push(entry);
-    }
-    // A heartbeat has no entries. So we keep the last list that had some, and compare the next
-    // list with it.
-    if (values.length > 0) this.#lists.set(stream, { values, entries });
-    return entries;
+    return Array.isArray(value) ? this.#read(value, stream)?.entries : undefined;
+  }
+
+  /** Like `list`, but without the indexes that the student stores in the entries. */
+  plainList(values: readonly FieldValue[], stream: string): readonly Entry[] | undefined {
+    return this.#read(values, stream)?.plain;
   }
 
   /** The entry of a request that has its command and its term in fields of their own. */
@@ -94,6 +89,27 @@ export class Entries {
   placeOf({ entry, index = 0 }: StudentEntry): LogIndex | undefined {
     if (index > 0 && !this.#isOwnCount) return index;
     return this.#places.get(entry) ?? undefined;
+  }
+
+  #read(values: readonly FieldValue[], stream: string): List | undefined {
+    // A heartbeat has no entries. So we keep the last list that had some, and compare the next list with it.
+    if (values.length === 0) return emptyList;
+    const before = this.#lists.get(stream) ?? emptyList;
+    if (values === before.values) return before;
+    const entries = before.entries.slice(0, values.length);
+    const plain = before.plain.slice(0, values.length);
+    const known = entries.length;
+    for (let at = 0; at < values.length; at++) {
+      const value = values[at];
+      if (at < known && before.values[at] === value) continue;
+      const read = isFields(value) ? this.#entryOf(value) : undefined;
+      if (read === undefined) return undefined;
+      entries[at] = read;
+      plain[at] = read.entry;
+    }
+    const list = { values, entries, plain };
+    this.#lists.set(stream, list);
+    return list;
   }
 
   #entryOf(fields: { readonly [name: string]: FieldValue }): StudentEntry | undefined {

@@ -55,9 +55,9 @@ export class ExpectedAnswers {
     const index = prevLogIndex ?? 0;
     if (prevLogTerm > 0 && index > this.#held.of(`${node} ${prevLogTerm}`)) return "noMatch";
     const isFirst = index === 0 && !this.#filled.has(node);
-    for (const [at, { term }] of entries.entries()) {
+    entries.forEach(({ term }, at) => {
       if (entries[at + 1]?.term !== term) this.#held.raise(`${node} ${term}`, index + 1 + at);
-    }
+    });
     if (entries.length > 0) this.#filled.add(node);
     return isFirst ? "yes" : undefined;
   }

@@ -262,7 +262,7 @@ export class IndexCounting {
     const index = this.#placeOf(request);
     if (index !== undefined && entries.length > 0) this.#note(index, entries);
     const isFirst = index === 0 && request.prevLogTerm === this.emptyTerm;
-    const counted = { ...request, prevLogTerm: isFirst ? 0 : request.prevLogTerm };
+    const prevLogTerm = isFirst ? 0 : request.prevLogTerm;
     // A request that says nothing about the log may have left leaderCommit at Go's zero, too.
     const isUnset = index === undefined && request.leaderCommit === 0;
     const commit = isUnset ? undefined : request.leaderCommit;
@@ -272,8 +272,8 @@ export class IndexCounting {
     const leaderCommit = commit === undefined ? undefined : 0;
     const sure = this.#isSure && this.#doubt === undefined ? index : undefined;
     const both = {
-      request: { ...counted, prevLogIndex: sure, leaderCommit },
-      shown: { ...counted, prevLogIndex: index, leaderCommit },
+      request: { ...request, prevLogIndex: sure, prevLogTerm, leaderCommit },
+      shown: { ...request, prevLogIndex: index, prevLogTerm, leaderCommit },
     };
     if (commit === undefined || commit === this.#commit.empty) return both;
     return this.#fill(both, "leaderCommit", commit, this.#commit);
@@ -323,14 +323,15 @@ export class IndexCounting {
   /** Writes the index for this value into the request: now, and again once the shift of the field is established. */
   #fill(
     counted: CountedRequest,
-    name: "lastLogIndex" | "leaderCommit" | "lastIncludedIndex",
+    name: ShiftedName,
     value: number,
     field: FieldShift,
   ): CountedRequest {
+    const { request, shown }: Record<keyof CountedRequest, Shifted> = counted;
     const write = (): void => {
       const { sure, guess } = this.#indexOf(value, field);
-      Object.assign(counted.request, { [name]: sure });
-      Object.assign(counted.shown, { [name]: guess });
+      request[name] = sure;
+      shown[name] = guess;
     };
     write();
     if (field.beside(this.#shift) === undefined) field.postpone(write);
@@ -343,6 +344,9 @@ export class IndexCounting {
     return { sure: shift !== undefined && this.isEstablished ? guess : undefined, guess };
   }
 }
+
+type ShiftedName = "lastLogIndex" | "leaderCommit" | "lastIncludedIndex";
+type Shifted = { [Name in ShiftedName]?: LogIndex | undefined };
 
 interface CountedIndex {
   readonly sure: LogIndex | undefined;

@@ -1,5 +1,5 @@
 export type { ObservedCall, ShownCall } from "./calls.ts";
-export { Conventions } from "./conventions.ts";
+export { Conventions, type RequestInForm } from "./conventions.ts";
 export {
   correctionsIn,
   findCorrections,

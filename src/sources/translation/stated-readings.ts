@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../platform/index.ts";
 import type {
   ClusterReading,
   ReadingFact,
@@ -15,11 +16,17 @@ export interface Inquiry {
   describe(): Pick<ClusterReading, "text" | "advice">;
 }
 
+/** The strength that the rules know, and the choice with which they have got facts. */
+interface Told {
+  strength?: Inquiry["strength"];
+  choice?: Inquiry["choice"];
+}
+
 /** Tells the rules of each reading that is new or has changed, and of each message that was not read. */
 export class StatedReadings {
   readonly #stated = new Map<string, ClusterReading>();
-  /** The choices with which the rules have got facts. */
-  readonly #choices = new Map<string, Inquiry["choice"]>();
+  /** By name and subject. Each message asks several times, and a joined key would take much longer. */
+  readonly #told = new Map<ReadingName, Map<string, Told>>();
   #news: ReadingFact[] = [];
 
   /** The readings that we have not found, as sentences for the user. Of each name, the first is the cause. */
@@ -31,14 +38,16 @@ export class StatedReadings {
   }
 
   state(name: ReadingName, subject: string, inquiry: Inquiry): void {
-    const key = `${name} ${subject}`;
     const { strength, choice, isOpen = false } = inquiry;
-    const before = this.#choices.get(key);
+    const subjects = getOrInsert(this.#told, name, () => new Map());
+    const told = getOrInsert(subjects, subject, () => ({}));
+    const before = told.choice;
     const isChosen = !isOpen && choice !== undefined && choice !== before;
-    if (isChosen) this.#choices.set(key, choice);
-    else if (this.#stated.get(key)?.strength === strength) return;
+    if (isChosen) told.choice = choice;
+    else if (told.strength === strength) return;
+    told.strength = strength;
     const reading = { name, subject, strength, ...inquiry.describe() };
-    this.#stated.set(key, reading);
+    this.#stated.set(`${name} ${subject}`, reading);
     this.#news.push({ kind: "read", reading, isRevised: isChosen && before !== undefined });
   }
 

@@ -1,4 +1,4 @@
-import { unreachable, type Millis, type NodeId } from "../../raft/index.ts";
+import { invariant, unreachable, type Millis, type NodeId } from "../../raft/index.ts";
 import type { NodeNumber } from "../../rules/observed/index.ts";
 import {
   recogniseVariables,
@@ -27,7 +27,6 @@ export class TraceWriter {
   readonly #hasRepeats: boolean;
   readonly #states: NodeStates;
   #members: readonly NodeId[] = [];
-  #ids = new Map<ObservedCall, { readonly request: number; readonly reply: number }>();
   #cut = new Set<string>();
   #nextId = 1;
   #seq = 0;
@@ -72,7 +71,6 @@ export class TraceWriter {
     switch (fact.kind) {
       case "testBegan":
         this.#states.nodes.clear();
-        this.#ids = new Map();
         this.#cut = new Set();
         this.#cluster({ kind: "testBegan", name: fact.name });
         return;
@@ -104,7 +102,7 @@ export class TraceWriter {
         const { to, shown } = fact.call;
         if (shown.kind === "InstallSnapshot")
           this.#states.of(to).log.offer(shown.lastIncludedIndex ?? 0);
-        this.#node(to, { kind: "received", id: this.#idsOf(fact.call).request });
+        this.#node(to, { kind: "received", id: idsOf(fact.call).request });
         return;
       }
       case "answered":
@@ -214,7 +212,8 @@ export class TraceWriter {
   #call(call: ObservedCall): void {
     const { from } = call;
     this.#states.request(call, this.#needsMessages(from));
-    const { request: id } = this.#idsOf(call);
+    const id = this.#nextId;
+    this.#nextId += 2;
     const message = requestMessage(call, this.#members);
     const isLost = call.returned !== undefined && call.arrived === undefined;
     const arrival =
@@ -230,7 +229,7 @@ export class TraceWriter {
     const { to, reply } = call;
     if (reply === undefined) return;
     this.#states.reply(call, reply, this.#needsMessages(to));
-    const { reply: id } = this.#idsOf(call);
+    const { reply: id } = idsOf(call);
     const { returned } = call;
     const arrival = returned?.isOk === false ? null : (returned?.time ?? this.#time + usualDelay);
     const message = replyMessage(call, reply);
@@ -240,8 +239,7 @@ export class TraceWriter {
   }
 
   #return(call: ObservedCall): void {
-    const { request, reply } = this.#idsOf(call);
-    this.#ids.delete(call);
+    const { request, reply } = idsOf(call);
     const isHeard = call.returned?.isOk === true;
     if (isHeard && call.replyEvent !== undefined) {
       this.#node(call.from, { kind: "received", id: reply });
@@ -295,19 +293,9 @@ export class TraceWriter {
     this.#node(node, { kind: "applied", first: index, entries: [entry] });
   }
 
-  #idsOf(call: ObservedCall): { readonly request: number; readonly reply: number } {
-    let ids = this.#ids.get(call);
-    if (ids === undefined) {
-      ids = { request: this.#nextId, reply: this.#nextId + 1 };
-      this.#nextId += 2;
-      this.#ids.set(call, ids);
-    }
-    return ids;
-  }
-
   #node(node: NodeNumber, happening: NodeHappening): TraceEvent {
-    const event = { seq: this.#seq, time: this.#time, node: idOf(node), ...happening };
-    return this.#tell(Object.assign(event, this.#position));
+    const event = { seq: this.#seq, time: this.#time, node: idOf(node) };
+    return this.#tell(Object.assign(event, happening, this.#position));
   }
 
   #cluster(happening: ClusterHappening): TraceEvent {
@@ -321,4 +309,13 @@ export class TraceWriter {
     this.#emit(event);
     return event;
   }
+}
+
+/** A reply has the id after that of its request. */
+function idsOf({ requestEvent }: ObservedCall): {
+  readonly request: number;
+  readonly reply: number;
+} {
+  invariant(requestEvent?.kind === "sent", "a call is sent before anything else happens to it");
+  return { request: requestEvent.id, reply: requestEvent.id + 1 };
 }

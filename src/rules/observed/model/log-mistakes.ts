@@ -494,6 +494,7 @@ export function hasCommand(entry: Entry | undefined, command: string): boolean {
 }
 
 export function isSameCommand(one: Entry, other: Entry | undefined): boolean {
+  if (one === other) return true;
   if (one.kind !== "command" || other?.kind !== "command") return one.kind === other?.kind;
   return one.command === other.command;
 }

@@ -192,7 +192,8 @@ export class RebuiltLog {
   #write(stretch: LogStretch): void {
     const { prevLogIndex, prevLogTerm, entries } = stretch;
     if (prevLogTerm !== undefined) this.#know(prevLogIndex, prevLogTerm);
-    for (const [at, entry] of entries.entries()) this.#known[prevLogIndex + 1 + at] = entry;
+    let index = prevLogIndex;
+    for (const entry of entries) this.#known[++index] = entry;
     this.#least = Math.max(this.#least, endOf(stretch));
     this.#most = Math.max(this.#most, this.#least);
   }

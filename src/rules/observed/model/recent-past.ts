@@ -10,12 +10,12 @@ export interface ObservedExchange<OwnCall = Call> {
   /** False if the link was cut or the receiver was down. */
   readonly isReachable: boolean;
   readonly sent: Millis;
-  arrived?: Millis;
-  answered?: Millis;
+  arrived: Millis | undefined;
+  answered: Millis | undefined;
   /** When the caller got the reply. */
-  heard?: Millis;
+  heard: Millis | undefined;
   /** When the call returned, with or without a reply. */
-  ended?: Millis;
+  ended: Millis | undefined;
 }
 
 /** The last part of a test, in which the tester changed nothing and a majority was connected. */
@@ -36,11 +36,11 @@ const most = { exchanges: 10_000, entries: 2_000_000 };
 
 /** The last calls of a test, and which nodes were connected. A test often fails long after its cause. */
 export class RecentPast {
-  #exchanges: ObservedExchange[] = [];
+  readonly #exchanges: ObservedExchange[] = [];
   #entries = 0;
   /** Calls from before this time are forgotten. */
   #known: Millis = 0;
-  readonly #open = new WeakMap<Call, ObservedExchange>();
+  readonly #open = new Map<Call, ObservedExchange>();
   readonly #running = new Set<NodeNumber>();
   readonly #cut = new Set<string>();
   #members = 0;
@@ -90,7 +90,9 @@ export class RecentPast {
       case "returned": {
         const exchange = this.#open.get(fact.call);
         if (exchange === undefined) return;
-        exchange[fact.kind === "returned" ? "ended" : fact.kind] = time;
+        if (fact.kind === "arrived") exchange.arrived = time;
+        else if (fact.kind === "answered") exchange.answered = time;
+        else exchange.ended = time;
         if (fact.kind === "returned" && fact.call.returned?.isOk === true) exchange.heard = time;
         return;
       }
@@ -125,13 +127,24 @@ export class RecentPast {
 
   #send(call: Call, sent: Millis): void {
     const isReachable = this.#running.has(call.to) && !this.#cut.has(`${call.from} ${call.to}`);
-    const exchange = { call, era: this.#era, isReachable, sent };
+    const exchange: ObservedExchange = {
+      call,
+      era: this.#era,
+      isReachable,
+      sent,
+      arrived: undefined,
+      answered: undefined,
+      heard: undefined,
+      ended: undefined,
+    };
     this.#open.set(call, exchange);
     this.#exchanges.push(exchange);
     this.#entries += entriesIn(exchange);
     if (this.#exchanges.length <= most.exchanges && this.#entries <= most.entries) return;
-    this.#exchanges = this.#exchanges.slice(Math.ceil(this.#exchanges.length / 4));
-    this.#entries = this.#exchanges.reduce((sum, each) => sum + entriesIn(each), 0);
+    for (const old of this.#exchanges.splice(0, Math.ceil(this.#exchanges.length / 4))) {
+      this.#open.delete(old.call);
+      this.#entries -= entriesIn(old);
+    }
     this.#known = this.#exchanges[0]?.sent ?? sent;
   }
 }

@@ -2,8 +2,8 @@ import type { ClusterFact, TesterComplaint } from "./facts.ts";
 import type { ProgramFault } from "./program-faults.ts";
 
 export function faultsIn<Kind extends ProgramFault["kind"]>(fact: ClusterFact, kind: Kind) {
-  const faults = fact.kind === "testEnded" ? (fact.faults ?? []) : [];
-  return faults.filter(
+  if (fact.kind !== "testEnded") return [];
+  return (fact.faults ?? []).filter(
     (fault): fault is Extract<ProgramFault, { kind: Kind }> => fault.kind === kind,
   );
 }

@@ -44,12 +44,19 @@ function structOf(fields: Readonly<Record<string, number>>): GobType {
   return { kind: "struct", fields: Object.entries(fields), shape: {} };
 }
 
-/** The list elements in the last blob of a stream, in order: where each begins and ends, and its value. */
-interface Known {
-  readonly begins: number[];
-  readonly ends: number[];
-  readonly values: FieldValue[];
+/** A list in the last blob of a stream. */
+interface KnownList {
+  /** The offset at which each element begins, and then the end of the last one. */
+  readonly bounds: readonly number[];
+  readonly values: readonly FieldValue[];
+  /** Where the elements begin that describe a type. We read these again, since later ones need the type. */
+  readonly describing: readonly number[];
 }
+
+const noList: KnownList = { bounds: [], values: [], describing: [] };
+
+/** The lists of a blob, by the offset of their first element. */
+type Known = Map<number, KnownList>;
 
 /**
  * Maps the bytes that describe a type to that type. Each blob describes its types again, with
@@ -59,7 +66,7 @@ type Definitions = Map<string, GobType>;
 
 interface Decoded {
   readonly number: number;
-  readonly elements: Known;
+  readonly lists: Known;
 }
 
 /**
@@ -80,11 +87,11 @@ export class GobDecoder {
   values(blob: Blob): readonly FieldValue[] | undefined {
     const before = this.#decoded.get(blob.stream);
     const isNext = before !== undefined && before.number + 1 === blob.number;
-    const reader = new Reader(blob, isNext ? before.elements : undefined, this.#definitions);
+    const reader = new Reader(blob, isNext ? before.lists : undefined, this.#definitions);
     try {
       const values = reader.values();
       const { stream, number } = blob;
-      if (stream !== "") this.#decoded.set(stream, { number, elements: reader.elements });
+      if (stream !== "") this.#decoded.set(stream, { number, lists: reader.lists });
       return values;
     } catch (error) {
       if (error instanceof RangeError) return undefined;
@@ -99,7 +106,7 @@ export class GobDecoder {
 }
 
 class Reader {
-  readonly elements: Known = { begins: [], ends: [], values: [] };
+  readonly lists: Known = new Map();
   readonly #bytes: Buffer;
   /** How many values of an interface type, such as the command of an entry, we are inside. */
   #interfaces = 0;
@@ -110,8 +117,6 @@ class Reader {
   #at = 0;
   /** The piece of `#runs` that we are reading. Pieces with an even number have not changed. */
   #run = 0;
-  /** The index in `#known` of the next element that may begin here. */
-  #next = 0;
   /** How many lists we are inside. We do not keep the elements of a list inside another list. */
   #depth = 0;
   /** How many structs, lists and maps we are inside. */
@@ -248,39 +253,50 @@ class Reader {
     if (length > this.#bytes.length - this.#at) throw new RangeError("too long");
     const isKept = element > lastBasic && this.#depth === 0;
     this.#depth++;
-    const values: FieldValue[] = [];
-    for (let index = 0; index < length; index++) {
-      const begin = this.#at;
-      const types = this.#types.size;
-      const before = isKept ? this.#knownAt(begin) : undefined;
-      const value = before ?? this.#value(element);
-      // The first command of a struct type describes that type. Later elements need the description.
-      if (isKept && this.#types.size === types) {
-        this.elements.begins.push(begin);
-        this.elements.ends.push(this.#at);
-        this.elements.values.push(value);
-      }
-      values.push(value);
-    }
+    const values = isKept
+      ? this.#keptList(element, length)
+      : Array.from({ length }, () => this.#value(element));
     this.#depth--;
     return values;
   }
 
-  /** The element that began here in the last blob, if it has not changed. Reading then continues after it. */
-  #knownAt(begin: number): FieldValue | undefined {
-    if (this.#known === undefined) return undefined;
-    const { begins, ends, values } = this.#known;
-    while ((begins[this.#next] ?? Number.POSITIVE_INFINITY) < begin) this.#next++;
-    const end = ends[this.#next];
-    if (begins[this.#next] !== begin || end === undefined) return undefined;
-    if (!this.#isAsBefore(begin, end)) return undefined;
-    this.#at = end;
-    return values[this.#next];
+  /** Begins with a copy of the list that began here in the last blob, and reads only what has changed. */
+  #keptList(element: number, length: number): readonly FieldValue[] {
+    const first = this.#at;
+    const known = this.#known?.get(first) ?? noList;
+    if (length === known.values.length && this.#skipUnchanged(known, 0, length) === length) {
+      this.lists.set(first, known);
+      return known.values;
+    }
+    this.#at = first;
+    const [bounds, values] = [known.bounds.slice(0, length), known.values.slice(0, length)];
+    const describing: number[] = [];
+    for (let index = 0; index < length;) {
+      const [begin, types] = [this.#at, this.#types.size];
+      const changed = this.#skipUnchanged(known, index, length);
+      bounds[index] = begin;
+      if (changed === index) values[index++] = this.#value(element);
+      else index = changed;
+      if (this.#types.size !== types) describing.push(begin);
+    }
+    bounds[length] = this.#at;
+    this.lists.set(first, { bounds, values, describing });
+    return values;
   }
 
-  #isAsBefore(begin: number, end: number): boolean {
+  /** Skips the elements from `index` on that have not changed or moved. Returns the index of the next one. */
+  #skipUnchanged({ bounds, describing }: KnownList, index: number, length: number): number {
+    const begin = this.#at;
+    if (bounds[index] !== begin) return index;
     while ((this.#runs[this.#run] ?? Number.POSITIVE_INFINITY) <= begin) this.#run++;
-    return this.#run % 2 === 0 && end <= (this.#runs[this.#run] ?? 0);
+    if (this.#run % 2 === 1) return index;
+    const stop = describing.find((each) => each >= begin) ?? this.#bytes.length;
+    const end = Math.min(this.#runs[this.#run] ?? 0, stop);
+    const last = Math.min(length, bounds.length - 1);
+    let next = index;
+    while (next < last && (bounds[next + 1] ?? 0) <= end) next++;
+    this.#at = bounds[next] ?? begin;
+    return next;
   }
 
   #interface(): FieldValue {

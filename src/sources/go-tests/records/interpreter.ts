@@ -8,6 +8,7 @@ import {
   type ObservedCall,
   type ObservedFact,
   type ObservedHappened,
+  type RequestInForm,
 } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
 import type { Blob, RawRecord } from "./records.ts";
@@ -16,6 +17,7 @@ import { numberIn, Wiring } from "./wiring.ts";
 
 interface OpenCall {
   readonly call: ObservedCall;
+  readonly read: RequestInForm;
   /** The life of each node when the call was sent. A node begins a new life each time it starts. */
   readonly lives: { readonly from: number; readonly to: number };
 }
@@ -256,7 +258,7 @@ export class Interpreter {
       shown,
     };
     const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
-    this.#calls.set(record.id, { call, lives });
+    this.#calls.set(record.id, { call, read, lives });
     return [{ kind: "called", call }];
   }
 
@@ -272,7 +274,7 @@ export class Interpreter {
   ): readonly ObservedHappened[] {
     const open = this.#calls.get(record.id);
     if (open === undefined) return [];
-    const { call, lives } = open;
+    const { call, read, lives } = open;
     // A handler may still run after its node has crashed. Its answer no longer counts.
     const isGone = this.#lifeOf(call.to) !== lives.to;
     switch (record.kind) {
@@ -290,7 +292,7 @@ export class Interpreter {
         }
         const values = decoded?.[0];
         if (record.isOk && isFields(values)) {
-          call.reply = Object.assign(this.#conventions.reply(call, values), { values });
+          call.reply = Object.assign(this.#conventions.reply(call, read, values), { values });
         }
         break;
       }

@@ -102,18 +102,13 @@ export interface Blob {
   readonly runs: readonly number[];
 }
 
-interface Before {
-  readonly number: number;
-  readonly bytes: Buffer;
-}
-
 const headLength = 17;
 
 /** Reads what `go-recorder.ts` writes. The file may come in pieces of any length. */
 export class RecordDecoder {
   #rest: Buffer = Buffer.alloc(0);
   /** The last blob of each stream, by process. */
-  readonly #before = new Map<number, Map<string, Before>>();
+  readonly #before = new Map<number, Map<string, Blob>>();
   /** The stacks of the watchdog's last look, by process. */
   readonly #stacks = new Map<number, readonly string[]>();
 
@@ -255,8 +250,9 @@ export class RecordDecoder {
       runs.push(at);
       if (same + length === 0) throw new Error("the recording is damaged");
     }
-    streams.set(stream, { number, bytes });
-    return { stream: `${fields.process} ${stream}`, number, bytes, runs };
+    const blob = { stream: before?.stream ?? `${fields.process} ${stream}`, number, bytes, runs };
+    streams.set(stream, blob);
+    return blob;
   }
 }
 

@@ -70,7 +70,7 @@ export function endsSearch({ hasFailed, endlessLoop }: TriedSeed): boolean {
 }
 
 /**
- * To read a recording takes about as long as to make it, and longer if the nodes never wait. So the rules get
+ * To read a recording takes longer than to make it, and much longer if the nodes never wait. So the rules get
  * only this many bytes of each seed, and the tester alone judges the rest.
  */
 const largestRead = 16 * 1024 * 1024;

@@ -11,9 +11,10 @@ function solution(corrections = "{}") {
   const conventions = new Conventions(readCorrections(corrections));
   const send = (method: string, values: Fields, reply?: Fields, from = 0, to = 1) => {
     const route = { from, to, method };
-    const request = conventions.request(route, values, method)?.request;
-    const answer = request && reply && conventions.reply({ ...route, request }, reply);
-    return { request, answer };
+    const read = conventions.request(route, values, method);
+    const answer =
+      read && reply && conventions.reply({ ...route, request: read.request }, read, reply);
+    return { request: read?.request, answer };
   };
   return {
     conventions,

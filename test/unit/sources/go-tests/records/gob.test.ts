@@ -109,6 +109,27 @@ test("a changed command is read although the unchanged one before it describes i
 /** Go 1.19's description of `type Op struct { V int; Next *Op }`. */
 const opType = "20ff81030101024f7001ff8200010201015601040001044e65787401ff82000000";
 
+test("a list that grows, shrinks, or changes in its middle is read as it is now", () => {
+  // The first two messages describe a list of entries.
+  const types = commands.subarray(0, 55);
+  const decoder = new GobDecoder();
+  let before = Buffer.alloc(0);
+  const logs = [[1, 2], [1, 2, 3], [1, 2, 3], [1, 4, 3], [1, 0, 0, 0, 3], [1, 0], [], [1, 0, 5]];
+  for (const [number, terms] of logs.entries()) {
+    const entries = terms.flatMap((term) => (term === 0 ? [0] : [1, 2 * term, 0]));
+    const list = [0xff, 0x84, 0, terms.length, ...entries];
+    const now = Buffer.from([...types, list.length, ...list]);
+    const runs: number[] = [];
+    for (const [at, byte] of now.entries()) {
+      if ((byte === before[at]) !== (runs.length % 2 === 0)) runs.push(at);
+    }
+    const values = decoder.values({ stream: "a", number, bytes: now, runs: [...runs, now.length] });
+    const expected = [terms.map((Term) => ({ Term, Command: null }))];
+    assert.equal(JSON.stringify(values), JSON.stringify(expected));
+    before = now;
+  }
+});
+
 test("a nil pointer ends a type that has itself in it, also by way of another type", () => {
   const list = valuesOf(Buffer.from(`${opType}09ff8201020101040000`, "hex"));
   assert.equal(JSON.stringify(list), '[{"V":1,"Next":{"V":2,"Next":null}}]');

@@ -1,26 +1,26 @@
 /**
- * `npm run bench:virtual -- FOLDER… [--suites N] [--churn N]`: the tests of solutions in real time, beside
- * the same tests in virtual time. Go's builds are not counted. It needs Linux and bash.
+ * `npm run bench:virtual -- FOLDER… [--run TESTS] [--suites N] [--churn N] [--before CHECKOUT]`: the tests of
+ * solutions in real time, beside the same tests in virtual time. Go's builds are not counted. It needs Linux
+ * and bash.
  *
  * The real suites all run at once, because they mostly wait. The virtual ones run on one core, one test after
- * the other: first as a search runs them, with the recorder and the rules, and then `--suites` times with the
- * tester alone. Only the first `--churn` of these have the churn tests, which take most of the time. With
- * `--failures`, only these last suites run.
+ * the other. Each of the `--suites` seeds runs first as a search runs it, with the recorder and the rules, and
+ * then with the tester alone. Only the first `--churn` seeds have the churn tests, which take most of the time.
+ * With `--before`, each seed also runs with the source in another checkout. With `--failures`, only the tester
+ * alone runs.
  */
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
+import { addToGroup } from "../src/platform/index.ts";
 import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
-import { searchJob } from "../src/sources/go-tests/search/search-job.ts";
+import type * as Search from "../src/sources/go-tests/search/search-job.ts";
 import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
-import {
-  buildVirtual,
-  runSeed,
-  testsMatching,
-} from "../src/sources/go-tests/running/virtual-program.ts";
+import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
 import { median } from "./median.ts";
 
 /** Seconds. Of a real run, the processor's are known only for the whole suite. */
@@ -36,10 +36,20 @@ interface Suite {
 }
 
 type Solution = Awaited<ReturnType<typeof built>>;
+type Version = Awaited<ReturnType<typeof versionIn>>;
+type Built = Pick<Search.SearchLane, "folder" | "lab" | "program">;
+
+/** One way to run a test of a solution with a seed. */
+interface Way {
+  readonly name: string;
+  readonly hasFailed: (number: number, test: string) => Promise<boolean>;
+}
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
+    run: { type: "string", default: "" },
+    before: { type: "string" },
     suites: { type: "string", default: "3" },
     churn: { type: "string", default: "3" },
     failures: { type: "boolean", default: false },
@@ -51,37 +61,58 @@ const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const environment = { GOTOOLCHAIN: "local", TMPDIR: scratch };
 const isFigure8 = (test: string): boolean => test.startsWith("TestFigure8Unreliable");
 
+const versions = [await versionIn("now", join(import.meta.dirname, ".."))];
+if (values.before !== undefined) versions.unshift(await versionIn("before", values.before));
+
 try {
   const solutions: Solution[] = [];
   for (const folder of positionals) solutions.push(await built(folder, solutions.length + 1));
   console.log("seconds on the clock (of the processor): Figure 8 (unreliable), the whole suite");
   if (!values.failures) await compare(solutions);
-  else for (const each of solutions) print(each, "tester alone", await plainSuites(each));
+  else for (const each of solutions) await virtualSuites(each);
 } finally {
   await rm(scratch, { recursive: true, force: true });
 }
 
 async function compare(solutions: readonly Solution[]): Promise<void> {
   const real = await Promise.all(solutions.map((each) => realSuite(each)));
-  const gains = new Map<string, number[]>();
+  const ratios = new Map<string, number[]>();
   for (const [at, solution] of solutions.entries()) {
-    const { figure8, whole } = print(solution, "real", real.slice(at, at + 1));
-    for (const [name, runs] of [
-      ["with the rules", [await judgedSuite(solution)]],
-      ["tester alone", await plainSuites(solution)],
+    const ofReal = print(solution, "real", real.slice(at, at + 1));
+    const virtual = await virtualSuites(solution);
+    for (const [part, title] of [
+      ["figure8", "Figure 8"],
+      ["whole", "suite"],
     ] as const) {
-      const own = print(solution, name, runs);
-      for (const unit of ["clock", "processor"] as const) {
-        const add = (what: string, gain: number): void => {
-          const key = `${what}, real clock by virtual ${unit}, ${name}`;
-          gains.set(key, [...(gains.get(key) ?? []), gain]);
-        };
-        add("Figure 8", figure8.clock / own.figure8[unit]);
-        add("suite", whole.clock / own.whole[unit]);
+      for (const [name, own] of virtual) {
+        const gain = ofReal[part].clock / own[part].processor;
+        addToGroup(ratios, `times as fast as real time: ${title}, ${name}`, gain);
+      }
+      for (const { name } of versions) {
+        const [judged = NaN, plain = NaN] = [withRules(name), alone(name)].map((way) => {
+          return virtual.get(way)?.[part].processor;
+        });
+        addToGroup(ratios, `times the tester alone: ${title}, ${withRules(name)}`, judged / plain);
       }
     }
   }
-  for (const [name, all] of gains) console.log(`${median(all).toFixed(1)} times as fast: ${name}`);
+  console.log("medians of the solutions; virtual time counts with the seconds of the processor");
+  for (const [name, all] of ratios) console.log(`${median(all).toFixed(1)} ${name}`);
+}
+
+function withRules(version: string): string {
+  return `${version}, with the rules`;
+}
+
+function alone(version: string): string {
+  return `${version}, tester alone`;
+}
+
+async function versionIn(name: string, checkout: string) {
+  const folder = pathToFileURL(resolve(checkout, "src/sources/go-tests")).href;
+  const search: typeof Search = await import(`${folder}/search/search-job.ts`);
+  const running: typeof Program = await import(`${folder}/running/virtual-program.ts`);
+  return { name, ...search, ...running };
 }
 
 async function built(named: string, number: number) {
@@ -90,14 +121,22 @@ async function built(named: string, number: number) {
   const found = await goFor(lab);
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
   const folder = join(scratch, String(number));
-  await mkdir(folder);
-  const options = { folder: lab.folder, run: "", go, environment };
-  const build = await buildVirtual(lab, folder, options);
-  if (build.kind !== "ready") refuse(`${named}: ${"why" in build ? build.why : "not built"}`);
-  const { program } = build;
-  const tests =
-    (await testsMatching(program, options)) ?? refuse(`${named}: the tests do not start`);
-  return { number, lab, folder, options, program, tests };
+  const options = { folder: lab.folder, run: values.run, go, environment };
+  const ways: Way[] = [];
+  let tests: readonly string[] = [];
+  for (const version of versions) {
+    const own = join(folder, version.name);
+    await mkdir(own, { recursive: true });
+    const build = await version.buildVirtual(lab, own, options);
+    if (build.kind !== "ready") refuse(`${named}: ${"why" in build ? build.why : "not built"}`);
+    const { program } = build;
+    tests = (await version.testsMatching(program, options)) ?? [];
+    if (tests.length === 0) refuse(`${named}: no test starts`);
+    const ground = { lab, program, folder: own };
+    if (!values.failures) ways.push(judgedWay(version, ground));
+    ways.push(plainWay(version, ground));
+  }
+  return { number, lab, folder, options, tests, ways };
 }
 
 /** Go starts the test program through a script that notes its processor time. */
@@ -130,51 +169,53 @@ async function realSuite({ lab, folder, options }: Solution): Promise<Suite> {
   };
 }
 
-function judgedSuite({ lab, program, folder, tests }: Solution): Promise<Suite> {
-  return suiteOf(tests, async (test) => {
-    let isPassed = false;
-    const plan = {
-      kind: "share",
-      lane: 0,
-      lanes: 1,
-      first: 0,
-      seeds: 1,
-      millis: Infinity,
-    } as const;
-    await searchJob(
-      { plan, tests: [test], lab, program, folder, environment, isRace: false },
-      { signal: new AbortController().signal, say: (tried) => void (isPassed = !tried.hasFailed) },
-    );
-    return isPassed ? undefined : `${test} 0`;
-  });
-}
-
-async function plainSuites({ lab, program, folder, tests }: Solution): Promise<readonly Suite[]> {
-  const plain: Suite[] = [];
+/** The ways take turns, so that a busy machine slows them down alike. Prints and answers the medians of each. */
+async function virtualSuites(solution: Solution) {
+  const runs = new Map<string, Suite[]>();
   for (let number = 1; number <= suites; number++) {
-    const chosen = tests.filter((test) => number <= withChurn || !test.includes("Churn"));
-    const suite = await suiteOf(chosen, async (test) => {
-      const seed = { number, faults: "own", test } as const;
-      const ran = await runSeed(program, lab, seed, folder, { environment, onOutput() {} });
-      return ran.exitCode === 0 ? undefined : `${test} ${number}`;
-    });
-    plain.push(suite);
+    const tests = solution.tests.filter((test) => number <= withChurn || !test.includes("Churn"));
+    for (const way of solution.ways) addToGroup(runs, way.name, await suiteOf(way, number, tests));
   }
-  return plain;
+  return new Map([...runs].map(([name, all]) => [name, print(solution, name, all)]));
 }
 
-/** `run` answers the test with its seed if it has failed. */
-async function suiteOf(
-  tests: readonly string[],
-  run: (test: string) => Promise<string | undefined>,
-): Promise<Suite> {
+function judgedWay({ name, searchJob }: Version, ground: Built): Way {
+  const { signal } = new AbortController();
+  const hasFailed = async (number: number, test: string): Promise<boolean> => {
+    const tried: Search.TriedSeed[] = [];
+    const folder = await mkdtemp(join(ground.folder, "lane-"));
+    await searchJob(
+      {
+        ...ground,
+        plan: { kind: "once", number },
+        tests: [test],
+        folder,
+        environment,
+        isRace: false,
+      },
+      { signal, say: (seed) => void tried.push(seed) },
+    );
+    return tried[0]?.hasFailed ?? true;
+  };
+  return { name: withRules(name), hasFailed };
+}
+
+function plainWay({ name, runSeed }: Version, { lab, program, folder }: Built): Way {
+  const hasFailed = async (number: number, test: string): Promise<boolean> => {
+    const seed = { number, faults: "own", test } as const;
+    const ran = await runSeed(program, lab, seed, folder, { environment, onOutput() {} });
+    return ran.exitCode !== 0;
+  };
+  return { name: alone(name), hasFailed };
+}
+
+async function suiteOf(way: Way, number: number, tests: readonly string[]): Promise<Suite> {
   const begin = await now();
   let figure8: Cost = { clock: NaN, processor: NaN };
   const failed: string[] = [];
   for (const test of tests) {
     const before = await now();
-    const failure = await run(test);
-    if (failure !== undefined) failed.push(failure);
+    if (await way.hasFailed(number, test)) failed.push(`${test} ${number}`);
     if (isFigure8(test)) figure8 = await since(before);
   }
   return { figure8, whole: await since(begin), failed };
@@ -202,7 +243,7 @@ function print({ number, lab }: Solution, name: string, runs: readonly Suite[]) 
   });
   const failed = runs.flatMap((each) => each.failed).join(", ");
   const outcome = `${runs.length} ×, failed: ${failed === "" ? "none" : failed}`;
-  console.log(`${number} (${lab.edition}) ${name.padEnd(15)}${cells.join("")}  ${outcome}`);
+  console.log(`${number} (${lab.edition}) ${name.padEnd(23)}${cells.join("")}  ${outcome}`);
   return { figure8, whole };
 }
 

@@ -1,7 +1,7 @@
 import { rm } from "node:fs/promises";
 import * as v from "valibot";
 import { errorText, guardFolder, makeTemporaryFolder } from "../../../platform/node/index.ts";
-import { DebugClient, type DapRequest } from "./debug-client.ts";
+import { DebugClient, WorkCancelled, type DapRequest } from "./debug-client.ts";
 import { buildForDebugger, type DebugProgram } from "./debug-program.ts";
 import { debugStopEvent, lastWriteRequest } from "./debug-protocol.ts";
 import type { DapMessage, DebugAdapter, DebugEnd, DebugLaunch } from "./debug-protocol.ts";
@@ -214,7 +214,7 @@ class SeedSession implements DebugAdapter {
     try {
       return await done;
     } catch (error) {
-      throw cancel.signal.aborted ? new Error("Cancelled.") : error;
+      throw cancel.signal.aborted ? new WorkCancelled("Cancelled.") : error;
     } finally {
       this.#work = undefined;
       endProgress?.();

@@ -9,6 +9,8 @@ export interface DapRequest {
   readonly respond: () => void;
 }
 
+export class WorkCancelled extends Error {}
+
 const requestSchema = v.object({
   type: v.literal("request"),
   seq: v.number(),
@@ -44,7 +46,10 @@ export class DebugClient {
       const respond = () => answer({ success: true, body: {} });
       answer({ success: true, body: await handle({ command, parameters, respond }) });
     } catch (error) {
-      answer({ success: false, message: errorText(error) });
+      const text = errorText(error);
+      // Otherwise VS Code answers the user's own click on Cancel with a dialog about an error.
+      const quiet = { body: { error: { id: 1, format: text, showUser: false } } };
+      answer({ success: false, message: text, ...(error instanceof WorkCancelled && quiet) });
     }
   }
 

@@ -18,6 +18,7 @@ export {
   type EntryStanding,
   type CommitVerdict,
 } from "./standing.ts";
+export { momentOfStatement } from "./statement-moment.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";
 export type { Chapter, Mark, MarkKind, Stretch, Timeline, TermSpan } from "./timeline.ts";

@@ -61,8 +61,8 @@ const landedShownMillis = 1500;
 
 export function modelAfter(before: PanelModel, update: PanelUpdate): PanelModel {
   const model = updated(before, update);
-  const atFault = newlyAtFault(before, model);
-  return atFault === undefined ? model : { ...model, selection: atFault };
+  const selection = newlyStopped(before, model) ?? newlyAtFault(before, model);
+  return selection === undefined ? model : { ...model, selection };
 }
 
 function updated(model: PanelModel, update: PanelUpdate): PanelModel {
@@ -266,4 +266,11 @@ function newlyAtFault(
   const isFollowed =
     selection?.kind === "node" && virtualSeedOf(picture.source.about) !== undefined;
   return wasKnown || isFollowed ? undefined : nodeAtFault(shownDiagnosis(picture)?.cause, picture);
+}
+
+/** The node to select if the debugger has just stopped in it. */
+function newlyStopped(before: PanelModel, { picture }: PanelModel): Selection | undefined {
+  const { stop, node = null } = picture?.source.debugging ?? {};
+  const isNew = stop !== before.picture?.source.debugging?.stop;
+  return isNew && node !== null ? { kind: "node", node } : undefined;
 }

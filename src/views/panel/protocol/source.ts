@@ -1,4 +1,4 @@
-import type { Millis, Timing } from "../../../raft/index.ts";
+import type { Millis, NodeId, Timing } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
 import { lostShownMillis, type About } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
@@ -34,6 +34,18 @@ export interface Source {
   readonly missing?: readonly string[];
   /** What went wrong with a student's own nodes, oldest first. */
   readonly warnings?: readonly WarningPicture[];
+  /** Only while a debugger runs the seed of this run. */
+  readonly debugging?: DebuggingPicture;
+}
+
+/** The last stop of the debugger. */
+export interface DebuggingPicture {
+  /** Counts the stops. The page selects the node at each new one, and then leaves the choice to the user. */
+  readonly stop: number;
+  /** Null in the tester's code. */
+  readonly node: NodeId | null;
+  /** Why the debugger's run is no longer this run, in whole sentences; null while it is. */
+  readonly departure: string | null;
 }
 
 /** `name` is the program's own name of a message, and `kind` the message of the paper that we take it for. */

@@ -5,6 +5,7 @@ import {
   isOfOwnNodes,
   isPlayedByHand,
   virtualSeedOf,
+  type DebuggingPicture,
   type MomentPicture,
   type NodePicture,
   type PanelCommand,
@@ -126,6 +127,7 @@ export class PanelSession {
   #inspected: Selection | null = null;
   /** The variable whose changes the page lists. */
   #variable: string | null = null;
+  #debugging: DebuggingPicture | undefined;
   /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
   #moment: Moment | undefined;
   /** The question whose future the panel was not told. */
@@ -281,6 +283,13 @@ export class PanelSession {
   /** Travels to the moment after `seq` events. The last moment is live. */
   seek(seq: number): void {
     this.#playhead.seek(seq);
+  }
+
+  /** Shows where the debugger is, and selects its node at a new stop. Undefined when the debugger has ended. */
+  followDebugger(debugging: DebuggingPicture | undefined): void {
+    const node = debugging?.stop === this.#debugging?.stop ? null : (debugging?.node ?? null);
+    if (node !== null) this.#selection = { kind: "node", node };
+    this.#debugging = debugging;
   }
 
   /** The timeline ends at the next question. Its end must not lead past it, to later events of the same time. */
@@ -454,7 +463,7 @@ export class PanelSession {
     return {
       ...aids,
       outlook: this.#outlook(aids.outlook),
-      source: this.#source(),
+      source: { ...this.#source(), ...(this.#debugging && { debugging: this.#debugging }) },
       members,
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),

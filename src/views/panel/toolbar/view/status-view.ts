@@ -63,8 +63,9 @@ export class StatusView implements View {
     if (picture === null) return;
     this.#last = model;
     const diagnosis = shownDiagnosis(picture);
-    if (diagnosis === undefined) this.#drawStatus(picture, refusal, sayIn(strings));
-    else this.#drawDiagnosis(diagnosis, picture, refusal, sayIn(strings));
+    const warning = refusal ?? picture.source.debugging?.departure ?? null;
+    if (diagnosis === undefined) this.#drawStatus(picture, warning, sayIn(strings));
+    else this.#drawDiagnosis(diagnosis, picture, warning, sayIn(strings));
   }
 
   /** A sentence about the cluster would name other nodes than the diagnosis, and seem to blame them. */

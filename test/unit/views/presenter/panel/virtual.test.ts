@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { momentOfStatement } from "../../../../../src/run/history/index.ts";
 import type { TraceEvent } from "../../../../../src/trace/index.ts";
 import { changedPieces } from "../../../../../src/views/panel/inspector/changed-pieces.ts";
 import {
@@ -33,7 +34,7 @@ function panelOf(events: readonly TraceEvent[]) {
     assert(model.picture !== null);
     return model.picture;
   };
-  return { history, ask };
+  return { history, session, ask, selection: () => model.selection };
 }
 
 function listOf(picture: Picture): readonly string[] {
@@ -213,4 +214,43 @@ test("a leader's own nextIndex and matchIndex are shown only if we know what the
   assert.equal(peersWith(known, 0, "n1"), null);
   assert.equal(peersWith({ ...known, next_idx: "[4, 2]" }, 0), null);
   assert.equal(peersWith({ next_idx: known.next_idx }, 0), null);
+});
+
+test("each stop of the debugger selects its node once, and the end of the debugger leaves no note", () => {
+  const { session, ask, selection } = panelOf(virtualRun());
+  const shown = (picture = ask()) => [
+    picture.detail?.kind === "node" && picture.detail.node,
+    selection(),
+  ];
+  const chosen = (node: string) => [node, { kind: "node", node }];
+  ask();
+  session.followDebugger({ stop: 1, node: "n1", departure: null });
+  assert.deepEqual(shown(), chosen("n1"));
+  // The user looks at another node, and then sets a value at the same stop.
+  ask(selectLeader);
+  session.followDebugger({ stop: 1, node: "n1", departure: "It differs." });
+  assert.deepEqual(session.selection, selectLeader.selection);
+  assert.equal(ask().source.debugging?.departure, "It differs.");
+  session.seek(20);
+  session.followDebugger({ stop: 2, node: "n2", departure: null });
+  assert.deepEqual(shown(), chosen("n2"));
+  session.followDebugger(undefined);
+  assert.equal(ask().source.debugging, undefined);
+});
+
+test("the moment of a statement has the events before it, and the tester's only if they are surely past", () => {
+  const observer = new VirtualObserver();
+  observer.begin("TestSteps", 2);
+  const first = observer.events.length;
+  observer.print("n0", "first");
+  observer.print(null, "of the tester");
+  observer.print("n1", "second");
+  const positions = [{ statement: 5, step: 3 }, {}, { statement: 22, step: 20 }];
+  const history = historyOf(
+    observer.events.map((event) => ({ ...event, ...positions[event.seq - first] })),
+  );
+  assert.deepEqual(
+    [5, 6, 19, 20, 22, 23].map((statement) => momentOfStatement(history, statement) - first),
+    [0, 1, 1, 2, 2, 3],
+  );
 });

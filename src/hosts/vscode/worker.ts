@@ -4,6 +4,7 @@ import type { JobName } from "./ui/thread.ts";
 
 void serveJobs({
   checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
+  debugging: async () => (await import("./recording/debugging/debug-job.ts")).debugJob,
   drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,
   marking: async () => (await import("./marking/mark-job.ts")).markJob,
   ownNodes: async () => (await import("./own-nodes/own-nodes-job.ts")).ownNodesJob,

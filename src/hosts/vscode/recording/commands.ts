@@ -1,4 +1,5 @@
 import type { CommandHandlers } from "../window/command.ts";
+import { goToLastWrite } from "./debugging/last-write.ts";
 import type { Recordings } from "./recordings.ts";
 
 export function recordingCommands(recordings: () => Recordings) {
@@ -6,6 +7,9 @@ export function recordingCommands(recordings: () => Recordings) {
     "raftLab.recordTest": (raw) => recordings().record(raw),
     "raftLab.findFailure": (raw) => recordings().findFailure(raw),
     "raftLab.runSeedAgain": (raw) => recordings().runSeedAgain(raw),
+    "raftLab.debugSeed": (raw) => recordings().debugSeed(raw),
+    "raftLab.debugMoment": (raw) => recordings().debugMoment(raw),
+    "raftLab.goToLastWrite": goToLastWrite,
     "raftLab.goToCode": (raw) => recordings().goToCode(raw),
     "raftLab.showFinding": (raw) => recordings().showFinding(raw),
     "raftLab.explainRun": () => recordings().explainRun(),

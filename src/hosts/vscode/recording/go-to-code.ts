@@ -88,7 +88,8 @@ function selectedFinding({
 
 /** If the user works on the panel, the file opens beside it, so that both can be seen. */
 async function show({ uri, range }: Location, isOnPanel: boolean): Promise<HandlerShown> {
-  const viewColumn = isOnPanel ? ViewColumn.Beside : ViewColumn.Active;
+  const code = window.visibleTextEditors.find(({ document }) => document.languageId === "go");
+  const viewColumn = isOnPanel ? (code?.viewColumn ?? ViewColumn.Beside) : ViewColumn.Active;
   await window.showTextDocument(uri, { selection: range, viewColumn });
   return { file: uri.fsPath, line: range.start.line + 1 };
 }

@@ -51,24 +51,34 @@ function commandsFor(test: object, failing: LabSeed | undefined): readonly OurCo
       ),
       arguments: [test],
     },
-    ...(failing === undefined ? [] : [commandToRun(failing)]),
+    ...(failing === undefined ? [] : commandsForSeed(failing)),
     {
       command: "raftLab.recordTest",
       title: l10n.t("More…"),
-      tooltip: l10n.t("Runs this test with -race, or repeats it in real time until it fails"),
+      tooltip: l10n.t(
+        "Debugs this test, runs it with -race, or repeats it in real time until it fails",
+      ),
       arguments: [{ ...test, way: "ask" }],
     },
   ];
 }
 
-function commandToRun(failing: LabSeed): OurCommand {
-  return {
-    command: "raftLab.runSeedAgain",
-    title: l10n.t("Run This Seed Again"),
-    tooltip: l10n.t(
-      "Makes the run that has failed again, with your new prints: seed {0}",
-      failing.seed,
-    ),
-    arguments: [failing],
-  };
+function commandsForSeed(failing: LabSeed): readonly OurCommand[] {
+  return [
+    {
+      command: "raftLab.runSeedAgain",
+      title: l10n.t("Run This Seed Again"),
+      tooltip: l10n.t(
+        "Makes the run that has failed again, with your new prints: seed {0}",
+        failing.seed,
+      ),
+      arguments: [failing],
+    },
+    {
+      command: "raftLab.debugSeed",
+      title: l10n.t("Debug"),
+      tooltip: l10n.t("Debugs the run that has failed from its start: seed {0}", failing.seed),
+      arguments: [failing],
+    },
+  ];
 }

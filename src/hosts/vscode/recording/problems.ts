@@ -14,6 +14,7 @@ import {
 } from "vscode";
 import type { Diagnosis, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
+import { virtualSeedOf } from "../../../views/panel/index.ts";
 import { placeText } from "../../../views/wording/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { say } from "../ui/say.ts";
@@ -22,6 +23,7 @@ import { locationOf } from "./place-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
 const showFinding: CommandId = "raftLab.showFinding";
+const debugMoment: CommandId = "raftLab.debugMoment";
 
 /** A finding or the diagnosis of a recorded test, with its place in VS Code's Problems. */
 export interface RecordingProblem {
@@ -94,6 +96,13 @@ export class Problems {
     return this.#problems.find((each) => each.id === id);
   }
 
+  /** The diagnosis that a message in the Test Explorer shows. The message of an older run may have none. */
+  byMessage(testId: unknown, text: unknown): RecordingProblem | undefined {
+    return this.#problems.find(
+      ({ test, diagnostic }) => test.item.id === testId && diagnostic.message === text,
+    );
+  }
+
   provideCodeActions(
     { uri }: TextDocument,
     _range: Range,
@@ -104,16 +113,20 @@ export class Problems {
       const problem = here.find((each) => isSame(each.diagnostic, diagnostic));
       return problem === undefined ? [] : [{ problem, diagnostic }];
     });
-    return shown.map(({ problem, diagnostic }) => {
-      // One handler can break several rules: the user chooses by what each action shows.
-      const title =
-        shown.length === 1
-          ? l10n.t("Show on the Cluster Panel")
-          : l10n.t("Show on the Cluster Panel: {0}", diagnostic.message.replaceAll("\n", " "));
-      const action = new CodeAction(title, CodeActionKind.QuickFix);
-      action.command = { title, command: showFinding, arguments: [problem.id] };
-      action.diagnostics = [diagnostic];
-      return action;
+    return shown.flatMap(({ problem, diagnostic }) => {
+      const actionFor = (name: string, command: CommandId, argument: unknown) => {
+        // One handler can break several rules: the user chooses by what each action shows.
+        const title =
+          shown.length === 1 ? name : `${name}: ${diagnostic.message.replaceAll("\n", " ")}`;
+        const action = new CodeAction(title, CodeActionKind.QuickFix);
+        action.command = { title, command, arguments: [argument] };
+        action.diagnostics = [diagnostic];
+        return action;
+      };
+      const show = actionFor(l10n.t("Show on the Cluster Panel"), showFinding, problem.id);
+      if (virtualSeedOf(problem.run.deref()?.description.about ?? null) === undefined)
+        return [show];
+      return [show, actionFor(l10n.t("Debug This Moment"), debugMoment, { problem: problem.id })];
     });
   }
 

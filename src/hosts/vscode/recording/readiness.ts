@@ -1,11 +1,20 @@
-import { l10n, workspace, type Uri } from "vscode";
+import { env, l10n, workspace, type Uri } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import { unreachable } from "../../../raft/index.ts";
-import { findLab, goFor, type GoForLab } from "../../../sources/go-tests/index.ts";
-import { refuse, type Refused } from "../ui/notifications.ts";
+import {
+  findDelve,
+  findLab,
+  goFor,
+  type DebugLaunch,
+  type GoForLab,
+} from "../../../sources/go-tests/index.ts";
+import { choose, refuse, type Refused } from "../ui/notifications.ts";
 import type { StudentLab } from "./labs.ts";
 
 /** Saves the open files of a lab and finds Go for its tests, or says why the tests cannot run. */
-export async function readyFor(known: StudentLab): Promise<{ readonly go: string } | Refused> {
+export async function readyFor(
+  known: StudentLab,
+): Promise<Extract<GoForLab, { readonly kind: "found" }> | Refused> {
   if (!workspace.isTrusted) {
     return refuse(
       l10n.t("A test runs the code of this workspace. Trust the workspace to record its tests."),
@@ -14,12 +23,26 @@ export async function readyFor(known: StudentLab): Promise<{ readonly go: string
   }
   // The lab's go.mod may have changed since the lab was found.
   const lab = { ...known, ...(await findLab(known.folder)) };
-  const found = await goFor(lab, namedGo(lab.uri));
+  const found = await goFor(lab, namedTool(lab.uri, "go", "goroot"));
   if (found.kind !== "found") return refuseFor(found, lab);
   if (!(await areSaved(lab))) {
     return refuse(l10n.t("A file of the lab could not be saved. Save it, then try again."));
   }
-  return { go: found.go.path };
+  return found;
+}
+
+export type DebuggingTools = Pick<DebugLaunch, "delve" | "go">;
+
+/** As `readyFor`, and also finds Delve. */
+export async function readyToDebug(lab: StudentLab): Promise<DebuggingTools | Refused> {
+  const ready = await readyFor(lab);
+  if ("refused" in ready) return ready;
+  const delve = await findDelve(ready.go, namedTool(lab.uri, "dlv"));
+  if (delve.kind === "found") return { go: ready.go.path, delve: delve.path };
+  void choose("warning", delve.text, [{ label: l10n.t("Copy the Command") }]).then(
+    (pressed) => pressed && env.clipboard.writeText(delve.command),
+  );
+  return { refused: delve.text };
 }
 
 function refuseFor(
@@ -69,12 +92,16 @@ async function areSaved({ root }: StudentLab): Promise<boolean> {
   return saved.every(Boolean);
 }
 
-/** The Go program, or its folder, that the settings of the Go extension name. */
-function namedGo(lab: Uri): string | undefined {
+/** The program that the settings of the Go extension name, or else the folder in one of these settings. */
+function namedTool(
+  lab: Uri,
+  name: "go" | "dlv",
+  ...folders: readonly string[]
+): string | undefined {
   const settings = workspace.getConfiguration("go", lab);
   const tools: unknown = settings.get("alternateTools");
-  const tool = typeof tools === "object" && tools !== null && "go" in tools ? tools.go : undefined;
-  const named = [tool, settings.get("goroot")].find(
+  const tool = fieldsOf(tools)[name];
+  const named = [tool, ...folders.map((each) => settings.get(each))].find(
     (each): each is string => typeof each === "string" && each !== "",
   );
   const folder = workspace.getWorkspaceFolder(lab)?.uri.fsPath ?? "";

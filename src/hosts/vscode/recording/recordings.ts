@@ -9,11 +9,18 @@ import {
   type Uri,
 } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
-import type { FindingShown, HandlerShown, RunExplained, TestRecorded } from "../ui/api.ts";
+import type {
+  DebuggerStarted,
+  FindingShown,
+  HandlerShown,
+  RunExplained,
+  TestRecorded,
+} from "../ui/api.ts";
 import { confirmed } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { CodeLenses } from "./code-lenses.ts";
+import { DebugCommands } from "./debug-commands.ts";
 import { explainRun } from "./explain-run.ts";
 import { FailingSeeds } from "./failing-seeds.ts";
 import { goToCode } from "./go-to-code.ts";
@@ -22,11 +29,12 @@ import { Problems } from "./problems.ts";
 import { seedNamed } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
 import { chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
-import { TestRuns, type RecordingParts } from "./test-runs.ts";
+import { TestRuns, type RecordingParts, type TestsEnded } from "./test-runs.ts";
 import { groupsOf, TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
 import {
   chosenWay,
+  debuggingWay,
   searchingWay,
   wayItems,
   wayNamed,
@@ -49,6 +57,7 @@ export class Recordings implements Disposable {
   readonly #seeds: FailingSeeds;
   readonly #lenses: CodeLenses;
   readonly #runs: TestRuns;
+  readonly #debugging: DebugCommands;
   /** Folders that programs have named. They are looked into even if the workspace cannot be searched. */
   readonly #named = new Map<string, Uri>();
   readonly #searching = new Throttle(restMillis, () => void this.refresh());
@@ -61,10 +70,13 @@ export class Recordings implements Disposable {
     this.#seeds = new FailingSeeds(parts.extension.workspaceState);
     this.#lenses = new CodeLenses(this.#seeds);
     this.#runs = new TestRuns(parts, this.problems, this.#seeds);
+    this.#debugging = new DebugCommands(parts, this.#runs, this.problems, this.#seeds);
     const { controller } = this.#tree;
     controller.refreshHandler = () => this.refresh();
     // VS Code uses the default profile unless the user chooses another one.
-    for (const [at, way] of wayItems().entries()) this.#addProfile(way, at === 0);
+    for (const [at, way] of wayItems().entries())
+      this.#addProfile(way, TestRunProfileKind.Run, at === 0);
+    this.#addProfile(debuggingWay(), TestRunProfileKind.Debug, true);
     const tests = { language: "go", scheme: "file", pattern: "**/*_test.go" };
     const isInLab = ({ path }: Uri) => this.#labs.some(({ uri }) => path.startsWith(uri.path));
     const seeChanged = (uri: Uri) => {
@@ -113,21 +125,28 @@ export class Recordings implements Disposable {
     return await this.#runNamed(raw, l10n.t("Find a Failure"), () => Promise.resolve(way));
   }
 
-  /** `raftLab.runSeedAgain`. Without a seed, it runs that of the panel, or else the last that has failed. */
+  /** `raftLab.runSeedAgain`. */
   async runSeedAgain(raw: unknown): Answer {
-    const isNamed = fieldsOf(raw)["seed"] !== undefined;
-    const meant = isNamed ? raw : (this.#runs.shownSeed ?? this.#seeds.newest);
+    const meant = this.#seedMeant(raw);
     if (meant === undefined) {
       return refuse(l10n.t("There is no seed to run again. Find a failure first."), offerSearch());
     }
-    const seed = seedNamed(meant);
-    if ("refused" in seed) return seed;
-    if (this.#labs.length === 0) await this.refresh();
-    const { test } = seed;
-    const folder = this.tests.find(({ name }) => name === test)?.lab.uri.toString();
-    const named = { folder, ...fieldsOf(meant), ...(test !== null && { test }) };
-    const way = { isRace: seed.isRace, repeat: null, seed };
-    return await this.#runNamed(named, l10n.t("Run This Seed Again"), () => Promise.resolve(way));
+    return await this.#runSeed(meant, l10n.t("Run This Seed Again"), {});
+  }
+
+  /** `raftLab.debugSeed`. For a test without a seed, it takes the seed with which that test has failed. */
+  async debugSeed(raw: unknown): Answer {
+    const { label, ask } = debuggingWay();
+    const { seed, test } = fieldsOf(raw);
+    const meant = seed === undefined && test !== undefined ? undefined : this.#seedMeant(raw);
+    return await (meant === undefined
+      ? this.#runNamed(raw, label, ask)
+      : this.#runSeed(meant, label, { isDebugged: true }));
+  }
+
+  /** `raftLab.debugMoment`. */
+  debugMoment(raw: unknown): Promise<DebuggerStarted | Refused | undefined> {
+    return this.#debugging.atMoment(raw);
   }
 
   /** `raftLab.goToCode`. */
@@ -146,14 +165,30 @@ export class Recordings implements Disposable {
     return explainRun(this.#parts.panel);
   }
 
-  /** Stops the tests that are running. */
-  close(): Promise<void> {
-    return this.#runs.close();
+  /** Stops the tests that are running, and the debugger. */
+  async close(): Promise<void> {
+    await Promise.all([this.#runs.close(), this.#debugging.close()]);
   }
 
   dispose(): void {
     void this.close();
     for (const each of this.#disposables) each.dispose();
+  }
+
+  /** The arguments if they name a seed. Otherwise the seed of the panel, or else the last that has failed. */
+  #seedMeant(raw: unknown): unknown {
+    return fieldsOf(raw)["seed"] === undefined ? (this.#runs.shownSeed ?? this.#seeds.newest) : raw;
+  }
+
+  async #runSeed(meant: unknown, title: string, mode: Pick<TestMode, "isDebugged">): Answer {
+    const seed = seedNamed(meant);
+    if ("refused" in seed) return seed;
+    if (this.#labs.length === 0) await this.refresh();
+    const { test } = seed;
+    const folder = this.tests.find(({ name }) => name === test)?.lab.uri.toString();
+    const named = { folder, ...fieldsOf(meant), ...(test !== null && { test }) };
+    const way = { ...mode, isRace: seed.isRace, repeat: null, seed };
+    return await this.#runNamed(named, title, () => Promise.resolve(way));
   }
 
   /** Runs the tests that a command's arguments name. If they name none, asks the user under this title. */
@@ -177,8 +212,18 @@ export class Recordings implements Disposable {
     const chosen = await withGroup(way, first.lab, fieldsOf(raw)["group"]);
     if (chosen === undefined) return undefined;
     const request = new TestRunRequest(tests.map(({ item }) => item));
-    const run = this.#tree.controller.createTestRun(request);
-    return await this.#runs.start(run, [first, ...others], chosen);
+    return await this.#start(request, [first, ...others], chosen);
+  }
+
+  #start(
+    request: TestRunRequest,
+    tests: readonly [LabTest, ...LabTest[]],
+    way: TestMode,
+    token?: CancellationToken,
+  ): Promise<TestsEnded> {
+    const run = (mode: TestMode) =>
+      this.#runs.start(this.#tree.controller.createTestRun(request), tests, mode, token);
+    return way.isDebugged === true ? this.#debugging.fromStart(tests, way, run) : run(way);
   }
 
   /** Looks for the tests that a command's arguments name. Answers why no test can run, if that is so. */
@@ -198,7 +243,11 @@ export class Recordings implements Disposable {
     );
   }
 
-  #addProfile({ label, isVirtual, ask }: WayItem, isDefault: boolean): void {
+  #addProfile(
+    { label, isVirtual, ask }: WayItem,
+    kind: TestRunProfileKind,
+    isDefault: boolean,
+  ): void {
     const { controller } = this.#tree;
     const run = async (request: TestRunRequest, token: CancellationToken): Promise<void> => {
       if (request.include === undefined && !isVirtual && !(await this.#areAllMeant())) return;
@@ -211,13 +260,13 @@ export class Recordings implements Disposable {
       for (const [first, ...others] of groupsOf(tests, ({ lab }) => lab.folder)) {
         const chosen = first && (await withGroup(way, first.lab));
         if (first === undefined || chosen === undefined) return;
-        const testRun = controller.createTestRun(request);
-        const ended = await this.#runs.start(testRun, [first, ...others], chosen, token);
+        const ended = await this.#start(request, [first, ...others], chosen, token);
+        if (way.isDebugged === true) return;
         // A search ends with its first failure. The next lab's failure would take its place on the panel.
         if (ended === undefined || ("virtual" in ended && ended.virtual.seed !== null)) return;
       }
     };
-    controller.createRunProfile(label, TestRunProfileKind.Run, run, isDefault);
+    controller.createRunProfile(label, kind, run, isDefault);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { l10n, Location, Position, TestMessage, type TestRun, type Uri } from "vscode";
 import type { Diagnosis } from "../../../rules/index.ts";
 import { testMarkIn, type TestMark, type TestsResult } from "../../../sources/go-tests/index.ts";
+import { seedMessageContext } from "../ui/manifest.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
 import { failureOf, WholeLines, failurePlaceIn } from "./go-output.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
@@ -122,7 +123,9 @@ export class TestReport {
     if (diagnosis !== undefined) {
       const lines = [l10n.t("{0} failed.", name), ...diagnosisLines(diagnosis)];
       this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`, undefined, item);
-      this.#run.failed(item, await this.#messageWith(diagnosis, lab), millis);
+      const message = await this.#messageWith(diagnosis, lab);
+      if (isVirtual(result)) message.contextValue = seedMessageContext;
+      this.#run.failed(item, message, millis);
     } else if (outcome === undefined) {
       const hasEndedEarlier = this.#begun.size > 0 && !this.#begun.has(name);
       if (result.exitCode === 0 || hasEndedEarlier) this.#run.skipped(item);

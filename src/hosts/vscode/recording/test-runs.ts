@@ -1,12 +1,13 @@
 import { l10n, TestMessage, type CancellationToken, type TestRun } from "vscode";
 import { keepOpen } from "../../../commands/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { TestsResult } from "../../../sources/go-tests/index.ts";
+import { digestOfLab, type TestsResult, type WholeSeed } from "../../../sources/go-tests/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import type { Parts } from "../window/parts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
+import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
 import { readyFor } from "./readiness.ts";
 import { record, type RecordingOrder } from "./record.ts";
@@ -28,6 +29,15 @@ export type RecordingParts = Pick<Parts, "extension" | "lab" | "panel">;
 /** The result of tests; undefined if they were stopped. */
 export type TestsEnded = TestsResult | Refused | undefined;
 
+/** How a run in virtual time was made in this window. */
+export interface SeedOrigin {
+  readonly lab: StudentLab;
+  readonly seed: WholeSeed;
+  readonly again: LabSeed;
+  /** The lab's `digestOfLab` when Go built it. */
+  readonly digest: string;
+}
+
 /** How many recordings are kept. A problem can show its moment only if its recording is kept. */
 const mostKept = 3;
 
@@ -36,7 +46,7 @@ export class TestRuns {
   readonly #parts: RecordingParts;
   readonly #problems: Problems;
   readonly #failing: FailingSeeds;
-  readonly #seeds = new WeakMap<Run, LabSeed>();
+  readonly #origins = new WeakMap<Run, SeedOrigin>();
   readonly #closing = new AbortController();
   readonly #under = new Set<Promise<unknown>>();
   #kept: readonly Run[] = [];
@@ -52,7 +62,16 @@ export class TestRuns {
     const { run } = this.#parts.panel;
     const about = run?.description.about;
     const seed = about?.kind === "recording" ? about.seed : undefined;
-    return (run && this.#seeds.get(run)) ?? (seed === undefined ? undefined : { seed });
+    return (run && this.originOf(run)?.again) ?? (seed === undefined ? undefined : { seed });
+  }
+
+  /** The recording that has begun last. */
+  get newest(): Run | undefined {
+    return this.#kept[0];
+  }
+
+  originOf(run: Run): SeedOrigin | undefined {
+    return this.#origins.get(run);
   }
 
   /** Runs tests of one lab, and ends `run` after them. */
@@ -93,7 +112,7 @@ export class TestRuns {
       for (const { item } of tests) run.skipped(item);
       return ready;
     }
-    const order = { tests, ...way, go: ready.go };
+    const order = { tests, ...way, go: ready.go.path };
     try {
       return await withProgress(titleOf(order), (cancelled, tell) =>
         this.#record(order, run, AbortSignal.any([cancelled, signal]), tell),
@@ -113,13 +132,15 @@ export class TestRuns {
     tell: (message: string) => void,
   ): Promise<TestsResult | undefined> {
     const progress = new VirtualProgress(tell);
+    const { lab } = order.tests[0];
+    const digest = await digestOfLab(lab);
     const keep = (run: Run): void => {
       this.#kept = [run, ...this.#kept].slice(0, mostKept);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
       keepOpen(name ?? nameOfTests(order.tests), run, this.#parts.lab.runs);
       const again = seedToRepeat(order, progress);
-      if (again !== undefined) this.#seeds.set(run, again);
+      if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };
     const recorder = {
       ...this.#parts,
@@ -151,7 +172,7 @@ export class TestRuns {
       tellStoppedSearch(run, progress);
       if (again !== undefined) await this.#failing.remember(again);
     } else if (isVirtual(recorded)) {
-      tellVirtualResult(run, recorded, isShown, isInSight);
+      if (order.isDebugged !== true) tellVirtualResult(run, recorded, isShown, isInSight);
       if (again === undefined) return;
       await (hasSeedPassed(recorded) ? this.#failing.forget(again) : this.#failing.remember(again));
     } else {

@@ -116,7 +116,7 @@ function failingText(seed: WholeSeed, search: SearchCount | null): string {
       );
 }
 
-function offerAgain(argument: LabSeed): Offer {
+export function offerAgain(argument: Pick<LabSeed, "seed">): Offer {
   return { label: l10n.t("Run This Seed Again"), command: "raftLab.runSeedAgain", argument };
 }
 

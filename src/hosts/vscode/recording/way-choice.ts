@@ -14,6 +14,8 @@ export interface TestMode {
   readonly search?: Search;
   /** Runs this seed in virtual time. */
   readonly seed?: Seed;
+  /** Records one seed, and then debugs it. By default that is the test's failing seed. */
+  readonly isDebugged?: true;
   /** In a sharded lab, the group that the panel shows. */
   readonly group?: string;
 }
@@ -58,6 +60,16 @@ export function wayItems(): readonly WayItem[] {
   ];
 }
 
+export function debuggingWay(): WayItem {
+  return {
+    label: l10n.t("Debug"),
+    description: l10n.t("one seed from its start, in virtual time"),
+    isVirtual: true,
+    hasLens: false,
+    ask: () => Promise.resolve({ isRace: false, repeat: null, isDebugged: true }),
+  };
+}
+
 /** Asks the user how to run a test. */
 export async function chosenWay(items = wayItems()): Promise<TestMode | Refused | undefined> {
   const [title, placeholder] = [l10n.t("Record Test"), l10n.t("How should it run?")];
@@ -92,7 +104,8 @@ export async function withGroup(
  */
 export async function wayNamed(raw: unknown): Promise<TestMode | Refused | undefined> {
   const { isRace: given, repeat, way } = fieldsOf(raw);
-  if (way === "ask") return await chosenWay(wayItems().filter(({ hasLens }) => !hasLens));
+  if (way === "ask")
+    return await chosenWay([...wayItems(), debuggingWay()].filter(({ hasLens }) => !hasLens));
   const isRace = given === true;
   if (repeat === undefined) return { isRace, repeat: null };
   if (repeat === "ask") return await askedWay(isRace);

@@ -165,7 +165,7 @@ export interface FormTaught {
  * group that the panel shows; without it, the user is asked.
  *
  * `raftLab.findFailure` takes `{ folder?, test?, isRace?, seeds?, minutes?, group? }`, and
- * `raftLab.runSeedAgain` takes `{ seed?, folder?, test?, group? }`. Both answer this too.
+ * `raftLab.runSeedAgain` and `raftLab.debugSeed` take `{ seed?, folder?, test?, group? }`. They answer this too.
  */
 export interface TestRecorded {
   readonly tests: readonly {
@@ -195,6 +195,12 @@ export interface TestRecorded {
   readonly diagnoses: readonly Diagnosis[];
   /** After a search or a seed: the seed that was recorded, how many seeds ran, and what the user was told. */
   readonly virtual?: VirtualOutcome;
+}
+
+/** `raftLab.debugMoment`, called with `{ seq }`, `{ message }`, `{ diagnosis }` or `{ problem }`. */
+export interface DebuggerStarted {
+  /** The whole text of the seed that the debugger runs. */
+  readonly seed: string;
 }
 
 /** `raftLab.goToCode`, called with `{ message }`, `{ method }` or `{ file, line }`. */

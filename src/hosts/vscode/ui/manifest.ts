@@ -76,6 +76,9 @@ export const commandIds = [
   "raftLab.recordTest",
   "raftLab.findFailure",
   "raftLab.runSeedAgain",
+  "raftLab.debugSeed",
+  "raftLab.debugMoment",
+  "raftLab.goToLastWrite",
   "raftLab.goToCode",
   "raftLab.showFinding",
   "raftLab.explainRun",
@@ -113,6 +116,12 @@ export const runEditor = "raftLab.run";
 
 /** The editor of lab reports. */
 export const reportEditor = "raftLab.report";
+
+/** The debugger for a seed. It names no language and offers no configuration, so F5 never chooses it. */
+export const debuggerType = "raftLab";
+
+/** A test's message with this context has the button Debug This Moment. */
+export const seedMessageContext = "raftLabSeed";
 
 /** The ending of the files of saved runs. */
 export const runExtension = ".rafttrace";

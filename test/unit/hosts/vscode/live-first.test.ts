@@ -49,6 +49,8 @@ function extension(shows: Shows) {
     record: nothing,
     findFailure: nothing,
     runSeedAgain: nothing,
+    debugSeed: nothing,
+    debugMoment: nothing,
     goToCode: nothing,
     showFinding: nothing,
     explainRun: nothing,

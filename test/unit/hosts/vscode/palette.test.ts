@@ -90,6 +90,12 @@ const states: Readonly<Record<string, ContextValues>> = {
   savedRun: { ...onPanel, ...on("savedRun", "panel.hasBookmarks") },
   ownNodes: { ...running, ...on("ownNodes") },
   goLab: on("hasGoLab"),
+  debugging: {
+    ...onPanel,
+    ...on("hasGoLab", "savedRun"),
+    debugType: "raftLab",
+    debugState: "stopped",
+  },
   log: editing("127.0.0.1_8000.log", "raft-log"),
   otherLog: editing("etcd.log", "log"),
 };

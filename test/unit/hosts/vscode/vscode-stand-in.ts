@@ -18,11 +18,12 @@ const vscode = `
     },
   };
   // Named by files that tests load, and used by none of what they call.
-  export const commands = {}, env = {}, languages = {}, window = {}, workspace = {}, Uri = {};
+  export const commands = {}, debug = {}, env = {}, languages = {}, window = {}, workspace = {}, Uri = {};
   export const ConfigurationTarget = {}, DiagnosticSeverity = {}, FileType = {};
   export const InputBoxValidationSeverity = {}, ProgressLocation = {}, QuickPickItemKind = {};
   export const StatusBarAlignment = {}, ViewColumn = {}, TextEditorRevealType = {};
   export const TextEditorSelectionChangeKind = {};
+  export class DebugAdapterInlineImplementation {}
   export class Diagnostic {}
   export class Disposable {}
   export class Location {}

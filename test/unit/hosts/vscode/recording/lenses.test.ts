@@ -22,11 +22,18 @@ function commandsAbove(line: number) {
   return lenses.map(({ command }) => command);
 }
 
-test("a test has three commands, and a fourth while it has a failing seed", () => {
+test("a test has three commands, and two more while it has a failing seed", () => {
   const titles = (line: number) => commandsAbove(line).map(({ title }) => title);
   assert.deepEqual(titles(4), ["Run and Record", "Find a Failure", "More…"]);
-  assert.deepEqual(titles(6), ["Run and Record", "Find a Failure", "Run This Seed Again", "More…"]);
+  assert.deepEqual(titles(6), [
+    "Run and Record",
+    "Find a Failure",
+    "Run This Seed Again",
+    "Debug",
+    "More…",
+  ]);
   assert.deepEqual(commandsAbove(6)[2]?.arguments, [failing]);
+  assert.deepEqual(commandsAbove(6)[3]?.arguments, [failing]);
 });
 
 test("the search in all tests stands above the package's name, in a file that has tests", () => {

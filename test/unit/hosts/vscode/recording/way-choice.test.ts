@@ -18,6 +18,7 @@ test("More… offers the ways that have no command above the test", async () => 
     "Find a Failure with -race",
     "Repeat Until It Fails",
     "Repeat Until It Fails with -race",
+    "Debug",
   ]);
 });
 

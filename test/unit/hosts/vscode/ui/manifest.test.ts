@@ -142,6 +142,8 @@ test("what is asked by name is always enabled, and other commands when they make
       "raftLab.recordTest",
       "raftLab.findFailure",
       "raftLab.runSeedAgain",
+      "raftLab.debugSeed",
+      "raftLab.debugMoment",
       "raftLab.showFinding",
       "raftLab.markClass",
       "raftLab.startOwnNodes",

@@ -223,7 +223,10 @@ function twoVotes(talk: Talk): Talk {
 test("the file corrects kinds, fields and answers", () => {
   const unread = twoVotes(new Talk());
   assert.deepEqual(unread.broken, []);
-  assert.match(unread.missing, /2 messages were not judged.{1,60} pick_me is[^]{1,600}No message of Raft was seen/);
+  assert.match(
+    unread.missing,
+    /2 messages were not judged.{1,60} pick_me is[^]{1,600}No message of Raft was seen/,
+  );
   const messages = {
     pick_me: { is: "RequestVote", request: { term: "round" } },
     sure: { is: "RequestVoteReply", answer: true, reply: { term: "round" } },

@@ -1,0 +1,133 @@
+import { l10n, Uri } from "vscode";
+import type { Run } from "../../../run/index.ts";
+import {
+  digestOfLab,
+  seedIn,
+  type DebugPlace,
+  type Seed,
+} from "../../../sources/go-tests/index.ts";
+import { virtualSeedOf } from "../../../views/panel/index.ts";
+import type { DebuggerStarted } from "../ui/api.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import { momentMeant } from "./debugged-moment.ts";
+import { SeedDebugger } from "./debugging/seed-debugger.ts";
+import type { FailingSeeds } from "./failing-seeds.ts";
+import { goFilesOf, type StudentLab } from "./labs.ts";
+import type { Problems } from "./problems.ts";
+import { readyToDebug, type DebuggingTools } from "./readiness.ts";
+import type { RecordingParts, SeedOrigin, TestRuns, TestsEnded } from "./test-runs.ts";
+import type { LabTest } from "./test-tree.ts";
+import { offerAgain, offerSearch } from "./virtual-result.ts";
+import type { TestMode } from "./way-choice.ts";
+
+/** A test that has not failed always gets this seed, so that each start of the debugger gives the same run. */
+const firstSeed: Seed = { number: 1, faults: "own", isRace: false, identity: null, test: null };
+
+/** Starts the debugger for a moment of a run or for a seed, or says why it cannot. */
+export class DebugCommands {
+  readonly #parts: RecordingParts;
+  readonly #runs: TestRuns;
+  readonly #problems: Problems;
+  readonly #seeds: FailingSeeds;
+  #debugger: SeedDebugger | undefined;
+  /** A second click, while the first is still at work, must not start a second debugger. */
+  #isStarting = false;
+
+  constructor(parts: RecordingParts, runs: TestRuns, problems: Problems, seeds: FailingSeeds) {
+    this.#parts = parts;
+    this.#runs = runs;
+    this.#problems = problems;
+    this.#seeds = seeds;
+  }
+
+  async atMoment(raw: unknown): Promise<DebuggerStarted | Refused | undefined> {
+    const meant = momentMeant(raw, this.#parts.panel, this.#problems);
+    if ("refused" in meant) return meant;
+    const { run, place } = meant;
+    const origin = this.#runs.originOf(run);
+    if (origin === undefined) return refuseWithoutOrigin(run);
+    const tools = await readyToDebug(origin.lab);
+    if ("refused" in tools) return tools;
+    if ((await digestOfLab(origin.lab)) !== origin.digest) {
+      return refuse(
+        l10n.t("Your code has changed since this run. Run its seed again, and debug the new run."),
+        offerAgain(origin.again),
+      );
+    }
+    if (place === undefined) {
+      return refuse(
+        l10n.t(
+          "The tester or the network did this, not your code. Choose an event, a message or a print of a node.",
+        ),
+      );
+    }
+    return await this.#start(run, origin, tools, place);
+  }
+
+  /** Records a seed first, so that the panel has the run that the debugger goes through. */
+  async fromStart(
+    [{ lab, name }, ...others]: readonly [LabTest, ...LabTest[]],
+    way: TestMode,
+    record: (way: TestMode) => Promise<TestsEnded>,
+  ): Promise<TestsEnded> {
+    if (others.length > 0) return refuse(l10n.t("The debugger runs one test. Choose that test."));
+    const tools = await readyToDebug(lab);
+    if ("refused" in tools) return tools;
+    const failing = this.#seeds.of(lab.uri.toString(), name);
+    const seed = way.seed ?? (failing && seedIn(failing.seed)) ?? firstSeed;
+    const before = this.#runs.newest;
+    const recorded = await record({ ...way, seed, isRace: seed.isRace });
+    const run = this.#runs.newest;
+    const origin = run === before ? undefined : run && this.#runs.originOf(run);
+    // The recording has said why the test was not built, or why it ran in real time.
+    const isOfSeed =
+      recorded !== undefined && "virtual" in recorded && recorded.virtual.seed !== null;
+    if (run && origin && isOfSeed) await this.#start(run, origin, tools, { kind: "start" });
+    return recorded;
+  }
+
+  async close(): Promise<void> {
+    await this.#debugger?.close();
+  }
+
+  async #start(
+    run: Run,
+    { lab, seed, again, digest }: SeedOrigin,
+    tools: DebuggingTools,
+    place: DebugPlace,
+  ): Promise<DebuggerStarted | undefined> {
+    if (this.#isStarting) return undefined;
+    this.#isStarting = true;
+    try {
+      this.#debugger ??= new SeedDebugger(this.#parts);
+      const launch = { ...tools, folder: lab.folder, seed, place, digest };
+      const hasStopped = await this.#debugger.start({ launch, run, file: await raftFileOf(lab) });
+      return hasStopped ? { seed: again.seed } : undefined;
+    } finally {
+      this.#isStarting = false;
+    }
+  }
+}
+
+function refuseWithoutOrigin({ description: { about } }: Run): Refused {
+  const seed = virtualSeedOf(about);
+  if (seed === undefined) {
+    return refuse(
+      l10n.t("Only a Go test in virtual time can be debugged, because its seed repeats the run."),
+      ...(about?.kind === "recording" ? [offerSearch({ test: about.test })] : []),
+    );
+  }
+  return refuse(
+    l10n.t(
+      "A saved run does not have its code. Open its lab, run its seed again, and debug the new run.",
+    ),
+    offerAgain({ seed }),
+  );
+}
+
+async function raftFileOf({ raftFolder }: StudentLab): Promise<Uri> {
+  const folder = Uri.file(raftFolder);
+  const files = await goFilesOf(folder);
+  const found = files.find(({ name }) => name === "raft.go") ?? files[0];
+  return found?.uri ?? Uri.joinPath(folder, "raft.go");
+}

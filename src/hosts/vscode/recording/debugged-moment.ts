@@ -1,0 +1,63 @@
+import { l10n } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
+import type { Run } from "../../../run/index.ts";
+import {
+  placeOfDiagnosis,
+  placeOfMessage,
+  placeOfMoment,
+  type DebugPlace,
+} from "../../../sources/go-tests/index.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
+import type { ClusterPanel } from "../window/panel.ts";
+import type { Problems, RecordingProblem } from "./problems.ts";
+
+export interface DebuggedMoment {
+  readonly run: Run;
+  /** Undefined if the student's code has no part in the moment. */
+  readonly place: DebugPlace | undefined;
+}
+
+/**
+ * Reads the argument of Debug This Moment: the `{ seq }`, `{ message }` or `{ diagnosis }` of the panel, the
+ * `{ problem }` of a quick fix, or the `{ test, message }` of the Test Explorer. By default, it means the
+ * selected message, or else the moment that the panel shows.
+ */
+export function momentMeant(
+  raw: unknown,
+  { run, session }: Pick<ClusterPanel, "run" | "session">,
+  problems: Pick<Problems, "byId" | "byMessage">,
+): DebuggedMoment | Refused {
+  const { seq, message, diagnosis, problem, test } = fieldsOf(raw);
+  if (problem !== undefined) return momentOfProblem(problems.byId(problem));
+  if (test !== undefined) {
+    return momentOfProblem(problems.byMessage(fieldsOf(test)["id"], fieldsOf(message)["message"]));
+  }
+  if (run === undefined || session === undefined) {
+    return refuse(l10n.t("There is no run to debug. Find a failure first."));
+  }
+  const { history, description } = run;
+  const { diagnoses = [] } = description;
+  const named = diagnoses.find((each) => each.test === diagnosis);
+  if (named !== undefined) return { run, place: placeOfDiagnosis(history, named) };
+  if (typeof seq === "number") return { run, place: placeOfMoment(history, seq) };
+  const { selection } = session;
+  const id = message ?? (selection?.kind === "message" ? selection.id : undefined);
+  if (typeof id === "number") return { run, place: placeOfMessage(history, id) };
+  const shown = diagnoses.find((each) => each.seq === session.seq);
+  return {
+    run,
+    place: shown ? placeOfDiagnosis(history, shown) : placeOfMoment(history, session.seq),
+  };
+}
+
+function momentOfProblem(problem: RecordingProblem | undefined): DebuggedMoment | Refused {
+  const run = problem?.run.deref();
+  if (problem === undefined || run === undefined) {
+    return refuse(l10n.t("This recording is no longer kept. Record the test again."));
+  }
+  const { history, description } = run;
+  const diagnosis = description.diagnoses?.find(({ test }) => test === problem.test.name);
+  return problem.isDiagnosis && diagnosis !== undefined
+    ? { run, place: placeOfDiagnosis(history, diagnosis) }
+    : { run, place: placeOfMoment(history, problem.seq) };
+}

@@ -1,0 +1,55 @@
+import { EventEmitter, type DebugAdapter, type DebugProtocolMessage } from "vscode";
+import { runInThread, type Thread } from "../../../../platform/node/index.ts";
+import type { DapMessage, DebugLaunch } from "../../../../sources/go-tests/index.ts";
+import type { DebugWord } from "./debug-job.ts";
+
+/** How long the adapter may take to end its processes. After that, its thread is terminated. */
+const patienceMillis = 5000;
+
+/** VS Code's end of the debug adapter. The adapter parses and patches Go code, so it has a thread of its own. */
+export class AdapterInThread implements DebugAdapter {
+  readonly #sent = new EventEmitter<DapMessage>();
+  readonly #stopping = new AbortController();
+  readonly #waiting: DebugProtocolMessage[] = [];
+  #isListening = false;
+  #send: ((order: unknown) => void) | undefined;
+
+  readonly onDidSendMessage = this.#sent.event;
+  /** Resolves when the thread and its processes have ended. Rejects if the thread has failed. */
+  readonly ended: Promise<void>;
+
+  constructor(thread: Thread, launch: DebugLaunch) {
+    this.ended = this.#run(thread, launch);
+  }
+
+  handleMessage(message: DebugProtocolMessage): void {
+    if (this.#isListening) this.#send?.(message);
+    else this.#waiting.push(message);
+  }
+
+  dispose(): void {
+    this.#stopping.abort();
+  }
+
+  async #run(thread: Thread, launch: DebugLaunch): Promise<void> {
+    const { signal } = this.#stopping;
+    try {
+      await runInThread<DebugWord, void>(thread, launch, {
+        signal,
+        patienceMillis,
+        connect: (send) => void (this.#send = send),
+        hear: (word) => this.#hear(word),
+      });
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      this.#sent.dispose();
+    }
+  }
+
+  #hear(word: DebugWord): void {
+    if (word !== "listening") return this.#sent.fire(word);
+    this.#isListening = true;
+    for (const message of this.#waiting.splice(0)) this.handleMessage(message);
+  }
+}

@@ -1,0 +1,18 @@
+import type { Job } from "../../../../platform/node/index.ts";
+import { stopped } from "../../../../run/index.ts";
+import {
+  startDebugAdapter,
+  type DapMessage,
+  type DebugLaunch,
+} from "../../../../sources/go-tests/index.ts";
+
+/** `listening` is the first word: the job takes VS Code's messages as orders from then on. */
+export type DebugWord = DapMessage | "listening";
+
+export const debugJob: Job<DebugLaunch, DebugWord, void> = async (launch, link) => {
+  const adapter = startDebugAdapter(launch, (message) => link.say(message));
+  link.onOrder((message: unknown) => adapter.take(message));
+  link.say("listening");
+  await stopped(link.signal);
+  await adapter.close();
+};

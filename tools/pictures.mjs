@@ -1,8 +1,8 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Five tests take them: lab.test.ts, journey.test.ts and practice.test.ts in test/window;
- * test/vscode/suite/recording.test.ts, which needs Go; and test/panel/marks.test.ts.
+ * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts and seed.test.ts (which needs Delve)
+ * in test/window; test/vscode/suite/recording.test.ts, which needs Go; and test/panel/marks.test.ts.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -17,6 +17,8 @@ const pictures = {
   "journey-node-output": "node-output",
   "journey-conflict": "log",
   "recording-finding": "record",
+  "seed-print": "seed",
+  "seed-debugger": "debug",
   marks: "marks",
   practice: "practice",
 };
@@ -34,6 +36,7 @@ const tests = [
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
 await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
+await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
 const recording = ["test/vscode/run.ts", "--version", "newest", "--grep", "a broken rule is named"];
 await timed("Recording a test", () => runQuietly(node, recording));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];

@@ -184,7 +184,7 @@ function journey(name, version, parameters) {
     ...tests,
     sharing: "window",
     environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },
-    needs: ["chromium", `server ${version}`, "go", "python"],
+    needs: ["chromium", `server ${version}`, "go", "delve", "python"],
     after: ["build"],
   };
 }

@@ -29,15 +29,26 @@ func TestLateRequest2B(t *testing.T) {
 /** A lab that prints, and in whose only test a late request of node 0 removes entry 2 from node 1. */
 export async function lateRequestLab(): Promise<Readonly<Record<string, string>>> {
   const lab = await brokenLab("late-request-keeps-log");
-  const changed = (path: string, piece: string, text: string) => {
-    const old = lab[path] ?? "";
-    assert(old.includes(piece), `${path} has no ${piece}`);
-    return { [path]: old.replace(piece, text) };
+  const changed = (
+    path: string,
+    ...changes: readonly (readonly [piece: string, text: string])[]
+  ) => {
+    let text = lab[path] ?? "";
+    for (const [piece, other] of changes) {
+      assert(text.includes(piece), `${path} has no ${piece}`);
+      text = text.replace(piece, other);
+    }
+    return { [path]: text };
   };
   return {
     ...lab,
-    ...changed("src/raft/raft.go", "\tgo rf.tick()\n", ""),
-    ...changed("src/raft/util.go", "Debug = false", "Debug = true"),
+    ...changed(
+      "src/raft/raft.go",
+      ["\tgo rf.tick()\n", ""],
+      // The mistake as a student would write it.
+      ['if broken == "late-request-keeps-log" {', "if rf.last() > prev+len(entries) {"],
+    ),
+    ...changed("src/raft/util.go", ["Debug = false", "Debug = true"]),
     "src/raft/test_test.go": onlyTest,
   };
 }

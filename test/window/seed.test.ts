@@ -1,7 +1,8 @@
-/** A student hunts a rare bug in a real VS Code. The test needs Go, whose first build with virtual time is long. */
+/** A student hunts a rare bug in a real VS Code. The tests need Go, whose first build is long, and Delve. */
 import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 import { lateRequestLab } from "./late-request-lab.ts";
 
@@ -14,15 +15,91 @@ const print =
 // The search draws its seeds. In this lab, they all fail in the same way.
 const files = await lateRequestLab();
 const raft = files["src/raft/raft.go"] ?? "";
-const bugLine = raft.split("\n").findIndex((line) => line.includes(bug)) + 1;
+const lineOf = (code: string) => raft.split("\n").findIndex((line) => line.includes(code)) + 1;
+const bugLine = lineOf(bug);
 
 suite(`a rare failure in VS Code ${version}`, () => {
   let workbench: Workbench;
   before(async () => {
-    const settings = { "files.autoSave": "off" };
+    const settings = {
+      "files.autoSave": "off",
+      "editor.minimap.enabled": false,
+      "editor.fontSize": 12,
+      "editor.stickyScroll.enabled": false,
+      "debug.toolBarLocation": "docked",
+    };
     workbench = await Workbench.open({ version, files, settings, width: 1280, height: 800 });
   });
   after(() => workbench.close());
+
+  test("a student finds a failure, debugs its moment, goes back to the wrong if, and reads a variable", async () => {
+    const { page } = workbench;
+    const stoppedAt = (line: number, timeout = 60_000) =>
+      page
+        .locator(".debug-call-stack .stack-frame .line-number")
+        .filter({ hasText: new RegExp(`^${line}\\b`) })
+        .waitFor({ timeout });
+    const tool = (name: string) =>
+      page.locator(`.sidebar .title-actions [aria-label^="${name}"]`).click();
+    await workbench.openFile("src/raft/test_test.go");
+    await page.locator(".codelens-decoration a", { hasText: /^Find\sa\sFailure$/ }).click();
+    await page.locator(".tab", { hasText: "Raft Cluster" }).waitFor({ timeout: 300_000 });
+    await (await workbench.panel()).locator('.diagnosis [data-command="debugMoment"]').click();
+    await stoppedAt(lineOf("func (rf *Raft) AppendEntries(") + 1, 300_000);
+
+    // The panel has moved beside the code. It has left the fault for the moment of the stop.
+    const panel = await workbench.panel();
+    const atArrival = () =>
+      panel.locator(".is-now", { hasText: "node 1 receives AppendEntries" }).waitFor();
+    await atArrival();
+    await panel.locator(".diagnosis-place button").first().click();
+    await page.locator(".statusbar", { hasText: `Ln ${bugLine},` }).waitFor();
+
+    const lastLine = lineOf("rf.commit(min(args.LeaderCommit, prev+len(entries)))");
+    const number = page.locator(".line-numbers", { hasText: new RegExp(`^${lastLine}$`) });
+    const box = await number.boundingBox();
+    assert(box !== null);
+    await page.mouse.click(box.x - 8, box.y + box.height / 2);
+    await page.locator(".debug-breakpoints .monaco-list-row", { hasText: "raft.go" }).waitFor();
+    await tool("Continue");
+    await stoppedAt(lastLine);
+    await panel.locator(".is-now", { hasText: "node 1 has saved term 1" }).waitFor();
+
+    const variable = (name: string) =>
+      page.locator(".debug-variables .monaco-list-row").filter({
+        has: page.locator(".name", { hasText: new RegExp(`^${name}\\b`) }),
+      });
+    await page
+      .locator(".view-line", { hasText: /len\(entries\)\+1/ })
+      .getByText("log")
+      .first()
+      .click({ button: "right" });
+    await page.getByRole("menuitem", { name: "Go to the Last Write" }).click({ delay: 200 });
+    await stoppedAt(bugLine);
+    await tool("Step Back");
+    await stoppedAt(bugLine - 1);
+    await atArrival();
+    assert.match(await variable("prev").innerText(), /prev\W+0/);
+    // The view is filled a moment after the stop, and that folds what was opened before.
+    await until("the fields of the request", async () => {
+      if (await variable("PrevLogIndex").isVisible()) return true;
+      await variable("args").click();
+      return await variable("PrevLogIndex")
+        .waitFor({ timeout: 3000 })
+        .then(
+          () => true,
+          () => undefined,
+        );
+    });
+    await workbench.picture("seed-debugger");
+
+    await tool("Stop");
+    await page.locator(".debug-call-stack .stack-frame").first().waitFor({ state: "detached" });
+    await panel.getByRole("button", { name: "Close the Test" }).click();
+    await workbench.palette("View: Close All Editors");
+    await page.locator(".tab", { hasText: "Raft Cluster" }).waitFor({ state: "detached" });
+    await page.locator('.activitybar .checked [aria-label^="Run and Debug"]').first().click();
+  });
 
   test("a student finds a failure, adds a print, runs the seed again, and reads the print and nextIndex", async () => {
     const { page } = workbench;

@@ -1,4 +1,5 @@
 export type {
+  ClientReading,
   OwnNodesControl,
   OwnNodesResult,
   OwnNodesSource,
@@ -6,7 +7,13 @@ export type {
 } from "./own-nodes-run.ts";
 export { openOwnNodes } from "./own-nodes-source.ts";
 export { StartFailure, type ClientOperation, type ClientOutcome } from "./wire.ts";
-export { runSeries, seriesStepText, type SeriesResult, type SeriesStep } from "./series/index.ts";
+export {
+  runSeries,
+  seriesStepText,
+  type SeriesAim,
+  type SeriesResult,
+  type SeriesStep,
+} from "./series/index.ts";
 export { proposeSetup, type SetupProposal } from "./proposal/index.ts";
 export {
   commandLinesOf,

@@ -1,6 +1,7 @@
 import type { Action, Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
+import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
 import type { ClientOperation, ClientOutcome } from "./wire.ts";
@@ -65,4 +66,19 @@ export interface OwnNodesResult {
   readonly missing: readonly string[];
   readonly guesses: readonly MessageGuess[];
   readonly clients: ClientsSummary;
+  /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
+  readonly clientReading?: ClientReading | undefined;
+  readonly coverage: Coverage;
+}
+
+/** What we have found out about the calls of a client. It is plain data. */
+export interface ClientReading {
+  /** The calls that were learned from the answers, in one sentence. */
+  readonly learned?: string | undefined;
+  /** What was not found or not understood, in whole sentences. */
+  readonly problem?: string | undefined;
+  /** One real reply that was not understood, on one line. */
+  readonly example?: string | undefined;
+  /** The lines to put into `raft-nodes.jsonc`, beginning with `"client": {`. */
+  readonly lines?: readonly string[] | undefined;
 }

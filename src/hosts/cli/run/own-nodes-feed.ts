@@ -38,11 +38,18 @@ export interface SeenLeader {
 
 const mostLeaders = 10_000;
 
-/** Starts the nodes, runs the series, and ends the nodes. `say` gets the steps and warnings as they come. */
+export interface NodesProgress {
+  /** Gets the steps and warnings as they come. */
+  say(this: void, text: string): void;
+  /** Gets the run after each event and each finding. */
+  onChange?(this: void, run: Run): void;
+}
+
+/** Starts the nodes, runs the series, and ends the nodes. */
 export async function feedOwnNodes(
   setup: Setup,
   asked: Pick<OwnNodesAsked, "seconds" | "hasFaults"> & { seed: number; name: string },
-  say: (text: string) => void,
+  { say, onChange }: NodesProgress,
   signal: AbortSignal,
 ): Promise<EndedNodes> {
   const { name, seed, seconds, hasFaults } = asked;
@@ -66,6 +73,7 @@ export async function feedOwnNodes(
     sayNow(text);
   };
   const onEvent = (event: TraceEvent) => {
+    onChange?.(run);
     if (event.kind !== "roleChanged" || event.role !== "leader") return;
     const leader = { node: nameOf(event.node), term: event.term, seconds: event.time / 1000 };
     if (leaders.length < mostLeaders) leaders.push(leader);
@@ -79,7 +87,11 @@ export async function feedOwnNodes(
       ending.abort();
     }
   };
-  const fed = run.start(ending.signal, { onEvent, onFinding: (found) => findings.push(found) });
+  const onFinding = (finding: Finding) => {
+    findings.push(finding);
+    onChange?.(run);
+  };
+  const fed = run.start(ending.signal, { onEvent, onFinding });
   const [result, series] = await Promise.all([fed, drive()]);
   return { setup, seed, hasFaults, run, result, series, steps, findings, leaders };
 }

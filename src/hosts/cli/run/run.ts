@@ -80,7 +80,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
     ended = await feedOwnNodes(
       setup,
       { ...asked, seed, name: basename(setup.project) },
-      say,
+      { say },
       signal,
     );
   } catch (error) {

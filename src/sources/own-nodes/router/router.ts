@@ -139,7 +139,14 @@ export class Router implements Switchboard, OwnNodesControl {
     if (diagnoses.length > 0) into.describe({ diagnoses });
     const missing = this.#describe(clients.missing);
     const { kept: warnings } = this.#options.warnings;
-    return { messages: this.#network.count, warnings, missing, guesses: this.guesses(), clients };
+    return {
+      messages: this.#network.count,
+      warnings,
+      missing,
+      guesses: this.guesses(),
+      clients,
+      coverage: this.#writer.reader.coverage,
+    };
   }
 
   pass(message: WireMessage): MessageId {

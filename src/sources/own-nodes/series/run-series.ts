@@ -23,6 +23,18 @@ export interface SeriesResult {
   readonly remarks: readonly string[];
   /** How long we waited in vain for a leader, although the network was whole and a majority was running. */
   readonly leaderlessSeconds?: number | undefined;
+  /** What the faults were meant to bring about, in their order. Missing if there were no faults. */
+  readonly aims?: readonly SeriesAim[];
+}
+
+/** A situation in which a known bug shows. */
+export interface SeriesAim {
+  /** For other programs, such as `short-log-candidate`. */
+  readonly id: string;
+  /** A few words for a list, without a comma, such as `a candidate with a short log`. */
+  readonly text: string;
+  /** True only if the situation was seen to come about. */
+  readonly isReached: boolean;
 }
 
 /**

@@ -1,0 +1,82 @@
+/** Small programs whose result was once wrong. Each runs as in `raft-lab run`, and its text is read. */
+import assert from "node:assert/strict";
+import { copyFile, mkdtemp, rm } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { suite, test } from "node:test";
+import { feedOwnNodes, type EndedNodes } from "../../src/hosts/cli/run/own-nodes-feed.ts";
+import { isBroken, ownNodesText } from "../../src/hosts/cli/run/own-nodes-report.ts";
+import type { Run } from "../../src/run/index.ts";
+import { readSetup } from "../../src/sources/own-nodes/setup/index.ts";
+import { debianPython } from "../../tools/python.mjs";
+
+interface Case {
+  readonly name: string;
+  /** The content of `raft-nodes.jsonc`. */
+  readonly setup: object;
+  /** A file of the folder `cases`, which is alone in its project. By default node.py. */
+  readonly program?: string;
+  readonly hasFaults?: boolean;
+  /** The length of the series. With `until`, it may be much longer than the case needs. */
+  readonly seconds: number;
+  /** Stops the run as soon as it holds. `said` is the progress so far. */
+  until?(run: Run, said: string): boolean;
+  /** `text` is what follows the progress. */
+  verify(text: string, ended: EndedNodes): void;
+}
+
+const maelstrom = (...flags: readonly string[]) => ({
+  wire: "maelstrom",
+  command: [debianPython, "node.py", "maelstrom", ...flags],
+});
+
+const http = (...flags: readonly string[]) => ({
+  wire: "http",
+  command: [debianPython, "node.py", "http", "{port}", "{peers}", ...flags],
+});
+
+const hasLeader = ({ history }: Run) =>
+  [...history.view.nodes.values()].some(({ role }) => role === "leader");
+
+const cases: readonly Case[] = [
+  {
+    name: "the program without a flag breaks no rule on Maelstrom's wire",
+    setup: maelstrom(),
+    seconds: 60,
+    until: hasLeader,
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+  },
+  {
+    name: "the program without a flag breaks no rule over HTTP",
+    setup: http(),
+    seconds: 60,
+    until: hasLeader,
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+  },
+];
+
+async function runCase(each: Case, project: string): Promise<EndedNodes> {
+  const { program = "node.py", seconds, hasFaults = false } = each;
+  await copyFile(join(import.meta.dirname, "cases", program), join(project, program));
+  const reading = readSetup(JSON.stringify(each.setup), project);
+  assert.ok(reading.kind === "read", JSON.stringify(reading));
+  const stopping = new AbortController();
+  let said = "";
+  const progress = {
+    say: (text: string) => void (said += text),
+    onChange: (run: Run) => (each.until?.(run, said) === true ? stopping.abort() : undefined),
+  };
+  const asked = { name: "case", seed: 7, seconds, hasFaults };
+  return await feedOwnNodes(reading.setup, asked, progress, stopping.signal);
+}
+
+suite("the result of a run says what happened", { concurrency: 3 }, () => {
+  for (const each of cases) {
+    void test(each.name, async (context) => {
+      const project = await mkdtemp(join(tmpdir(), "raft-lab-case-"));
+      context.after(() => rm(project, { recursive: true, force: true }));
+      const ended = await runCase(each, project);
+      each.verify(ownNodesText(ended), ended);
+    });
+  }
+});

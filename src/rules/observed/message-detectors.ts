@@ -1,7 +1,8 @@
-import { observedElectionSafety, observedLeaderElectedByQuorum } from "./elections/leaders.ts";
+import { anyLeaderElectedByQuorum, observedElectionSafety } from "./elections/leaders.ts";
 import { oldTermsAreRefused, restartKeepsTerm } from "./elections/terms.ts";
 import { candidateVotesForItself, observedOneVotePerTerm } from "./elections/votes.ts";
 import type { ObservedDetector } from "./model/detector.ts";
+import { candidateTriesAgain } from "./progress/last-election.ts";
 import { electionsAreApart } from "./progress/split-elections.ts";
 import { majorityMakesLeader } from "./progress/stalled-elections.ts";
 import { restartKeepsLog, voteRespectsAcknowledged } from "./replication/acknowledged.ts";
@@ -30,7 +31,7 @@ export const messageDetectors: readonly ObservedDetector[] = [
   voteRespectsAcknowledged,
   candidateVotesForItself,
   oldTermsAreRefused,
-  observedLeaderElectedByQuorum,
+  anyLeaderElectedByQuorum,
   observedElectionSafety,
   requestDescribesOwnLog,
   logIsWhatWasAccepted,
@@ -42,5 +43,6 @@ export const messageDetectors: readonly ObservedDetector[] = [
   observedLeaderCommitsOwnTerm,
   observedCommittedStays,
   majorityMakesLeader,
+  candidateTriesAgain,
   electionsAreApart,
 ];

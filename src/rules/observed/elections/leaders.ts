@@ -39,50 +39,62 @@ interface Election {
   lateVotes: number;
 }
 
+export const observedLeaderElectedByQuorum = electedByQuorum(
+  "it does not check that it still leads, under the same lock with which it reads its term",
+);
+
+/** The same rule for a program that may have one thread, and then has no lock. */
+export const anyLeaderElectedByQuorum = electedByQuorum(
+  "it does not check that it still leads when it builds the request",
+);
+
 /**
  * Figure 2: a candidate becomes leader if it receives votes from a majority. A vote counts if it is for this
- * term and its reply reaches the candidate before the candidate sends its first AppendEntries.
+ * term and its reply reaches the candidate before the candidate sends its first AppendEntries. `unchecked` is
+ * the possible cause for a former leader that sends in a newer term.
  */
-export const observedLeaderElectedByQuorum: ObservedDetector = {
-  id: "leader-elected-by-quorum",
-  needs: ofMessages({
-    readings: ["voteGranted"],
-    all: ["votes"],
-    occasions: ["elections", "leaderships"],
-  }),
-  watch(cluster) {
-    const elections = new Elections(cluster);
-    const received = new ReceivedTerms();
-    const leaderships = new Set<string>();
+function electedByQuorum(unchecked: string): ObservedDetector {
+  return {
+    id: "leader-elected-by-quorum",
+    needs: ofMessages({
+      readings: ["voteGranted"],
+      all: ["votes"],
+      occasions: ["elections", "leaderships"],
+    }),
+    watch(cluster) {
+      const elections = new Elections(cluster);
+      const received = new ReceivedTerms();
+      const leaderships = new Set<string>();
 
-    function unelectedLeader(call: Call): ObservedFinding | undefined {
-      const { from: node, request } = call;
-      const about = `${node} ${request.term}`;
-      if (!elections.haveBegun || leaderships.has(about)) return undefined;
-      leaderships.add(about);
-      const election = elections.of(node, request.term);
-      if (elections.isWon(election)) return undefined;
-      const before = elections.of(node, request.term - 1);
-      if (election === undefined) {
-        return { about, call, node, ...withoutElection(call, received, before) };
+      function unelectedLeader(call: Call): ObservedFinding | undefined {
+        const { from: node, request } = call;
+        const about = `${node} ${request.term}`;
+        if (!elections.haveBegun || leaderships.has(about)) return undefined;
+        leaderships.add(about);
+        const election = elections.of(node, request.term);
+        if (elections.isWon(election)) return undefined;
+        const before = elections.of(node, request.term - 1);
+        if (election === undefined) {
+          return { about, call, node, ...withoutElection(call, received, before, unchecked) };
+        }
+        const hasLedBefore = leaderships.has(`${node} ${request.term - 1}`);
+        const lateVotes = Math.max(election.lateVotes, hasLedBefore ? 0 : waitingVotesOf(before));
+        const because = [...election.votes.values()].map(({ replyEvent }) => replyEvent);
+        const reason = withoutMajority(call, { ...election, lateVotes }, cluster.members);
+        return { about, call, because, node, ...reason };
       }
-      const hasLedBefore = leaderships.has(`${node} ${request.term - 1}`);
-      const lateVotes = Math.max(election.lateVotes, hasLedBefore ? 0 : waitingVotesOf(before));
-      const because = [...election.votes.values()].map(({ replyEvent }) => replyEvent);
-      const reason = withoutMajority(call, { ...election, lateVotes }, cluster.members);
-      return { about, call, because, node, ...reason };
-    }
 
-    return (fact, found) => {
-      received.take(fact);
-      elections.take(fact);
-      const call = callIn(fact, "called", "AppendEntries");
-      if (call === undefined) return;
-      const finding = cluster.lacksTerm(call) ? termNotSet(call, cluster) : unelectedLeader(call);
-      if (finding !== undefined) found(finding);
-    };
-  },
-};
+      return (fact, found) => {
+        received.take(fact);
+        elections.take(fact);
+        const call = callIn(fact, "called", "AppendEntries");
+        if (call === undefined) return;
+        const finding = cluster.lacksTerm(call) ? termNotSet(call, cluster) : unelectedLeader(call);
+        if (finding !== undefined) found(finding);
+      };
+    },
+  };
+}
 
 /** The elections of all candidates. */
 class Elections {
@@ -177,6 +189,7 @@ function withoutElection(
   call: Call,
   received: ReceivedTerms,
   before: Election | undefined,
+  unchecked: string,
 ): Allegation {
   const { from, method, request } = call;
   const text = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
@@ -184,10 +197,7 @@ function withoutElection(
   if (mayHaveAdoptedTerm) {
     const readsTerm = callerClue(call, ["term:", "term=rf.current", "currentTerm"]);
     const possibleCauses = [
-      maybe(
-        "it does not check that it still leads, under the same lock with which it reads its term",
-        readsTerm,
-      ),
+      maybe(unchecked, readsTerm),
       maybe("it stays leader when it takes over a newer term"),
     ];
     return { text, possibleCauses };

@@ -1,12 +1,20 @@
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
-import { grantedBy, isHeartbeat, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
+import {
+  grantedBy,
+  isHeartbeat,
+  isPlacedAppend,
+  placedAppendIn,
+  type PlacedAppend,
+} from "../model/calls.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 
-/** A success that promises that the node's log reaches `end`. */
+/** A success, or a leader's own request, that shows that the node's log reaches `end`. */
 export interface Acknowledgement {
   readonly end: LogEnd;
   readonly call: Call;
+  /** The term of the newest leader that is known to hold the entry, too. */
+  leaderTerm: Term;
   /** A request that ended earlier, and that the node got afterwards. A careless follower cuts its log there. */
   shorter?: LogIndex;
 }
@@ -59,7 +67,7 @@ export class AcknowledgedLogs {
 
   take(fact: ClusterFact): void {
     if (fact.kind === "appeared") this.#members = Math.max(this.#members, fact.members);
-    if (fact.kind === "crashed") this.#of(fact.node).hasRestarted = true;
+    if (fact.kind === "crashed") this.#crash(fact.node);
     if (!("call" in fact)) return;
     const { call } = fact;
     const { kind } = call.request;
@@ -69,6 +77,13 @@ export class AcknowledgedLogs {
     if (fact.kind === "arrived") this.#receive(call);
     const answered = placedAppendIn(fact, "answered");
     if (answered?.reply?.isGranted === true) this.#acknowledge(answered);
+  }
+
+  #crash(node: NodeNumber): void {
+    const own = this.#of(node);
+    own.hasRestarted = true;
+    // A leader may send an entry before it has saved it.
+    if (own.acknowledged?.call.from === node) own.acknowledged = undefined;
   }
 
   #count(call: Call): void {
@@ -89,6 +104,12 @@ export class AcknowledgedLogs {
     if (isNewer(lastEntryIn(call), own.newest)) own.newest = lastEntryIn(call);
     if (request.kind !== "AppendEntries") return;
     own.committed = Math.max(own.committed, request.leaderCommit ?? 0);
+    if (!isPlacedAppend(call) || isHeartbeat(call) || request.term < own.leaderTerm) return;
+    const end = lastEntryIn(call);
+    own.leaderTerm = request.term;
+    const isNewest = own.acknowledged === undefined || isNewer(end, own.acknowledged.end);
+    if (isNewest && end.term === request.term)
+      own.acknowledged = { end, call, leaderTerm: request.term };
   }
 
   #receive(call: Call): void {
@@ -99,9 +120,11 @@ export class AcknowledgedLogs {
     own.leaderTerm = Math.max(own.leaderTerm, request.term);
     const { acknowledged } = own;
     if (acknowledged === undefined) return;
-    const { term } = acknowledged.call.request;
-    if (request.term > term) own.acknowledged = undefined;
-    if (request.term !== term || request.kind !== "AppendEntries") return;
+    if (request.term > acknowledged.leaderTerm) {
+      if (followsEntry(call, acknowledged.end)) acknowledged.leaderTerm = request.term;
+      else own.acknowledged = undefined;
+    }
+    if (request.term !== acknowledged.leaderTerm || request.kind !== "AppendEntries") return;
     const end = (request.prevLogIndex ?? Infinity) + request.entries.length;
     if (end < (acknowledged.shorter ?? acknowledged.end.index)) acknowledged.shorter = end;
   }
@@ -117,7 +140,8 @@ export class AcknowledgedLogs {
     if (mayBeReplaced || isOfEarlierRun) return;
     own.hasRestarted = false;
     own.committed = Math.max(own.committed, Math.min(leaderCommit, end.index));
-    if (end.index >= (own.acknowledged?.end.index ?? 0)) own.acknowledged = { end, call };
+    if (end.index >= (own.acknowledged?.end.index ?? 0))
+      own.acknowledged = { end, call, leaderTerm: term };
     else if (own.acknowledged !== undefined) own.acknowledged.shorter ??= end.index;
   }
 
@@ -132,6 +156,12 @@ export class AcknowledgedLogs {
     }
     return bounds;
   }
+}
+
+/** Whether the request shows that its sender holds the entry. That leader then never replaces it. */
+function followsEntry({ request }: Call, { index, term }: LogEnd): boolean {
+  if (request.kind !== "AppendEntries") return false;
+  return request.prevLogTerm === term && (request.prevLogIndex ?? 0) >= index;
 }
 
 /** The newest entry that a request may bring. */

@@ -78,8 +78,10 @@ export const voteRespectsAcknowledged: ObservedDetector = {
       const { from, to, method, request } = call;
       const log =
         theirs.index === 0 ? "is empty" : `goes no further than ${loggedEntryText(theirs)}`;
-      const text = `node ${to} votes for node ${from} in term ${request.term}, although node ${from}'s log ${log} and node ${to} has acknowledged ${loggedEntryText(held)}`;
-      const because = [acknowledged.call.replyEvent, call.requestEvent];
+      const hasSent = acknowledged.call.from === to;
+      const text = `node ${to} votes for node ${from} in term ${request.term}, although node ${from}'s log ${log} and node ${to} has ${hasSent ? "sent" : "acknowledged"} ${loggedEntryText(held)}`;
+      const shown = hasSent ? acknowledged.call.requestEvent : acknowledged.call.replyEvent;
+      const because = [shown, call.requestEvent];
       const blame = { about: `${to} ${request.term}`, text, call, because, node: to };
       const votesClue = { kind: "handler", method } as const;
       const mayBeCut = (acknowledged.shorter ?? Infinity) <= theirs.index;
@@ -126,7 +128,7 @@ class OlderVotes {
     if (call?.reply?.isGranted !== true || this.#cluster.knowsAsLeader(call)) return undefined;
     const acknowledged = this.#before.get(call);
     // A later leader may have changed the log while the request waited.
-    if (acknowledged?.call.request.term !== this.logs.of(call.to).leaderTerm) return undefined;
+    if (acknowledged?.leaderTerm !== this.logs.of(call.to).leaderTerm) return undefined;
     const [held, theirs] = [acknowledged.end, this.logs.candidacyIn(call)];
     return isNewer(held, theirs) ? { call, acknowledged, held, theirs } : undefined;
   }

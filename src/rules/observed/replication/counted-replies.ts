@@ -100,7 +100,9 @@ function whatWasCounted(
   answers: Answers,
 ): Allegation {
   const [high, count] = [highMatchIndex(call, index), wrongCount(index)];
-  if (answers.refused >= index) {
+  // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
+  const showsCounting = answers.returned?.reply?.mayGrant === undefined;
+  if (answers.refused >= index && showsCounting) {
     const refusal = {
       ...high,
       ...maybe("a refusal raises matchIndex", callerClue(call, ["Success"])),
@@ -111,8 +113,7 @@ function whatWasCounted(
     answers.accepted === 0
       ? ""
       : `; node ${node} has said success only up to entry ${answers.accepted}`;
-  // Where replies are messages, nothing shows how the leader counts. It may simply commit alone.
-  if (answers.returned?.reply?.mayGrant !== undefined) {
+  if (!showsCounting) {
     const advice = "A leader must wait until a majority has the entry";
     return { text, advice, clues: [...count.clues, ...high.clues] };
   }

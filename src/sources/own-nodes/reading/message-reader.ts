@@ -177,6 +177,11 @@ export class MessageReader {
     this.#verdicts.overflow();
   }
 
+  /** Adds the place in the program to a finding about what a client was told. */
+  placed(finding: Finding): Finding {
+    return this.#verdicts.placed(finding);
+  }
+
   /** Ends the run, and says what went wrong first. `others` are the findings about what clients were told. */
   end(others: readonly Finding[] = []): readonly Diagnosis[] {
     return this.#verdicts.end(others, this.#requests.isPlain && !this.#hasUnread);

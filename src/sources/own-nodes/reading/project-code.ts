@@ -2,6 +2,7 @@ import { readdir, readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Clue, SourcePlace } from "../../../rules/index.ts";
 import { holdsPackages } from "../setup/index.ts";
+import { Mentions } from "./mentions.ts";
 import { hintsOfName, isNamedAfter } from "./message-kind.ts";
 import { wordsOfIdentifier } from "./payload.ts";
 import { sourceFunctionsIn, type SourceFunction } from "./source-functions.ts";
@@ -17,6 +18,7 @@ export async function readProjectCode(
   command: readonly string[] = [],
 ): Promise<ProjectCode> {
   const functions: SourceFunction[] = [];
+  const mentions = new Mentions();
   const folders = [""];
   const isStarted = (file: string) => command.some((word) => word.endsWith(file));
   let files = 0;
@@ -34,13 +36,19 @@ export async function readProjectCode(
         continue;
       const text = await smallText(path);
       const isCode = !mayBeScript || text.startsWith("#!");
-      if (isCode && !isBesideNode(file, text, isStarted(file)))
-        functions.push(...sourceFunctionsIn(file, text));
+      if (!isCode) continue;
+      const defined = sourceFunctionsIn(file, text);
+      mentions.add(text, defined);
+      if (!isBesideNode(file, text, isStarted(file))) functions.push(...defined);
     }
   }
   // A project may keep several versions of its node. The one that is started comes first.
   const rankOf = ({ file }: SourceFunction) => Number(isStarted(file));
-  return new ProjectCode(functions.toSorted((one, other) => rankOf(other) - rankOf(one)));
+  const ranked = functions.toSorted((one, other) => rankOf(other) - rankOf(one));
+  return new ProjectCode(
+    ranked.filter((each) => mentions.mayBeCalled(each)),
+    ranked.filter((each) => !mentions.mayBeCalled(each)),
+  );
 }
 
 const asksForVotes = /request[-_ ]?vote|vote[-_ ]?req/i;
@@ -68,12 +76,30 @@ const jobs: Partial<Record<Clue["kind"], RegExp>> = {
   save: /\b(?:persist|save)/,
 };
 
+/** The likeliest name comes first. */
+const readHandlers = [
+  /^(?:handle|on|serve|client) (?:client )?(?:read|get)$/,
+  /^(?:handle|on|serve|process) client(?: request)?$/,
+];
+
 /** Guesses where a finding's clues lead in a student's source. It knows no language, only names of functions. */
 export class ProjectCode {
   readonly #functions: readonly SourceFunction[];
+  readonly #unmentioned: readonly SourceFunction[];
 
-  constructor(functions: readonly SourceFunction[]) {
+  /** No line of the project names one of `unmentioned`. Only a library for calls can run it, by a call's name. */
+  constructor(functions: readonly SourceFunction[], unmentioned: readonly SourceFunction[] = []) {
     this.#functions = functions;
+    this.#unmentioned = unmentioned;
+  }
+
+  /** The function that gets the reads of clients. */
+  get placesOfReads(): readonly SourcePlace[] {
+    const named = readHandlers.map((shape) =>
+      this.#functions.find(({ words }) => shape.test(words)),
+    );
+    const found = this.#listedFor(quotesOf("read")) ?? named.find((each) => each !== undefined);
+    return found === undefined ? [] : [placeOf(found)];
   }
 
   /** `replies` has the names of the replies to each request. */
@@ -96,16 +122,15 @@ export class ProjectCode {
     return [...new Set(found)]
       .filter((each) => each !== undefined)
       .slice(0, 3)
-      .map(({ file, line, name, lines }) => {
-        return { file, line, precision: "probable", function: name, code: lines[0]?.trim() ?? "" };
-      });
+      .map(placeOf);
   }
 
   #handlerOf(message: string): SourceFunction | undefined {
     const own = squeezed(lastPartOf(message));
     const { isReply, subject } = hintsOfName(message);
     const quoted = quotesOf(message);
-    const named = this.#best((each) => {
+    const served = this.#unmentioned.filter(({ name }) => squeezed(name) === own);
+    const named = bestOf([...this.#functions, ...served], (each) => {
       const name = squeezed(each.name);
       const hints = hintsOfName(each.name);
       const isHandler = handles.test(each.words);
@@ -116,7 +141,20 @@ export class ProjectCode {
       if (quoted.some((text) => each.head.includes(text))) return 5;
       return isSame && isHandler && subject !== undefined && hints.subject === subject ? 4 : 0;
     });
-    return named ?? this.#branchFor(quoted);
+    return this.#listedFor(quoted) ?? named ?? this.#branchFor(quoted);
+  }
+
+  /** The function that a table of handlers has for this type of message. */
+  #listedFor(quoted: readonly string[]): SourceFunction | undefined {
+    for (const { file, lines } of this.#functions) {
+      const rows = lines.filter((line) => quoted.some((text) => line.startsWith(`${text}:`)));
+      const names = rows.map((row) => /[ .](\w{1,60}),?$/.exec(row)?.[1]);
+      const listed = this.#functions.find(
+        (each) => each.file === file && names.includes(each.name),
+      );
+      if (listed !== undefined) return listed;
+    }
+    return undefined;
   }
 
   /** The function that is called where the program tests for this type of message, or else that test. */
@@ -138,22 +176,29 @@ export class ProjectCode {
     const marks = [...quotesOf(message), `.${part}(`];
     const handler = this.#handlerOf(message);
     const isUse = (line: string) => !tests.test(line) && marks.some((text) => line.includes(text));
-    return this.#best((each) => {
+    return bestOf(this.#functions, (each) => {
       const isUsed = each.name !== handler?.name && each.lines.slice(1).some(isUse);
       if (!isUsed)
         return sends.test(each.words) && squeezed(each.name).includes(squeezed(part)) ? 1 : 0;
       return sends.test(each.words) || /elect|heart|replic/.test(each.words) ? 3 : 2;
     });
   }
+}
 
-  #best(scoreOf: (each: SourceFunction) => number): SourceFunction | undefined {
-    let [best, most]: [SourceFunction | undefined, number] = [undefined, 0];
-    for (const each of this.#functions) {
-      const score = scoreOf(each);
-      if (score > most) [best, most] = [each, score];
-    }
-    return best;
+function bestOf(
+  functions: readonly SourceFunction[],
+  scoreOf: (each: SourceFunction) => number,
+): SourceFunction | undefined {
+  let [best, most]: [SourceFunction | undefined, number] = [undefined, 0];
+  for (const each of functions) {
+    const score = scoreOf(each);
+    if (score > most) [best, most] = [each, score];
   }
+  return best;
+}
+
+function placeOf({ file, line, name, lines }: SourceFunction): SourcePlace {
+  return { file, line, precision: "probable", function: name, code: lines[0]?.trim() ?? "" };
 }
 
 function lastPartOf(message: string): string {

@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import type { NodeId, Term } from "../../../raft/index.ts";
+import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import {
   exportedFinding,
   type BookRuleId,
@@ -37,6 +37,10 @@ const aboutRestarts: Rules = ["terms-never-go-back", "log-survives-restart"];
 
 /** A node that has lost its log at a restart can cause these, although every handler is right. */
 const afterLostLog: Rules = ["committed-stays", "log-matching"];
+
+/** Only a leader's next request shows its commit, and a client may have heard of it up to this long before. */
+const earlyCommits: Rules = ["only-success-is-counted", "quorum-holds-committed"];
+const longestHeartbeat: Millis = 3000;
 
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
@@ -172,6 +176,15 @@ export class MessageVerdicts {
     this.#stateFields();
   }
 
+  /** Adds the place to a finding about what a client was told, if the messages show who is at fault. */
+  placed(finding: Finding): Finding {
+    const { node, at } = finding;
+    // The newest leader may answer wrongly because of anything that went wrong with its log.
+    const isDeposed = node !== undefined && node !== this.elections.leaderAt(at.time);
+    const isRead = at.kind === "answered" && "value" in at.answer;
+    return isDeposed && isRead ? { ...finding, places: this.#code.placesOfReads } : finding;
+  }
+
   /** `isPlain` is true if the logs can be rebuilt entry by entry. */
   end(others: readonly Finding[], isPlain: boolean): readonly Diagnosis[] {
     // No tester fails the run. These findings stand for its verdict, so that the rules look for their cause.
@@ -235,7 +248,7 @@ export class MessageVerdicts {
     const { to, request, reply, returned } = happened.call;
     if (happened.kind === "called") {
       if (this.#terms.add(request.term).size > termLimit) this.#gaps.cut("manyTerms");
-      this.elections.send(happened.call);
+      this.elections.send(happened.call, this.#run.now());
       if (request.kind === "AppendEntries") happened.call.unseen = this.#unseenBy(happened.call);
     }
     if (happened.kind === "returned" && returned?.isOk === true) this.elections.hear(happened.call);
@@ -269,14 +282,20 @@ export class MessageVerdicts {
     const errors = all.filter(({ certainty }) => certainty === "proved");
     // What comes after the first error cannot have caused it.
     const first = errors.reduce((time, { at }) => Math.min(time, at.time), Infinity);
-    const isEarly = ({ at }: Finding) => at.time <= first;
+    const isToldFirst = others.some((each) => errors.includes(each) && each.at.time === first);
+    const isEarly = ({ at, rule }: Finding) => {
+      return at.time <= first + (isToldFirst && earlyCommits.includes(rule) ? longestHeartbeat : 0);
+    };
     const [proved, suspects] = [errors.filter(isEarly), this.#findings.filter(isEarly)];
     const restart = suspects.find(({ rule }) => aboutRestarts.includes(rule));
     const isFirst = restart !== undefined && proved.every(({ at }) => at.seq >= restart.at.seq);
     // A hint about something else must not hide what clients were wrongly told.
     const isOnlyClients = proved.length > 0 && proved.every((each) => others.includes(each));
     const own = isOnlyClients ? undefined : firstCause(suspects, new Map());
-    const finding = isFirst ? restart : (own ?? proved[0]);
+    // A lost entry that leads back to a vote says more than a hint does.
+    const traced = proved.find(({ rule, clues }) => rule === "committed-stays" && clues?.length);
+    const best = own?.certainty === "proved" ? own : (traced ?? own);
+    const finding = isFirst ? restart : (best ?? proved[0]);
     if (finding === undefined) return [];
     const { at, code, places = [] } = finding;
     const alike = all.filter((each) => each.code === code && each !== finding);

@@ -48,7 +48,8 @@ export class RunWriter {
     });
     this.#judge = new ClientJudge(
       (node) => this.#idOf(node),
-      (finding) => {
+      (found) => {
+        const finding = this.reader.placed(found);
         this.#clientFindings.push(finding);
         output.note(finding);
       },

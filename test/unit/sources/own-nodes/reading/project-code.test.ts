@@ -30,7 +30,7 @@ const sources = [
   [
     "node.py",
     "request_vote",
-    "def send_request_vote(s):\ndef on_request_vote_reply(s):\ndef on_request_vote(s):",
+    "def send_request_vote(s):\ndef on_request_vote_reply(s):\ndef on_request_vote(s):\ngetattr(s, 'on_' + name)",
   ],
   [
     "raft/node.go",
@@ -40,7 +40,7 @@ const sources = [
   [
     "Node.java",
     "RequestVote",
-    "class Node {\nvoid run() {\n  public Reply handleRequestVote(Args args) {",
+    "class Node {\nvoid run() {\n  public Reply handleRequestVote(Args args) {\nserve(this::handleRequestVote);",
   ],
   [
     "node.js",
@@ -51,7 +51,7 @@ const sources = [
   [
     "kvstore",
     "vrq",
-    '#!/usr/bin/env python3\ndef ask(): send("vrq")\ndef weigh(m):\ndef loop(m):\n  if m.type == "vrq":\n    weigh(m)',
+    '#!/usr/bin/env python3\ndef ask(): send("vrq")\ndef weigh(m):\ndef loop(m):\n  if m.type == "vrq":\n    weigh(m)\nloop(m)',
   ],
 ] as const;
 
@@ -72,7 +72,7 @@ test("generated code, tests and packages are no place, and the started file come
 });
 
 test("a client or a launcher is no place", async () => {
-  const handler = "def on_ballot(m):\n";
+  const handler = "def on_ballot(m):\nserve(on_ballot)\n";
   const files = {
     "ask.py": `${handler}if __name__ == "__main__":`,
     "kv_client.py": handler,
@@ -80,4 +80,16 @@ test("a client or a launcher is no place", async () => {
     "voter.py": handler,
   };
   assert.deepEqual(await placeIn(files, "ballot", ["python3", "up.py"]), ["voter.py:1 probable"]);
+});
+
+test("a function that nobody calls is no place", async () => {
+  const unused = "def on_receive_request_vote(m):\n# on_receive_request_vote(m)\n";
+  assert.deepEqual(await placeIn({ "a.py": unused }, "RequestVote"), []);
+  const served = { "a.py": `${unused}def RequestVote(m):` };
+  assert.deepEqual(await placeIn(served, "RequestVote"), ["a.py:3 probable"]);
+});
+
+test("a table of handlers says more than their names do", async () => {
+  const text = 'def weigh(m):\ndef on_ballot(m):\ndef run():\n"ballot": self.weigh,\non_ballot(m)';
+  assert.deepEqual(await placeIn({ "a.py": text }, "ballot"), ["a.py:1 probable"]);
 });

@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
 import { cite } from "../../../../../src/rules/finding.ts";
+import { readProjectCode } from "../../../../../src/sources/own-nodes/reading/index.ts";
 import { appendOf, Talk } from "./talk.ts";
 
 /** `ann` leads term 1, and has committed so many entries with `bob`. `over` is added to each commit. */
-function withEntries(count: number, over = 0): Talk {
-  const talk = new Talk();
+function withEntries(count: number, over = 0, talk = new Talk()): Talk {
   talk.elect(0, 1, 1);
   talk.copy(0, 1, appendOf(1, [0, 0], []));
   for (let index = 0; index < count; index++) {
@@ -30,7 +31,7 @@ test("a vote for an older log is the cause, and the replaced entry its effect", 
     talk.findings.map(({ text }) => text),
     [
       "node bob votes for node cy in term 2, although node cy's log is empty and node bob has acknowledged entry 3 of term 1. A voter must refuse a log that is older than its own",
-      "node ann has said in term 1 that entry 1 of term 1 is committed, but node cy leads term 2 and replaces it with an entry of term 2",
+      "node ann has said in term 1 that entry 1 of term 1 is committed, but node cy leads term 2 and replaces it with an entry of term 2. Node bob had that entry, and has voted for node cy, whose log was older",
     ],
   );
   const [{ cause } = { cause: null }] = talk.reader.end();
@@ -338,4 +339,92 @@ test("a leader that commits alone is not told that its matchIndex is wrong", () 
   talk.lose(0, 1, "append_entries", appendOf(1, [1, 1], ["b", "c"], 3));
   const cause = talk.findings.find(({ rule }) => rule === "only-success-is-counted");
   assert.match(cause?.text ?? "", /A leader must wait until a majority has the entry$/);
+});
+
+const sample = await readProjectCode(join(import.meta.dirname, "../../../../../media/sample"));
+
+function causeIn(talk: Talk, ...others: Parameters<Talk["reader"]["end"]>) {
+  const cause = talk.reader.end(...others)[0]?.cause;
+  return [cause?.check, cause?.places[0]?.function];
+}
+
+test("a leader that votes for an older log is held to the entries that it has sent", () => {
+  const talk = withEntries(3, 0, new Talk(undefined, sample));
+  talk.elect(2, 0, 2);
+  assert.match(talk.findings[0]?.text ?? "", /node ann has sent entry 3 of term 1/);
+  assert.deepEqual(causeIn(talk), ["vote-for-up-to-date-log", "handle_request_vote"]);
+});
+
+test("a leader may lose in a crash what it has only sent", () => {
+  const talk = withEntries(0);
+  talk.lose(0, 1, "append_entries", appendOf(1, [0, 0], ["a", "b"]));
+  talk.restart(0);
+  talk.elect(0, 1, 2);
+  assert.deepEqual(talk.broken, []);
+});
+
+test("a voter is held to an entry that its next leader has, too", () => {
+  const talk = withEntries(3);
+  talk.elect(0, 1, 2, [3, 1]);
+  talk.copy(0, 1, appendOf(2, [3, 1], [], 3));
+  talk.elect(2, 1, 3);
+  assert.deepEqual(talk.broken, ["vote-for-up-to-date-log"]);
+});
+
+test("a committed entry that is replaced goes back to the vote that allowed it", () => {
+  const talk = withEntries(3, 0, new Talk(undefined, sample));
+  talk.elect(0, 1, 2, [3, 1]);
+  talk.copy(0, 1, appendOf(2, [0, 0], []));
+  talk.elect(2, 1, 3);
+  talk.lose(2, 1, "append_entries", appendOf(3, [0, 0], ["other"]));
+  assert.deepEqual(talk.broken, ["committed-stays"]);
+  assert.deepEqual(causeIn(talk), ["committed-stays", "handle_request_vote"]);
+});
+
+test("a wrong read is placed in the handler of reads, unless the newest leader has answered", () => {
+  const talk = withEntries(3, 0, new Talk(undefined, sample));
+  talk.elect(1, 2, 2, [3, 1]);
+  talk.copy(1, 2, appendOf(2, [0, 0], []));
+  const answer = { kind: "confirmed", value: "1" } as const;
+  const at = { seq: 99, time: 99, node: "ann", kind: "answered", action: "a", answer } as const;
+  const rule = cite("clients", "answers-are-linearizable");
+  const places = [0, 1].map((node) => {
+    const read = { ...rule, text: "", certainty: "proved", at, because: [], node } as const;
+    return talk.reader.placed(read).places?.[0]?.function;
+  });
+  assert.deepEqual(places, ["handle_client", undefined]);
+});
+
+test("an early commit is the cause of what a client was told just before, and no refusal is blamed", () => {
+  const talk = withEntries(6, 0, new Talk(undefined, sample));
+  const at = talk.events.at(-1) ?? assert.fail();
+  talk.say(0, 2, "append_entries", appendOf(1, [6, 1], ["x"], 6));
+  talk.say(2, 0, "append_entries_res", { term: 1, success: false });
+  talk.lose(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 7));
+  assert.doesNotMatch(talk.findings.map(({ text }) => text).join(), /refusal/);
+  const told = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
+  assert.equal(causeIn(talk, [{ ...told, certainty: "proved" }])[1], "advance_commit_index");
+});
+
+test("a former leader that sends in a newer term gets no advice on locks", () => {
+  const talk = withEntries(1);
+  talk.elect(1, 0, 2, [1, 1]);
+  talk.lose(0, 2, "append_entries", appendOf(2, [1, 1], []));
+  assert.match(talk.findings[0]?.text ?? "", /that it still leads when it builds the request/);
+});
+
+test("candidates that never try again get a hint, unless their timeout may be that long", () => {
+  for (const firstTimeout of [1000, 5000]) {
+    const talk = new Talk();
+    talk.wait(firstTimeout);
+    for (const from of [0, 1, 2]) {
+      for (const to of [(from + 1) % 3, (from + 2) % 3]) {
+        const id = talk.say(from, to, "request_vote", { term: 1, last_log_index: 0 });
+        talk.say(to, from, "vote_reply", { term: 1, granted: false }, id);
+      }
+    }
+    talk.wait(10_000);
+    talk.reader.end();
+    assert.deepEqual(talk.broken, firstTimeout === 1000 ? ["timeout-starts-election?"] : []);
+  }
 });

@@ -53,6 +53,37 @@ const cases: readonly Case[] = [
     until: hasLeader,
     verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
   },
+  {
+    name: "a trial vote under another name accuses nobody",
+    setup: maelstrom("sounds-out"),
+    seconds: 60,
+    until: hasLeader,
+    verify(text, { findings }) {
+      assert.deepEqual(findings, []);
+      assert.match(text, /canvass +PreVote /);
+    },
+  },
+  {
+    name: "a heartbeat with an unknown name shows its leader",
+    setup: maelstrom("odd-beat"),
+    seconds: 60,
+    until: hasLeader,
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+  },
+  {
+    name: "a finding is placed in the handler, and not in a function that nobody calls",
+    program: "decoy.py",
+    setup: { wire: "http", command: [debianPython, "decoy.py", "{index}", "{port}", "{peers}"] },
+    seconds: 60,
+    until: ({ history }) => history.findings.some(({ rule }) => rule === "old-terms-are-refused"),
+    verify(_, { findings }) {
+      const finding = findings.find(({ rule }) => rule === "old-terms-are-refused");
+      assert.deepEqual(
+        finding?.places?.map((place) => place.function),
+        ["AppendEntries"],
+      );
+    },
+  },
 ];
 
 async function runCase(each: Case, project: string): Promise<EndedNodes> {

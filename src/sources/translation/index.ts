@@ -8,6 +8,7 @@ export {
   type MethodCorrection,
 } from "./corrections.ts";
 export { studentCommandText } from "./entries.ts";
+export { ExpectedAnswers } from "./expected-answers.ts";
 export type { ObservedFact, ObservedHappened, ObservedState } from "./facts.ts";
 export type { FieldValue } from "./field-value.ts";
 export { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";

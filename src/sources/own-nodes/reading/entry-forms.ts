@@ -26,6 +26,8 @@ export class EntryForms {
   readonly #names: Corrections["entry"];
   /** The places of a list or a text that may hold the term; -1 is the last one. */
   #places: readonly number[] = [-1, 0, 1];
+  /** The fields with unknown names that may hold the term. Undefined until an entry has such fields. */
+  #unnamed: readonly string[] | undefined;
 
   constructor(names: Corrections["entry"]) {
     this.#names = names;
@@ -34,16 +36,24 @@ export class EntryForms {
   /** `term` is that of the request. No entry has a later one. */
   read(carried: unknown, term: Term): CarriedEntry {
     const value = parsed(carried);
-    if (isJsonObject(value)) return this.#ofObject(value);
+    if (isJsonObject(value)) return this.#ofObject(value, term);
     const parts = typeof value === "string" ? value.trim().split(/[\s,:;|]/) : value;
     const own = Array.isArray(parts) ? this.#termIn(parts, term) : undefined;
     return { term: own, command: value === null ? null : textOf(value), index: undefined };
   }
 
-  #ofObject(fields: Payload): CarriedEntry {
+  #ofObject(fields: Payload, term: Term): CarriedEntry {
     const names = Object.keys(fields);
     const termName = this.#names.term ?? names.find((name) => roleOf(name).isTerm) ?? "";
     const indexName = this.#names.index ?? names.find((name) => roleOf(name).isIndex) ?? "";
+    const commandName = names.find((name) => roleOf(name).isCommand);
+    if (termName === "" && commandName !== undefined) {
+      const others = names.filter((name) => name !== commandName && name !== indexName);
+      const own = this.#unnamedTermIn(fields, others, term);
+      const value = fields[this.#names.command ?? commandName];
+      const command = isEmpty(value) ? null : textOf(value);
+      if (own !== undefined) return { term: own, command, index: integerOf(fields[indexName]) };
+    }
     const rest = names.filter((name) => name !== termName && name !== indexName);
     const kept = rest.filter((name) => !roleOf(name).isStatus && !isEmpty(fields[name]));
     const [only, other] = kept;
@@ -56,6 +66,18 @@ export class EntryForms {
       command: isEmpty(command) ? null : textOf(command),
       index: integerOf(fields[indexName]),
     };
+  }
+
+  /** The first entry of a run has the term of its leader, and no entry has a later one. An index soon has. */
+  #unnamedTermIn(fields: Payload, names: readonly string[], term: Term): Term | undefined {
+    const termAt = (name: string): number => integerOf(fields[name]) ?? Infinity;
+    // A placeholder tells nothing.
+    if (this.#unnamed === undefined && names.length > 0 && names.every((name) => termAt(name) <= 0))
+      return 0;
+    this.#unnamed ??= names.filter((name) => termAt(name) === term);
+    this.#unnamed = this.#unnamed.filter((name) => termAt(name) <= term);
+    const [first, ...others] = this.#unnamed.map(termAt);
+    return others.every((each) => each === first) ? first : undefined;
   }
 
   #termIn(parts: readonly unknown[], term: Term): Term | undefined {

@@ -1,4 +1,5 @@
 import type { EvidenceGap, ReadingFact } from "../../../rules/observed/index.ts";
+import type { MethodCorrection } from "../../translation/index.ts";
 import { setupName } from "../setup/index.ts";
 
 const correct = `under "messages" in ${setupName}`;
@@ -128,6 +129,16 @@ export class Gaps {
     });
   }
 
+  /** `first` is the index that the program seems to give to its first entry. */
+  countFrom(first: number, strength: "guessed" | "confirmed"): void {
+    const text = `The first entry of a log has the index ${first}.`;
+    const advice = first === 0 && {
+      advice: `Confirm or correct it in ${setupName}: "firstIndex": 0.`,
+    };
+    const reading = { name: "entries", subject: "counting", strength, text, ...advice } as const;
+    this.#state({ kind: "read", reading });
+  }
+
   cut(why: keyof typeof cuts, name = ""): void {
     const text = cuts[why](name);
     this.#tell(why, text, { kind: "cut", why: { text } });
@@ -149,4 +160,9 @@ export class Gaps {
 export function evidenceGap(why: keyof typeof leftOut, name = ""): EvidenceGap {
   const { sentence, ...gap } = leftOut[why];
   return { ...gap, text: sentence(name) };
+}
+
+/** The sentence that tells the user how to make a guess about a message certain, or to correct it. */
+export function messageAdvice(name: string, correction: MethodCorrection): string {
+  return `Confirm or correct it in ${setupName}: "messages": ${JSON.stringify({ [name]: correction })}.`;
 }

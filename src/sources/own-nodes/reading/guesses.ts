@@ -23,11 +23,25 @@ export class Guesses {
     return [...this.#guesses.values()].map((guess) => ({ ...guess }));
   }
 
-  count(own: string, kind: MessageGuess["kind"], isCorrected: boolean): void {
+  has(name: string, kind: MessageGuess["kind"]): boolean {
+    return this.#guesses.has(`${kind} ${name}`);
+  }
+
+  /** The requests of this name were of another kind, and so were the replies that are named after them. */
+  revise(request: string, before: RequestKind, kind: RequestKind): void {
+    for (const [key, guess] of Array.from(this.#guesses)) {
+      const isReply = guess.kind === `${before}Reply` && guess.name.startsWith(request);
+      if (before === kind || !(isReply || key === `${before} ${request}`)) continue;
+      this.#guesses.delete(key);
+      this.count(guess.name, isReply ? `${kind}Reply` : kind, guess.isCorrected, guess.count);
+    }
+  }
+
+  count(own: string, kind: MessageGuess["kind"], isCorrected: boolean, times = 1): void {
     const isKept = this.#guesses.size < mostNames || this.#guesses.has(`${kind} ${own}`);
     const name = isKept ? own : "…";
     const guess = this.#guesses.get(`${kind} ${name}`) ?? { name, kind, count: 0, isCorrected };
-    guess.count++;
+    guess.count += times;
     this.#guesses.set(`${kind} ${name}`, guess);
   }
 }

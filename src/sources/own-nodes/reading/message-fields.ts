@@ -34,7 +34,7 @@ const textShapes = [
 ] as const;
 
 const yes = /^(?:true|yes|ok|success|grant(?:ed)?|accept(?:ed)?)$/i;
-const no = /^(?:false|no|fail(?:ed|ure)?|reject(?:ed)?|den(?:y|ied))$/i;
+const no = /^(?:false|no|fail(?:ed|ure)?|reject(?:ed)?|den(?:y|ied)|err\w{0,30})$/i;
 
 const meaningsOf = byName((name) => {
   const text = name.toLowerCase().replace(/[^a-z\d]/g, "");
@@ -44,6 +44,8 @@ const meaningsOf = byName((name) => {
     text: textShapes.find(([, shape]) => shape.test(text))?.[0],
     isPlainTerm: /^(?:cur(?:r|rent)?)?term$/.test(text),
     isTrial: /^(?:is)?(?:pre(?:vote|election)?|trial|dryrun)$/.test(text),
+    /** What is left of `BaseIndex` or `base_term`. */
+    stem: text.replace(/term|index|idx/, ""),
     // `vote: 1` may name node 1.
     takesNumber: /grant|suc{1,2}es/.test(text),
   };
@@ -57,10 +59,12 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
   const texts = new Map<TextMeaning, string>();
   let entries: readonly unknown[] | undefined;
   let isTrial = false;
+  const place = placeIn(payload);
   for (const [name, value] of Object.entries(payload)) {
     const meanings = meaningsOf(name);
     const integer = integerOf(value);
-    const { number, answer, text } = meanings;
+    const { answer, text } = meanings;
+    const number = place?.get(name) ?? meanings.number;
     if (number !== undefined && (integer !== undefined || value === null)) {
       if (numbers.get(number) === undefined || meanings.isPlainTerm) numbers.set(number, integer);
     }
@@ -97,6 +101,28 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
     entries = named.entries === null ? undefined : entriesIn(payload[named.entries] ?? null);
   } else if (numbers.has("prevLogIndex")) entries ??= onlyListIn(payload);
   return { payload, numbers, entries, answers, texts, isTrial };
+}
+
+/**
+ * Two numbers with names such as `BaseIndex` and `BaseTerm` name an entry, although we do not know the word.
+ * Beside the sender's term and a list, it is the entry before that list.
+ */
+function placeIn(payload: Payload): ReadonlyMap<string, NumberMeaning> | undefined {
+  const names = Object.keys(payload).filter((name) => typeof payload[name] === "number");
+  const terms = names.filter((name) => meaningsOf(name).number === "term");
+  if (terms.length !== 2 || onlyListIn(payload) === undefined) return undefined;
+  for (const term of terms) {
+    const index = names.find((name) => {
+      const { number, stem } = meaningsOf(name);
+      return number === undefined && stem === meaningsOf(term).stem;
+    });
+    if (index !== undefined)
+      return new Map([
+        [index, "prevLogIndex"],
+        [term, "prevLogTerm"],
+      ]);
+  }
+  return undefined;
 }
 
 /** Whether these are the numbers of AppendEntries, and none of them can place its entries. */

@@ -157,3 +157,16 @@ export function requestByFields({
   if (entries !== undefined) return "AppendEntries";
   return hasEnd ? "RequestVote" : undefined;
 }
+
+/** Whether a message that is none of Raft by its name and fields may be a heartbeat, if a leader sends it. */
+export function mayBeHeartbeat(
+  name: string,
+  { payload, numbers, answers }: MessageFields,
+): boolean {
+  const { subject, isReply, isAside, isOfClient } = hintsOfName(name);
+  const hasOtherJob = subject !== undefined || isReply || isAside || isOfClient || answers.size > 0;
+  const carriesData = Object.values(payload).some(
+    (value) => typeof value === "object" && value !== null,
+  );
+  return numbers.get("term") !== undefined && !hasOtherJob && !carriesData;
+}

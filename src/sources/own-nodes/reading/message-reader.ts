@@ -10,7 +10,7 @@ import {
   type MethodCorrection,
 } from "../../translation/index.ts";
 import { setupName } from "../setup/index.ts";
-import { Answers } from "./answers.ts";
+import { Answers, type ReplyMeaning } from "./answers.ts";
 import { Exchanges } from "./exchanges.ts";
 import { FieldSets } from "./field-sets.ts";
 import { Gaps } from "./gaps.ts";
@@ -22,17 +22,20 @@ import {
   isNamedAfter,
   isReplyOfSameName,
   kindOfMessage,
+  mayBeHeartbeat,
   type RequestKind,
 } from "./message-kind.ts";
 import { Pairs, type OpenRequest, type RequestWithReply } from "./pairs.ts";
 import { shortPayload } from "./payload.ts";
 import { Pings } from "./pings.ts";
 import { ProjectCode } from "./project-code.ts";
+import { ReplyFlags } from "./reply-flags.ts";
 import { indexLimit, Requests } from "./requests.ts";
 import type { ReadingContext, SeenMessage } from "./seen.ts";
 import { Senders } from "./senders.ts";
 import { ShownNodes } from "./shown-nodes.ts";
 import { MessageVerdicts } from "./verdicts.ts";
+import { VoteForms } from "./vote-forms.ts";
 
 /** A message with its fields. Its name includes the type in its fields, if one call serves for several jobs. */
 interface Opened extends SeenMessage {
@@ -59,6 +62,7 @@ export class MessageReader {
   readonly #gaps: Gaps = new Gaps((fact) => this.#verdicts.state(fact));
   readonly #guesses = new Guesses();
   readonly #answers = new Answers();
+  readonly #flags = new ReplyFlags((fact) => this.#verdicts.state(fact));
   readonly #pairs = new Pairs();
   readonly #fieldSets = new FieldSets();
   readonly #senders = new Senders();
@@ -67,6 +71,9 @@ export class MessageReader {
   readonly #exchanges: Exchanges;
   readonly #nodes: ShownNodes;
   readonly #verdicts: MessageVerdicts;
+  readonly #voteForms: VoteForms;
+  /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
+  readonly #unnamedBeats = new WeakSet<Call>();
   readonly #underWay = new Map<MessageId, UnderWay>();
   readonly #asked = new Recent<MessageId, OpenRequest>(mostRemembered, ({ shown }) => {
     return "entries" in shown ? 1 + shown.entries.length / 100 : 1;
@@ -85,6 +92,7 @@ export class MessageReader {
     this.#corrections = corrections;
     this.#nodes = new ShownNodes(run);
     this.#verdicts = new MessageVerdicts(run, code, this.#gaps, (node) => this.#nodes.logOf(node));
+    this.#voteForms = new VoteForms(this.#verdicts, this.#guesses);
     const tell = this.#verdicts.take.bind(this.#verdicts);
     this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, tell);
     this.#requests = new Requests(corrections, this.#gaps, (leader) => {
@@ -145,6 +153,8 @@ export class MessageReader {
       this.#checkGuess(message, guess.is);
       return this.#request(message, guess.is);
     }
+    if (!isTied && this.#isUnnamedBeat(message))
+      return this.#request(message, "AppendEntries", true);
     const pair = guess.kind === "reply" && !isTied ? this.#pairOf(message, guess.to) : undefined;
     if (pair !== undefined) return this.#reply(message, pair);
     return !this.#pings.isAnsweredBy(message, fields) && this.#skip(message);
@@ -251,15 +261,31 @@ export class MessageReader {
     return fields.texts.get("leader") === this.#idOf(from);
   }
 
-  #request(message: Opened, kind: RequestKind): boolean {
+  /** A winner sends heartbeats, whatever it calls them. It may also answer a message that we have not read. */
+  #isUnnamedBeat({ from, name, fields, correction }: Opened): boolean {
+    const { elections } = this.#verdicts;
+    if (correction?.is !== undefined || !mayBeHeartbeat(name, fields)) return false;
+    const hasWon = elections.hasWon(from, fields.numbers.get("term") ?? 0);
+    return hasWon && elections.unreadBy(from) === undefined;
+  }
+
+  #request(message: Opened, guessed: RequestKind, isUnnamedBeat = false): boolean {
     const { id, from, to, name: method, fields, correction } = message;
+    const isCorrected = correction?.is !== undefined;
+    const form =
+      guessed === "RequestVote" ? this.#voteForms.formOf(message, fields, isCorrected) : undefined;
+    const kind = form?.kind ?? guessed;
     const { request, shown } = this.#requests.read(from, method, kind, fields);
-    this.#guesses.count(method, kind, correction?.is !== undefined);
+    if (form !== undefined) this.#voteForms.ask(form, from, { request, shown });
+    if (kind === "AppendEntries") this.#voteForms.lead(from, shown.term);
+    this.#guesses.count(method, kind, isCorrected);
     if (shown.kind === "AppendEntries")
       this.#led.set(from, Math.max(shown.term, this.#led.get(from) ?? 0));
     if ("lastLogIndex" in shown && !this.#voteNames.has(kind)) this.#voteNames.set(kind, method);
     const call: Call = { from, to, method, request };
-    const asked = { call, shown, end: endOf(shown) };
+    const asked = { call, shown, end: endOf(shown), form: form?.key ?? method };
+    if (isUnnamedBeat) this.#unnamedBeats.add(call);
+    this.#flags.send(call, asked.form, fields.numbers.get("leaderCommit"));
     this.#nodes.request({ from, to, shown });
     const paper = requestMessage({ from, to, shown }, this.#run.nodes, (node) => this.#idOf(node));
     call.requestEvent = this.#record(message, paper);
@@ -271,17 +297,18 @@ export class MessageReader {
   }
 
   #pairOf(message: Opened, subject: RequestKind | undefined): RequestWithReply | undefined {
-    const { from, to, name, fields, correction } = message;
+    const { from, to, name, fields } = message;
     this.#namesTrials ||= subject === "PreVote" || fields.isTrial;
     const mayBeTrial = subject === "RequestVote" && !this.#namesTrials;
     const own = fields.isTrial ? "PreVote" : subject;
-    const kinds =
+    const kinds: readonly RequestKind[] =
       own === undefined ? allKinds : [own, ...(mayBeTrial ? (["PreVote"] as const) : [])];
-    const { isYes } = this.#answers.answerOf(
-      name,
-      fields,
-      own ?? "AppendEntries",
-      correction?.answer,
+    const waiting = this.#pairs.waiting(to, from).filter(({ shown }) => kinds.includes(shown.kind));
+    const newest = Math.max(...waiting.map(({ shown }) => shown.term));
+    const { isYes } = this.#answerIn(
+      message,
+      own ?? waiting[0]?.shown.kind ?? "AppendEntries",
+      newest,
     );
     const { numbers } = fields;
     const match = numbers.get("matchIndex") ?? numbers.get("lastLogIndex");
@@ -298,10 +325,30 @@ export class MessageReader {
     return { ...pair, tie };
   }
 
+  /** `asked` is the term of the request. `learnFrom` is the request itself, if it is surely known. */
+  #answerIn(
+    { name, fields, correction }: Opened,
+    to: RequestKind,
+    asked: Term,
+    learnFrom?: OpenRequest,
+  ): ReplyMeaning {
+    const byName = this.#answers.answerOf(name, fields, to, correction?.answer);
+    const { voteGranted, success, refusal } = correction?.reply ?? {};
+    const isGiven = [correction?.answer, voteGranted, success, refusal].some(
+      (each) => each !== undefined,
+    );
+    if (isGiven || to === "InstallSnapshot") return byName;
+    if (learnFrom !== undefined)
+      this.#flags.learn({ name, fields, byName }, learnFrom.call, learnFrom.form);
+    return this.#flags.read({ name, fields, byName }, to, asked);
+  }
+
   #reply(message: Opened, pair: RequestWithReply): boolean {
     const { id, to, name, fields, correction, replyTo } = message;
     const { shown, call: request } = pair.asked;
-    const { isYes, isSure } = this.#answers.answerOf(name, fields, shown.kind, correction?.answer);
+    const isToBeat = this.#unnamedBeats.has(request);
+    const learnFrom = isToBeat || pair.tie === "unsure" ? undefined : pair.asked;
+    const { isYes, isSure } = this.#answerIn(message, shown.kind, shown.term, learnFrom);
     const term = this.#answers.termOf(fields, isYes && isSure ? shown.term : undefined);
     // An error or an empty reply only ends the call. The answer may come as a call of its own.
     const isBare =
@@ -317,7 +364,7 @@ export class MessageReader {
     // A refusal may repeat the term of the request, although the node has not taken it over.
     const ownTerm = isVote && !isYes && term === shown.term ? undefined : term;
     const said = { term: ownTerm, isGranted: isYes };
-    const call = this.#exchanges.replied(pair, said, isSure && !isForOther);
+    const call = this.#exchanges.replied(pair, said, isSure && !isForOther && !isToBeat);
     if (!isSure) this.#verdicts.noteLoosePair();
     if (name !== "error") this.#verdicts.replies.note(request, !isBare);
     if (!isBare) {
@@ -350,7 +397,8 @@ export class MessageReader {
     const { subject } = hintsOfName(name);
     const hasTerm = fields.numbers.has("term");
     const hasEntries = (fields.entries?.length ?? 0) > 0 || subject === "InstallSnapshot";
-    if (hasEntries) this.#gaps.note("unreadEntries", name);
+    const isDamaged = !hasTerm && replyTo === undefined && this.#guesses.has(name, "AppendEntries");
+    if (hasEntries || isDamaged) this.#gaps.note("unreadEntries", name);
     if (isCorrected) return false;
     const isPlainReply = replyTo !== undefined && !hasTerm && subject === undefined;
     if (!isPlainReply && !isForClient(name, fields)) {

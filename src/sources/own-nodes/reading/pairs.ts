@@ -9,6 +9,8 @@ export interface OpenRequest {
   readonly shown: Request;
   /** The last index of its entries, or of the entry before them. Undefined if it says nothing about the log. */
   readonly end: LogIndex | undefined;
+  /** Keeps the requests of a trial election apart from the real ones. */
+  readonly form: string;
   arrived?: Millis;
   /** What the replies said that may have been its own, although we gave them to other requests. */
   doubt?: boolean | "both";
@@ -134,6 +136,7 @@ export class Pairs {
   }
 
   #mayHaveTerm({ call }: OpenRequest, { term }: ReplySigns): boolean {
+    if (call.request.kind === "PreVote") return true;
     return term === undefined || this.#isTermTrue !== true || call.request.term === term;
   }
 

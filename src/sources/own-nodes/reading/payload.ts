@@ -22,15 +22,17 @@ export function withoutWrappers(values: unknown, depth = 0): Payload {
   let fields = value;
   const names = Object.keys(value);
   for (const name of depth < deepest && names.length <= mostOpened ? names : []) {
-    const inner = entryLike.test(name) ? undefined : parsed(value[name]);
+    const isEntry = entryLike.test(name) && !name.toLowerCase().includes("append");
+    const inner = isEntry ? undefined : parsed(value[name]);
     if (!isJsonObject(inner)) continue;
     const { [name]: _, ...outer } = fields;
-    if (/^(?:prev|last)/i.test(name)) {
+    if (/^(?:prev(?!ote)|last)/i.test(name)) {
       const named = Object.entries(inner).map(([key, each]) => [`${name}.${key}`, each] as const);
       fields = { ...outer, ...Object.fromEntries(named) };
       continue;
     }
     const own = withoutWrappers(inner, depth + 1);
+    if (isUnusedPart(own, outer)) continue;
     // Where both have a field of one name, the one beside the term counts.
     if (hasTerm(own) && !hasTerm(outer)) fields = { ...outer, ...own };
     else if (wrappers.test(name)) fields = { ...own, ...outer };
@@ -38,8 +40,18 @@ export function withoutWrappers(values: unknown, depth = 0): Payload {
   return fields;
 }
 
+/** Whether a field is the sender's term, and not that of an entry. */
 function hasTerm(fields: Payload): boolean {
-  return Object.keys(fields).some((name) => /term/i.test(name));
+  return Object.keys(fields).some(
+    (name) => /term|^epoch$/i.test(name) && !/pre|last|log/i.test(name),
+  );
+}
+
+/** An envelope may have a part for each message, and fill the unused ones with zeros. */
+function isUnusedPart(part: Payload, others: Payload): boolean {
+  const isSet = (fields: Payload) => Object.values(fields).some(Boolean);
+  const isUsed = (other: unknown) => isJsonObject(other) && hasTerm(other) && isSet(other);
+  return !isSet(part) && Object.values(others).some(isUsed);
 }
 
 /** The value in a text that is JSON; any other value as it is. */

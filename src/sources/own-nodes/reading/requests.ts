@@ -27,6 +27,8 @@ export class Requests {
   readonly #sent = new SentEntries();
   /** What we add to the program's prevLogIndex. It is final once a request has carried entries. */
   #shift: number | undefined;
+  /** True while no request has shown that a shift puts the entries where the program has them. */
+  #isShiftGuessed = false;
   /** The lowest index that was sent for an empty log. */
   #empty: { prevLogIndex?: number; lastLogIndex?: number } = {};
   /** The index that the program stores in an entry, less the paper's. */
@@ -169,8 +171,15 @@ export class Requests {
     const isFirst = value < 0 || (value <= 1 && (term ?? value) <= 0);
     if (this.#shift === undefined && hasEntries) {
       this.#shift = isFirst ? 0 - value : Math.max(this.shift, 0);
+      this.#isShiftGuessed = this.#shift !== 0;
+      if (this.#isShiftGuessed) this.#gaps.countFrom(1 - this.#shift, "guessed");
     } else if (isFirst) this.#empty.prevLogIndex ??= value;
     const index = value + this.shift;
+    // The shift predicts that a later request names an entry where we have put it.
+    if (this.#isShiftGuessed && this.#sent.hasTerm(index, term)) {
+      this.#isShiftGuessed = false;
+      this.#gaps.countFrom(1 - this.shift, "confirmed");
+    }
     if (index > 0 && term !== undefined && term > 0 && !this.#sent.wasLed(term)) {
       this.#gaps.note("oldLogs");
     }

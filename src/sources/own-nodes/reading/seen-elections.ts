@@ -5,6 +5,8 @@ interface Election {
   readonly term: Term;
   /** The nodes whose replies may have been votes, and the candidate itself. */
   readonly voters: Set<NodeNumber>;
+  /** The nodes that have surely voted for the candidate, and the candidate itself. */
+  readonly sureVoters: Set<NodeNumber>;
   isRefused: boolean;
   /** A message that the candidate has got since, and that was not read. It may have been a vote. */
   unread?: string;
@@ -45,6 +47,11 @@ export class SeenElections {
     return election?.term === term && election.voters.size >= majorityOf(this.#members);
   }
 
+  hasWon(node: NodeNumber, term: Term): boolean {
+    const election = this.#elections.get(node);
+    return election?.term === term && election.sureVoters.size >= majorityOf(this.#members);
+  }
+
   hasAsked(node: NodeNumber, term: Term): boolean {
     return this.#elections.get(node)?.term === term;
   }
@@ -64,7 +71,12 @@ export class SeenElections {
       this.#leaderships.push({ node: from, term, since: now });
     if (kind === "AppendEntries" && this.#elections.size === 0) this.#givenTerm = term;
     if (kind === "RequestVote" && this.#elections.get(from)?.term !== term) {
-      this.#elections.set(from, { term, voters: new Set([from]), isRefused: false });
+      this.#elections.set(from, {
+        term,
+        voters: new Set([from]),
+        sureVoters: new Set([from]),
+        isRefused: false,
+      });
     }
   }
 
@@ -72,9 +84,11 @@ export class SeenElections {
   hear(call: Call): void {
     const { from, to, reply } = call;
     const election = this.#elections.get(from);
-    if (election === undefined || this.mayHaveWon(from, election.term)) return;
+    if (election === undefined) return;
     const isOwn = ({ request }: Call) =>
       request.kind === "RequestVote" && request.term === election.term;
+    if (reply?.isGranted === true && isOwn(call)) election.sureVoters.add(to);
+    if (this.mayHaveWon(from, election.term)) return;
     if (reply?.isGranted === false && isOwn(call) && !election.isRefused) {
       election.isRefused = true;
       this.#leaderless.refused++;

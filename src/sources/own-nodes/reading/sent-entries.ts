@@ -45,6 +45,11 @@ export class SentEntries {
     return this.#sent.get(index)?.every(({ entry }) => this.wasLed(entry.term)) === true;
   }
 
+  /** Whether an entry was sent for this index, of this term if one is given. */
+  hasTerm(index: LogIndex, term: Term | undefined): boolean {
+    return this.#sent.get(index)?.some(({ entry }) => (term ?? entry.term) === entry.term) === true;
+  }
+
   has(index: LogIndex, { term, command }: CarriedEntry): boolean {
     const known = this.#sent.get(index) ?? [];
     return known.some((each) => each.command === command && each.entry.term === term);

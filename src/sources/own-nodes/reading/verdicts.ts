@@ -45,6 +45,9 @@ const longestHeartbeat: Millis = 3000;
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
 
+/** The rules wait for at most this many facts until a reading is decided. */
+const mostHeld = 2000;
+
 const backlog = "The nodes sent messages faster than Raft Lab could read them.";
 
 const correct = `under "messages" in ${setupName}`;
@@ -73,6 +76,8 @@ export class MessageVerdicts {
   /** The text with which each reading is missing now, by its name. */
   readonly #missing = new Map<string, string | undefined>();
   #at: TraceEvent | undefined;
+  /** What the rules will get once a reading is decided. Undefined while they get everything at once. */
+  #held: (() => void)[] | undefined;
   #isStopped = false;
   #hasEntries = false;
 
@@ -119,7 +124,26 @@ export class MessageVerdicts {
 
   state(fact: ReadingFact): void {
     this.#isStopped ||= fact.kind === "cut";
-    this.#checker.state(fact);
+    if (this.#held === undefined) this.#checker.state(fact);
+    else this.#keep(() => this.#checker.state(fact));
+  }
+
+  get isHolding(): boolean {
+    return this.#held !== undefined;
+  }
+
+  /** States a guess that may soon change. The rules would remember misread facts, so they get none for now. */
+  hold(guess: ReadingFact): void {
+    this.#checker.state(guess);
+    this.#held ??= [];
+  }
+
+  /** States the readings, and then gives the rules the facts that have waited for them. */
+  release(readings: readonly ReadingFact[] = []): void {
+    const held = this.#held ?? [];
+    this.#held = undefined;
+    for (const reading of readings) this.#checker.state(reading);
+    for (const give of held) give();
   }
 
   take(happened: UntimedFact, at = this.#at): void {
@@ -132,7 +156,8 @@ export class MessageVerdicts {
       "call" in happened
         ? { time, kind: happened.kind, call: happened.call }
         : { time, ...happened };
-    this.#checker.take(fact, at);
+    if (this.#held === undefined) this.#checker.take(fact, at);
+    else this.#keep(() => this.#checker.take(fact, at));
   }
 
   /** `name` is a message whose fields contradict its name. Undefined ends the doubt. */
@@ -187,6 +212,7 @@ export class MessageVerdicts {
 
   /** `isPlain` is true if the logs can be rebuilt entry by entry. */
   end(others: readonly Finding[], isPlain: boolean): readonly Diagnosis[] {
+    this.release();
     // No tester fails the run. These findings stand for its verdict, so that the rules look for their cause.
     const hasFailed = this.#findings.some(({ rule }) =>
       [...afterLostLog, "vote-for-up-to-date-log"].includes(rule),
@@ -202,9 +228,14 @@ export class MessageVerdicts {
 
   #idle({ requests, leaderships }: Coverage["exercised"]): readonly string[] {
     if (requests === 0) return ["No message of Raft was seen, so no rule could judge."];
-    if (leaderships === 0) return ["No node has led, so only the rules about votes could judge."];
+    if (leaderships === 0)
+      return ["No node was seen to lead, so only the rules about votes could judge."];
     if (this.#hasEntries || this.#missing.get("entries") !== undefined) return [];
     return ["No entry was sent, so the rules about logs and commits had nothing to judge."];
+  }
+
+  #keep(give: () => void): void {
+    if ((this.#held?.push(give) ?? 0) >= mostHeld) this.release();
   }
 
   #stateFields(): void {

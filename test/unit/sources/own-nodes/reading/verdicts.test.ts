@@ -128,10 +128,11 @@ test("a vote that names another candidate is none for its receiver", () => {
 test("a leader without a majority is found, unless it has got a message that was not read", () => {
   for (const isUnread of [false, true]) {
     const talk = new Talk();
-    for (const to of [1, 2]) talk.say(0, to, "request_vote", { term: 1, last_log_index: 0 });
-    talk.say(2, 0, "vote_reply", { term: 1, granted: false });
+    talk.elect(1, 2, 1);
+    for (const to of [1, 2]) talk.say(0, to, "request_vote", { term: 2, last_log_index: 0 });
+    talk.say(2, 0, "request_vote_res", { term: 2, vote_granted: false });
     if (isUnread) talk.say(1, 0, "aye", {});
-    talk.say(0, 1, "append_entries", appendOf(1, [0, 0], []));
+    talk.say(0, 1, "append_entries", appendOf(2, [0, 0], []));
     assert.deepEqual(talk.broken, isUnread ? [] : ["leader-elected-by-quorum"]);
     assert.equal(talk.missing.includes("may be a vote that was not read"), isUnread);
   }
@@ -189,7 +190,7 @@ test("a winner that waits for a lease is not blamed, but one that never leads ge
     }
     talk.reader.end();
     assert.deepEqual(talk.broken, elections === 1 ? [] : ["majority-makes-leader?"]);
-    assert.match(talk.missing, /No node has led/);
+    assert.match(talk.missing, /No node was seen to lead/);
   }
 });
 

@@ -1,0 +1,123 @@
+import type { Term } from "../../../raft/index.ts";
+import type { NodeNumber, ReadingFact } from "../../../rules/observed/index.ts";
+import { isJsonObject } from "../is-json-object.ts";
+import { messageAdvice } from "./gaps.ts";
+import type { Guesses } from "./guesses.ts";
+import type { MessageFields } from "./message-fields.ts";
+import { wordsOfIdentifier } from "./payload.ts";
+import type { ReadRequest } from "./requests.ts";
+import type { SeenMessage } from "./seen.ts";
+import type { MessageVerdicts } from "./verdicts.ts";
+
+/** The requests for votes that have one name, and the same flags set. */
+export interface VoteForm {
+  readonly key: string;
+  readonly name: string;
+  kind: "RequestVote" | "PreVote";
+  isGuess: boolean;
+  /** Its requests that the rules have not got yet. */
+  held: ReadRequest[];
+}
+
+/** With any other word in its name, a request for a vote may be a trial. */
+const plainWords = new Set("request req ask for vote votes handle raft rpc message msg".split(" "));
+
+const mostForms = 16;
+const longestKey = 200;
+
+/**
+ * Tells a trial election (dissertation §9.6) from a real one, whatever its name. Both look alike, but a winner
+ * has held the real one last. Until a node wins, the rules wait.
+ */
+export class VoteForms {
+  readonly #verdicts: MessageVerdicts;
+  readonly #guesses: Guesses;
+  readonly #forms = new Map<string, VoteForm>();
+  /** For each node: the forms that it has used since it last won, each with its newest term, oldest first. */
+  readonly #used = new Map<NodeNumber, Map<VoteForm, Term>>();
+
+  constructor(verdicts: MessageVerdicts, guesses: Guesses) {
+    this.#verdicts = verdicts;
+    this.#guesses = guesses;
+  }
+
+  /** Takes a message that looks like RequestVote. `isCorrected` is true if the student has said that it is one. */
+  formOf(
+    { name, values }: SeenMessage,
+    { payload, texts }: MessageFields,
+    isCorrected: boolean,
+  ): VoteForm {
+    const flags = Object.keys(payload).filter((field) => typeof payload[field] === "boolean");
+    // One call may serve for all messages, with the type in a field or in the name of a part.
+    const type = texts.get("type") ?? "";
+    const parts = isJsonObject(values)
+      ? Object.keys(values).filter((field) => !(field in payload))
+      : [];
+    const marks = [
+      ...(name.includes(type) ? [] : [type]),
+      ...parts,
+      ...flags.filter((field) => payload[field]),
+    ];
+    const own = [name, ...marks.toSorted()].join(" with ").slice(0, longestKey);
+    const key = this.#forms.has(own) || this.#forms.size < mostForms ? own : "…";
+    const known = this.#forms.get(key);
+    if (known !== undefined) return known;
+    const words = wordsOfIdentifier(name.slice(name.lastIndexOf("/") + 1));
+    const isPlain =
+      words.some((word) => word.startsWith("vote")) &&
+      words.every((word) => plainWords.has(word) || word === "requestvote");
+    const isGuess = !isCorrected && (!isPlain || flags.length > 0);
+    const hasReal = [...this.#forms.values()].some(
+      (each) => !each.isGuess && each.kind === "RequestVote",
+    );
+    const kind = isGuess && hasReal ? "PreVote" : "RequestVote";
+    const form: VoteForm = { key, name, kind, isGuess, held: [] };
+    this.#forms.set(key, form);
+    if (isGuess) this.#verdicts.hold(readingOf(form, false));
+    return form;
+  }
+
+  ask(form: VoteForm, from: NodeNumber, read: ReadRequest): void {
+    if (form.isGuess && this.#verdicts.isHolding) form.held.push(read);
+    const used = this.#used.get(from) ?? new Map<VoteForm, Term>();
+    const { term } = read.request;
+    // A slow link may still send a trial when the real election of that term has begun.
+    if (term > (used.get(form) ?? Infinity)) used.delete(form);
+    this.#used.set(from, used.set(form, Math.max(term, used.get(form) ?? term)));
+  }
+
+  /** The node sends AppendEntries in this term. */
+  lead(node: NodeNumber, term: Term): void {
+    const used = [...(this.#used.get(node) ?? [])];
+    const [real] = used.findLast(([, newest]) => newest === term) ?? [];
+    if (real === undefined) return;
+    this.#used.delete(node);
+    const readings = used.flatMap(([form]) => {
+      if (!form.isGuess) return [];
+      const kind = form === real ? "RequestVote" : "PreVote";
+      const isRevised = kind !== form.kind && !this.#verdicts.isHolding;
+      for (const { request, shown } of form.held) {
+        Object.assign(request, { kind });
+        Object.assign(shown, { kind });
+      }
+      const isAlone = [...this.#forms.values()].every(
+        (each) => each === form || each.name !== form.name,
+      );
+      if (isAlone) this.#guesses.revise(form.name, form.kind, kind);
+      [form.kind, form.isGuess, form.held] = [kind, false, []];
+      return [readingOf(form, isRevised)];
+    });
+    if (readings.length > 0) this.#verdicts.release(readings);
+  }
+}
+
+function readingOf({ key, name, kind, isGuess }: VoteForm, isRevised: boolean): ReadingFact {
+  const text = `${key} asks for a ${kind === "PreVote" ? "trial vote, which binds nobody" : "real vote, and not for a trial one"}.`;
+  const advice = key === name ? { advice: messageAdvice(name, { is: kind }) } : {};
+  const strength = isGuess ? "guessed" : "confirmed";
+  return {
+    kind: "read",
+    reading: { name: "message", subject: key, strength, text, ...advice },
+    isRevised,
+  };
+}

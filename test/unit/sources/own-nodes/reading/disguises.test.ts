@@ -1,0 +1,38 @@
+/** However a correct Raft writes its messages, it gets no error. `test/own-nodes/disguises.ts` runs the long series. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Disguise, type Ways } from "../../../../support/disguise.ts";
+import { disguisedWires, plantedRun, verdictOnTalk } from "../../../../support/disguised-talk.ts";
+import { drawn } from "../../../../support/drawn.ts";
+import { messageRun } from "../../../../support/message-runs.ts";
+
+const understood: readonly Partial<Ways>[] = [
+  { flag: "refusalOrTerm", heartbeat: "bare", body: "header" },
+  { flag: "refusal", trial: "method", body: "parts", count: "from0" },
+];
+
+const seeds = Array.from({ length: drawn(24) }, (_, at) => at + 1);
+
+for (const wire of disguisedWires) {
+  for (const ways of understood) {
+    const disguise = new Disguise(0, ways);
+    test(`${wire}: ${disguise.toString()} is judged in full, and has a finding only if it has a bug`, () => {
+      const clean = { errors: [], hints: [], gaps: [] };
+      assert.deepEqual(verdictOnTalk(messageRun(1), wire, disguise), clean);
+      const { bug, steps } = plantedRun(1);
+      assert.equal(verdictOnTalk(steps, wire, disguise).errors[0]?.rule, bug);
+    });
+  }
+
+  test(`${wire}: a correct Raft gets no error in any disguise`, () => {
+    for (const seed of seeds) {
+      const disguise = new Disguise(seed);
+      const { errors } = verdictOnTalk(messageRun(seed), wire, disguise);
+      assert.deepEqual(
+        errors.map(({ text }) => text),
+        [],
+        disguise.toString(),
+      );
+    }
+  });
+}

@@ -24,10 +24,12 @@ interface Bounds {
   acknowledged: Acknowledgement | undefined;
   /** The node has held the entries up to this index, and they are committed. */
   committed: LogIndex;
-  /** The newest entry that the node has got or sent. */
+  /** The newest entry that the node has got or sent. It has refused those of a term before `asked`. */
   newest: LogEnd;
   /** The newest term whose leader has reached the node, or that the node has led. */
   leaderTerm: Term;
+  /** The newest term in which the node has asked for votes since its start. */
+  asked: Term;
   election: { readonly term: Term; readonly voters: Set<NodeNumber> };
   /** The newest term in which the node may have appended entries of its own. */
   won: Term;
@@ -72,6 +74,8 @@ export class AcknowledgedLogs {
     const { call } = fact;
     const { kind } = call.request;
     if (fact.kind === "returned" && call.returned?.isOk === true) this.#count(call);
+    if (fact.kind === "called" && kind === "RequestVote")
+      this.#of(call.from).asked = call.request.term;
     if (kind !== "AppendEntries" && kind !== "InstallSnapshot") return;
     if (fact.kind === "called") this.#send(call);
     if (fact.kind === "arrived") this.#receive(call);
@@ -82,6 +86,7 @@ export class AcknowledgedLogs {
   #crash(node: NodeNumber): void {
     const own = this.#of(node);
     own.hasRestarted = true;
+    own.asked = 0;
     // A leader may send an entry before it has saved it.
     if (own.acknowledged?.call.from === node) own.acknowledged = undefined;
   }
@@ -116,7 +121,7 @@ export class AcknowledgedLogs {
     const { to, request } = call;
     const own = this.#of(to);
     const last = lastEntryIn(call);
-    if (isNewer(last, own.newest)) own.newest = last;
+    if (request.term >= own.asked && isNewer(last, own.newest)) own.newest = last;
     own.leaderTerm = Math.max(own.leaderTerm, request.term);
     const { acknowledged } = own;
     if (acknowledged === undefined) return;
@@ -149,7 +154,7 @@ export class AcknowledgedLogs {
     let bounds = this.#nodes.get(node);
     if (bounds === undefined) {
       const election = { term: 0, voters: new Set([node]) };
-      const numbers = { committed: 0, leaderTerm: 0, won: 0 };
+      const numbers = { committed: 0, leaderTerm: 0, asked: 0, won: 0 };
       const newest = { index: 0, term: 0 };
       bounds = { ...numbers, newest, election, acknowledged: undefined, hasRestarted: false };
       this.#nodes.set(node, bounds);

@@ -53,6 +53,11 @@ const leftOut = {
       `${name} may carry entries that were not read, so the rules about who holds an entry cannot judge.`,
     mayBe: ["entries"],
   },
+  undecoded: {
+    sentence: (name: string) =>
+      `Some requests ${name} could not be read, so the rules about majorities cannot judge.`,
+    mayBe: ["votes", "entries"],
+  },
   relayed: {
     sentence: (name: string) =>
       `Nodes pass on ${name} for another node. These copies are not shown and not judged, and replies may be for them.`,

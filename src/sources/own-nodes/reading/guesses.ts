@@ -23,8 +23,11 @@ export class Guesses {
     return [...this.#guesses.values()].map((guess) => ({ ...guess }));
   }
 
-  has(name: string, kind: MessageGuess["kind"]): boolean {
-    return this.#guesses.has(`${kind} ${name}`);
+  /** Whether a request has had this name, perhaps with a type from its fields. */
+  hasRequest(own: string): boolean {
+    return [...this.#guesses.values()].some(({ name, kind }) => {
+      return kind !== "other" && !kind.endsWith("Reply") && `${name} `.startsWith(`${own} `);
+    });
   }
 
   /** The requests of this name were of another kind, and so were the replies that are named after them. */

@@ -7,7 +7,14 @@ import {
   type NumberMeaning,
 } from "../../translation/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
-import { byName, integerOf, parsed, withoutWrappers, type Payload } from "./payload.ts";
+import {
+  byName,
+  indexBeside,
+  integerOf,
+  parsed,
+  withoutWrappers,
+  type Payload,
+} from "./payload.ts";
 
 /** What the fields of a message mean. The numbers count as the program counts. */
 export interface MessageFields {
@@ -44,8 +51,6 @@ const meaningsOf = byName((name) => {
     text: textShapes.find(([, shape]) => shape.test(text))?.[0],
     isPlainTerm: /^(?:cur(?:r|rent)?)?term$/.test(text),
     isTrial: /^(?:is)?(?:pre(?:vote|election)?|trial|dryrun)$/.test(text),
-    /** What is left of `BaseIndex` or `base_term`. */
-    stem: text.replace(/term|index|idx/, ""),
     // `vote: 1` may name node 1.
     takesNumber: /grant|suc{1,2}es/.test(text),
   };
@@ -104,25 +109,24 @@ export function fieldsOfMessage(values: unknown, named: FieldNames = {}): Messag
 }
 
 /**
- * Two numbers with names such as `BaseIndex` and `BaseTerm` name an entry, although we do not know the word.
- * Beside the sender's term and a list, it is the entry before that list.
+ * Two numbers with names such as `BaseIndex` and `BaseTerm` name an entry, although we do not know the word. So
+ * that term is not the sender's. The other fields may show which entry it is.
  */
 function placeIn(payload: Payload): ReadonlyMap<string, NumberMeaning> | undefined {
-  const names = Object.keys(payload).filter((name) => typeof payload[name] === "number");
-  const terms = names.filter((name) => meaningsOf(name).number === "term");
-  if (terms.length !== 2 || onlyListIn(payload) === undefined) return undefined;
-  for (const term of terms) {
-    const index = names.find((name) => {
-      const { number, stem } = meaningsOf(name);
-      return number === undefined && stem === meaningsOf(term).stem;
-    });
-    if (index !== undefined)
-      return new Map([
-        [index, "prevLogIndex"],
-        [term, "prevLogTerm"],
-      ]);
-  }
-  return undefined;
+  const fields = Object.keys(payload).map((name) => meaningsOf(name));
+  const terms = fields
+    .filter(({ number }) => number === "term")
+    .map(({ spelling }) => spelling.name);
+  const term = terms.find((name) => indexBeside(name, payload) !== undefined);
+  const index = term && indexBeside(term, payload);
+  if (term === undefined || index === undefined) return undefined;
+  const isAppend =
+    onlyListIn(payload) !== undefined || fields.some(({ number }) => number === "leaderCommit");
+  const isVote = fields.some(({ text }) => text === "candidate");
+  return new Map([
+    [index, isAppend ? "prevLogIndex" : isVote ? "lastLogIndex" : "other"],
+    [term, isAppend ? "prevLogTerm" : isVote ? "lastLogTerm" : "other"],
+  ]);
 }
 
 /** Whether these are the numbers of AppendEntries, and none of them can place its entries. */

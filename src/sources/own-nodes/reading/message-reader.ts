@@ -394,12 +394,14 @@ export class MessageReader {
     const { to, name, fields, correction, replyTo } = message;
     const isCorrected = correction?.is === "other";
     this.#guesses.count(name, "other", isCorrected);
-    const { subject } = hintsOfName(name);
+    const { subject, isReply } = hintsOfName(name);
     const hasTerm = fields.numbers.has("term");
     const hasEntries = (fields.entries?.length ?? 0) > 0 || subject === "InstallSnapshot";
-    const isDamaged = !hasTerm && replyTo === undefined && this.#guesses.has(name, "AppendEntries");
-    if (hasEntries || isDamaged) this.#gaps.note("unreadEntries", name);
+    if (hasEntries) this.#gaps.note("unreadEntries", name);
     if (isCorrected) return false;
+    const isDamaged = "0" in fields.payload && this.#guesses.hasRequest(name);
+    const isNamedVote = subject === "RequestVote" && !isReply && !hasTerm;
+    if (replyTo === undefined && (isDamaged || isNamedVote)) this.#gaps.note("undecoded", name);
     const isPlainReply = replyTo !== undefined && !hasTerm && subject === undefined;
     if (!isPlainReply && !isForClient(name, fields)) {
       this.#stateUnread(message, {

@@ -42,9 +42,27 @@ export function withoutWrappers(values: unknown, depth = 0): Payload {
 
 /** Whether a field is the sender's term, and not that of an entry. */
 function hasTerm(fields: Payload): boolean {
-  return Object.keys(fields).some(
-    (name) => /term|^epoch$/i.test(name) && !/pre|last|log/i.test(name),
-  );
+  return Object.keys(fields).some((name) => {
+    const mayBeOwn = /term|^epoch$/i.test(name) && !/pre|last|log/i.test(name);
+    return mayBeOwn && indexBeside(name, fields) === undefined;
+  });
+}
+
+/** With one of these words, a term is the sender's, and an index may be its id. */
+const owners = new Set(["cur", "curr", "current", "leader", "candidate", "sender", "node"]);
+
+const stemOf = byName((name) => {
+  const words = wordsOfIdentifier(name).filter((word) => !["term", "index", "idx"].includes(word));
+  return { stem: words.join("") };
+});
+
+/** For a field such as `BaseTerm`: the field such as `BaseIndex`, with which it names an entry. */
+export function indexBeside(term: string, fields: Payload): string | undefined {
+  const { stem } = stemOf(term);
+  if (stem.length <= 2 || owners.has(stem)) return undefined;
+  return Object.keys(fields).find((name) => {
+    return name !== term && typeof fields[name] === "number" && stemOf(name).stem === stem;
+  });
 }
 
 /** An envelope may have a part for each message, and fill the unused ones with zeros. */

@@ -117,7 +117,7 @@ export class ProjectCode {
       );
       const isAboutRequest = clue.mentions?.some((word) => /term:|PrevLog|rand/.test(word)) ?? true;
       const handlers = isAboutRequest ? [] : names.map((name) => this.#handlerOf(name));
-      return [...handlers, this.#senderOf(clue.method)];
+      return handlers.some(Boolean) ? handlers : [this.#senderOf(clue.method)];
     });
     return [...new Set(found)]
       .filter((each) => each !== undefined)

@@ -1,4 +1,4 @@
-import { majorityOf, type Millis, type Term } from "../../../raft/index.ts";
+import { majorityOf, type Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../../../rules/observed/index.ts";
 
 interface Election {
@@ -22,7 +22,6 @@ export class SeenElections {
   /** The elections since a node last led. One without a reply in time only shows a slow machine or network. */
   #leaderless = { won: 0, refused: 0 };
   #givenTerm: Term | undefined;
-  readonly #leaderships: { node: NodeNumber; term: Term; since: Millis }[] = [];
 
   constructor(members: number) {
     this.#members = members;
@@ -35,11 +34,6 @@ export class SeenElections {
 
   get isHopeless(): boolean {
     return this.#leaderless.won >= hopeless.won || this.#leaderless.refused >= hopeless.refused;
-  }
-
-  /** The node that had led the newest term by that time. */
-  leaderAt(time: Millis): NodeNumber | undefined {
-    return this.#leaderships.findLast(({ since }) => since <= time)?.node;
   }
 
   mayHaveWon(node: NodeNumber, term: Term): boolean {
@@ -65,10 +59,8 @@ export class SeenElections {
     if (election !== undefined) election.unread = name;
   }
 
-  send({ from, request: { kind, term } }: Call, now: Millis): void {
+  send({ from, request: { kind, term } }: Call): void {
     if (kind === "AppendEntries") this.#leaderless = { won: 0, refused: 0 };
-    if (kind === "AppendEntries" && term > (this.#leaderships.at(-1)?.term ?? -1))
-      this.#leaderships.push({ node: from, term, since: now });
     if (kind === "AppendEntries" && this.#elections.size === 0) this.#givenTerm = term;
     if (kind === "RequestVote" && this.#elections.get(from)?.term !== term) {
       this.#elections.set(from, {

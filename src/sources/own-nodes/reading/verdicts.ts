@@ -201,13 +201,12 @@ export class MessageVerdicts {
     this.#stateFields();
   }
 
-  /** Adds the place to a finding about what a client was told, if the messages show who is at fault. */
+  /** Adds the place to a finding about a client's read, unless an earlier finding may explain it. */
   placed(finding: Finding): Finding {
-    const { node, at } = finding;
-    // The newest leader may answer wrongly because of anything that went wrong with its log.
-    const isDeposed = node !== undefined && node !== this.elections.leaderAt(at.time);
+    const { at } = finding;
     const isRead = at.kind === "answered" && "value" in at.answer;
-    return isDeposed && isRead ? { ...finding, places: this.#code.placesOfReads } : finding;
+    const isFirst = this.#findings.length === 0;
+    return isRead && isFirst ? { ...finding, places: this.#code.placesOfReads } : finding;
   }
 
   /** `isPlain` is true if the logs can be rebuilt entry by entry. */
@@ -279,7 +278,7 @@ export class MessageVerdicts {
     const { to, request, reply, returned } = happened.call;
     if (happened.kind === "called") {
       if (this.#terms.add(request.term).size > termLimit) this.#gaps.cut("manyTerms");
-      this.elections.send(happened.call, this.#run.now());
+      this.elections.send(happened.call);
       if (request.kind === "AppendEntries") happened.call.unseen = this.#unseenBy(happened.call);
     }
     if (happened.kind === "returned" && returned?.isOk === true) this.elections.hear(happened.call);

@@ -382,18 +382,23 @@ test("a committed entry that is replaced goes back to the vote that allowed it",
   assert.deepEqual(causeIn(talk), ["committed-stays", "handle_request_vote"]);
 });
 
-test("a wrong read is placed in the handler of reads, unless the newest leader has answered", () => {
+test("a wrong read is placed in the handler of reads, unless an earlier finding may explain it", () => {
   const talk = withEntries(3, 0, new Talk(undefined, sample));
-  talk.elect(1, 2, 2, [3, 1]);
-  talk.copy(1, 2, appendOf(2, [0, 0], []));
   const answer = { kind: "confirmed", value: "1" } as const;
   const at = { seq: 99, time: 99, node: "ann", kind: "answered", action: "a", answer } as const;
   const rule = cite("clients", "answers-are-linearizable");
-  const places = [0, 1].map((node) => {
-    const read = { ...rule, text: "", certainty: "proved", at, because: [], node } as const;
-    return talk.reader.placed(read).places?.[0]?.function;
-  });
-  assert.deepEqual(places, ["handle_client", undefined]);
+  const read = { ...rule, text: "", certainty: "proved", at, because: [] } as const;
+  assert.equal(talk.reader.placed(read).places?.[0]?.function, "handle_client");
+  talk.elect(2, 1, 2);
+  assert.equal(talk.reader.placed(read).places, undefined);
+});
+
+test("a candidate does not hold the entries that an older leader still sends to it", () => {
+  const talk = withEntries(3);
+  talk.lose(2, 1, "request_vote", { term: 2, last_log_index: 0, last_log_term: 0 });
+  talk.say(0, 2, "append_entries", appendOf(1, [0, 0], ["c0", "c1", "c2"], 3));
+  talk.elect(2, 1, 3);
+  assert.deepEqual(talk.broken, ["vote-for-up-to-date-log"]);
 });
 
 test("an early commit is the cause of what a client was told just before, and no refusal is blamed", () => {

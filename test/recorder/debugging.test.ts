@@ -313,6 +313,24 @@ test("the diagnosis of a panic stops at its line, and so does a run that goes on
   assert.match(driver.prints, /panic: runtime error: index out of range/);
 });
 
+test("the diagnosis of a wrong leader stops where it counts the vote, and not at its first heartbeat", async (t) => {
+  const environment = { RAFT_BREAK: "leader-has-majority" };
+  const electionsSeed = { ...seed, test: "TestManyElections2A" };
+  const { history, diagnoses } = await recordedSeed(
+    { ...launch, seed: electionsSeed, environment },
+    builds,
+  );
+  const diagnosis = diagnoses[0] ?? assert.fail("no diagnosis");
+  const place = placeOfDiagnosis(history, diagnosis);
+  const driver = new DebugDriver({ ...launch, seed: electionsSeed, place, environment });
+  t.after(() => driver.close());
+  const stop = await driver.launch();
+  assert.deepEqual(
+    [stop.thread, textOf(stop), await driver.value("reply.VoteGranted")],
+    [`node ${diagnosis.cause?.node} · elect`, "rf.mu.Lock()", "false"],
+  );
+});
+
 test("a loop without statements can be paused, and if we are killed in it, nothing is left", async (t) => {
   const driver = pathToFileURL(join(import.meta.dirname, "../support/debug-driver.ts")).href;
   const order = { ...launch, place: { kind: "start" }, environment: { RAFT_BREAK: "spins" } };

@@ -1,4 +1,4 @@
-import type { Diagnosis, SourcePlace } from "../../../rules/index.ts";
+import type { Cause, Diagnosis, SourcePlace } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { EventOf, MessageId, NodeEvent, TraceEvent } from "../../../trace/index.ts";
 import { nodeNumberOf } from "../diagnosis/last-events.ts";
@@ -59,6 +59,8 @@ export function placeOfMessage(past: Past, id: MessageId): DebugPlace | undefine
 
 /** The start of the step that has broken the rule. A panic or a hang stops at its line. */
 export function placeOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
+  const written = cause && placeOfWrite(past, cause, seq);
+  if (written) return written;
   const event = eventBefore(past, seq);
   const [node, place] = [cause?.node ?? null, cause?.places[0]];
   const isOfStack = place?.precision === "exact" && place.did === undefined;
@@ -72,6 +74,26 @@ export function placeOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPl
     ? { kind: "line", file: place.file, line: place.line }
     : { kind: "step" };
   return { kind: "last", node, until, work };
+}
+
+/**
+ * The step that has set a variable, if the diagnosis quotes its line. The message that shows the mistake is
+ * often the work of a later step: a node counts a wrong vote, and another goroutine sends its first heartbeat.
+ */
+function placeOfWrite(past: Past, { node, places }: Cause, moment: number): DebugPlace | undefined {
+  const place = places.find(({ did }) => did !== undefined);
+  if (node === null || place?.did?.kind !== "wrote") return undefined;
+  const { name, value } = place.did;
+  const quoted = place.related?.find(({ role }) => role === "write") ?? place;
+  for (const event of past.events(moment - mostSkipped, moment).toReversed()) {
+    if (event.kind !== "variablesChanged" || nodeNumberOf(event.node) !== node) continue;
+    const hasValue = event.changes.some((change) => change[0] === name && change[1] === value);
+    const write = event.writes?.findLast((each) => {
+      return each.name === name && each.file === quoted.file && each.line === quoted.line;
+    });
+    if (hasValue && write !== undefined) return { kind: "step", node, step: write.step };
+  }
+  return undefined;
 }
 
 /** In a recording, the id of a reply is that of its request plus 1. */
@@ -110,7 +132,7 @@ function sendingOf(past: Past, id: MessageId): EventOf<"sent"> | undefined {
   return event?.kind === "sent" ? event : undefined;
 }
 
-/** The last message is among this many events before the end of a test, unless the nodes were silent. */
+/** How many events before a diagnosis are searched for its write, or for the last message. */
 const mostSkipped = 1000;
 
 function lastMessageBefore(past: Past, moment: number): number | null {

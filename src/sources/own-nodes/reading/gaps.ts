@@ -83,6 +83,11 @@ const leftOut = {
       `A candidate has got ${name}, which may be a vote that was not read, so its majority was not judged.`,
     mayBe: ["votes"],
   },
+  unreadCandidacy: {
+    sentence: (name: string) =>
+      `A leader has sent ${name}, which may be a request for votes that was not read, so its majority was not judged.`,
+    mayBe: ["votes"],
+  },
   givenLeader: {
     sentence: (node: string) =>
       `${node} has led before any node asked for votes. The program may begin with a given leader, so its majority was not judged.`,

@@ -236,11 +236,12 @@ export class MessageReader {
     return isRelayed && !this.#verdicts.elections.mayHaveWon(from, term);
   }
 
-  #skipRelayed({ to, name, fields }: Opened): false {
+  #skipRelayed(message: Opened): false {
+    const { name, fields } = message;
     this.#guesses.count(name, "other", false);
     this.#gaps.note("relayed", name);
     if ((fields.entries?.length ?? 0) > 0) this.#gaps.note("unreadEntries", name);
-    this.#verdicts.noteUnread(to, name);
+    this.#verdicts.noteUnread(message);
     this.#hasUnread = true;
     return false;
   }
@@ -391,7 +392,7 @@ export class MessageReader {
 
   /** Nodes also forward what clients ask. No rule misses that. */
   #skip(message: Opened): false {
-    const { to, name, fields, correction, replyTo } = message;
+    const { from, to, name, fields, correction, replyTo } = message;
     const isCorrected = correction?.is === "other";
     this.#guesses.count(name, "other", isCorrected);
     const { subject, isReply } = hintsOfName(name);
@@ -404,12 +405,14 @@ export class MessageReader {
     if (replyTo === undefined && (isDamaged || isNamedVote)) this.#gaps.note("undecoded", name);
     const isPlainReply = replyTo !== undefined && !hasTerm && subject === undefined;
     if (!isPlainReply && !isForClient(name, fields)) {
+      const isAwaited = this.#pairs.waiting(to, from).some(({ end }) => end !== undefined);
+      const mayBeSuccess = isAwaited && (isReply || fields.answers.size > 0);
       this.#stateUnread(message, {
         text: `Raft Lab does not see which message of the paper ${name} is, and does not show it.`,
         advice: `If it is one, say so under "messages" in ${setupName}.`,
-        mayBe: ["otherMessage"],
+        mayBe: mayBeSuccess ? ["otherMessage", "successes"] : ["otherMessage"],
       });
-      this.#verdicts.noteUnread(to, name);
+      this.#verdicts.noteUnread(message);
     }
     this.#hasUnread ||= hasTerm;
     return false;

@@ -29,7 +29,7 @@ import type { MessageFields } from "./message-fields.ts";
 import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
-import type { ReadingContext } from "./seen.ts";
+import type { ReadingContext, SeenMessage } from "./seen.ts";
 
 type Rules = readonly (BookRuleId | null)[];
 
@@ -63,6 +63,8 @@ export class MessageVerdicts {
   readonly #findings: Finding[] = [];
   readonly #terms = new Set<Term>();
   readonly #receivers = new Set<NodeNumber>();
+  /** The last message of each node that was not read. It may have asked for a vote. */
+  readonly #unreadFrom = new Map<NodeNumber, string>();
   readonly #replyNames = new Map<string, Set<string>>();
   /** The nodes that have restarted, and have not shown that they have kept their log. */
   readonly #restarted = new Map<NodeNumber, "unknown" | "empty">();
@@ -173,7 +175,8 @@ export class MessageVerdicts {
     this.#receivers.add(node);
   }
 
-  noteUnread(receiver: NodeNumber, name: string): void {
+  noteUnread({ from, to: receiver, name }: SeenMessage): void {
+    this.#unreadFrom.set(from, name);
     this.#seen.unread = true;
     this.elections.noteUnread(receiver, name);
     this.#stateFields();
@@ -268,6 +271,8 @@ export class MessageVerdicts {
     if (stranger !== undefined) gaps.push(evidenceGap("unknownMembers", stranger));
     const unread = elections.unreadBy(from);
     if (unread !== undefined) gaps.push(evidenceGap("unreadVotes", unread));
+    const request = elections.hasAsked(from, term) ? undefined : this.#unreadFrom.get(from);
+    if (request !== undefined) gaps.push(evidenceGap("unreadCandidacy", request));
     if (term === elections.givenTerm) gaps.push(evidenceGap("givenLeader", nodes[from]));
     return gaps;
   }

@@ -11,8 +11,8 @@ const understood: readonly Partial<Ways>[] = [
   { flag: "refusal", trial: "method", body: "parts", count: "from0" },
 ];
 
-/** The first has an entry's term beside a header with the sender's, and the second an undecodable vote. */
-const seeds = [10_060, 10_109, ...Array.from({ length: drawn(24) }, (_, at) => at + 1)];
+/** The first three have an entry's term beside the sender's, an undecodable vote, and an unread election. */
+const seeds = [10_060, 10_109, 20_170, ...Array.from({ length: drawn(24) }, (_, at) => at + 1)];
 
 for (const wire of disguisedWires) {
   for (const ways of understood) {

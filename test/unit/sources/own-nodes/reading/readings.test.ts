@@ -111,3 +111,13 @@ test("an entry's term may have an unknown name, but an index is not taken for it
     assert.equal(talk.missing.includes("do not show their terms"), !isRead);
   }
 });
+
+test("an unread reply to a leader may be the success that makes its majority", () => {
+  const talk = new Talk();
+  talk.elect(0, 1, 1);
+  talk.copy(0, 1, appendOf(1, [0, 0], []));
+  talk.say(0, 1, "sync", appendOf(1, [0, 0], ["a", "b", "c"]));
+  talk.say(1, 0, "sync_reply", { term: 1, fine: true });
+  talk.say(0, 1, "sync", appendOf(1, [3, 1], [], 3));
+  assert.deepEqual(talk.broken, []);
+});

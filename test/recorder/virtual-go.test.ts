@@ -108,6 +108,17 @@ test("a Go proves itself once, and once more with -race", async () => {
   assert.deepEqual([await ask(true), steps.length], [first, 4]);
 });
 
+test("a Go that only the shortcut through gob does not fit has virtual time without it", async () => {
+  const { ask, steps } = await pretendedGo({
+    build: `grep -q gob/encode.go overlay.json && exit 1
+      while [ "$1" != -o ]; do shift; done; cp "$0.proof" "$2"`,
+  });
+  const first = await ask();
+  if (first.kind !== "ready") assert.fail(first.why);
+  assert(!Object.keys(first.replaced).some((path) => path.endsWith(join("gob", "encode.go"))));
+  assert.deepEqual([await ask(), steps], [first, ["building", "building", "proving"]]);
+});
+
 test("a kept file that was damaged is written again", async () => {
   const { ask, home } = await pretendedGo({});
   const first = await ask();

@@ -11,8 +11,13 @@ export class MissingAnchor extends Error {}
  *
  * The patch looks at the text, and not at Go's version. Changes stay within their lines, so that Go's
  * stacks name the right ones.
+ *
+ * The shortcut makes gob faster, and changes no run.
  */
-export async function patchLibrary(goRoot: string): Promise<ReadonlyMap<string, string>> {
+export async function patchLibrary(
+  goRoot: string,
+  hasShortcut: boolean,
+): Promise<ReadonlyMap<string, string>> {
   const library = new Library(join(goRoot, "src"));
   const callerPc = (await library.has(proc, /sys\.GetCallerPC\(\)/))
     ? "sys.GetCallerPC()"
@@ -24,7 +29,7 @@ export async function patchLibrary(goRoot: string): Promise<ReadonlyMap<string, 
   await patchPoints(library, callerPc);
   await patchEnds(library);
   await patchPrints(library);
-  await library.add("encoding/gob/encode.go", await goFile("library/entries.go"));
+  if (hasShortcut) await library.add("encoding/gob/encode.go", await goFile("library/entries.go"));
   await addRuntime(library, callerPc);
   return library.patched;
 }

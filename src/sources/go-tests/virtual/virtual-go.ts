@@ -64,28 +64,46 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
   if (Number(version.split(".")[1]) < oldestMinor) {
     return unavailable(withGo, `it needs Go 1.${oldestMinor} or newer`);
   }
-  const patched = await patchLibrary(root).catch((error: unknown) => {
-    if (error instanceof MissingAnchor) return error;
-    throw error;
-  });
-  if (patched instanceof MissingAnchor) {
-    return unavailable(withGo, `Raft Lab does not know this version of Go's ${patched.message}`);
+  const patches = await Promise.all([patchLibrary(root, true), patchLibrary(root, false)]).catch(
+    (error: unknown) => {
+      if (error instanceof MissingAnchor) return error;
+      throw error;
+    },
+  );
+  if (patches instanceof MissingAnchor) {
+    return unavailable(withGo, `Raft Lab does not know this version of Go's ${patches.message}`);
   }
-  const identity = `go${version}-${system}-${digestOf(JSON.stringify([...patched]))}`;
+  const [fast, plain] = patches;
+  const identity = `go${version}-${system}-${digestOf(JSON.stringify([...fast]))}`;
   const folder = await keepingFolder(identity, { ...process.env, ...own });
   // A Go that another Go has downloaded lies among the modules, and refuses to replace files there.
   const isDownloaded = moduleCache !== "" && root.startsWith(join(moduleCache, sep));
   const GOROOT = isDownloaded ? await linkTo(root, folder, `go-${digestOf(root)}`) : root;
-  const replaced = await keepPatch(patched, folder, GOROOT);
   const environment = { RAFTLAB_MODULE: lab.module, ...(isDownloaded && { GOROOT }) };
   const note = join(folder, isRace ? "proved-with-race" : "proved");
-  if (!(await pathExists(note))) {
+  // If only the shortcut does not fit this Go, the same runs are made more slowly.
+  const ways = [
+    { patched: fast, note },
+    { patched: plain, note: `${note}-without-shortcut` },
+  ];
+  for (const way of ways) {
+    if (!(await pathExists(way.note))) continue;
+    const replaced = await keepPatch(way.patched, folder, GOROOT);
+    return { kind: "ready", replaced, identity, environment };
+  }
+  let reason = "";
+  for (const way of ways) {
+    signal?.throwIfAborted();
+    const replaced = await keepPatch(way.patched, folder, GOROOT);
     const proof = { go, isRace, replaced, signal, onProgress };
     const flaw = await flawOfPatch({ ...proof, environment: { ...own, ...environment } });
-    if (flaw !== undefined) return unavailable(withGo, flaw);
-    await writeFile(note, "");
+    if (flaw === undefined) {
+      await writeFile(way.note, "");
+      return { kind: "ready", replaced, identity, environment };
+    }
+    reason = flaw;
   }
-  return { kind: "ready", replaced, identity, environment };
+  return unavailable(withGo, reason);
 }
 
 function unavailable(where: string, reason: string): VirtualGo {

@@ -3,7 +3,7 @@
  * (2026), `relative` (2020) or `gopath` (2018).
  */
 import assert from "node:assert/strict";
-import { execFile, spawn } from "node:child_process";
+import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { appendFile, mkdir, mkdtemp, readdir, readFile } from "node:fs/promises";
 import { realpath, rename, rm, writeFile } from "node:fs/promises";
@@ -11,7 +11,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test, type TestContext } from "node:test";
 import { pathToFileURL } from "node:url";
-import { promisify } from "node:util";
 import { ConsolePrints } from "../../src/sources/go-tests/debugging/console-prints.ts";
 import { buildForDebugger } from "../../src/sources/go-tests/debugging/debug-program.ts";
 import { Inspection } from "../../src/sources/go-tests/debugging/inspection.ts";
@@ -20,6 +19,7 @@ import {
   Builds,
   findDelve,
   findGo,
+  lastWriteRequest,
   placeOfDiagnosis,
   placeOfMoment,
   type DebugLaunch,
@@ -110,17 +110,21 @@ function isGrant(event: TraceEvent): boolean {
 
 const placeOfGrant = () => placeOfMoment(plain.history, eventOf(isGrant).seq + 1);
 
-/** The processes and temporary folders of sessions. Delve's port shows in its parameters. */
+/** The processes and temporary folders of sessions. */
 async function leftovers(): Promise<readonly string[]> {
-  const { stdout } = await promisify(execFile)("ps", ["axeww"], {
-    env: { PATH: process.env["PATH"] },
-    maxBuffer: 2 ** 26,
-  });
-  const processes = stdout
-    .split("\n")
-    .filter((line) => line.includes(join(temporary, "raft-lab-debug-")));
-  return [...processes.map((line) => line.slice(0, 200)), ...(await readdir(temporary))];
+  const found = await readdir(temporary);
+  for (const id of await readdir("/proc")) {
+    const read = (file: string) => readFile(`/proc/${id}/${file}`, "utf8").catch(() => "");
+    const [command, environment] = [await read("cmdline"), await read("environ")];
+    if ((command + environment).includes(join(temporary, "raft-lab-debug-")))
+      found.push(command.replaceAll("\0", " "));
+  }
+  return found;
 }
+
+/** A guard ends a moment after it was released. */
+const nothingIsLeft = () =>
+  until("nothing is left", async () => (await leftovers()).length === 0 || undefined);
 
 test("steps, steps back, breakpoints and a pause leave the run as it is, and nothing behind", async (t) => {
   const files = await readdir(root, { recursive: true });
@@ -193,7 +197,7 @@ test("steps, steps back, breakpoints and a pause leave the run as it is, and not
   assert.equal(driver.schedule, plain.schedule);
   assert.equal(driver.prints, plain.output.slice(0, plain.output.lastIndexOf("ok  \t")));
   await driver.close();
-  assert.deepEqual(await leftovers(), []);
+  await nothingIsLeft();
   assert.deepEqual(await readdir(root, { recursive: true }), files);
 });
 
@@ -235,6 +239,12 @@ test("the last write leads from a value to its line, and a value set by hand or 
   await driver.request("cancel", { progressId: "any" });
   assert.deepEqual([(await back)?.statement, driver.stop.difference], [statement, "codeEdited"]);
   assert.equal(await driver.value("rf.currentTerm"), term);
+
+  const search = driver.request(lastWriteRequest, { expression: "rf.votedFor" });
+  await driver.request("cancel", { progressId: "any" });
+  await assert.doesNotReject(search);
+  await driver.setBreakpoints(source, []);
+  assert.equal((await driver.move("reverseContinue"))?.thread, "node 0 · Make");
 });
 
 test("the stop for an event is in its node and its handler", async (t) => {
@@ -286,6 +296,9 @@ test("the stop for an event is in its node and its handler", async (t) => {
       assert.equal(`n${(await stop.evaluate("i", top?.id)).result}`, event.message.to);
     await traveller.keepOnly();
   }
+  const start = await traveller.begin({ kind: "start" }, signal);
+  assert(start.kind === "stopped");
+  assert.equal(built.program.statements[start.halt.site]?.line, lineOf("rf := &Raft{"));
   assert.equal(
     placeOfMoment(plain.history, eventOf(({ kind }) => kind === "linkCut").seq + 1),
     undefined,
@@ -353,5 +366,5 @@ test("a loop without statements can be paused, and if we are killed in it, nothi
   assert.equal(String(said).trim(), `raft.go:${lineOf('for broken == "spins"')}`);
   assert((await leftovers()).some((line) => line.includes(".test -test.")));
   child.kill("SIGKILL");
-  await until("nothing is left", async () => (await leftovers()).length === 0 || undefined);
+  await nothingIsLeft();
 });

@@ -234,7 +234,7 @@ class SeedSession implements DebugAdapter {
     } catch (error) {
       if (this.#closing !== undefined) return;
       this.#prints.flush();
-      this.#client.say(errorText(error), "important");
+      this.#client.say(errorText(error), error instanceof WorkCancelled ? "console" : "important");
       if (this.#stop === undefined) this.#client.event("terminated");
       else
         await this.#arrive({
@@ -251,8 +251,10 @@ class SeedSession implements DebugAdapter {
     const result = await this.#alone("Looking for the last write", async (signal) => {
       const field = await from.fieldOf(expression, frameId);
       return this.#tidily(this.#traveller.lastWrite(from, field, signal));
+    }).catch((error: unknown) => {
+      if (!(error instanceof WorkCancelled)) throw error;
     });
-    await this.#arrive(result);
+    if (result) await this.#arrive(result);
   }
 
   /** Ends the runs that a move has left behind, whether it succeeds or not. */

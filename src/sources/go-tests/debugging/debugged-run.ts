@@ -41,6 +41,7 @@ export class DebuggedRun {
   #starting: Promise<unknown> = Promise.resolve();
   #ordering: Promise<unknown> = Promise.resolve();
   #closing: Promise<void> | undefined;
+  #isGoing = false;
   #stuck: NodeJS.Timeout | undefined;
 
   constructor(built: DebugProgram) {
@@ -92,9 +93,12 @@ export class DebuggedRun {
 
   /** Runs until the order is fulfilled. Without one, the last order still holds. */
   async go(order?: StopOrder): Promise<RunOutcome> {
+    this.#isGoing = true;
     await (order === undefined ? this.#ordering : this.order(order));
-    const stop = await this.delve.resume("continue");
-    clearTimeout(this.#stuck);
+    const stop = await this.delve.resume("continue").finally(() => {
+      this.#isGoing = false;
+      clearInterval(this.#stuck);
+    });
     if (stop === undefined) return { kind: "ended" };
     const halt = await this.#report(haltSchema);
     if (halt !== undefined && stop.reason !== "pause") return { kind: "halted", halt };
@@ -117,9 +121,12 @@ export class DebuggedRun {
 
   /** Interrupts the program, unless it stops by itself soon. */
   insist(): void {
-    clearTimeout(this.#stuck);
+    clearInterval(this.#stuck);
+    // Otherwise the interruption would hit a later move.
+    if (!this.#isGoing) return;
     const pause = () => void this.delve.request("pause", { threadId: 1 }).catch(() => {});
-    this.#stuck = setTimeout(pause, stuckMillis);
+    // On a busy machine, Delve may get the first pause before the program runs.
+    this.#stuck = setInterval(pause, stuckMillis);
   }
 
   /** The innermost comes first. `depth` is the number of the student's calls, if it is known. */
@@ -149,7 +156,7 @@ export class DebuggedRun {
 
   async #close(): Promise<void> {
     await this.#starting;
-    clearTimeout(this.#stuck);
+    clearInterval(this.#stuck);
     await this.#delve?.close(() => this.#kill());
     this.#process?.release();
     await this.#reports?.close();

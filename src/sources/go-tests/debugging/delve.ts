@@ -61,7 +61,8 @@ export class Delve {
         : ["/bin/sh", ["-c", 'exec "$0" "$@" 2>&1', path, ...parameters]];
       const child = spawn(program, all, {
         cwd: folder,
-        env: { ...process.env, PWD: folder, ...environment },
+        // With DEBUGINFOD_URLS, Delve would download the symbols of the C library.
+        env: { ...process.env, PWD: folder, ...environment, DEBUGINFOD_URLS: "" },
         stdio: ["ignore", "pipe", "pipe"],
         detached: !isWindows,
       });

@@ -13,7 +13,7 @@ export async function orderFor(
   const { statements } = built.program;
   switch (place.kind) {
     case "start":
-      return { statement: 1 };
+      return orderForStart(built);
     case "step":
       return { statement: place.step };
     case "nextStep":
@@ -34,6 +34,12 @@ export async function orderFor(
     default:
       return unreachable(place);
   }
+}
+
+/** For the student, a run starts in `Make`. Package variables and helpers of the tester may run before that. */
+export function orderForStart({ program }: DebugProgram): StopOrder {
+  const sites = firstSitesOf(program.statements, "Make");
+  return sites.length > 0 ? { next: { node: null, sites } } : { statement: 1 };
 }
 
 /** Runs the seed to find the statement. Undefined if the node has never done that work. */

@@ -3,7 +3,7 @@ import type { ConsolePrints } from "./console-prints.ts";
 import type { DebugPlace } from "./debug-place.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import { DebuggedRun, type RunOutcome } from "./debugged-run.ts";
-import { lastStatementOf, orderFor } from "./first-stop.ts";
+import { lastStatementOf, orderFor, orderForStart } from "./first-stop.ts";
 import type { WatchedField } from "./inspection.ts";
 import { anyDepth, foundWriteSchema } from "./orders.ts";
 import type { Halt, StopOrder, StudentThread } from "./orders.ts";
@@ -133,7 +133,8 @@ export class SeedTraveller {
       return { ...(await this.#backTo(statement, signal)), reason: "breakpoint", note: hit?.note };
     }
     const note = "No breakpoint is hit earlier, so this is the start of the run.";
-    return { ...(await this.#backTo(1, signal)), reason: "entry", note };
+    const start = await this.#backTo(halt.statement, signal, orderForStart(this.#built));
+    return { ...start, reason: "entry", note };
   }
 
   async lastWrite(from: Standpoint, field: WatchedField, signal: AbortSignal): Promise<MoveResult> {
@@ -230,8 +231,9 @@ export class SeedTraveller {
     return this.#backTo(endOfSameRun(from), signal);
   }
 
-  async #backTo(statement: number, signal: AbortSignal) {
-    const found = await this.#runAgain({ statement }, signal);
+  /** The run stops before `statement` if it fulfils the order `earlier`. */
+  async #backTo(statement: number, signal: AbortSignal, earlier: StopOrder = {}) {
+    const found = await this.#runAgain({ statement, ...earlier }, signal);
     if (found === undefined) {
       const { test } = this.#built.launch.seed;
       throw new Error(`${test} has ended before the statement at which it should stop.`);

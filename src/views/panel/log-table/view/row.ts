@@ -93,7 +93,7 @@ export class RowMark {
     set(this.element, {
       class: `log-table-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}`,
     });
-    this.#blame.draw(blame, 8, shape.cell / 2 - 6);
+    this.#blame.draw(blame, shape.cell < 17 ? 22 : 25, shape.cell / 2 - 6);
     // If there is a lane below the cells, the background covers this lane, but not the lane of the
     // row above.
     const over = hasLane(shape) ? 3 : (shape.row - shape.cell - 1) / 2;

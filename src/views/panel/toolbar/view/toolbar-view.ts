@@ -74,8 +74,8 @@ export class ToolbarView implements View {
           ${menu.map((tools) => template`<div role="group">${repeat(tools, commandOf, (tool) => this.#item(tool))}</div>`)}
           <div role="group">${this.#rulesItem(hasRules, say)}</div>
         </div>
-        ${back === undefined ? nothing : this.#backButton(back)}
-        <span class="clock mono">${this.#now}${this.#place}</span>`,
+        <span class="clock mono">${this.#now}${this.#place}</span>
+        ${back === undefined ? nothing : this.#backButton(back)}`,
       this.element,
     );
   }

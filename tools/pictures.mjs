@@ -1,13 +1,13 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts and seed.test.ts (which needs Delve)
- * in test/window; test/vscode/suite/recording.test.ts, which needs Go; and test/panel/marks.test.ts.
+ * Five tests take them: lab.test.ts, journey.test.ts, practice.test.ts and seed.test.ts (which needs Go and
+ * Delve) in test/window, and test/panel/marks.test.ts.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { bootstrap } from "./bootstrap.mjs";
-import { whyNoGo } from "./go.mjs";
+import { whyNoDelve, whyNoGo } from "./go.mjs";
 import { root, runQuietly, timed } from "./npm.mjs";
 
 /** The name of each picture in the tests, and its name in the README. */
@@ -16,7 +16,6 @@ const pictures = {
   "lab-done": "report",
   "journey-node-output": "node-output",
   "journey-conflict": "log",
-  "recording-finding": "record",
   "seed-print": "seed",
   "seed-debugger": "debug",
   marks: "marks",
@@ -24,7 +23,7 @@ const pictures = {
 };
 
 const node = await bootstrap();
-const lacking = await whyNoGo();
+const lacking = (await whyNoGo()) ?? (await whyNoDelve());
 if (lacking !== undefined) throw new Error(`No picture of a recording can be taken: ${lacking}.`);
 await timed("Building", () => runQuietly(node, ["build.ts", "--tests"]));
 const tests = [
@@ -37,8 +36,6 @@ await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
 await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
 await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
-const recording = ["test/vscode/run.ts", "--version", "newest", "--grep", "a broken rule is named"];
-await timed("Recording a test", () => runQuietly(node, recording));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];
 await timed("Marking a class", () => runQuietly(node, marks));
 await mkdir(join(root, "media/readme"), { recursive: true });

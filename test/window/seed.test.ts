@@ -9,8 +9,7 @@ import { lateRequestLab } from "./late-request-lab.ts";
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
 const bug = "rf.log = rf.log[:prev+len(entries)+1-rf.start]";
-const print =
-  'DPrintf("the log ends at %d, the request at %d", rf.last(), prev+len(entries))\n\t\t';
+const print = 'DPrintf("the log ends at %d, the request at %d", rf.last(), prev+len(entries))';
 
 // The search draws its seeds. In this lab, they all fail in the same way.
 const files = await lateRequestLab();
@@ -120,7 +119,10 @@ suite(`a rare failure in VS Code ${version}`, () => {
     await panel.locator(".diagnosis-place button").first().click();
     await page.locator(".editor-group-container.active > .title", { hasText: "raft.go" }).waitFor();
     await workbench.press("Control+g");
-    await workbench.answer(`${bugLine}:3`);
+    await workbench.answer(`${bugLine - 1}`);
+    await cursorIn(bugLine - 1);
+    // The editor indents the new line.
+    await workbench.press("End", "Enter");
     await cursorIn(bugLine);
     await page.keyboard.insertText(print);
     await workbench.press("Control+Home");

@@ -406,7 +406,8 @@ export class MessageReader {
     const isPlainReply = replyTo !== undefined && !hasTerm && subject === undefined;
     if (!isPlainReply && !isForClient(name, fields)) {
       const isAwaited = this.#pairs.waiting(to, from).some(({ end }) => end !== undefined);
-      const mayBeSuccess = isAwaited && (isReply || fields.answers.size > 0);
+      const hasFlag = Object.values(fields.payload).some((value) => typeof value === "boolean");
+      const mayBeSuccess = isAwaited && (isReply || hasFlag || fields.answers.size > 0);
       this.#stateUnread(message, {
         text: `Raft Lab does not see which message of the paper ${name} is, and does not show it.`,
         advice: `If it is one, say so under "messages" in ${setupName}.`,

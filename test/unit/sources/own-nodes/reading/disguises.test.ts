@@ -11,8 +11,15 @@ const understood: readonly Partial<Ways>[] = [
   { flag: "refusal", trial: "method", body: "parts", count: "from0" },
 ];
 
-/** The first three have an entry's term beside the sender's, an undecodable vote, and an unread election. */
-const seeds = [10_060, 10_109, 20_170, ...Array.from({ length: drawn(24) }, (_, at) => at + 1)];
+/** The large seeds have rare mixes of ways, each of which can mislead a reader into an error. */
+const seeds = [
+  10_060,
+  10_109,
+  20_170,
+  30_036,
+  30_074,
+  ...Array.from({ length: drawn(24) }, (_, at) => at + 1),
+];
 
 for (const wire of disguisedWires) {
   for (const ways of understood) {

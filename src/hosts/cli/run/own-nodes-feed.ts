@@ -38,6 +38,9 @@ export interface SeenLeader {
 
 const mostLeaders = 10_000;
 
+/** Nobody looks at the past of a run that is not saved, and it would take most of the memory. */
+const fewEvents = 2000;
+
 export interface NodesProgress {
   /** Gets the steps and warnings as they come. */
   say(this: void, text: string): void;
@@ -48,7 +51,11 @@ export interface NodesProgress {
 /** Starts the nodes, runs the series, and ends the nodes. */
 export async function feedOwnNodes(
   setup: Setup,
-  asked: Pick<OwnNodesAsked, "seconds" | "hasFaults"> & { seed: number; name: string },
+  asked: Pick<OwnNodesAsked, "seconds" | "hasFaults"> & {
+    seed: number;
+    name: string;
+    out?: string | undefined;
+  },
   { say, onChange }: NodesProgress,
   signal: AbortSignal,
 ): Promise<EndedNodes> {
@@ -60,7 +67,7 @@ export async function feedOwnNodes(
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });
   const { control, members } = source;
-  const run = new Run(source);
+  const run = new Run(source, { retention: asked.out === undefined ? { keep: fewEvents } : {} });
   const nameOf = (node: NodeId) => members.find(({ id }) => id === node)?.name ?? node;
   const [steps, findings, leaders]: [EndedNodes["steps"][number][], Finding[], SeenLeader[]] = [
     [],

@@ -28,6 +28,8 @@ export type EvidenceKind =
   | "observed"
   /** What clients asked somebody else's nodes, and were told. The detector is in src/rules/linearizability. */
   | "clients"
+  /** How the processes of somebody else's nodes end. The detector is in src/sources/own-nodes/router. */
+  | "processes"
   /** Node files, node output and the logs of other programs. The detectors are in src/sources/files. */
   | "files"
   /** The expectations of a scenario. The detector is in src/sources/scenario. */
@@ -579,6 +581,13 @@ const progress = {
     section: "",
     otherwise: "The test ends at once, and the tests after it do not run.",
     foundIn: ["observed"],
+  },
+  "node-keeps-running": {
+    claim: "The process of a node does not die of an error.",
+    section: "",
+    otherwise:
+      "Raft hides the loss of one node. But all nodes run the same program, so the error soon ends a majority.",
+    foundIn: ["processes"],
   },
   "snapshot-entries-are-not-read": {
     claim: "A node reads no entry that its snapshot has replaced.",

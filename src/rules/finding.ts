@@ -195,7 +195,7 @@ export function importedFinding<Place>(
 
 /** Some codes are printed for two rules. Their sections tell the two apart. */
 function ruleOf(code: string, section: string): BookRuleId | null {
-  const printed = (["observed", "files", "trace", "clients"] as const)
+  const printed = (["observed", "files", "trace", "clients", "processes"] as const)
     .flatMap((kind) => rulesFoundIn(kind).map((rule) => cite(kind, rule)))
     .filter((each) => each.code === code);
   // Earlier versions saved the findings of played logs with sections such as "§Figure 2".

@@ -42,6 +42,8 @@ export interface Description {
   readonly offered?: readonly Action["kind"][];
   /** Sentences about what could not be read or judged. Without them, no finding would look like no fault. */
   readonly missing?: readonly string[];
+  /** The lines that sum up an ended run of a student's own nodes. They include `missing`, and are not saved. */
+  readonly summary?: readonly string[];
   /** What each of a program's own messages is taken for. If `isCorrected`, the user has said so. */
   readonly guesses?: readonly {
     readonly name: string;

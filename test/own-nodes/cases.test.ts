@@ -47,11 +47,25 @@ const cases: readonly Case[] = [
     verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
   },
   {
-    name: "the program without a flag breaks no rule over HTTP",
+    name: "a leader that exits with 1 at its twelfth entry breaks a rule, and its last line is shown",
+    setup: maelstrom("leader-falls"),
+    seconds: 120,
+    until: ({ history }) => history.findings.length > 0,
+    verify(text, ended) {
+      assert.ok(isBroken(ended));
+      assert.match(text, /^error .* dies with exit code 1 .*\n +\| the leader gives up at/m);
+      assert.match(text, /^\d of 3 nodes died .*\nExercised: /m);
+    },
+  },
+  {
+    name: "without a write, the result says that only elections were tested, and points to the client",
     setup: http(),
     seconds: 60,
     until: hasLeader,
-    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+    verify(text, ended) {
+      assert.ok(!isBroken(ended));
+      assert.match(text, /^Only elections were tested, .* "client" in .*\nExercised: /m);
+    },
   },
   {
     name: "a trial vote under another name accuses nobody",

@@ -47,6 +47,8 @@ export interface OwnNodesWarning {
   readonly text: string;
   /** The last lines of the node's output, if they may explain it. */
   readonly lastLines: readonly string[];
+  /** The node has ended with an error, so a finding is about the same end. */
+  readonly hasDied?: true;
 }
 
 export interface OwnNodesOptions {
@@ -64,6 +66,10 @@ export interface OwnNodesResult {
   readonly warnings: readonly OwnNodesWarning[];
   /** Sentences about what could not be read or judged. */
   readonly missing: readonly string[];
+  /** Those of `missing` that only say that no leader or no entry was seen. */
+  readonly idle: readonly string[];
+  /** The longest time without a leader while a majority could talk, if it was long. */
+  readonly leaderlessSeconds?: number | undefined;
   readonly guesses: readonly MessageGuess[];
   readonly clients: ClientsSummary;
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */

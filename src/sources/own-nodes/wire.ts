@@ -12,6 +12,8 @@ export interface Wire {
   readonly client?: WireClient;
   /** What to check if the nodes run and no message comes, in whole sentences. */
   readonly silenceAdvice: string;
+  /** Says in whole sentences what is wrong, if a node has printed a known error of the wire's library. */
+  explain?(line: string): string | undefined;
   /** True if the wire reads the nodes' stdout itself. Otherwise its lines are node output. */
   readonly readsStdout?: boolean;
   /** The process of the node was started, for the first time or again. */

@@ -20,5 +20,6 @@ export {
   relatedText,
   repeatsText,
 } from "./diagnosis-words.ts";
+export { ownNodesSummary } from "./own-nodes-summary.ts";
 export { recordingSummary } from "./recording-summary.ts";
 export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./summary.ts";

@@ -1,6 +1,12 @@
 import { harshFaults, type Coverage } from "../../rules/observed/index.ts";
 import type { Say } from "./say.ts";
-import { exercisedIn, gapsIn, type VerdictGap, type VerdictSummary } from "./summary.ts";
+import {
+  exercisedIn,
+  findingCounts,
+  gapsIn,
+  type VerdictGap,
+  type VerdictSummary,
+} from "./summary.ts";
 
 /** The result of recorded tests, as far as their summary needs it. */
 export interface SummedTests {
@@ -56,10 +62,7 @@ function testsResult(recorded: SummedTests, say: Say): string {
   }
   const hints = findings.filter(({ isHint }) => isHint).length;
   const errors = findings.length - hints;
-  const counts = [
-    errors === 1 ? say("1 error") : say("{0} errors", errors),
-    hints === 1 ? say("1 hint") : say("{0} hints", hints),
-  ].join(", ");
+  const counts = findingCounts(errors, hints, say);
   // A test that makes several clusters is listed once for each.
   const names = [...new Set([...tests.map(({ name }) => name), ...failed])];
   const all = names.length === 1 ? names.join("") : say("{0} tests", names.length);

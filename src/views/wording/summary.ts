@@ -7,6 +7,8 @@ export interface VerdictSummary {
   readonly result: string;
   /** What has happened, such as `3 elections` or `no restart`. Empty if nothing was read. */
   readonly exercised: readonly string[];
+  /** The situations that faults were meant to bring about, and did. */
+  readonly reached?: readonly string[];
   readonly gaps: readonly VerdictGap[];
   /** Other sentences that limit the result. */
   readonly notes: readonly string[];
@@ -21,6 +23,8 @@ export interface VerdictGap {
   readonly example?: string;
   /** The line for the user's file, in a whole sentence. */
   readonly advice?: string | undefined;
+  /** The lines for the user's file, if the advice announces several. */
+  readonly lines?: readonly string[];
 }
 
 /** A student reads the summary after every run. */
@@ -28,19 +32,21 @@ const mostGaps = 4;
 
 /** The summary for a terminal. The lines may quote outside text. */
 export function verdictLines(summary: VerdictSummary, say: Say): readonly string[] {
-  const { result, gaps, notes } = summary;
+  const { result, reached = [], gaps, notes } = summary;
   const shown = gaps.slice(0, mostGaps);
   const more = gaps.slice(mostGaps).map(({ head }) => head);
-  const lines = [
-    ...shown.flatMap(({ head, text, example, advice }) => [
+  const limits = [
+    ...shown.flatMap(({ head, text, example, advice, lines = [] }) => [
       text === undefined ? head : `${head} ${text}`,
       ...(example === undefined ? [] : [`  ${say("For example: {0}", example)}`]),
       ...(advice === undefined ? [] : [`  ${advice}`]),
+      ...lines.map((line) => `    ${line}`),
     ]),
     ...(more.length === 0 ? [] : [[...new Set(more)].join(" ")]),
   ];
   const isNew = (note: string) => !shown.some(({ text }) => text && note.startsWith(text));
-  return [result, ...exercisedLine(summary, say), ...lines, ...notes.filter(isNew)];
+  const aims = reached.length === 0 ? [] : [say("Reached: {0}.", reached.join(", "))];
+  return [result, ...exercisedLine(summary, say), ...aims, ...limits, ...notes.filter(isNew)];
 }
 
 /** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */
@@ -55,6 +61,13 @@ export function hasGaps({ gaps, notes }: VerdictSummary): boolean {
 
 function exercisedLine({ exercised }: VerdictSummary, say: Say): readonly string[] {
   return exercised.length === 0 ? [] : [say("Exercised: {0}.", exercised.join(", "))];
+}
+
+export function findingCounts(errors: number, hints: number, say: Say): string {
+  return [
+    errors === 1 ? say("1 error") : say("{0} errors", errors),
+    hints === 1 ? say("1 hint") : say("{0} hints", hints),
+  ].join(", ");
 }
 
 /** What the nodes have done. Zeros are named, because the rules about them had nothing to judge. */

@@ -111,7 +111,7 @@ test("a run whose folder is removed meanwhile is reported, and saved elsewhere",
   const words = [...brokenRun("--out", "runs/a.rafttrace"), "removing", join(folder, "runs")];
   const { code, out, err } = await raftLab(folder, words);
   assert.equal(code, 2);
-  assert.match(out, /^\d+ messages: [1-9]\d* errors?/m);
+  assert.match(out, /^Your nodes broke a rule of Raft: [1-9]\d* errors?/m);
   const [, other = ""] =
     /cannot be written .*\nThe run is saved as (.+) instead\.\n$/.exec(err) ?? [];
   assert.equal((await openRun(other)).kind, "run");

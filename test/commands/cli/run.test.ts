@@ -53,10 +53,9 @@ test("the nodes of raft-nodes.jsonc run, and their saved run becomes a report", 
   assert.deepEqual([code, err], [0, ""], out);
   assert.match(out, /^Starting 3 nodes on the wire maelstrom, with the seed \d+:\n.*fixed-leader/);
   assert.match(out, /^ {2}append_entries +AppendEntries +\d+ messages?$/m);
-  assert.match(out, /^Leaders:\n {2}term 1 +\S+ +from \d/m);
-  assert.match(out, /^ {2}What the nodes save and apply is not seen/m);
-  assert.match(out, /^Clients:\n {2}\d+ writes? confirmed/m);
-  assert.match(out, /^\d+ messages: 0 errors, .* Most bugs show only with --faults\.\n$/m);
+  assert.match(out, /^Leaders: \S+ in term 1\.$/m);
+  assert.match(out, /^Only elections .*: 0 errors, .*\nExercised: .* \d+ writes? confirmed/m);
+  assert.match(out, /^What the nodes save and apply is not seen.*\n.* only with --faults\.\n$/m);
   assert.equal((await raftLab(folder, ["report", "a.rafttrace", "--out", "a.md"])).code, 0);
   assert.match(await readFile(join(folder, "a.md"), "utf8"), /on the wire maelstrom/);
 });
@@ -83,7 +82,7 @@ test(
     const flags = "run --wire maelstrom --faults --seconds 2 --out a.rafttrace --".split(" ");
     const { code, out } = await interrupted(folder, [...flags, ...node], "Cut off the leader");
     assert.equal(code, 130);
-    assert.match(out, /messages: 0 errors.* You stopped the run before its end\./);
+    assert.match(out, /: 0 errors[^]*^You stopped the run before its end\./m);
     const opened = await openRun(join(folder, "a.rafttrace"));
     assert(opened.kind === "run");
     assert(opened.bookmarks.some(({ text }) => text.startsWith("Cut off the leader")));
@@ -105,12 +104,31 @@ test("nodes that cannot start end with 2, and their last lines are shown", async
   assert.match(err, /^raft-lab: .*\n[^]*no such module/);
 });
 
+test("a node that throws an error ends with 1, and the finding has its line", async (t) => {
+  const folder = await emptyFolder(t);
+  const program = `process.stdin.once("data", (text) => {
+    const { node_id: src, node_ids: all } = JSON.parse(String(text).split("\\n")[0]).body;
+    setTimeout(() => { throw new TypeError("no term"); });
+    const body = { type: "request_vote", term: 1, last_log_index: 0, last_log_term: 0 };
+    for (const dest of all) console.log(JSON.stringify({ src, dest, body }));
+  });`;
+  await writeFile(join(folder, "node.cjs"), program);
+  const flags = "run --wire maelstrom --nodes 2 --seconds 1 --format json --".split(" ");
+  const { code, out } = await raftLab(folder, [...flags, process.execPath, "node.cjs"]);
+  const schema = v.object({ summary: v.array(v.string()), findings: v.array(v.looseObject({})) });
+  const { summary, findings } = v.parse(schema, JSON.parse(out));
+  const found = findings.find(({ check }) => check === "node-keeps-running");
+  assert.equal(code, 1);
+  assert.match(JSON.stringify(found), /TypeError: no term.*"file":"node.cjs","line":3,/);
+  assert.match(summary[0] ?? "", /^\d of 2 nodes died/);
+});
+
 test("a run in which no node has led is no all-clear", async (t) => {
   const flags = ["run", "--wire", "maelstrom", "--"];
   const { code, out } = await raftLab(await emptyFolder(t), [...flags, ...node, "exiting"]);
   assert.equal(code, 3);
   assert.match(out, /^ +\| process \d+$/m);
-  assert.match(out, /All nodes ended too early: see above\. No node was seen to lead, .*\n$/);
+  assert.match(out, /^No node was seen to lead, [^]*^The run ended early, /m);
 });
 
 test("without the file, a proposal is printed, and nothing is written", async (t) => {

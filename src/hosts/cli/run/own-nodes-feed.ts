@@ -61,8 +61,10 @@ export async function feedOwnNodes(
 ): Promise<EndedNodes> {
   const { name, seed, seconds, hasFaults } = asked;
   const sayNow = (text: string) => say(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
-  const onWarning = ({ text, lastLines }: OwnNodesWarning) => {
+  const onWarning = ({ text, lastLines, hasDied }: OwnNodesWarning) => {
     sayNow(text);
+    // The finding shows the last lines of a node that has died.
+    if (hasDied) return;
     for (const line of lastLines) say(`${" ".repeat(10)}| ${oneLine(line)}\n`);
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });

@@ -1,12 +1,16 @@
 import { counted } from "../../../cluster/index.ts";
-import type { ClientsSummary } from "../../../rules/linearizability/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
-import { causeHeading } from "../../../views/wording/index.ts";
+import {
+  causeHeading,
+  ownNodesSummary,
+  unseenText,
+  verdictLines,
+} from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
 export function isBroken({ findings }: EndedNodes): boolean {
@@ -18,18 +22,12 @@ export function isUnjudged({ leaders }: EndedNodes): boolean {
   return leaders.length === 0;
 }
 
-/** This holds for every run, so the summary does not warn of it. */
-const unseen = "What the nodes save and apply is not seen: only messages and answers are judged.";
-
 /** The text that follows the steps. The end of a long output is read first, so the diagnosis comes late. */
 export function ownNodesText(ended: EndedNodes): string {
   const parts = [
-    guessLines(ended),
-    leaderLines(ended),
-    clientLines(ended.result.clients),
-    section("Not judged:", [...missingIn(ended), unseen]),
+    [...guessLines(ended), ...leaderLines(ended), ...learnedLines(ended)],
     ...findingParts(ended),
-    [summaryOf(ended)],
+    summaryLines(ended),
   ];
   const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
   return `\n${texts.join("\n\n")}\n`;
@@ -38,7 +36,7 @@ export function ownNodesText(ended: EndedNodes): string {
 /** The result as JSON, for other programs. It leaves out the trace. */
 export function ownNodesJson(ended: EndedNodes): string {
   const { setup, seed, run, result, series, steps, leaders, findings } = ended;
-  const { messages, guesses, warnings, clients } = result;
+  const { messages, guesses, warnings, clients, clientReading, coverage } = result;
   const { missing: _, ...told } = clients;
   return shownJson({
     wire: setup.wire,
@@ -55,6 +53,11 @@ export function ownNodesJson(ended: EndedNodes): string {
     missing: missingIn(ended),
     findings: findings.map((finding) => findingJson(finding, [])),
     diagnoses: run.description.diagnoses ?? [],
+    summary: summaryLines(ended),
+    coverage,
+    aims: series.aims ?? [],
+    clientReading: clientReading ?? null,
+    leaderlessSeconds: result.leaderlessSeconds ?? null,
   });
 }
 
@@ -76,63 +79,48 @@ function guessLines({ result }: EndedNodes): readonly string[] {
   return section(heading, aligned(rows));
 }
 
-const listedLeaders = 12;
+const listedLeaders = 8;
 
 function leaderLines({ leaders }: EndedNodes): readonly string[] {
-  const rows = leaders.slice(0, listedLeaders).map(({ node, term, seconds }) => {
-    return [`term ${term}`, node, `from ${seconds.toFixed(2)} s`];
-  });
-  const more = leaders.length - rows.length;
-  return section("Leaders:", [...aligned(rows), ...(more > 0 ? [`and ${more} more`] : [])]);
+  if (leaders.length === 0) return [];
+  const listed = leaders.slice(0, listedLeaders).map(({ node, term }) => `${node} in term ${term}`);
+  const more = leaders.length - listed.length;
+  return [oneLine(`Leaders: ${listed.join(", ")}${more > 0 ? `, and ${more} more` : ""}.`)];
 }
 
-const verdictTexts: Readonly<Record<ClientsSummary["verdict"], readonly string[]>> = {
-  linearizable: ["A single copy of the data could have given all these answers."],
-  broken: ["No single copy of the data could have given these answers: see below."],
-  notJudged: [],
-};
-
-function clientLines(clients: ClientsSummary): readonly string[] {
-  const { writes, reads, refused, unanswered, verdict } = clients;
-  if (writes + reads + refused + unanswered === 0) return [];
-  const counts = `${counted(writes, "write")} confirmed, ${counted(reads, "read")} answered, ${refused} refused, ${unanswered} without an answer.`;
-  return section("Clients:", [counts, ...verdictTexts[verdict]]);
+function learnedLines({ result }: EndedNodes): readonly string[] {
+  const learned = result.clientReading?.learned;
+  return learned === undefined ? [] : [oneLine(learned)];
 }
 
 function findingParts({ run, findings }: EndedNodes): readonly (readonly string[])[] {
   const [diagnosis] = run.description.diagnoses ?? [];
   const cause = diagnosis?.cause ?? null;
+  const linesOf = (listed: Parameters<typeof listedLines>[0]) => {
+    const death = findings.find(({ rule, text }) => {
+      return rule === "node-keeps-running" && text === listed.text;
+    });
+    const lastLines = death?.details?.split("\n") ?? [];
+    return [...listedLines(listed), ...lastLines.map((line) => `       | ${oneLine(line)}`)];
+  };
   const others = listedFindings(findings, [])
     .filter(({ check, isHint }) => check !== cause?.check || isHint !== cause.isHint)
-    .flatMap(listedLines);
+    .flatMap(linesOf);
   if (diagnosis === undefined || cause === null) return [others];
   return [
     others.length === 0 ? [] : ["Other findings:", ...others],
-    [causeHeading(diagnosis, inEnglish), ...listedLines({ ...cause, test: "" })],
+    [causeHeading(diagnosis, inEnglish), ...linesOf({ ...cause, test: "" })],
   ];
 }
 
-function summaryOf(ended: EndedNodes): string {
-  const { result, findings, series, hasFaults } = ended;
-  const errors = findings.filter(({ certainty }) => certainty === "proved").length;
-  const counts = `${counted(errors, "error")}, ${counted(findings.length - errors, "hint")}`;
-  const sentences = [
-    result.messages === 0
-      ? "The nodes sent no message to each other, so nothing was checked."
-      : `${counted(result.messages, "message")}: ${counts}.`,
+function summaryLines(ended: EndedNodes): readonly string[] {
+  const { setup, run, hasFaults } = ended;
+  const hasLed = !isUnjudged(ended);
+  const nodes = { ...ended, wire: setup.wire, members: run.members, hasLed };
+  const lines = verdictLines(ownNodesSummary(nodes, inEnglish), inEnglish);
+  const limits = [
+    unseenText(inEnglish),
+    ...(hasFaults ? [] : ["No fault was tried. Most bugs show only with --faults."]),
   ];
-  if (series.ending === "cancelled") sentences.push("You stopped the run before its end.");
-  if (series.ending === "nodesEnded") sentences.push("All nodes ended too early: see above.");
-  if (result.messages === 0) return sentences.join(" ");
-  if (series.leaderlessSeconds !== undefined && !isUnjudged(ended)) {
-    sentences.push(
-      `Your nodes were without a leader for ${series.leaderlessSeconds} s, although the network was whole and a majority was running.`,
-    );
-  }
-  if (isUnjudged(ended)) sentences.push("No node was seen to lead, so little could be judged.");
-  else if (missingIn(ended).length > 0) sentences.push("Not everything was judged: see above.");
-  if (!hasFaults && errors === 0 && !isUnjudged(ended)) {
-    sentences.push("Most bugs show only with --faults.");
-  }
-  return sentences.join(" ");
+  return [...lines, ...(hasLed && !isBroken(ended) ? limits : [])].map((line) => oneLine(line));
 }

@@ -48,10 +48,11 @@ without a COMMAND, run starts nothing and prints a proposal for the file.
 
 --wire, --nodes and COMMAND take the place of what the file says.
 
-The exit code is 0 if no rule is seen to be broken, and 1 if one is.
-It is 2 if the command or the file is wrong, if the nodes cannot start, or if FILE cannot
-be written. It is 3 if there was too little to judge, because no node was seen to lead.
-It is 130 if you stop the command; it then ends all nodes, and still reports and saves.
+The exit code is 0 if no rule is seen to be broken, and 1 if one is, or if a node
+dies of an error. It is 2 if the command or the file is wrong, if the nodes cannot start,
+or if FILE cannot be written. It is 3 if there was too little to judge, because no node was
+seen to lead. It is 130 if you stop the command; it then ends all nodes, and still reports
+and saves.
 `;
 
 const exitCodes = { fine: 0, broken: 1, wrong: wrongExitCode, unjudged: 3, stopped: 130 } as const;

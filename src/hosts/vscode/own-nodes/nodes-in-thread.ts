@@ -2,14 +2,22 @@ import type { Action, Listener, Member, Unsubscribe } from "../../../cluster/ind
 import type { HostedCluster } from "../../../commands/index.ts";
 import type { Thread } from "../../../platform/node/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
+import type { Finding } from "../../../rules/index.ts";
 import type { Description, RunInput, RunSource } from "../../../run/index.ts";
 import { inThread } from "../../../run/node/index.ts";
 import type {
+  OwnNodesResult,
   OwnNodesWarning,
   SeriesResult,
   SeriesStep,
 } from "../../../sources/own-nodes/index.ts";
 import type { ActionId } from "../../../trace/index.ts";
+import {
+  ownNodesSummary,
+  verdictLines,
+  type VerdictSummary,
+} from "../../../views/wording/index.ts";
+import { say } from "../ui/say.ts";
 import type { OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
 
 export interface NodesListener {
@@ -47,6 +55,11 @@ export class NodesInThread implements RunSource, HostedCluster {
   /** Resolves when the thread has ended: with the reason, or with null if it was stopped. */
   #ended: Promise<string | null> = Promise.resolve(null);
   #series: { onStep(step: SeriesStep): void; end(result: SeriesResult): void } | undefined;
+  #lastSeries: SeriesResult | undefined;
+  readonly #findings: Pick<Finding, "certainty">[] = [];
+  #hasLed = false;
+  #result: OwnNodesResult | undefined;
+  #summary: VerdictSummary | undefined;
 
   private constructor(listener: NodesListener) {
     this.#listener = listener;
@@ -88,6 +101,11 @@ export class NodesInThread implements RunSource, HostedCluster {
     return this.#members;
   }
 
+  /** Undefined until the run has ended, and if the nodes could not start. */
+  get summary(): VerdictSummary | undefined {
+    return this.#summary;
+  }
+
   get hasSeries(): boolean {
     return this.#series !== undefined;
   }
@@ -99,6 +117,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     for (const call of this.#early.splice(0)) call(into);
     const reason = await this.#ended;
     this.#series?.end({ ending: "cancelled", remarks: [] });
+    if (this.#result !== undefined) this.#sumUp(this.#result);
     if (reason === null) return;
     const [first = "", ...lastLines] = reason.split("\n");
     // The panel has its own title for these lines.
@@ -148,10 +167,14 @@ export class NodesInThread implements RunSource, HostedCluster {
     const input: RunInput = {
       begin: ({ members }) => void (this.#members = members),
       describe: (change) => this.#describe(change),
-      note: (finding) => this.#pass((into) => into.note(finding)),
+      note: (finding) => {
+        this.#findings.push({ certainty: finding.certainty });
+        this.#pass((into) => into.note(finding));
+      },
       take: (event) =>
         this.#pass((into) => {
           this.#time = Math.max(this.#time, event.time);
+          this.#hasLed ||= event.kind === "roleChanged" && event.role === "leader";
           into.take(event);
           for (const subscriber of this.#subscribers) subscriber(event);
         }),
@@ -177,10 +200,28 @@ export class NodesInThread implements RunSource, HostedCluster {
       case "seriesStep":
         return this.#series?.onStep(news.step);
       case "seriesEnded":
+        this.#lastSeries = news.result;
         return this.#series?.end(news.result);
+      case "ended":
+        this.#result = news.result;
+        return undefined;
       default:
         return unreachable(news);
     }
+  }
+
+  #sumUp(result: OwnNodesResult): void {
+    const { about } = this.#description;
+    const nodes = {
+      wire: about?.kind === "ownNodes" ? about.wire : "",
+      members: this.#members,
+      findings: this.#findings,
+      hasLed: this.#hasLed,
+      result,
+      series: this.#lastSeries,
+    };
+    this.#summary = ownNodesSummary(nodes, say);
+    this.#describe({ summary: verdictLines(this.#summary, say) });
   }
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {

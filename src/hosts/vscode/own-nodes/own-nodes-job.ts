@@ -7,6 +7,7 @@ import {
   runSeries,
   StartFailure,
   type OwnNodesControl,
+  type OwnNodesResult,
   type OwnNodesWarning,
   type SeriesResult,
   type SeriesStep,
@@ -30,7 +31,8 @@ export type OwnNodesNews =
   | { readonly kind: "time"; readonly time: Millis }
   | { readonly kind: "warning"; readonly warning: OwnNodesWarning }
   | { readonly kind: "seriesStep"; readonly step: SeriesStep }
-  | { readonly kind: "seriesEnded"; readonly result: SeriesResult };
+  | { readonly kind: "seriesEnded"; readonly result: SeriesResult }
+  | { readonly kind: "ended"; readonly result: OwnNodesResult };
 
 /** The panel's clock goes on by this much at a time while the nodes send nothing. */
 const timeMillis = 100;
@@ -56,7 +58,10 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, string | null>(
         ];
         tellTime();
         try {
-          return await source.feed(into, signal).then(() => null, reasonOf);
+          tell({ kind: "ended", result: await source.feed(into, signal) });
+          return null;
+        } catch (error) {
+          return reasonOf(error);
         } finally {
           for (const timer of timers) clearInterval(timer);
           describeGuesses();

@@ -1,12 +1,13 @@
 import { l10n } from "vscode";
 import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
+import { causeHeading, diagnosisSentence, verdictBrief } from "../../../views/wording/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
+import { say } from "../ui/say.ts";
 import type { Parts } from "../window/parts.ts";
 import { drawSeed, NodesInThread } from "./nodes-in-thread.ts";
-import { seriesVerdict } from "./series-verdict.ts";
 
 /** Runs the standard series of faults on the student's own nodes. Then it stops them, and says what it found. */
 export async function runFaultSeries(
@@ -34,12 +35,20 @@ export async function runFaultSeries(
   // Only the end of the run judges all that the clients were told, and finds the first cause.
   if (lab.latestStarted === running) await lab.stopStarted();
   const { findings } = running.history;
-  const { missing = [], diagnoses = [] } = running.run.description;
-  const isQuiet = findings.length === 0 && result.ending === "done" && result.remarks.length === 0;
-  const text = seriesVerdict({ ...result, findings, missing }, running.words);
-  const save = { label: l10n.t("Save Run…"), command: "raftLab.saveRun" } as const;
-  const isInSight = diagnoses.length > 0 && panel.isVisible && panel.run === running.run;
-  if (!isInSight) notify(isQuiet ? "information" : "warning", text, [save]);
-  else if (result.remarks.length > 0) notify("warning", result.remarks.join(" "), []);
+  const [diagnosis] = running.run.description.diagnoses ?? [];
+  const isInSight = diagnosis !== undefined && panel.isVisible && panel.run === running.run;
+  const { summary } = nodes;
+  if (summary !== undefined && !isInSight) {
+    const cause = diagnosis?.cause;
+    const text = [
+      verdictBrief(summary, l10n.t("The panel says what was not tested."), say),
+      ...(cause ? [causeHeading(diagnosis, say), diagnosisSentence(diagnosis, say)] : []),
+      l10n.t("Your nodes are stopped."),
+    ];
+    const isQuiet =
+      findings.length === 0 && result.ending === "done" && result.remarks.length === 0;
+    const save = { label: l10n.t("Save Run…"), command: "raftLab.saveRun" } as const;
+    notify(isQuiet ? "information" : "warning", text.join(" "), [save]);
+  }
   return { ending: result.ending, findings: findings.map(({ code }) => code) };
 }

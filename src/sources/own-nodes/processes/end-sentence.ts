@@ -43,6 +43,11 @@ export function sentenceOfExit(
   return code === 0 ? `${how} A node must keep running until it is stopped.` : how;
 }
 
+/** Whether these lines show a usual reason why a program cannot start. */
+export function hasStartTrouble(lastLines: readonly string[]): boolean {
+  return causeIn(lastLines.join("\n")) !== undefined;
+}
+
 const portTaken =
   /address (?:already )?in use|EADDRINUSE|AddrInUse|is in use by another|failed to bind|only one usage of each socket/i;
 

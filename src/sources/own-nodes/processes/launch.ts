@@ -8,4 +8,6 @@ export interface Launch {
   readonly input?: string;
   /** The absolute path of the folder in which the process runs. */
   readonly folder: string;
+  /** The project and the node's copy of it. A line of a stack is the student's own if its file is in one. */
+  readonly roots?: readonly string[];
 }

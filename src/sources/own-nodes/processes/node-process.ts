@@ -1,10 +1,12 @@
 import { spawn, type ChildProcess } from "node:child_process";
 import { errorText } from "../../../platform/node/index.ts";
-import { sentenceOfExit, sentenceOfFailure } from "./end-sentence.ts";
+import type { SourcePlace } from "../../../rules/index.ts";
+import { hasStartTrouble, sentenceOfExit, sentenceOfFailure } from "./end-sentence.ts";
 import { keeperProgram } from "./keeper.ts";
 import type { Launch } from "./launch.ts";
 import { LineSplitter } from "./line-splitter.ts";
 import { printedLineBytes, PrintedLines } from "./printed-lines.ts";
+import { placeOfStack } from "./stack-place.ts";
 
 export interface ProcessListener {
   /** A line of stderr or stdout. Long lines are cut, and a flood is thinned out with a note. */
@@ -26,6 +28,17 @@ export interface ProcessEnd {
   /** What has happened and what to do, in whole sentences. They do not name the node. */
   readonly sentence: string;
   readonly lastLines: readonly string[];
+  /** Only if the process has ended with a code other than 0, or by a signal that we did not send. */
+  readonly death?: ProcessDeath | undefined;
+}
+
+export interface ProcessDeath {
+  /** Such as `exit code 1` or `the signal SIGSEGV`. */
+  readonly how: string;
+  /** The line of the student's code that its stack names. */
+  readonly place?: SourcePlace | undefined;
+  /** True if its last lines show a usual reason why a program cannot start, such as a taken port. */
+  readonly isLikeFailedStart: boolean;
 }
 
 /** What the keeper reports. */
@@ -119,9 +132,21 @@ export class NodeProcess {
     this.#printed.endGap();
     const { lastLines } = this;
     if (isKilled) return { kind: "killed", sentence: "The process was stopped.", lastLines };
-    return typeof news.failure === "string"
-      ? { kind: "failed", sentence: await sentenceOfFailure(news.failure, launch), lastLines }
-      : { kind: "exited", sentence: sentenceOfExit(news, lastLines), lastLines };
+    if (typeof news.failure === "string")
+      return { kind: "failed", sentence: await sentenceOfFailure(news.failure, launch), lastLines };
+    const death = await this.#deathOf(news, launch);
+    const sentence = sentenceOfExit(news, lastLines);
+    return { kind: "exited", sentence, lastLines, ...(death && { death }) };
+  }
+
+  async #deathOf({ code, signal }: KeeperNews, launch: Launch): Promise<ProcessDeath | undefined> {
+    const hasFailed = typeof code === "number" && code !== 0;
+    if (!hasFailed && typeof signal !== "string") return undefined;
+    return {
+      how: hasFailed ? `exit code ${code}` : `the signal ${String(signal)}`,
+      place: await placeOfStack(this.#printed.tail, launch),
+      isLikeFailedStart: hasStartTrouble(this.lastLines),
+    };
   }
 
   /** Resolves when stdout and stderr are closed. */

@@ -5,6 +5,7 @@ export const printedLineBytes = 2000;
 const burstLines = 1000;
 const linesPerSecond = 200;
 const lastLinesKept = 12;
+const stackLinesKept = 100;
 
 /** A blank line, or a frame of a stack in Java or JavaScript. The error stands above many of those. */
 const tellsNothing = /^\s{0,80}$|^\s{1,8}at /;
@@ -13,6 +14,7 @@ const tellsNothing = /^\s{0,80}$|^\s{1,8}at /;
 export class PrintedLines {
   readonly #pass: (line: string) => void;
   readonly #last: string[] = [];
+  readonly #tail: string[] = [];
   #allowance = burstLines;
   #countedAt = performance.now();
   #leftOut = 0;
@@ -27,9 +29,15 @@ export class PrintedLines {
     return this.#last.map(withoutColours);
   }
 
+  /** Enough of the last lines to hold a stack, with its frames. */
+  get tail(): readonly string[] {
+    return this.#tail.map(withoutColours);
+  }
+
   add(text: string, isCut: boolean): void {
     const line = isCut ? `${text}… (the rest of this line is left out)` : text;
     if (!tellsNothing.test(line) && this.#last.push(line) > lastLinesKept) this.#last.shift();
+    if (this.#tail.push(line) > stackLinesKept) this.#tail.shift();
     const now = performance.now();
     const earned = ((now - this.#countedAt) * linesPerSecond) / 1000;
     this.#allowance = Math.min(burstLines, this.#allowance + earned);

@@ -110,6 +110,10 @@ export class MessageReader {
     return [...this.#corrections.mistakes, ...this.#verdicts.sentences];
   }
 
+  get idle(): readonly string[] {
+    return this.#verdicts.idle;
+  }
+
   get coverage(): Coverage {
     return this.#verdicts.coverage;
   }

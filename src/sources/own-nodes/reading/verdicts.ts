@@ -114,6 +114,11 @@ export class MessageVerdicts {
     return [...new Set(all)];
   }
 
+  /** Those of `sentences` that say which rules had nothing to judge. */
+  get idle(): readonly string[] {
+    return this.#idle(this.coverage.exercised);
+  }
+
   /** The next facts are shown by this event. */
   showAt(event: TraceEvent): void {
     this.#at = event;

@@ -4,6 +4,7 @@ import type { OwnNodesWarning } from "../own-nodes-run.ts";
 import type { NodeProcess, ProcessEnd, ProcessListener } from "../processes/index.ts";
 import { messageBytesLimit, StartFailure, type Wire } from "../wire.ts";
 import type { Backlog } from "./backlog.ts";
+import type { SightedDeath } from "./death-finding.ts";
 import { megabytes } from "./limits.ts";
 import { Tracebacks } from "./tracebacks.ts";
 import type { Warnings } from "./warnings.ts";
@@ -41,6 +42,8 @@ export class NodeProcesses {
   /** The end of each node's last process. */
   readonly #ends = new Map<number, Promise<unknown>>();
   readonly #tracebacks = new Map<number, Tracebacks>();
+  /** The nodes whose present process has sent a message. */
+  readonly #senders = new Set<number>();
   readonly #restarts = new Map<number, Promise<void>>();
   /** Why nodes have ended before the first message, in the order of their ends. */
   readonly #earlyExits = new Map<number, OwnNodesWarning>();
@@ -60,6 +63,10 @@ export class NodeProcesses {
   /** Undefined if the node is not up. */
   processOf(node: number): RunningNode | undefined {
     return this.#running.get(node);
+  }
+
+  noteSender(node: number): void {
+    this.#senders.add(node);
   }
 
   startAll(): void {
@@ -104,7 +111,8 @@ export class NodeProcesses {
   }
 
   #start(node: number, action: ActionId | null): void {
-    const { launcher, wire, backlog } = this.#options;
+    const { launcher, wire, backlog, warnings } = this.#options;
+    this.#senders.delete(node);
     let hear: ((line: string) => void) | undefined;
     const isCurrent = () => this.#running.get(node) === running;
     const stdout = {
@@ -119,6 +127,10 @@ export class NodeProcesses {
         if (!isCurrent()) return;
         backlog.addLine(node, line);
         tracebacks.add(line);
+        const text = wire.explain?.(line);
+        if (text === undefined) return;
+        tracebacks.forget();
+        warnings.tellOnce("explained", { kind: "traceback", node: null, text }, [line]);
       },
       stdout: wire.readsStdout === true ? stdout : undefined,
     });
@@ -132,24 +144,27 @@ export class NodeProcesses {
     this.#ends.set(node, ended);
   }
 
-  #down(node: number, action: ActionId | null): void {
+  #down(node: number, action: ActionId | null, death?: SightedDeath): void {
     const { wire, backlog, onDown } = this.#options;
     this.#running.delete(node);
-    backlog.add({ kind: "ended", node, action });
+    backlog.add({ kind: "ended", node, action, death });
     wire.ended(node);
     onDown(node);
   }
 
-  #exited(node: number, { kind, sentence, lastLines }: ProcessEnd): void {
+  #exited(node: number, { kind, sentence, lastLines, death }: ProcessEnd): void {
     const { members, backlog, warnings, hasBegun, onFailure } = this.#options;
     const { id = null, name = "" } = members[node] ?? {};
     this.#tracebacks.get(node)?.forget();
     // A saved run has no warnings, so the node's output keeps the reason.
     backlog.add({ kind: "printed", node, line: `Raft Lab: ${sentence}` });
-    this.#down(node, null);
+    // A follower may die of its first message, before it has sent one.
+    const hadStarted = hasBegun() && (this.#senders.has(node) || !death?.isLikeFailedStart);
+    const hasDied = death !== undefined && hadStarted;
+    this.#down(node, null, hasDied ? { ...death, lastLines } : undefined);
     const text = `${name} ${kind === "failed" ? "could not start" : "has ended by itself"}. ${sentence}`;
     const warning = { kind: "exited", node: id, text, lastLines } as const;
-    if (hasBegun()) return warnings.tell(warning);
+    if (hasBegun()) return warnings.tell({ ...warning, ...(hasDied && { hasDied }) });
     this.#earlyExits.set(node, warning);
     this.#untold.push(warning);
     if (this.#earlyExits.size < members.length || this.#running.size > 0) {

@@ -64,6 +64,11 @@ export class RouterNetwork {
     return cutLinks.size > 0 && cutLinks.has(linkName(from, to));
   }
 
+  /** Whether the link is neither cut nor disturbed. */
+  isSound(from: NodeId, to: NodeId): boolean {
+    return !this.isCut(from, to) && disturbanceOf(this.#links, from, to) === undefined;
+  }
+
   isInFlight(id: MessageId): boolean {
     return this.#flights.has(id);
   }

@@ -21,6 +21,7 @@ import type {
 } from "../wire.ts";
 import { Backlog } from "./backlog.ts";
 import { Clients, operationOf, type ClientAction } from "./clients.ts";
+import { LeaderlessTime } from "./leaderless.ts";
 import type { RouterLimits } from "./limits.ts";
 import { NodeProcesses, type Launcher } from "./lives.ts";
 import { RouterNetwork } from "./network.ts";
@@ -66,6 +67,7 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #lives: NodeProcesses;
   readonly #clients: Clients | undefined;
   readonly #writer: RunWriter;
+  readonly #leaderless = new LeaderlessTime();
   readonly #outcomes = new Outcomes();
   #onFailure: ((failure: StartFailure) => void) | undefined;
   #into: RunInput | undefined;
@@ -122,7 +124,10 @@ export class Router implements Switchboard, OwnNodesControl {
       () => into.rest(),
     );
     const silence = setTimeout(() => this.#tellSilence(), this.#options.limits.silenceMillis);
-    const describing = setInterval(() => this.#describe([]), describeMillis);
+    const describing = setInterval(() => {
+      this.#describe([]);
+      this.#lookForLeader();
+    }, describeMillis);
     const failed = new Promise<StartFailure>((resolve) => (this.#onFailure = resolve));
     let failure: StartFailure | void;
     try {
@@ -146,10 +151,13 @@ export class Router implements Switchboard, OwnNodesControl {
       guesses: this.guesses(),
       clients,
       coverage: this.#writer.reader.coverage,
+      idle: this.#writer.reader.idle,
+      leaderlessSeconds: this.#leaderless.seconds,
     };
   }
 
   pass(message: WireMessage): MessageId {
+    this.#lives.noteSender(message.from);
     return this.#network.pass(message);
   }
 
@@ -270,6 +278,18 @@ export class Router implements Switchboard, OwnNodesControl {
   #take(event: TraceEvent): void {
     this.#into?.take(event);
     this.#outcomes.take(event);
+    if (event.kind === "roleChanged") this.#lookForLeader();
+  }
+
+  #lookForLeader(): void {
+    // A leader may hide in the messages that were not read.
+    if (this.#backlog.gapText !== undefined) return;
+    this.#leaderless.look(this.readTime(), {
+      nodes: this.#ids,
+      leader: this.leader(),
+      reaches: (from, to) =>
+        this.isUp(from) && this.isUp(to) && (from === to || this.#network.isSound(from, to)),
+    });
   }
 
   /** The nodes end while the rest is read. Nothing that they do in their last moments is part of the run. */

@@ -9,6 +9,7 @@ import type {
 } from "../../../trace/index.ts";
 import type { MessageReader, ReadingContext } from "../reading/index.ts";
 import { askedHappening, toldHappening } from "./client-events.ts";
+import { deathFinding } from "./death-finding.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 export interface RunOutput {
@@ -23,6 +24,7 @@ export class RunWriter {
   readonly #output: RunOutput;
   readonly #judge: ClientJudge;
   readonly #clientFindings: Finding[] = [];
+  readonly #deaths: Finding[] = [];
   readonly #answers = new Map<SightedQuestion, ReturnType<ClientJudge["asked"]>>();
   /** The messages under way that the trace has. It has none that is no message of Raft. */
   readonly #shown = new Set<MessageId>();
@@ -81,8 +83,10 @@ export class RunWriter {
         return reader.note(this.#atNode(this.#idOf(node), appeared));
       }
       case "ended": {
-        const { node, action } = sighting;
-        return reader.note(this.#atNode(this.#idOf(node), { kind: "crashed", unsaved: 0, action }));
+        const { node, action, death } = sighting;
+        const at = this.#atNode(this.#idOf(node), { kind: "crashed", unsaved: 0, action });
+        if (death !== undefined) this.#noteDeath(deathFinding(death, node, this.#idOf(node), at));
+        return reader.note(at);
       }
       case "printed":
         this.#atNode(this.#idOf(sighting.node), {
@@ -130,7 +134,12 @@ export class RunWriter {
   end(time: Millis) {
     this.#time = time;
     const clients = this.#judge.end();
-    return { clients, diagnoses: this.reader.end(this.#clientFindings) };
+    return { clients, diagnoses: this.reader.end([...this.#clientFindings, ...this.#deaths]) };
+  }
+
+  #noteDeath(finding: Finding): void {
+    this.#deaths.push(finding);
+    this.#output.note(finding);
   }
 
   #atNode(node: NodeId, happening: NodeHappening): TraceEvent {

@@ -2,6 +2,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { ActionId, ClusterHappening, DropReason, MessageId } from "../../../trace/index.ts";
 import type { SeenMessage } from "../reading/index.ts";
 import type { ClientOperation, ClientOutcome } from "../wire.ts";
+import type { SightedDeath } from "./death-finding.ts";
 
 /** Something that the router has seen or done. It becomes events later. A node is named by its index. */
 export type Sighting =
@@ -10,7 +11,12 @@ export type Sighting =
       readonly node: number;
       readonly action: ActionId | null;
     }
-  | { readonly kind: "ended"; readonly node: number; readonly action: ActionId | null }
+  | {
+      readonly kind: "ended";
+      readonly node: number;
+      readonly action: ActionId | null;
+      readonly death?: SightedDeath | undefined;
+    }
   | { readonly kind: "printed"; readonly node: number; readonly line: string }
   | { readonly kind: "sent"; readonly message: SeenMessage }
   | { readonly kind: "arrived"; readonly id: MessageId }

@@ -61,6 +61,7 @@ async function prepareNode(
     environment: environmentWith([...own, ...Object.entries(wired.environment ?? {})]),
     input: fillText(setup.input ?? "", values),
     folder: resolve(setup.copy ? values.folder : setup.project, fillText(setup.folder, values)),
+    roots: setup.copy ? [values.folder, setup.project] : [setup.project],
   };
 }
 

@@ -32,6 +32,8 @@ export interface Source {
   readonly guesses?: readonly GuessPicture[];
   /** What could not be read or judged, in whole sentences. */
   readonly missing?: readonly string[];
+  /** The result of an ended run, what was exercised and what was not judged. It takes the place of `missing`. */
+  readonly summary?: readonly string[];
   /** What went wrong with a student's own nodes, oldest first. */
   readonly warnings?: readonly WarningPicture[];
   /** Only while a debugger runs the seed of this run. */

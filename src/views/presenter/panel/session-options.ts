@@ -35,6 +35,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     remarks,
     guesses,
     missing,
+    summary,
     warnings,
   } = description;
   const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
@@ -56,6 +57,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     ...(remarks && { remarks }),
     ...(guesses && { guesses }),
     ...(missing && { missing }),
+    ...(summary && { summary }),
     ...(warnings && { warnings }),
   };
 }

@@ -14,6 +14,7 @@ import {
   type WireNode,
 } from "../../wire.ts";
 import { quotedStartOf } from "../json/index.ts";
+import { explainRaftosError, pythonAdvice } from "./python-version.ts";
 import { hostAsSeen, raftosAddresses, raftosLoopback } from "./raftos-addresses.ts";
 import { shimGreetingOf, shimSendingOf } from "./shim-lines.ts";
 import { shimText } from "./shim-text.ts";
@@ -72,8 +73,8 @@ const unreadBytesLimit = 1024 * 1024;
 
 class RaftosWire implements Wire {
   readonly nodes: readonly WireNode[];
-  readonly silenceAdvice =
-    "A node must call raftos.register with the addresses of the others, and keep its event loop running. raftos 0.2.6 needs Python 3.9 or older. Python must read PYTHONPATH, so start it without -E, -I and -S.";
+  readonly silenceAdvice = `A node must call raftos.register with the addresses of the others, and keep its event loop running. Python must read PYTHONPATH, so start it without -E, -I and -S. ${pythonAdvice}`;
+  readonly explain = explainRaftosError;
   readonly #prepared: Prepared;
   readonly #switchboard: Switchboard;
   readonly #shims: readonly Shim[];

@@ -18,7 +18,7 @@ import {
   relatedLines,
   type DiagnosisScene,
 } from "./diagnosis-parts.ts";
-import { guessList, nodesFileLink, warningLines } from "./own-nodes-head.ts";
+import { guessList, nodesFileLink, summaryParagraphs, warningLines } from "./own-nodes-head.ts";
 import { savedText, seedPart, unrecordedText } from "./run-head.ts";
 
 /** A part of a diagnosis that is out of sight until the user opens it. */
@@ -103,6 +103,10 @@ const warnings: FoldOf = (_, { picture, say }) => {
 };
 
 const notJudged: FoldOf = (_, { picture: { source }, say }) => {
+  if (source.summary !== undefined) {
+    const content = summaryParagraphs(source.summary, say);
+    return { name: "missing", title: say("What was tested"), content };
+  }
   const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(say)] : [])];
   if (all.length === 0) return undefined;
   const title = say("Not judged ({0})", all.length);

@@ -10,15 +10,33 @@ export function ownNodesHead(
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult {
-  const { guesses = [], missing = [], warnings = [] } = source;
+  const { guesses = [], missing = [], summary, warnings = [] } = source;
+  const tested =
+    summary === undefined
+      ? missingPart([...missing, unseenText(say)], say)
+      : html`<details class="head-fold missing" open>
+          <summary>${say("What was tested")}</summary>
+          ${summaryParagraphs(summary, say)}
+        </details>`;
   return html`<section class="scenario" aria-label=${say("Your Own Nodes")}>
     <div class="scenario-words">
       <h2>${name}</h2>
       <p class="muted">${say("Your own nodes")} · ${wire} · ${nodesFileLink(surroundings)}</p>
-      ${guesses.length === 0 ? nothing : guessesPart(guesses, say)}
-      ${missingPart([...missing, unseenText(say)], say)} ${warningsPart(warnings, say)}
+      ${guesses.length === 0 ? nothing : guessesPart(guesses, say)} ${tested}
+      ${warningsPart(warnings, say)}
     </div>
   </section>`;
+}
+
+/** An indented line of a summary belongs to the line above it, and may be meant for the user's file. */
+export function summaryParagraphs(summary: readonly string[], say: Say): readonly TemplateResult[] {
+  return [...summary, unseenText(say)]
+    .join("\n")
+    .split(/\n(?! )/)
+    .map((part) => {
+      const [first, ...below] = part.split("\n");
+      return warningLines({ text: first ?? "", lastLines: below });
+    });
 }
 
 export function nodesFileLink({ send }: ViewContext): TemplateResult {

@@ -84,6 +84,37 @@ test("a node that ends by itself has crashed, and the user gets the reason with 
   assert.equal(nodes.run.watch.view.nodes.get("c")?.life.kind, "crashed");
 });
 
+test("a node that dies breaks a rule, but none that ends cleanly or cannot start", async (context) => {
+  const nodes = await memoryNodes(context);
+  await elect(nodes);
+  nodes.processesOf("a")[0]?.exit("The process ended with exit code 0.");
+  nodes.processesOf("c")[0]?.die(true);
+  nodes.processesOf("b")[0]?.print("ModuleNotFoundError: No module named 'late'");
+  nodes.processesOf("b")[0]?.die(true);
+  await nodes.settled();
+  await nodes.stop();
+  assert.deepEqual(
+    nodes.run.history.findings.map(({ text }) => text),
+    [`b dies with exit code 1 after it has printed "ModuleNotFoundError: No module named 'late'"`],
+  );
+  const { check, node, isHint } = nodes.run.description.diagnoses?.[0]?.cause ?? {};
+  assert.deepEqual([check, node, isHint], ["node-keeps-running", 1, false]);
+});
+
+test("the error of raftos in a new Python is explained once, in place of each node's traceback", async (context) => {
+  const nodes = await memoryNodes(context);
+  for (const process of ["a", "b"].flatMap((node) => nodes.processesOf(node))) {
+    process.print("Traceback (most recent call last):");
+    process.print("AttributeError: module 'asyncio.futures' has no attribute 'InvalidStateError'");
+  }
+  const { warnings } = await nodes.stop();
+  assert.equal(warnings.length, 1);
+  assert.match(
+    warnings[0]?.text ?? "",
+    /applies an entry\. raftos needs Python 3\.7 .*python=3\.7/,
+  );
+});
+
 test("if all nodes end before the first message, the start fails with one reason", async (context) => {
   const nodes = await memoryNodes(context);
   for (const node of ["a", "b", "c"]) {

@@ -21,6 +21,7 @@ import type {
   WireClient,
   WireMessage,
 } from "../../../../../src/sources/own-nodes/wire.ts";
+import { explainRaftosError } from "../../../../../src/sources/own-nodes/wires/raftos/python-version.ts";
 import type { EventOf, TraceEvent } from "../../../../../src/trace/index.ts";
 
 /** A process that does only what a test tells it. */
@@ -48,6 +49,11 @@ class MemoryProcess implements RunningNode {
     this.isKilled = true;
     this.exit("The process was stopped.", "killed");
     return this.ended;
+  }
+
+  die(isLikeFailedStart = false): void {
+    const death = { how: "exit code 1", isLikeFailedStart };
+    this.#end?.({ kind: "exited", sentence: "It has failed.", lastLines: this.lastLines, death });
   }
 
   exit(sentence: string, kind: ProcessEnd["kind"] = "exited"): void {
@@ -80,6 +86,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
         wire: {
           nodes: ids.map((id) => ({ id, address: "", reaches: ids })),
           silenceAdvice: "Say hello first.",
+          explain: explainRaftosError,
           ...(perform && { client: { operations: ["write", "read"], perform } }),
           started() {},
           ended() {},

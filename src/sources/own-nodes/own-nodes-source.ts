@@ -3,6 +3,7 @@ import { invariant, unreachable } from "../../raft/index.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
+import { readProjectFiles } from "./proposal/index.ts";
 import { MessageReader, readProjectCode } from "./reading/index.ts";
 import { openRoutedSource, type Launcher, type ReadyNodes } from "./router/index.ts";
 import { prepareLaunches, type Launches, type Setup } from "./setup/index.ts";
@@ -41,13 +42,14 @@ async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyN
   };
 }
 
-function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
+async function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
   switch (setup.wire) {
     case "maelstrom":
       return openMaelstromWire(setup, switchboard);
     case "udp":
       return openUdpWire(setup, switchboard);
     case "grpc":
+      return openCallsWire(setup, switchboard, (await readProjectFiles(setup.project)).files);
     case "http":
       return openCallsWire(setup, switchboard);
     case "raftos":

@@ -1,1 +1,2 @@
 export { proposeSetup, type SetupProposal } from "./propose-setup.ts";
+export { readProjectFiles } from "./project-files.ts";

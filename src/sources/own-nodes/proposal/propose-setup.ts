@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import { Pace } from "../../../platform/index.ts";
 import { commandLineOf, mostOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
-import { followsDetours } from "../wires/calls/index.ts";
+import { whyNoDetour } from "../wires/calls/index.ts";
 import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
 import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
@@ -82,6 +82,7 @@ async function proposalFor(
   const uses = (placeholder: string) =>
     JSON.stringify([command, environment, told.input]).includes(placeholder);
   const lacksAddresses = (wire === "grpc" || wire === "http") && !told.hasPeers && !fixed;
+  const obstacle = whyNoDetour(wire, start.words, program.code);
   const advice = [
     program.wire === undefined ? unknownWire : undefined,
     start.advice,
@@ -91,8 +92,8 @@ async function proposalFor(
     lacksAddresses
       ? `It is not clear how a node finds the others. Pass {peers} to it, or add "address".`
       : undefined,
-    fixed && !followsDetours(start.words)
-      ? `The nodes may call each other past Raft Lab. Give them their addresses with {peers} or {all}, in the command or in "files".`
+    fixed && obstacle !== undefined
+      ? `The nodes may call each other past Raft Lab. ${obstacle} Give them their addresses with {peers} or {all}, in the command or in "files".`
       : undefined,
   ].filter((sentence) => sentence !== undefined);
   const writes = !uses("{folder}") && program.code.some(({ text }) => writesFiles.test(text));

@@ -4,7 +4,7 @@ import { StartFailure, type Switchboard, type Wire, type WireNode } from "../../
 import { Callees } from "./callees.ts";
 import { CallsClient } from "./calls-client.ts";
 import { clientCallsOf, portOfCall } from "./client-calls.ts";
-import { Detours, followsDetours } from "./detours.ts";
+import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
 import { Doors } from "./doors.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
 import { HeldPorts, type ListeningPort } from "./places.ts";
@@ -21,9 +21,15 @@ interface Resident {
 
 /**
  * The wires `grpc` and `http`. Each node listens on a port of its own. Its calls come to our doors, because
- * it was given them as its peers' addresses, or because its environment leads there.
+ * it was given them as its peers' addresses, or because its environment leads there. `code` shows
+ * whether a program ignores that environment.
  */
-export async function openCallsWire(setup: CallsSetup, switchboard: Switchboard): Promise<Wire> {
+export async function openCallsWire(
+  setup: CallsSetup,
+  switchboard: Switchboard,
+  code: readonly CodeText[] = [],
+): Promise<Wire> {
+  const obstacles = setup.nodes.map(({ command }) => whyNoDetour(setup.wire, command, code));
   const methods = await methodsOf(setup);
   const calls = clientCallsOf(setup.client, methods);
   const held = new HeldPorts();
@@ -49,12 +55,15 @@ export async function openCallsWire(setup: CallsSetup, switchboard: Switchboard)
     const callees = new Callees(ids, places, switchboard);
     doors = new Doors(callees, methods, switchboard);
     const nodes: WireNode[] = [];
-    for (const own of residents)
-      nodes.push(await wiredNode(own, residents, places, doors, detours));
+    for (const own of residents) {
+      // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
+      const getsDoors = obstacles[own.place.node] !== undefined;
+      nodes.push(await wiredNode(own, residents, places, doors, detours, getsDoors));
+    }
     return {
       nodes,
       ...(calls && { client: new CallsClient(calls, residents, callees, doors) }),
-      silenceAdvice: silenceAdviceFor(setup),
+      silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
       started: (node) => callees.started(node),
       ended: (node) => callees.ended(node),
       async close() {
@@ -106,14 +115,13 @@ async function wiredNode(
   places: readonly ListeningPort[],
   doors: Doors,
   detours: Detours,
+  getsDoors: boolean,
 ): Promise<WireNode> {
   const from = own.place.node;
   const doorTo = new Map<ListeningPort, number>();
   for (const place of places) {
     if (place.node !== from) doorTo.set(place, await doors.open(from, place));
   }
-  // Many programs use a node's address as its id. So they get the true addresses if their calls reach us anyway.
-  const getsDoors = !followsDetours(own.setup.command);
   const addressOf = ({ host, port }: ListeningPort) => `${host}:${port}`;
   return {
     id: own.id,
@@ -126,9 +134,9 @@ async function wiredNode(
   };
 }
 
-function silenceAdviceFor({ wire, nodes }: CallsSetup): string {
+function silenceAdviceFor({ wire }: CallsSetup, obstacle: string | undefined): string {
   const protocol = wire === "grpc" ? "gRPC" : "HTTP";
-  return nodes.every(({ command }) => followsDetours(command))
-    ? `Check that the nodes call each other with ${protocol}, and that "address" has the ports on which they listen.`
-    : `The nodes may be calling each other past Raft Lab. Programs in Go, for example, use no proxy for this computer. Give them their peers' addresses with {peers} or {all}: in the command, in "environment", or in a file of "files".`;
+  return obstacle === undefined
+    ? `Check that the nodes call each other with ${protocol}, and that "address" has the ports on which they listen. If they do reach each other, their calls go past Raft Lab: let your library use the proxy in the variable http_proxy.`
+    : `The nodes may be calling each other past Raft Lab. ${obstacle} Give them their peers' addresses with {peers} or {all}: in the command, in "environment", or in a file of "files".`;
 }

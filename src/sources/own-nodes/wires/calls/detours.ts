@@ -46,14 +46,36 @@ Socket.prototype.connect = function (...given) {
 };
 `;
 
-/** True for a program in Python or for Node: its calls reach our doors, whichever address it dials. */
-export function followsDetours(command: readonly string[]): boolean {
+/**
+ * Why the calls of a program would go past our doors if it dials the true addresses, as a sentence. Undefined
+ * for most programs in Python and for Node. `code` has the files of the project.
+ */
+export function whyNoDetour(
+  wire: WireName,
+  command: readonly string[],
+  code: readonly CodeText[],
+): string | undefined {
   const name = command[0]?.split(/[/\\]/).at(-1)?.toLowerCase() ?? "";
-  return (
-    /^(?:python[\d.]{0,6}|py|uv|poetry|pipenv|flask|node|npm|npx|tsx|ts-node)(?:\.exe|\.cmd)?$/.test(
-      name,
-    ) || name.endsWith(".py")
-  );
+  if (/^(?:node|npm|npx|tsx|ts-node)(?:\.exe|\.cmd)?$/.test(name)) return undefined;
+  const isPython =
+    /^(?:python[\d.]{0,6}|py|uv|poetry|pipenv|flask)(?:\.exe|\.cmd)?$/.test(name) ||
+    name.endsWith(".py");
+  if (!isPython) return "Programs in Go, for example, use no proxy for this computer.";
+  if (wire === "grpc") {
+    // Python's gRPC connects in C, so only the proxy leads it to us.
+    const file = code.find(
+      ({ path, text }) => path.endsWith(".py") && /(?:http|grpc|no)_proxy/i.test(text),
+    );
+    return file && `${file.path} seems to turn off gRPC's proxy.`;
+  }
+  const script = command.findIndex((word) => word === "-m" || word.endsWith(".py"));
+  const option = command.slice(0, script + 1).find((word) => /^-[bBdOPqsuv]{0,9}[IES]/.test(word));
+  return option && `With ${option}, Python skips the file that leads its calls to Raft Lab.`;
+}
+
+export interface CodeText {
+  readonly path: string;
+  readonly text: string;
 }
 
 /** Makes a program whose addresses are fixed call our doors: by a proxy, or by a file that runs before it. */

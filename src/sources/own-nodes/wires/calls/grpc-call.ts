@@ -11,6 +11,7 @@ import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { GrpcFrames, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
+import { InOrder } from "./in-order.ts";
 import { passOn, warnOfFailure, warnOfSize, type CallDirection, type CallRoute } from "./route.ts";
 
 const statuses = { ok: "0", cancelled: "1", late: "4", tooLarge: "8", unavailable: "14" } as const;
@@ -46,7 +47,6 @@ class GrpcCall {
   readonly #method: GrpcMethod | undefined;
   readonly #deadline: number;
   #callee: ClientHttp2Stream | undefined;
-  #replyHeaders: OutgoingHttpHeaders = { ":status": 200, "content-type": "application/grpc" };
   #trailers: OutgoingHttpHeaders = {};
   #requests = 0;
   #requestId: MessageId | undefined;
@@ -109,41 +109,28 @@ class GrpcCall {
     callee.on("response", (headers) => {
       // A call that fails at once has its status in the headers.
       if ("grpc-status" in headers) this.#trailers = withoutStatusOfHttp(headers);
-      else this.#replyHeaders = headers;
+      // A caller may wait for this metadata before it sends a message.
+      else if (!this.#isOver) this.#caller.respond(headers, { waitForTrailers: true });
     });
     callee.on("trailers", (trailers: IncomingHttpHeaders) => (this.#trailers = trailers));
     callee.on("close", () => {
       if (!("grpc-status" in this.#trailers)) this.#fail();
     });
     this.#relay("reply", callee, {
-      write: (frame) => {
-        if (!this.#caller.headersSent) {
-          this.#caller.respond(this.#replyHeaders, { waitForTrailers: true });
-        }
-        this.#caller.write(frame);
-      },
+      write: (frame) => this.#caller.write(frame),
       end: () => this.#endAsCallee(),
     });
   }
 
-  /**
-   * Passes each message of one direction to the router. They leave in their order, even if the router delays
-   * them differently. A lost message ends the call, as a broken connection would.
-   */
+  /** Passes each message of one direction to the router. A lost message ends the call, as a broken connection would. */
   #relay(
     direction: CallDirection,
     source: Http2Stream,
     sink: { write(frame: Buffer): void; end(): void },
   ): void {
     const frames = new GrpcFrames();
-    const waiting: { readonly frame?: Buffer; isDue: boolean }[] = [];
-    const flush = () => {
-      while (waiting[0]?.isDue === true && !this.#isOver) {
-        const frame = waiting.shift()?.frame;
-        if (frame === undefined) sink.end();
-        else sink.write(frame);
-      }
-    };
+    const order = new InOrder();
+    const inTurn = (send: () => void) => order.add(() => (this.#isOver ? undefined : send()));
     let reading = Promise.resolve();
     source.on("data", (chunk: Buffer) => {
       if (this.#isOver) return;
@@ -153,20 +140,11 @@ class GrpcCall {
         this.#fail(statuses.tooLarge, "The message is too large for Raft Lab.");
       }
       for (const frame of complete ?? []) {
-        const slot = { frame, isDue: false };
-        waiting.push(slot);
-        reading = reading.then(() =>
-          this.#pass(direction, frame, () => {
-            slot.isDue = true;
-            flush();
-          }),
-        );
+        const release = inTurn(() => sink.write(frame));
+        reading = reading.then(() => this.#pass(direction, frame, release));
       }
     });
-    source.on("end", () => {
-      waiting.push({ isDue: true });
-      flush();
-    });
+    source.on("end", () => inTurn(() => sink.end())());
   }
 
   async #pass(direction: CallDirection, frame: Buffer, release: () => void): Promise<void> {

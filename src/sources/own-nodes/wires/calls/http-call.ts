@@ -1,8 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { MessageId } from "../../../../trace/index.ts";
-import { exchange, headersToSend, wholeBody, type HttpResult } from "./http-exchange.ts";
-import { readHttpReply, readHttpRequest } from "./http-values.ts";
-import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
+import { beginExchange, wholeBody } from "./http-exchange.ts";
+import { carryHttpReply } from "./http-reply.ts";
+import { readHttpRequest } from "./http-values.ts";
+import { passOn, warnOfSize, type CallRoute } from "./route.ts";
 
 /** Carries one call of HTTP. If the request or the reply is lost, the caller's connection breaks. */
 export async function carryHttpCall(
@@ -24,33 +25,19 @@ export async function carryHttpCall(
   const { name, values } = await readHttpRequest(request);
   await callees.look(to);
 
-  const answer = async (result: HttpResult, replyTo: MessageId | undefined): Promise<void> => {
-    if (result.kind === "refused") callees.refused(to);
-    if (result.kind === "tooLarge") warnOfSize(route, "reply", name);
-    if (result.kind !== "answered") return lose();
-    const deliver = () => {
-      if (left.signal.aborted) return false;
-      response.writeHead(result.status, headersToSend(result)).end(result.body);
-      return true;
-    };
-    const reply = await readHttpReply(result);
-    if (reply.kind === "failure") {
-      warnOfFailure(route, name, reply.text);
-      return void deliver();
-    }
-    const bytes = result.body.length;
-    return passOn(route, "reply", { name, values: reply.values, bytes, replyTo, deliver, lose });
+  const send = async (host: string, replyTo: MessageId | undefined): Promise<void> => {
+    const reply = await beginExchange(host, to.port, request, left.signal);
+    if (reply === "refused") callees.refused(to);
+    if (typeof reply === "string") return void response.destroy();
+    const call = { route, name, replyTo, response, left: left.signal, lose };
+    return carryHttpReply(call, reply).finally(() => reply.destroy());
   };
 
   // A request also arrives if its caller has stopped waiting: many programs never wait for the reply.
   const deliver = (id: MessageId | undefined) => {
     const host = callees.hostOf(to);
     if (host === undefined) lose();
-    else {
-      exchange(host, to.port, request, left.signal)
-        .then((result) => answer(result, id))
-        .catch(lose);
-    }
+    else send(host, id).catch(() => response.destroy());
     return host !== undefined;
   };
   return passOn(route, "request", {

@@ -22,32 +22,43 @@ export type HttpResult =
 const ofConnection =
   /^(?:connection|keep-alive|proxy-[a-z]+|transfer-encoding|te|trailer|upgrade|http2-settings|expect)$/;
 
-/**
- * Sends one request on a connection of its own. A connection that stayed open would block a server with one
- * thread. `signal` closes the connection, but not before the request has left.
- */
-export function exchange(
+/** Sends one request, and reads the whole reply. */
+export async function exchange(
   host: string,
   port: number,
   content: HttpRequest,
   signal: AbortSignal,
 ): Promise<HttpResult> {
-  return new Promise<HttpResult>((resolve) => {
+  const reply = await beginExchange(host, port, content, signal);
+  if (typeof reply === "string") return { kind: reply };
+  const body = await wholeBody(reply);
+  reply.destroy();
+  if (!Buffer.isBuffer(body)) return { kind: body };
+  return { kind: "answered", status: reply.statusCode ?? 0, headers: reply.headers, body };
+}
+
+/**
+ * Sends one request on a connection of its own, and waits for the head of the reply. A connection that stayed
+ * open would block a server with one thread. `signal` closes the connection, but not before the request has left.
+ */
+export function beginExchange(
+  host: string,
+  port: number,
+  content: HttpRequest,
+  signal: AbortSignal,
+): Promise<IncomingMessage | "refused" | "broken"> {
+  return new Promise<IncomingMessage | "refused" | "broken">((resolve) => {
     const { method, path, body } = content;
     const headers = headersToSend(content);
-    const call = request({ host, port, method, path, headers, agent: false }, (response) => {
-      void wholeBody(response).then((answer) => {
-        call.destroy();
-        if (!Buffer.isBuffer(answer)) return resolve({ kind: answer });
-        const status = response.statusCode ?? 0;
-        // Node reads any three digits, but would throw if we sent these on.
-        if (status < 200) return resolve({ kind: "broken" });
-        return resolve({ kind: "answered", status, headers: response.headers, body: answer });
-      });
+    const call = request({ host, port, method, path, headers, agent: false }, (reply) => {
+      // Node reads any three digits, but would throw if we sent these on.
+      if ((reply.statusCode ?? 0) >= 200) return resolve(reply);
+      call.destroy();
+      return resolve("broken");
     });
     const cancel = () => call.destroy();
     call.on("error", (error) => {
-      resolve({ kind: "code" in error && error.code === "ECONNREFUSED" ? "refused" : "broken" });
+      resolve("code" in error && error.code === "ECONNREFUSED" ? "refused" : "broken");
     });
     call.on("close", () => signal.removeEventListener("abort", cancel));
     call.end(body, () => {
@@ -55,7 +66,7 @@ export function exchange(
       else signal.addEventListener("abort", cancel);
     });
     // Node throws for a path or a header that is not valid.
-  }).catch(() => ({ kind: "broken" }));
+  }).catch(() => "broken");
 }
 
 /** The headers with which a message goes on, now that its whole body is known. */

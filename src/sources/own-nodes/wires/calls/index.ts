@@ -1,2 +1,2 @@
 export { openCallsWire } from "./calls-wire.ts";
-export { followsDetours } from "./detours.ts";
+export { whyNoDetour } from "./detours.ts";

@@ -1,15 +1,16 @@
 import { readJson } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { jsonObjectOf, type JsonObject } from "../json/index.ts";
+import { namedBodyOf, type NamedBody } from "./named-body.ts";
 
 /** One message of Maelstrom's protocol. */
-export interface Envelope {
+export interface Envelope extends NamedBody {
   /** A node that forwards a client's message may leave the client here. */
   readonly src: unknown;
   readonly dest: string;
   /** A message that a node forwards whole still has the id that we gave it. */
   readonly hasId: boolean;
-  readonly type: string;
+  /** Empty if the body is no object. */
   readonly body: JsonObject;
   /** As the node wrote it. The receiver gets this text, because parsing rounds long integers. */
   readonly text: string;
@@ -36,12 +37,12 @@ export function envelopesOn(line: string): { envelopes: readonly Envelope[]; res
 function envelopeOf(text: string): Envelope | undefined {
   const json = readJson(text, messageBytesLimit);
   const message = json.kind === "json" ? jsonObjectOf(json.value) : undefined;
-  const body = jsonObjectOf(message?.["body"]);
-  if (message === undefined || body === undefined) return undefined;
-  const { src, dest } = message;
-  const { type } = body;
-  if (typeof dest !== "string" || typeof type !== "string") return undefined;
-  return { src, dest, hasId: "id" in message, type, body, text: text.trim() };
+  if (message === undefined) return undefined;
+  const { src, dest, body } = message;
+  if (typeof dest !== "string" || body === undefined || body === null) return undefined;
+  const { name, values } = namedBodyOf(body);
+  const hasId = "id" in message;
+  return { src, dest, hasId, name, values, body: jsonObjectOf(body) ?? {}, text: text.trim() };
 }
 
 /** The position after the brace that closes the first one from `start` on, or the end of the line. */

@@ -62,7 +62,7 @@ const keyDoesNotExist = 20;
 /** The errors which promise that nothing has happened. All others, such as a timeout, leave that open. */
 const definiteErrors: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
-function outcomeOf(kind: ClientOperation["kind"], { type, body }: Envelope): ClientOutcome {
+function outcomeOf(kind: ClientOperation["kind"], { name: type, body }: Envelope): ClientOutcome {
   if (type === `${kind}_ok`) {
     return kind === "read" ? { kind: "ok", value: storedText(body["value"]) } : { kind: "ok" };
   }

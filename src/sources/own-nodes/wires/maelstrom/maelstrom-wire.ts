@@ -79,7 +79,7 @@ class MaelstromWire implements Wire {
     this.#warn(
       node,
       "garbage",
-      `printed ${quotedStartOf(rest)} to stdout, and that is not a message. A message is one line of JSON with src, dest and a body that has a type. Print everything else to stderr.`,
+      `printed ${quotedStartOf(rest)} to stdout, and that is not a message. A message is one line of JSON with src, dest and body. Print everything else to stderr.`,
     );
   }
 
@@ -101,16 +101,16 @@ class MaelstromWire implements Wire {
   }
 
   #pass(from: number, to: number, life: Life, envelope: Envelope): void {
-    const { src, type, body } = envelope;
+    const { src, name, values, body } = envelope;
     const text = this.#numbered(envelope);
-    const { type: _type, msg_id: msgId, in_reply_to: inReplyTo, ...values } = body;
+    const { msg_id: msgId, in_reply_to: inReplyTo } = body;
     const replyTo = life.requests.take(to, inReplyTo);
     // The msg_id of a forwarded message is the client's, and its reply goes to the client.
     const awaitsReply = src === this.#ids[from] && replyTo === undefined;
     this.#switchboard.pass({
       from,
       to,
-      name: type,
+      name,
       values,
       bytes: text.length,
       ...(replyTo === undefined ? {} : { replyTo }),

@@ -104,6 +104,35 @@ test("several messages on one line are all carried, whatever their strings hold"
   assert.deepEqual(board.warnings, []);
 });
 
+test("a body between nodes may have any form, and is named by what it has", async () => {
+  const { board, n0, n1 } = await cluster();
+  const bodies = [
+    { rpc: "poll", term: 2, msg_id: 1 },
+    { type: 3, term: 2 },
+    { Poll: { term: 2 } },
+    ["poll", 2],
+    { term: 2, message: "no leader" },
+    { message: "too old", term: 3 },
+    { term: 2 },
+  ];
+  for (const body of bodies) n0.print(line("n0", "n1", body));
+  const names = board.passed.map(({ name }) => name);
+  assert.deepEqual(names.slice(0, 4), ["poll", "type 3", "Poll", "untyped"]);
+  assert.match(names[4] ?? "", /^untyped \d+$/);
+  assert.equal(names[5], names[4]);
+  assert.notEqual(names[6], names[4]);
+  assert.deepEqual(
+    board.passed.map(({ values }) => values),
+    [{ term: 2 }, { term: 2 }, { term: 2 }, ...bodies.slice(3)],
+  );
+  for (const id of bodies.keys()) board.deliver(id);
+  assert.deepEqual(
+    n1.stdin.map((text): unknown => JSON.parse(text).body),
+    bodies,
+  );
+  assert.deepEqual(board.warnings, []);
+});
+
 test("what is no message becomes node output, with a sentence", async () => {
   const { board, n1 } = await cluster();
   const garbage = [
@@ -111,7 +140,7 @@ test("what is no message becomes node output, with a sentence", async () => {
     "[1, 2]",
     "null",
     '{"dest": "n0"}',
-    '{"dest": "n0", "body": {"type": 3}}',
+    '{"dest": 3, "body": {"type": "a"}}',
     '{"dest": "n0", "body": {"type": "a"',
     "{".repeat(100_000),
   ];

@@ -113,6 +113,20 @@ test("a node that is down, a lost request and a lost reply give status 14, and t
   }
 });
 
+test("the receiver's first metadata arrives before any message", async (context) => {
+  const lab = await grpcNodes(context);
+  await lab.run(
+    1,
+    createServer().on("stream", (stream) => {
+      stream.on("error", () => {}).respond({ "content-type": "application/grpc", node: "two" });
+    }),
+  );
+  const stream = begin(channel(context, lab.door(0, 1)), "Votes").on("error", () => {});
+  const [headers] = await once(stream, "response");
+  assert.equal(headers.node, "two");
+  assert.deepEqual(lab.seen(), []);
+});
+
 test("a node that ends during a call gives status 14", async (context) => {
   const lab = await grpcNodes(context);
   await lab.run(

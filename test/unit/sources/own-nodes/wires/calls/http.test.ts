@@ -1,11 +1,18 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { EventEmitter, once } from "node:events";
-import { createServer, request, type RequestOptions } from "node:http";
+import {
+  createServer,
+  get,
+  request,
+  type IncomingMessage,
+  type RequestOptions,
+  type ServerResponse,
+} from "node:http";
 import { connect } from "node:net";
 import { networkInterfaces } from "node:os";
 import { text } from "node:stream/consumers";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { promisify } from "node:util";
 import { gzipSync } from "node:zlib";
 import {
@@ -143,6 +150,74 @@ test("a caller that gives up closes the receiver's connection", async (context) 
     post(lab.door(0, 1), "/vote", "{}", { signal: caller.signal }),
   ]);
   assert.equal(lab.seen().length, 1);
+});
+
+/** A call whose reply the test writes, piece by piece. */
+async function openCall(context: TestContext, type: string) {
+  const lab = await wiredNodes(context, {});
+  const server = createServer();
+  await lab.run(1, server);
+  const call = get({ host: "127.0.0.1", port: lab.door(0, 1), path: "/watch", agent: false });
+  const head = new Promise<IncomingMessage | "broken">((resolve) => {
+    call.on("response", resolve).on("error", () => resolve("broken"));
+  });
+  const callee = await new Promise<ServerResponse>((resolve) => {
+    server.on("request", (_incoming, response) => resolve(response));
+  });
+  callee.writeHead(200, { "content-type": type }).flushHeaders();
+  const replies = () =>
+    lab
+      .seen()
+      .slice(1)
+      .map((message) => message[3]);
+  return { lab, head, callee, replies };
+}
+
+test("each message of a streamed reply is passed on before the reply ends", async (context) => {
+  for (const [type, pieces] of [
+    ["application/json", ['{"term":1}', '{\n"term":2\n}\n']],
+    ["application/x-ndjson", ['{"term":1}\n{"te', 'rm":2}\n']],
+    ["text/event-stream", ['data: {"term":1}\n\n', ': alive\n\ndata: {"term":2}\r\n\r\n']],
+  ] as const) {
+    const { head, callee, replies } = await openCall(context, type);
+    if (type !== "application/json") await head;
+    callee.write(pieces[0]);
+    const reply = await head;
+    assert(reply !== "broken");
+    let received = "";
+    reply.on("data", (chunk: Buffer) => (received += chunk.toString()));
+    while (!received.includes("1}")) await once(reply, "data");
+    callee.write(pieces[1]);
+    while (received !== pieces.join("")) await once(reply, "data");
+    callee.end();
+    await once(reply, "end");
+    assert.deepEqual(replies(), [{ term: 1 }, { term: 2 }], type);
+  }
+});
+
+test("the status of a reply in chunks does not arrive before its message", async (context) => {
+  const { lab, head, callee, replies } = await openCall(context, "application/json");
+  lab.router.decide = () => void lab.wire.close();
+  callee.write("\n");
+  callee.end('{"granted":true}');
+  assert.equal(await head, "broken");
+  assert.deepEqual(replies(), [{ granted: true }]);
+});
+
+test("a program that ignores the proxy gets our ports as its peers, and the advice says why", async (context) => {
+  const files = { "net.py": 'options = [("grpc.enable_http_proxy", 0)]' };
+  for (const [wire, line, project, why] of [
+    ["http", "python3 -I node.py", {}, /past Raft Lab\. With -I, Python skips/],
+    ["http", "uv run python -uE -m node", {}, /With -uE/],
+    ["grpc", "python3 node.py", files, /past Raft Lab\. net\.py seems to turn off/],
+    ["http", "python3 -u node.py -I 1", files, undefined],
+    ["grpc", "python3 -I node.py", {}, undefined],
+  ] as const) {
+    const nodes = [0, 1].map(() => ({ command: line.split(" "), environment: {} }));
+    const lab = await wiredNodes(context, { wire, nodes, files: project });
+    assert.equal(lab.door(0, 1) !== lab.port(1), why !== undefined, line);
+    assert.match(lab.wire.silenceAdvice, why ?? /^Check that .* past Raft Lab/);
+  }
 });
 
 test("a node is reached on its second port, and its call to itself is no message", async (context) => {

@@ -44,6 +44,7 @@ export async function wiredNodes(context: TestContext, { files = {}, ...setup }:
       },
       print: () => assert.fail("this wire prints nothing"),
     },
+    Object.entries(files).map(([path, text]) => ({ path, text })),
   );
   context.after(() => wire.close());
   const nodeAt = (node: number) => wire.nodes[node] ?? assert.fail(`no node ${node}`);

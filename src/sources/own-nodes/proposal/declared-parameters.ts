@@ -14,6 +14,8 @@ export interface ProgramParameter {
   readonly isNeeded: boolean;
   /** It takes several words. */
   readonly isMany?: boolean;
+  /** The example writes it as one word, as in `--id=1`. Some programs accept nothing else. */
+  readonly isJoined?: boolean;
 }
 
 /** The flags of argparse, click, commander and Go, and the named positions of argparse. */
@@ -54,12 +56,16 @@ export function declaredPositionsIn({ main }: NodeProgram): readonly ProgramPara
     for (const [, digit, many] of line.matchAll(/\b(?:argv|args)(?:\[|\.slice\()(\d)(:\]|\))?/gi)) {
       const at = Number(digit) - first;
       if (at < 0 || positions.has(at) || /^arg[sv]$/.test(name)) continue;
-      // Python can unpack them, as in `me, *others = sys.argv[1:]`.
-      const unpacked = many && line.includes(" = ") ? (line.split(" = ")[0] ?? "").split(",") : [];
+      // They may be unpacked, as in `me, *others = sys.argv[1:]` and `const [id] = process.argv.slice(2)`.
+      const [left = ""] = line.split(" = ");
+      const isUnpacked = many !== undefined && left !== line && /,|(?:^|\s)[[(]/.test(left);
+      const unpacked = isUnpacked ? left.split(",").filter((each) => /\w/.test(each)) : [];
       const position = { kind: "position", values: [], code: line, isNeeded: true } as const;
       positions.set(at, { ...position, name, isMany: many !== undefined });
-      for (const [offset, each] of unpacked.length > 1 ? unpacked.entries() : []) {
-        positions.set(at + offset, { ...position, name: each.trim(), isMany: each.includes("*") });
+      for (const [offset, each] of unpacked.entries()) {
+        const [own = ""] = each.match(/\w{1,40}/g)?.slice(-1) ?? [];
+        const isMany = each.includes("*") || each.includes("...");
+        positions.set(at + offset, { ...position, name: own, isMany });
       }
     }
   }

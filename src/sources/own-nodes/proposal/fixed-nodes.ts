@@ -1,5 +1,6 @@
 import { posix } from "node:path";
 import { mostOwnNodes } from "../setup/index.ts";
+import { namesBefore } from "./node-names.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
@@ -10,6 +11,8 @@ export interface FixedNodes {
   readonly ports: readonly number[];
   /** The id of the first node, if the list shows it. */
   readonly firstId?: string | undefined;
+  /** The name of each node, if the list seems to have names. */
+  readonly names?: readonly string[] | undefined;
 }
 
 /** Looks for the list of nodes: in the files that the program or `words` name, in its code, and then in any file. */
@@ -69,7 +72,8 @@ function listedIn(file: ProjectFile): FixedNodes | undefined {
     /\b(?:node_?)?id["']? ?[:=] ?["']?([A-Za-z_-]{0,12}\d)\b/i.exec(
       file.kind === "config" ? text : "",
     ) ?? [];
-  return { file, host, ports, firstId: before ?? keyed };
+  const names = namesBefore(ports, text, file.kind !== "config");
+  return { file, host, ports, firstId: before ?? keyed, names };
 }
 
 /** Leaves out a port that is not in the row of the others, such as that of a client. */

@@ -9,6 +9,10 @@ export interface NodeArguments {
   readonly input: string;
   /** The id of the node in the example. */
   readonly id: string | undefined;
+  /** Whether the code reads the id as a number. */
+  readonly hasNumberAsId: boolean;
+  /** The port of the node in the example. */
+  readonly port: number | undefined;
   /** Whether a node is told where the others are. If not, its code or a file says so. */
   readonly hasPeers: boolean;
   /** The number of nodes in the example. */
@@ -54,7 +58,7 @@ export function nodeArgumentsOf(
   const unknown: string[] = [];
   let input = "";
   for (const each of cast) {
-    const { kind, name, values, isNeeded, code } = each.parameter;
+    const { kind, name, values, isNeeded, isJoined, code } = each.parameter;
     const chosen = valueOf(each, hasOwn, config);
     if (chosen === undefined && !isNeeded) continue;
     const isSwitch = kind === "flag" && (code === "" || code.includes("store_true"));
@@ -63,6 +67,7 @@ export function nodeArgumentsOf(
     const given = isUnknown ? ["?"] : chosen === undefined ? values : [chosen];
     if (kind === "variable") environment[name] = given.join(" ");
     else if (kind === "question") input += `${given.join(" ")}\n`;
+    else if (isJoined === true && !isUnknown) words.push(`${name}=${given.join(" ")}`);
     else words.push(...(kind === "flag" ? [name] : []), ...given);
   }
   const listed = list === undefined ? 0 : itemsOf(list).length + (hasOwn ? 0 : 1);
@@ -71,6 +76,8 @@ export function nodeArgumentsOf(
     environment,
     input,
     id,
+    hasNumberAsId: /\bint\b|Int\b|Number\(/.test(first("id")?.code ?? ""),
+    port: Number(portIn(own?.values[0])) || undefined,
     hasPeers: list !== undefined,
     count: listed >= 3 ? listed : undefined,
     unknown,
@@ -113,6 +120,10 @@ function withLists(parameters: readonly ProgramParameter[]): readonly ProgramPar
 }
 
 const oneAddress = /^(?:[^\s,;]{0,100}:)?\d{4,5}\/?$/;
+
+function portIn(address = ""): string | undefined {
+  return /(\d{4,5})\/?$/.exec(address)?.[1];
+}
 
 function itemsOf({ values }: ProgramParameter): readonly string[] {
   return values.flatMap((value) => value.split(/[,; ]/)).filter((item) => item !== "");
@@ -171,9 +182,8 @@ function listsOwn(
   // A node that is not told its address finds it in the list.
   if (own === undefined) return true;
   const items = itemsOf(list);
-  const portOf = (text = "") => /(\d{4,5})\/?$/.exec(text)?.[1];
-  const ports = items.map((item) => portOf(item));
-  const ownPort = portOf(own.values[0]);
+  const ports = items.map((item) => portIn(item));
+  const ownPort = portIn(own.values[0]);
   if (items.length < 2 || ownPort === undefined)
     return !/peer|other|neighb|partner/i.test(list.name);
   if (new Set(ports).size === ports.length) return ports.includes(ownPort);

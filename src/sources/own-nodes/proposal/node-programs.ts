@@ -1,11 +1,14 @@
 import { posix } from "node:path";
 import type { Pace } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
+import { ownScriptsOf } from "./own-scripts.ts";
 import { isCode, shortLinesOf, type CodeKind, type ProjectFile } from "./project-files.ts";
 
 /** A file with which a node may be started. */
 export interface NodeProgram {
   readonly main: ProjectFile & { readonly kind: CodeKind };
+  /** The script of each node, if each has its own; `main` is the first. Otherwise only `main`. */
+  readonly scripts: readonly NodeProgram["main"][];
   /** The main file, and the files of the project that it imports. */
   readonly code: readonly ProjectFile[];
   /** Undefined if the code shows none of our wires. */
@@ -64,9 +67,11 @@ export async function findNodePrograms(
   const imported = new Set([...imports.values()].flat());
   const manuals = files.filter(({ kind }) => kind === "manual");
   const scored: (readonly [number, NodeProgram])[] = [];
-  for (const main of code
-    .filter(({ kind, text }) => mainSigns[kind].test(text))
-    .slice(0, mostPrograms)) {
+  const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, mostPrograms);
+  for (const main of mains) {
+    if (pace.isOver) await pace.rest();
+    const scripts = ownScriptsOf(main, mains);
+    if (scripts[0] !== main) continue;
     const reached = new Set<ProjectFile>([main]);
     for (const file of reached) for (const other of imports.get(file) ?? []) reached.add(other);
     const has = (sign: RegExp) => [...reached].some((file) => signs.get(file)?.has(sign));
@@ -80,14 +85,15 @@ export async function findNodePrograms(
       // These wires need no guess about addresses.
       wire === "maelstrom" || wire === "udp" ? 2 : 0,
       nodeName.test(name) ? 1 : 0,
-      otherName.test(main.path) ? -4 : 0,
+      scripts.length > 1 ? 2 : 0,
+      // A script that launches one node is that node's program.
+      otherName.test(scripts.length > 1 ? main.path.replace("launch", "") : main.path) ? -4 : 0,
       startsOthers.test(main.text) ? -3 : 0,
       /^(?:py|js|ts|rb)$/.test(main.kind) && imported.has(main) ? -3 : 0,
       manuals.some(({ text }) => text.includes(name)) ? 2 : 0,
       -main.path.split("/").length / 10,
     ];
-    scored.push([points.reduce((a, b) => a + b), { main, code: [...reached], wire }]);
-    if (pace.isOver) await pace.rest();
+    scored.push([points.reduce((a, b) => a + b), { main, scripts, code: [...reached], wire }]);
   }
   return scored.toSorted(([a], [b]) => b - a).map(([, program]) => program);
 }

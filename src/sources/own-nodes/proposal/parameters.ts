@@ -13,14 +13,21 @@ import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 export interface ProgramParameters {
   readonly parameters: readonly ProgramParameter[];
   /** The file with the command that the parameters follow, if there is one. */
-  readonly example: string | undefined;
+  readonly file: string | undefined;
+  /** The number of arguments in that command. */
+  readonly wordCount: number;
+  /** Whether the command can be typed as it is, unlike one with `<port>`. */
+  readonly hasValues: boolean;
 }
 
-/** The parameters of a program: those of the best example, and then the others that its code declares. */
+/**
+ * The parameters of a program, once for each example: those of the example, and then the others that its code
+ * declares. Without an example, only the declared ones.
+ */
 export function parametersOf(
   program: NodeProgram,
   files: readonly ProjectFile[],
-): ProgramParameters {
+): readonly ProgramParameters[] {
   const flags = program.code.flatMap(({ text }) => declaredFlagsIn(text));
   const declared = [...declaredPositionsIn(program), ...flags];
   // A manual beside another file of the same name speaks of that file.
@@ -37,19 +44,23 @@ export function parametersOf(
   const examples = manuals.flatMap(({ path, text }) =>
     examplesIn(text, program, flags).map((words) => ({ path, words })),
   );
-  const worth = (words: readonly string[]) => words.length + (words.some(isStandIn) ? 0 : 100);
-  const [best] = examples.toSorted((a, b) => worth(b.words) - worth(a.words));
-  const shown = best ? parametersOfExample(best.words, declared) : [];
-  const others = declared.filter(({ kind, name }) =>
-    kind === "position"
-      ? !shown.some((each) => each.kind === kind)
-      : !shown.some((each) => each.name === name),
-  );
-  const variables = declaredVariablesIn(program, files);
-  return {
-    parameters: [...shown, ...others, ...declaredQuestionsIn(program), ...variables],
-    example: best?.path,
-  };
+  const unshown = [...declaredQuestionsIn(program), ...declaredVariablesIn(program, files)];
+  const none = { path: undefined, words: [] };
+  return (examples.length > 0 ? examples.slice(0, 200) : [none]).map(({ path, words }) => {
+    const shown = parametersOfExample(words, declared);
+    const positions = declared.filter(({ kind }) => kind === "position");
+    // A program that declares no flag reads the flags of the example by their positions.
+    const covered = shown.some(({ kind }) => kind === "position")
+      ? positions
+      : positions.slice(0, flags.length === 0 ? words.length : 0);
+    const others = declared.filter((each) =>
+      each.kind === "position"
+        ? !covered.includes(each)
+        : !shown.some(({ name }) => name === each.name),
+    );
+    const parameters = [...shown, ...others, ...unshown];
+    return { parameters, file: path, wordCount: words.length, hasValues: !words.some(isStandIn) };
+  });
 }
 
 /** Whether a word of an example only names what belongs there, as `<port>` and `PORT` do. */
@@ -135,6 +146,7 @@ function parametersOfExample(
       values: standIn === undefined ? values : (known?.values ?? []),
       code: known?.code ?? "",
       isNeeded: true,
+      isJoined: joined.length > 0 && !isMany,
       isMany: isMany || standIn?.includes("...") === true,
     });
   }

@@ -54,7 +54,7 @@ export async function programStartOf(
     return { words: [`./${built?.path ?? posix.parse(path).name}`], folder: ".", advice };
   }
   const folder = folderOfScript(program, known);
-  const script = numbered(posix.relative(folder, path), folder, known);
+  const script = posix.relative(folder, path);
   if (kind === "py") return pythonStart(program, script, folder, known, project);
   const runner = { js: ["node"], ts: ["node", "--import", "tsx"], rb: ["ruby"] }[kind];
   const advice = kind === "ts" ? "This command needs the package tsx in your project." : undefined;
@@ -120,15 +120,6 @@ function folderOfScript({ main, code }: NodeProgram, { files, paths }: ProjectFi
     return code.some(({ text }) => text.includes(name));
   });
   return namesNeighbour ? folder : ".";
-}
-
-/** `node{number}.py`, if each node has a script of its own. */
-function numbered(script: string, folder: string, { paths }: ProjectFiles): string {
-  const withDigit = (digit: string) => script.replaceAll(/(?<!\d)\d(?!\d)/g, digit);
-  const has = (digit: string) => paths.has(posix.join(folder, withDigit(digit)));
-  if (withDigit("1") === withDigit("2") || !has("1") || !has("2")) return script;
-  if (has("0")) return withDigit("{index}");
-  return has("3") ? withDigit("{number}") : script;
 }
 
 async function classPathIn(project: string, folder: string): Promise<string> {

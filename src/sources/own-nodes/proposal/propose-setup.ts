@@ -1,20 +1,19 @@
-import { posix } from "node:path";
 import { Pace } from "../../../platform/index.ts";
-import { commandLineOf, mostOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
+import type { WireName } from "../setup/index.ts";
 import { whyNoDetour } from "../wires/calls/index.ts";
-import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
-import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
+import { findNodes } from "./find-nodes.ts";
+import { nodeKeysOf, type ProposedKey } from "./node-keys.ts";
 import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
-import { parametersOf } from "./parameters.ts";
 import { programStartOf } from "./program-start.ts";
 import { readProjectFiles, type ProjectFiles } from "./project-files.ts";
+import { sharedFormOf } from "./shared-form.ts";
 
 /** A guess at how a student's nodes start. Nothing was run to make it. */
 export interface SetupProposal {
   /** The main file, from the project's folder. Undefined if no node was found: then `text` is a form. */
   readonly program: string | undefined;
   readonly wire: WireName;
-  /** The command as one line, with its placeholders. */
+  /** The command as one line, with its placeholders. If each node has its own, that of the first. */
   readonly command: string;
   /** What the student must do or check before the first start, in whole sentences. */
   readonly advice: readonly string[];
@@ -62,25 +61,15 @@ async function proposalFor(
 ): Promise<SetupProposal> {
   const wire = program.wire ?? "http";
   const start = await programStartOf(program, known, project);
-  const hasAddresses = wire !== "maelstrom" && wire !== "udp";
-  const { parameters, example } = hasAddresses
-    ? parametersOf(program, known.files)
-    : { parameters: [], example: undefined };
-  const listed = hasAddresses
-    ? findFixedNodes(
-        program,
-        known.files,
-        parameters.flatMap(({ values }) => values),
-      )
-    : undefined;
-  const config =
-    listed?.file.kind === "config" ? posix.relative(start.folder, listed.file.path) : undefined;
-  const told = nodeArgumentsOf(parameters, wire, config);
-  const fixed = told.hasPeers ? undefined : listed;
-  const command = commandLineOf([...start.words, ...told.words]);
+  const otherStarts = await Promise.all(
+    program.scripts.slice(1).map((main) => programStartOf({ ...program, main }, known, project)),
+  );
+  const nodes = findNodes(program, wire, [start, ...otherStarts], known.files);
+  const { told, fixed, example, commands } = nodes;
+  const [command = ""] = commands;
+  const folder = sharedFormOf([start, ...otherStarts].map((each) => each.folder)) ?? start.folder;
   const environment = { ...start.environment, ...told.environment };
-  const uses = (placeholder: string) =>
-    JSON.stringify([command, environment, told.input]).includes(placeholder);
+  const usesFolder = JSON.stringify([command, environment]).includes("{folder}");
   const lacksAddresses = (wire === "grpc" || wire === "http") && !told.hasPeers && !fixed;
   const obstacle = whyNoDetour(wire, start.words, program.code);
   const advice = [
@@ -89,30 +78,29 @@ async function proposalFor(
     told.unknown.length > 0
       ? `Replace each ? below: no value was found for ${told.unknown.join(", ")}.`
       : undefined,
+    nodes.lacksExamples
+      ? `The commands in ${example ?? program.main.path} differ from node to node, and only the first is used. List the nodes in "nodes", each with its "command".`
+      : undefined,
     lacksAddresses
       ? `It is not clear how a node finds the others. Pass {peers} to it, or add "address".`
       : undefined,
-    fixed && obstacle !== undefined
+    fixed && !told.hasPeers && obstacle !== undefined
       ? `The nodes may call each other past Raft Lab. ${obstacle} Give them their addresses with {peers} or {all}, in the command or in "files".`
       : undefined,
   ].filter((sentence) => sentence !== undefined);
-  const writes = !uses("{folder}") && program.code.some(({ text }) => writesFiles.test(text));
+  const writes = !usesFolder && program.code.some(({ text }) => writesFiles.test(text));
+  const source = `Guessed from ${example ?? program.main.path}.${othersText(program, others)}`;
   const keys: readonly (ProposedKey | false)[] = [
     ["wire", wire, program.wire && wireReasons[wire]],
-    [
-      "command",
-      command,
-      `Starts one node. Guessed from ${example ?? program.main.path}.${othersText(program, others)}`,
-    ],
+    commands.length === 1 && ["command", command, `Starts one node. ${source}`],
     told.input !== "" && [
       "input",
       told.input,
       "The answers to what the program asks when it starts.",
     ],
-    ...nodeKeysOf(wire, told, fixed),
-    uses("{id}") && ["id", idFormOf(fixed?.firstId ?? told.id)],
+    ...nodeKeysOf(nodes, source),
     Object.keys(environment).length > 0 && ["environment", environment],
-    start.folder !== "." && ["folder", start.folder],
+    folder !== "." && ["folder", folder],
     writes && [
       "copy",
       true,
@@ -138,35 +126,6 @@ function othersText({ code }: NodeProgram, others: readonly NodeProgram[]): stri
   return ` Other programs that look like a node: ${paths.slice(0, mostOthers).join(", ")}${more}.`;
 }
 
-function nodeKeysOf(
-  wire: WireName,
-  told: NodeArguments,
-  fixed: FixedNodes | undefined,
-): readonly ProposedKey[] {
-  if (fixed === undefined)
-    return [["nodes", Math.min(told.count ?? usualNodeCount(wire), mostOwnNodes)]];
-  const { host, ports, file } = fixed;
-  const [first = 0] = ports;
-  const reason = `The nodes seem to listen on these ports: see ${file.path}.`;
-  if (!ports.every((port, index) => port === first + index)) {
-    return [["nodes", ports.map((port) => `${host}:${port}`), reason]];
-  }
-  return [
-    ["nodes", ports.length],
-    ["address", `${host}:{index+${first}}`, reason],
-  ];
-}
-
-/** The ids of all nodes, from the id of one: `node1` gives `node{number}`. */
-function idFormOf(id = "0"): string {
-  const [, name, digit] = /^([A-Za-z_-]{0,20})(\d)$/.exec(id) ?? [];
-  if (name === undefined) return "{number}";
-  return `${name}${digit === "0" ? "{index}" : "{number}"}`;
-}
-
-/** A key of the file, its value, and the comment above it. */
-type ProposedKey = readonly [name: string, value: unknown, comment?: string | undefined];
-
 /** The text of a `raft-nodes.jsonc`. `advice` stands at its top. */
 function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): string {
   const lines = [
@@ -177,11 +136,19 @@ function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): s
     `  "version": 1,`,
     ...keys.flatMap(([name, value, comment]) => [
       ...(comment === undefined ? [] : [`  ${commentOf(comment)}`]),
-      `  "${name}": ${JSON.stringify(value, undefined, 1).replaceAll(/\n ?/g, " ")},`,
+      `  "${name}": ${valueText(value)},`,
     ]),
     "}",
   ];
   return `${lines.join("\n")}\n`;
+}
+
+/** A value on one line. A list of objects gets a line for each. */
+function valueText(value: unknown): string {
+  if (!Array.isArray(value) || typeof value[0] !== "object") {
+    return JSON.stringify(value, undefined, 1).replaceAll(/\n ?/g, " ");
+  }
+  return `[\n${value.map((item) => `    ${valueText(item)},\n`).join("")}  ]`;
 }
 
 /** A comment may quote the name of a file, and a line end in that name must not end the comment. */

@@ -32,6 +32,12 @@ const grpc = `${raft}server.add_insecure_port(own)\nif __name__ == "__main__":\n
 const lines = `${raft}reply("init_ok")\n`;
 const goRaft = "package raft\nvar votedFor int\nfunc AppendEntries() {}\n";
 
+const fixedPorts = `${grpc}  ports = [7000, 7001, 7002]\n`;
+const manual = (...commands: readonly string[]) =>
+  commands.map((command) => `python3 node.py ${command}\n`).join("");
+const launcher = (own: number, ...peers: readonly number[]) =>
+  `from core import serve\nserve([${peers.map((port) => `"localhost:${port}"`).join()}], ${own})`;
+
 const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>>])[] = [
   [
     "a file that the code names gives the ports, the number of nodes and the first id",
@@ -81,7 +87,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     },
     {
       command:
-        "python3 app/main.py --name {id} --web {host}:{port2} --listen {address} --peers {peers:{id}={address}} --wal {folder}/data --fast",
+        "python3 app/main.py --name={id} --web={host}:{port2} --listen={address} --peers={peers:{id}={address}} --wal={folder}/data --fast",
       id: "s{number}",
       environment: { PYTHONPATH: "." },
       address: undefined,
@@ -162,6 +168,117 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     { wire: "raftos", command: "python3 node{number}.py", copy: true },
   ],
   [
+    "scripts that launch one node each are chosen before the Raft that they import, and give the ports",
+    {
+      "core.py": `${grpc}  serve(int(sys.argv[1]))`,
+      "launch_1.py": launcher(7201, 7202, 7203),
+      "launch_2.py": launcher(7202, 7203, 7201),
+      "launch_3.py": launcher(7203, 7201, 7202),
+    },
+    { command: "python3 launch_{number}.py", nodes: 3, address: "localhost:{index+7201}" },
+  ],
+  [
+    "copies of a script with names are one for each node",
+    {
+      "core.py": grpc,
+      "ash.py": launcher(7201, 7202, 7203),
+      "elm.py": launcher(7202, 7201, 7203),
+      "oak.py": launcher(7203, 7201, 7202),
+    },
+    {
+      command: undefined,
+      nodes: ["ash", "elm", "oak"].map((name) => ({ command: `python3 ${name}.py` })),
+      address: "localhost:{index+7201}",
+    },
+  ],
+  [
+    "a node with a folder of its own runs there",
+    Object.fromEntries(
+      [0, 1, 2].flatMap((n) => [
+        [`lab2/n${n}/node.py`, `${grpc}  open("nodes.conf")`],
+        [`lab2/n${n}/nodes.conf`, "localhost:7001\nlocalhost:7002\nlocalhost:7003"],
+      ]),
+    ),
+    { command: "python3 node.py", folder: "lab2/n{index}" },
+  ],
+  [
+    "versions of a program are not its nodes",
+    Object.fromEntries([1, 2, 3].map((n) => [`raft_v${n}.py`, `${lines}main()`])),
+    { command: "python3 raft_v1.py" },
+  ],
+  [
+    "an argument that differs for each node gives each its own command",
+    {
+      "node.py": grpc,
+      "README.md": manual(
+        "7101 7100,7101,7102 650",
+        "7100 7100,7101,7102 400",
+        "7102 7100,7101,7102 900",
+      ),
+    },
+    {
+      command: undefined,
+      nodes: [400, 650, 900].map((n) => ({ command: `python3 node.py {port} {all:{port}} ${n}` })),
+    },
+  ],
+  [
+    "an argument that differs in the node's digit gets a placeholder, and a lone example does not count",
+    {
+      "node.py": fixedPorts,
+      "README.md": manual(
+        "--config n1.yml",
+        "--config n2.yml",
+        "--config n3.yml",
+        "--config n1.yml",
+      ),
+    },
+    { command: "python3 node.py --config n{number}.yml", nodes: 3 },
+  ],
+  [
+    "the examples give the names, and the ports if a node is not told its peers",
+    {
+      "node.py": grpc,
+      "README.md": manual("--id oak --port 7000", "--id elm --port 7001", "--id ash --port 7002"),
+    },
+    {
+      command: "python3 node.py --id {id} --port {port}",
+      nodes: [{ id: "oak" }, { id: "elm" }, { id: "ash" }],
+      id: undefined,
+      address: "127.0.0.1:{index+7000}",
+    },
+  ],
+  [
+    "a list in the code gives the names",
+    {
+      "node.py": `${grpc}  name = sys.argv[1]\n  nodes = {"oak": ("localhost", 7000), "elm": ("localhost", 7010), "ash": ("localhost", 7020)}`,
+    },
+    {
+      command: "python3 node.py {id}",
+      nodes: ["oak", "elm", "ash"].map((id, n) => ({ id, address: `localhost:70${n}0` })),
+    },
+  ],
+  [
+    "a program that reads a number does not get the names in its list",
+    {
+      "node.py": `${grpc}  me = int(sys.argv[1])\n  open("hosts.txt")`,
+      "hosts.txt": "oak localhost 7001\nelm localhost 7002\nash localhost 7003",
+    },
+    { nodes: 3, id: "{index}" },
+  ],
+  [
+    "one argument that is unpacked has its name",
+    { "node.py": `${fixedPorts}  [id] = sys.argv[1:]` },
+    { command: "python3 node.py {id}" },
+  ],
+  [
+    "flags that a program reads by their positions are given once, as the example writes them",
+    {
+      "node.py": `${fixedPorts}  first = sys.argv[1]\n  second = sys.argv[2]`,
+      "README.md": manual("--id=0 --port=7000"),
+    },
+    { command: "python3 node.py --id={id} --port={port}" },
+  ],
+  [
     "a list in quotes stays one word",
     {
       "node.py": "import raftos\nraftos.register(me)",
@@ -203,6 +320,19 @@ test("what the student must still do stands at the top of the file", async () =>
 test("fixed addresses in a language whose calls would pass us by get a warning", async () => {
   const main = `${goRaft}var ports = []int{7000, 7001, 7002}\nfunc main() { grpc.NewServer() }`;
   assert.match((await proposed({ "main.go": main })).advice.join(), /past Raft Lab/);
+});
+
+test("a Python that turns off gRPC's proxy is warned of its fixed addresses", async () => {
+  const { advice } = await proposed({ "node.py": `${fixedPorts}  ("grpc.enable_http_proxy", 0)` });
+  assert.match(advice.join(), /past Raft Lab\. node\.py seems to turn off/);
+});
+
+test("examples that differ, and are fewer than the nodes, are pointed out", async () => {
+  const { advice } = await proposed({
+    "node.py": `${grpc}  ports = [7000, 7001, 7002, 7003, 7004]`,
+    "README.md": manual("0 fast", "1 slow", "2 slower"),
+  });
+  assert.match(advice.join(), /README\.md differ from node to node/);
 });
 
 test("a Raft on plain sockets is told that its messages cannot be seen", async () => {

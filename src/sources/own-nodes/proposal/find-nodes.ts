@@ -1,0 +1,95 @@
+import { posix } from "node:path";
+import { commandLineOf, mostOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
+import { exampleClusterOf } from "./example-cluster.ts";
+import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
+import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
+import type { FoundNodes } from "./node-keys.ts";
+import type { NodeProgram } from "./node-programs.ts";
+import { ownPortsIn } from "./own-scripts.ts";
+import { parametersOf } from "./parameters.ts";
+import type { ProgramStart } from "./program-start.ts";
+import type { ProjectFile } from "./project-files.ts";
+import { sharedFormOf } from "./shared-form.ts";
+
+export interface NodesGuess extends FoundNodes {
+  /** What the first node is told. */
+  readonly told: NodeArguments;
+  /** The file with the commands that were followed, if there is one. */
+  readonly example: string | undefined;
+  /** The examples differ from node to node, but there are more nodes than examples. */
+  readonly lacksExamples: boolean;
+}
+
+/** Finds the number of nodes, and the command, id and port of each. `starts` has one start for each script. */
+export function findNodes(
+  program: NodeProgram,
+  wire: WireName,
+  starts: readonly [ProgramStart, ...ProgramStart[]],
+  files: readonly ProjectFile[],
+): NodesGuess {
+  const hasAddresses = wire !== "maelstrom" && wire !== "udp";
+  const examples = hasAddresses ? exampleClusterOf(parametersOf(program, files), wire) : [];
+  const { parameters = [], file: example } = examples[0] ?? {};
+  const values = parameters.flatMap((each) => each.values);
+  const listed = hasAddresses ? findFixedNodes(program, files, values) : undefined;
+  const config =
+    listed?.file.kind === "config" ? posix.relative(starts[0].folder, listed.file.path) : undefined;
+  const told = nodeArgumentsOf(parameters, wire, config);
+  const shown = examples.map((each) => nodeArgumentsOf(each.parameters, wire, config));
+  const inList = told.hasPeers ? undefined : listed;
+  const fixed = portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example);
+  const ofScripts = starts.length > 1 ? starts.length : undefined;
+  const ofExamples = shown.length > 1 ? shown.length : usualNodeCount(wire);
+  const count = Math.min(
+    fixed?.ports.length ?? told.count ?? ofScripts ?? ofExamples,
+    mostOwnNodes,
+  );
+  const lines = Array.from(
+    { length: Math.min(count, Math.max(shown.length, starts.length)) },
+    (_, node) =>
+      commandLineOf([...(starts[node] ?? starts[0]).words, ...(shown[node] ?? told).words]),
+  );
+  const shared = sharedFormOf(lines);
+  const lacksExamples = shared === undefined && lines.length < count;
+  const commands = shared === undefined ? lines.slice(0, lacksExamples ? 1 : count) : [shared];
+  const usesId = JSON.stringify([commands, told.environment, told.input]).includes("{id}");
+  const ids = usesId ? idsOf(told, shown, inList, count) : undefined;
+  return { count, commands, ids, fixed, told, example, lacksExamples };
+}
+
+function portsOfScripts({ main, scripts }: NodeProgram): FoundNodes["fixed"] {
+  const ports = ownPortsIn(scripts);
+  const host = main.text.includes("localhost") ? "localhost" : "127.0.0.1";
+  return ports && { host, ports, path: main.path };
+}
+
+function portsOfList(list: FixedNodes | undefined): FoundNodes["fixed"] {
+  return list && { host: list.host, ports: list.ports, path: list.file.path };
+}
+
+/** The ports of the examples must stay if a node is not told its peers, or if another argument names one. */
+function portsOfExamples(shown: readonly NodeArguments[], path = ""): FoundNodes["fixed"] {
+  const ports = [...new Set(shown.flatMap(({ port }) => port ?? []))].slice(0, mostOwnNodes);
+  if (ports.length < Math.max(3, shown.length)) return undefined;
+  const needsThem = ({ hasPeers, words }: NodeArguments) =>
+    !hasPeers || words.some((word) => ports.some((port) => word.endsWith(`:${port}`)));
+  return shown.some(needsThem) ? { host: "127.0.0.1", ports, path } : undefined;
+}
+
+function idsOf(
+  told: NodeArguments,
+  shown: readonly NodeArguments[],
+  list: FixedNodes | undefined,
+  count: number,
+): readonly string[] {
+  // A port that is used as an id would be wrong, because the nodes get other ports.
+  const ofExamples = shown.flatMap(({ id = "" }) =>
+    /^(?!.{0,40}\d{4})[\w-]{1,40}$/.test(id) ? [id] : [],
+  );
+  if (new Set(ofExamples).size >= count) return ofExamples.slice(0, count);
+  // A program may take the place in its list, and not the name.
+  const fits = (name: string) =>
+    told.id === undefined ? !told.hasNumberAsId || /^\d{1,3}$/.test(name) : name === told.id;
+  if (list?.firstId === undefined && list?.names?.some(fits) === true) return list.names;
+  return [list?.firstId ?? told.id ?? "0"];
+}

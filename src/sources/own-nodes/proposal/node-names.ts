@@ -1,0 +1,31 @@
+/** A node's name stands at most so many words before its port. */
+const mostWords = 8;
+
+/**
+ * The names in a list of nodes, as in `alice localhost 7001` and `{"name": "alice", "port": 7001}`: the nearest
+ * word before the port that differs for each node. In code, only a text in quotes or a key can be a name.
+ */
+export function namesBefore(
+  ports: readonly number[],
+  text: string,
+  isCode: boolean,
+): readonly string[] | undefined {
+  const places = [text.indexOf(`${ports.at(-1)}`)];
+  for (const port of ports.slice(0, -1).toReversed()) {
+    places.unshift(text.lastIndexOf(`${port}`, places[0]));
+  }
+  if (places.includes(-1)) return undefined;
+  const rows = places.map((place, node) => {
+    const before = text.slice(Math.max(places[node - 1] ?? 0, place - 200), place);
+    return [...before.matchAll(/([\w.-]{1,200})(["':]?)/g)].toReversed();
+  });
+  for (let back = 0; back < mostWords; back++) {
+    const names = rows.flatMap((row) => {
+      const [, word = "", sign] = row[back] ?? [];
+      const isName = /^(?:[A-Za-z][\w-]{0,39}|\d{1,3})$/.test(word) && (!isCode || sign !== "");
+      return isName ? [word] : [];
+    });
+    if (new Set(names).size === ports.length) return names;
+  }
+  return undefined;
+}

@@ -47,6 +47,20 @@ const cases: readonly Case[] = [
     verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
   },
   {
+    name: "bodies without a type are carried, and show a leader",
+    setup: maelstrom("untyped"),
+    seconds: 60,
+    until: hasLeader,
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+  },
+  {
+    name: "a Python that ignores its environment calls through the router with {peers}",
+    setup: { wire: "http", command: http().command.toSpliced(1, 0, "-I") },
+    seconds: 60,
+    until: hasLeader,
+    verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
+  },
+  {
     name: "a leader that exits with 1 at its twelfth entry breaks a rule, and its last line is shown",
     setup: maelstrom("leader-falls"),
     seconds: 120,

@@ -37,7 +37,9 @@ export function findNodes(
   const told = nodeArgumentsOf(parameters, wire, config);
   const shown = examples.map((each) => nodeArgumentsOf(each.parameters, wire, config));
   const inList = told.hasPeers ? undefined : listed;
-  const fixed = portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example);
+  const fixed = hasAddresses
+    ? (portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example))
+    : undefined;
   const ofScripts = starts.length > 1 ? starts.length : undefined;
   const ofExamples = shown.length > 1 ? shown.length : usualNodeCount(wire);
   const count = Math.min(

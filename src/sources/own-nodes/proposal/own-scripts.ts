@@ -1,8 +1,9 @@
 import { posix } from "node:path";
 import { mostOwnNodes } from "../setup/index.ts";
-import type { ProjectFile } from "./project-files.ts";
+import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
 const loneDigit = /(?<!\d)\d(?!\d)/g;
+const portDigits = /\b\d{4,5}\b/g;
 /** Such files are stages of one program, and not its nodes. */
 const stage = /(?:(?<![a-z])v|version|lab|part|step|phase|stage|task|week)[-_ ]?\d/i;
 
@@ -45,8 +46,6 @@ function numberedLike<File extends ProjectFile>(main: File, mains: readonly File
 
 /** Such as `alice.py` and `bob.py`: files in one folder that differ only in numbers and quoted names. */
 function copiesOf<File extends ProjectFile>(main: File, mains: readonly File[]): File[] {
-  const shapeOf = ({ text }: File) =>
-    text.replaceAll(/["'][\w.:/-]{1,60}["']|\d{1,9}/g, "0").trim();
   const alike = mains.filter(
     ({ path, text }) =>
       posix.dirname(path) === posix.dirname(main.path) &&
@@ -56,10 +55,18 @@ function copiesOf<File extends ProjectFile>(main: File, mains: readonly File[]):
   return ownPortsIn(copies) === undefined ? [] : copies;
 }
 
+/** The code without its ports, its single digits and what stands in quotes. */
+function shapeOf({ text }: ProjectFile): string {
+  const unquoted = shortLinesOf(text.trim()).map((line) =>
+    line.split(/["']/g).filter((_, at) => at % 2 === 0),
+  );
+  return unquoted.join().replaceAll(portDigits, "").replaceAll(loneDigit, "");
+}
+
 /** The port of each script: a number that differs at the same place in all, and that another script has, too. */
 export function ownPortsIn(scripts: readonly ProjectFile[]): readonly number[] | undefined {
   const numbers = scripts.map(({ text }) =>
-    (text.match(/\b\d{4,5}\b/g) ?? []).slice(0, 100).map(Number),
+    (text.match(portDigits) ?? []).slice(0, 100).map(Number),
   );
   const isPort = (port: number) =>
     port >= 1024 && port <= 65_535 && numbers.filter((each) => each.includes(port)).length > 1;

@@ -11,8 +11,8 @@ import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { GrpcFrames, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
-import { InOrder } from "./in-order.ts";
 import { passOn, warnOfFailure, warnOfSize, type CallDirection, type CallRoute } from "./route.ts";
+import { StreamOrder } from "./stream-order.ts";
 
 const statuses = { ok: "0", cancelled: "1", late: "4", tooLarge: "8", unavailable: "14" } as const;
 const millisPerUnit: Readonly<Record<string, number>> = {
@@ -129,7 +129,7 @@ class GrpcCall {
     sink: { write(frame: Buffer): void; end(): void },
   ): void {
     const frames = new GrpcFrames();
-    const order = new InOrder();
+    const order = new StreamOrder();
     const inTurn = (send: () => void) => order.add(() => (this.#isOver ? undefined : send()));
     let reading = Promise.resolve();
     source.on("data", (chunk: Buffer) => {

@@ -3,9 +3,9 @@ import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { headersToSend, wholeBody } from "./http-exchange.ts";
 import { readHttpReply } from "./http-values.ts";
-import { InOrder } from "./in-order.ts";
 import { announcesStream, mayBeStreamed, ReplyParts } from "./reply-parts.ts";
 import { passOn, warnOfFailure, warnOfSize, type CallRoute } from "./route.ts";
+import { StreamOrder } from "./stream-order.ts";
 
 /** A call of HTTP whose request has arrived. */
 export interface AnsweredCall {
@@ -35,7 +35,7 @@ export async function carryHttpReply(call: AnsweredCall, reply: IncomingMessage)
 
 async function carryStream(call: AnsweredCall, reply: IncomingMessage): Promise<void> {
   const { route, name, response } = call;
-  const [parts, order] = [new ReplyParts(reply), new InOrder()];
+  const [parts, order] = [new ReplyParts(reply), new StreamOrder()];
   const { "content-length": _, ...headers } = headersToSend({
     headers: reply.headers,
     body: parts.rest,

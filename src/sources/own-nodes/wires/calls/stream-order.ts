@@ -1,5 +1,5 @@
 /** The parts of one stream leave in their order, even if the router delays them differently. */
-export class InOrder {
+export class StreamOrder {
   readonly #waiting: { readonly send: () => void; isDue: boolean }[] = [];
 
   /** Gives a part its place. It is sent when the answered function was called for it and for all before it. */

@@ -1,4 +1,5 @@
 import type { Entry } from "../../../raft/index.ts";
+import { Recent } from "../../checks/index.ts";
 import { placedAppendIn } from "../model/calls.ts";
 import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
@@ -7,16 +8,17 @@ import { isSameCommand } from "../model/log-mistakes.ts";
 import { ofMessages, withoutMessages } from "../model/needs.ts";
 import { remembered } from "../model/remembered.ts";
 
+/** The event of a request takes 1 KB, so a finding about an older entry does not point to the first request. */
+const mostEvents = 1000;
+
 /** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
   id: "log-matching",
   needs: ofMessages({ readings: ["entries"], occasions: ["entries"] }),
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
-    const known = remembered<
-      string,
-      { readonly entry: Entry } & Pick<Call, "from" | "requestEvent">
-    >();
+    const known = remembered<string, { readonly entry: Entry } & Pick<Call, "from">>();
+    const events = new Recent<string, Call["requestEvent"]>(mostEvents);
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
     const newest: Entry[] = [];
     return (fact, found) => {
@@ -30,11 +32,8 @@ export const observedLogMatching: ObservedDetector = {
         const about = `${index} ${entry.term}`;
         const before = known.get(about);
         if (before === undefined) {
-          known.set(about, {
-            entry,
-            from: call.from,
-            ...(call.requestEvent && { requestEvent: call.requestEvent }),
-          });
+          known.set(about, { entry, from: call.from });
+          events.set(about, call.requestEvent);
         } else if (!isSameCommand(before.entry, entry)) {
           const isSameNode = before.from === call.from;
           const text = `node ${before.from} has sent ${commandOf(before.entry)} as entry ${index} of term ${entry.term}, but ${isSameNode ? "now it" : `node ${call.from}`} sends ${commandOf(entry)} as the same entry`;
@@ -56,7 +55,7 @@ export const observedLogMatching: ObservedDetector = {
             text,
             possibleCauses,
             call,
-            because: [before.requestEvent],
+            because: [events.get(about)],
             node: call.from,
           });
         }

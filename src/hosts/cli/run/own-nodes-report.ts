@@ -89,8 +89,11 @@ function leaderLines({ leaders }: EndedNodes): readonly string[] {
 }
 
 function learnedLines({ result }: EndedNodes): readonly string[] {
-  const learned = result.clientReading?.learned;
-  return learned === undefined ? [] : [oneLine(learned)];
+  const { learned, problem, lines = [] } = result.clientReading ?? {};
+  if (learned === undefined) return [];
+  // With a problem, the summary offers the lines.
+  const offered = problem === undefined ? lines : [];
+  return [oneLine(learned), ...section(`These lines in ${setupName} save the trials:`, offered)];
 }
 
 function findingParts({ run, findings }: EndedNodes): readonly (readonly string[])[] {

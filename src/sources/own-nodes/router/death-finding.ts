@@ -17,7 +17,9 @@ export function deathFinding(
   id: NodeId,
   at: TraceEvent,
 ): Finding {
-  const error = lastLines.findLast((line) => namesError.test(line) && !/^\s/.test(line));
+  const errors = lastLines.filter((line) => namesError.test(line) && !/^\s/.test(line));
+  // Python may fail once more while it ends after an exception, and that failure explains nothing.
+  const error = errors.findLast((line) => !line.startsWith("Fatal Python error")) ?? errors.at(-1);
   const quote = error && (error.length > longestQuote ? `${error.slice(0, longestQuote)}…` : error);
   const name = /^\d/.test(id) ? `node ${id}` : id;
   return {

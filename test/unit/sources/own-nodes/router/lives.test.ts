@@ -90,6 +90,7 @@ test("a node that dies breaks a rule, but none that ends cleanly or cannot start
   nodes.processesOf("a")[0]?.exit("The process ended with exit code 0.");
   nodes.processesOf("c")[0]?.die(true);
   nodes.processesOf("b")[0]?.print("ModuleNotFoundError: No module named 'late'");
+  nodes.processesOf("b")[0]?.print("Fatal Python error: could not acquire lock");
   nodes.processesOf("b")[0]?.die(true);
   await nodes.settled();
   await nodes.stop();

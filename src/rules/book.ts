@@ -183,7 +183,7 @@ const safety = {
     section: "§8",
     otherwise:
       "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
-    foundIn: ["trace"],
+    foundIn: ["trace", "clients"],
   },
   "promise-after-save": {
     claim:

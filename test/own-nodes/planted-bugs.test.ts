@@ -49,7 +49,7 @@ const provocations: readonly (readonly [Bug, Provocation])[] = [
     "commits-alone",
     {
       mistake: "commits without a majority",
-      breaks: ["quorum-holds-committed", "answers-are-linearizable"],
+      breaks: ["quorum-holds-committed", "acknowledged-is-committed", "answers-are-linearizable"],
       alike: ["only-success-is-counted", "committed-stays"],
       async script(nodes, a, b, c) {
         await nodes.elect(a, 1, b, c);

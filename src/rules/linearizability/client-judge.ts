@@ -54,6 +54,9 @@ export class ClientJudge {
   /** True once a read has returned a written value. Until then we may be reading the replies wrongly. */
   #isUnderstood = false;
   #hasJudgedReads = false;
+  /** True once a cas was confirmed. A node that has no cas may refuse each one with any error. */
+  #hasCas = false;
+  #isStopped = false;
 
   /** Nodes are counted from 0. */
   constructor(
@@ -80,14 +83,19 @@ export class ClientJudge {
     return (outcome, at) => {
       if (outcome.kind === "unknown") return;
       this.#counts.unanswered--;
-      if (outcome.kind === "refused") {
-        this.#counts.refused++;
-        return;
-      }
-      this.#counts[question.kind === "read" ? "reads" : "writes"]++;
-      exchange.answer = { value: outcome.value ?? null, ret: this.#ticks++, at };
+      const differs = outcome.kind === "differs";
+      if (outcome.kind === "ok") this.#counts[question.kind === "read" ? "reads" : "writes"]++;
+      else this.#counts.refused++;
+      if (outcome.kind === "refused" || (differs && !this.#hasCas) || this.#isStopped) return;
+      this.#hasCas ||= "from" in question;
+      exchange.answer = { value: outcome.value ?? null, ret: this.#ticks++, at, differs };
       if (question.kind === "read") this.#afterRead(question.key, outcome.value, at);
     };
+  }
+
+  /** Later answers are only counted. The caller says why. */
+  stop(): void {
+    this.#isStopped = true;
   }
 
   /** Judges what is left. No question may follow. */
@@ -144,7 +152,7 @@ export class ClientJudge {
   #judge(key: string, steps: number): boolean {
     const { operations, hasForeignValue } = keyHistoryOf(this.#keys.get(key)?.exchanges ?? []);
     if (hasForeignValue) this.#gaps.add("foreignValue");
-    if (![...operations.keys()].some(({ op }) => op === "get")) return true;
+    if (![...operations.keys()].some(({ op }) => op !== "put")) return true;
     this.#hasJudgedReads = true;
     const verdict = judgeHistory([...operations.keys()], { steps });
     if (verdict.kind !== "violation") return verdict.kind === "linearizable";

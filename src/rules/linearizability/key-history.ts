@@ -3,11 +3,13 @@ import type { Operation } from "./operation.ts";
 
 /** What a client asks a student's node. */
 export type ClientQuestion =
-  | { readonly kind: "write"; readonly key: string; readonly value: string }
+  /** With `from`, it is a cas: the write happens only if the key has that value. */
+  | { readonly kind: "write"; readonly key: string; readonly value: string; readonly from?: string }
   | { readonly kind: "read"; readonly key: string };
 
 export interface OperationOutcome {
-  readonly kind: "ok" | "refused" | "unknown";
+  /** `differs`: a cas has found another value. */
+  readonly kind: "ok" | "differs" | "refused" | "unknown";
   /** What a read has returned; null if the key has no value. */
   readonly value?: string | null;
 }
@@ -18,7 +20,18 @@ export interface Exchange {
   readonly question: ClientQuestion;
   readonly call: number;
   /** Missing unless the node has confirmed the operation. */
-  answer?: { readonly value: string | null; readonly ret: number; readonly at: TraceEvent };
+  answer?: {
+    readonly value: string | null;
+    readonly ret: number;
+    readonly at: TraceEvent;
+    /** The operation was a cas, and has found another value. */
+    readonly differs?: boolean;
+  };
+}
+
+/** The value that a cas needs; undefined for any other question. */
+export function valueNeeded({ question }: Exchange): string | undefined {
+  return question.kind === "write" ? question.from : undefined;
 }
 
 /** The value that the question may set; null for a read. */
@@ -33,21 +46,35 @@ export function valueWritten({ question }: Exchange): string | null {
  * - A refused write may still happen: a deposed leader often refuses a command that is in its log. So it has
  *   an unknown outcome, as a write without an answer has.
  * - A value that nobody wrote may be the program's way to say "no value", so its read is left out.
+ * - A cas may have found another value because of a write that nobody has seen. After such a write, a failed cas
+ *   has an unknown outcome.
  */
 export function keyHistoryOf(exchanges: readonly Exchange[]): {
   readonly operations: ReadonlyMap<Operation, Exchange>;
   readonly hasForeignValue: boolean;
 } {
   const written = new Set(exchanges.map(valueWritten));
-  const read = new Set(exchanges.map(({ answer }) => answer?.value));
+  const read = new Set(exchanges.map((each) => valueNeeded(each) ?? each.answer?.value));
   const firstWrite = Math.min(...exchanges.map((each) => confirmedAt(each) ?? Infinity));
   const operations = new Map<Operation, Exchange>();
   let hasForeignValue = false;
+  const isUnseen = (each: Exchange) => {
+    const value = valueWritten(each);
+    return value !== null && each.answer === undefined && !read.has(value);
+  };
+  const firstUnseen = exchanges.find(isUnseen)?.call ?? Infinity;
   for (const exchange of exchanges) {
     const { question, call, answer } = exchange;
     const request = { client: "", key: question.key, call };
     const [value, ret] = [valueWritten(exchange), confirmedAt(exchange)];
-    if (value !== null) {
+    const from = call > firstWrite ? valueNeeded(exchange) : undefined;
+    if (value !== null && from !== undefined) {
+      const cas = { ...request, op: "cas", value: { from, to: value } } as const;
+      if (answer?.differs === true && answer.ret < firstUnseen)
+        operations.set({ ...cas, ret: answer.ret, result: false }, exchange);
+      else if (ret !== null || read.has(value))
+        operations.set({ ...cas, ret, result: ret === null ? null : true }, exchange);
+    } else if (value !== null) {
       // If nobody has seen a write of unknown outcome, it may as well never happen.
       if (ret === null && !read.has(value)) continue;
       operations.set({ ...request, op: "put", value, ret, result: null }, exchange);
@@ -61,5 +88,5 @@ export function keyHistoryOf(exchanges: readonly Exchange[]): {
 }
 
 function confirmedAt({ question, answer }: Exchange): number | null {
-  return question.kind === "write" ? (answer?.ret ?? null) : null;
+  return question.kind === "write" && answer?.differs !== true ? (answer?.ret ?? null) : null;
 }

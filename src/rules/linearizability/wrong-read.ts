@@ -1,7 +1,7 @@
 import { invariant } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Finding } from "../finding.ts";
-import { valueWritten, type Exchange } from "./key-history.ts";
+import { valueNeeded, valueWritten, type Exchange } from "./key-history.ts";
 import { shortText } from "./violation.ts";
 
 type Answered = Exchange & Required<Pick<Exchange, "answer">>;
@@ -30,7 +30,7 @@ export function wrongReadOf(
     const text = staleText(read, newer, nameOf, hasLed(read.node, read.answer.at));
     return { text, at: read.answer.at, because: [newer.answer.at], node: read.node };
   }
-  const last = reads.at(-1);
+  const last = answered.findLast((each) => reads.includes(each) || valueNeeded(each) !== undefined);
   invariant(last !== undefined, "writes alone always have an order");
   const listed = answered.slice(-listedLimit);
   const answers = listed.map((each) => `${nameOf(each.node)} ${deedOf(each)} ${timeOf(each)}`);
@@ -75,13 +75,19 @@ function staleText(read: Answered, newer: Answered, nameOf: NameOf, hasLed: bool
 }
 
 function deedOf(exchange: Answered): string {
-  const value = valueOf(exchange);
+  const [value, needed] = [valueOf(exchange), valueNeeded(exchange)];
+  if (needed !== undefined) {
+    return value === null
+      ? `refused a cas because the value was not ${quoted(needed)}`
+      : `confirmed a cas from ${quoted(needed)} to ${quoted(value)}`;
+  }
   if (value === null) return "returned no value";
   return `${exchange.question.kind === "read" ? "returned" : "confirmed the write of"} ${quoted(value)}`;
 }
 
 /** The value that was written or read. */
 function valueOf(exchange: Answered): string | null {
+  if (exchange.answer.differs === true) return null;
   return valueWritten(exchange) ?? exchange.answer.value;
 }
 

@@ -17,6 +17,7 @@ import {
   requestDescribesOwnLog,
 } from "./replication/contradictions.ts";
 import { onlySuccessIsCounted } from "./replication/counted-replies.ts";
+import { lateRequestKeepsAcknowledged } from "./replication/late-requests.ts";
 import { previousEntryHasArrived } from "./replication/previous-entry-arrived.ts";
 import { observedLogMatching } from "./replication/same-entries.ts";
 
@@ -33,6 +34,7 @@ export const messageDetectors: readonly ObservedDetector[] = [
   oldTermsAreRefused,
   anyLeaderElectedByQuorum,
   observedElectionSafety,
+  lateRequestKeepsAcknowledged,
   requestDescribesOwnLog,
   logIsWhatWasAccepted,
   previousEntryIsChecked,

@@ -3,8 +3,9 @@ import type { NodeId } from "../../raft/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
+import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
-import type { ClientOperation, ClientOutcome } from "./wire.ts";
+import type { ClientOperation, ClientOutcome, OperationName } from "./wire.ts";
 
 /**
  * A run of a student's own nodes. `feed` starts the processes, and ends them when its signal aborts. It
@@ -19,12 +20,21 @@ export interface OwnNodesSource extends RunSource<OwnNodesResult> {
 export interface OwnNodesControl extends Control {
   readonly members: readonly Member[];
   /** What clients can ask. Empty if their protocol is unknown. */
-  readonly operations: readonly ClientOperation["kind"][];
+  readonly operations: readonly OperationName[];
   /** The running node that has led the newest term, as its messages show. */
   leader(): NodeId | null;
   isUp(node: NodeId): boolean;
   /** What the names of the messages so far are taken to mean. */
   guesses(): readonly MessageGuess[];
+  /** Whether a node was seen to lack its term or its log after a restart. No rule judges from there. */
+  hasForgotten(): boolean;
+  /** Gives `listener` each event from now on, until the result is called. */
+  listen(listener: (event: TraceEvent) => void): () => void;
+  /**
+   * Keeps a request that was just delivered. The result delivers it again, and answers whether it has arrived.
+   * Undefined if the request cannot be repeated.
+   */
+  keep(id: MessageId): (() => boolean) | undefined;
   /** Does what `act` does, and answers the outcome. Never rejects. */
   perform(action: Action): Promise<ActionOutcome>;
   /**

@@ -23,7 +23,7 @@ export function openOwnNodes(setup: Setup, options: OwnNodesOptions): Promise<Ow
 
 async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyNodes> {
   const code = await readProjectCode(setup.project, setup.nodes[0]?.command);
-  const wire = await openWire(setup, switchboard);
+  const wire = await openWire(setup, switchboard, code.hasCas);
   const launches = await prepareLaunches(setup, wire.nodes).catch(async (error: unknown) => {
     await wire.close();
     throw new StartFailure(`The folders of the nodes could not be made. ${errorText(error)}`, {
@@ -42,10 +42,10 @@ async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyN
   };
 }
 
-async function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
+async function openWire(setup: Setup, switchboard: Switchboard, hasCas: boolean): Promise<Wire> {
   switch (setup.wire) {
     case "maelstrom":
-      return openMaelstromWire(setup, switchboard);
+      return openMaelstromWire(setup, switchboard, hasCas);
     case "udp":
       return openUdpWire(setup, switchboard);
     case "grpc":

@@ -81,6 +81,13 @@ export interface WireMessage {
   deliver(id: MessageId): boolean | void;
   /** The message will not arrive. A wire with calls lets the caller's call fail. */
   lose(): void;
+  /** True if a call waits for this message. On a cut link, `lose` then comes late, so that the call hangs. */
+  readonly isOfCall?: boolean;
+  /**
+   * Hands a request that was delivered to its receiver once more, as the message `id`. A wire with calls keeps
+   * the reply to itself. Missing if that is impossible, as in a stream.
+   */
+  readonly repeat?: ((id: MessageId) => boolean) | undefined;
 }
 
 /** The largest message that is carried. A wire stops reading a larger one, and warns. */
@@ -89,14 +96,18 @@ export const messageBytesLimit = 4 * 1024 * 1024;
 /** Asks one node, as a client of the program would. Its messages do not go through the router. */
 export interface WireClient {
   /** The operations that the protocol has. */
-  readonly operations: readonly ClientOperation["kind"][];
+  readonly operations: readonly OperationName[];
   /** Asks once and follows no redirect. Answers `unknown` as soon as `signal` aborts. Never rejects. */
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome>;
 }
 
+/** `cas` is a write that has `from`. */
+export type OperationName = ClientOperation["kind"] | "cas";
+
 /** Keys and values are texts. A wire whose protocol has other types converts them, in both directions. */
 export type ClientOperation =
-  | { readonly kind: "write"; readonly key: string; readonly value: string }
+  /** With `from`, the write happens only if the key has that value. */
+  | { readonly kind: "write"; readonly key: string; readonly value: string; readonly from?: string }
   | { readonly kind: "read"; readonly key: string };
 
 export type ClientOutcome =
@@ -104,6 +115,8 @@ export type ClientOutcome =
   | { readonly kind: "ok"; readonly value?: string | null }
   /** The operation has certainly not happened. `leader` is the node that the client should ask instead. */
   | { readonly kind: "refused"; readonly leader?: number; readonly reason?: string }
+  /** A write with `from` has not happened, because the key had another value. */
+  | { readonly kind: "differs" }
   /** The operation may have happened, or may still happen. */
   | { readonly kind: "unknown"; readonly reason?: string };
 

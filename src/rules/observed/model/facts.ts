@@ -124,6 +124,8 @@ export interface Call {
   returned?: { readonly time: Millis; readonly isOk: boolean };
   /** What its sender may have heard before, although the facts do not show it. It excuses only this call. */
   unseen?: readonly EvidenceGap[];
+  /** Its sender has restarted, and names its old term or the next one before any message has reached it. */
+  hasKeptTerm?: true;
   /** The trace events in which the request and the reply are sent. */
   requestEvent?: TraceEvent;
   replyEvent?: TraceEvent;

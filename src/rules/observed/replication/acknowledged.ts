@@ -10,7 +10,10 @@ import { AcknowledgedLogs, type Acknowledgement } from "./acknowledged-logs.ts";
 
 // These detectors hold a node to what it has said in its messages. They need no saved state.
 
-/** A hint, because a node may have another reason to refuse, or may compare logs wrongly. */
+/**
+ * Mostly a hint, because a node may have another reason to refuse, or may compare logs wrongly. It is an error
+ * if a node that has kept its term calls its own log empty, in a program whose candidates otherwise name theirs.
+ */
 export const restartKeepsLog: ObservedDetector = {
   id: "log-survives-restart",
   needs: ofMessages({
@@ -19,7 +22,9 @@ export const restartKeepsLog: ObservedDetector = {
   }),
   watch(cluster) {
     const votes = new OlderVotes(cluster);
+    let namesLogs = false;
     return (fact, found) => {
+      namesLogs ||= (candidacyIn(fact)?.request.lastLogIndex ?? 0) > 0;
       const older = votes.take(fact);
       const loss =
         older === undefined
@@ -28,23 +33,24 @@ export const restartKeepsLog: ObservedDetector = {
       if (loss === undefined || !votes.logs.of(loss.node).hasRestarted) return;
       const { node, call, held, act } = loss;
       const text = `node ${node} had entry ${held.index}, but after its restart ${act}`;
+      const blame = { about: `${node}`, text, advice: mustSave, call, node };
+      if (call.hasKeptTerm === true && call.from === node && namesLogs) {
+        const cause = "it has kept its term, but not its log";
+        return found({ ...blame, cause, clues: restartClues });
+      }
       const possibleCauses = [maybe("it has started without its log", ...restartClues)];
-      found({
-        about: `${node}`,
-        text,
-        possibleCauses,
-        advice: mustSave,
-        call,
-        node,
-        certainty: "likely",
-      });
+      found({ ...blame, possibleCauses, certainty: "likely" });
     };
   },
 };
 
+function candidacyIn(fact: ClusterFact) {
+  return callIn(fact, "called", "RequestVote") ?? callIn(fact, "called", "PreVote");
+}
+
 /** A message that shows that its sender lacks an entry that it has held. */
 function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
-  const asked = callIn(fact, "called", "RequestVote");
+  const asked = candidacyIn(fact);
   if (asked !== undefined) {
     const index = logs.leastIndexOf(asked.from);
     // Some candidates name one entry too few, so only an empty log in place of two entries or more counts.

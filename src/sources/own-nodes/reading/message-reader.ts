@@ -118,6 +118,16 @@ export class MessageReader {
     return this.#verdicts.coverage;
   }
 
+  /** Whether a node has restarted without its term and its log. */
+  get savesNothing(): boolean {
+    return this.#gaps.has("savesNothing");
+  }
+
+  /** Whether a node has restarted without its term or its log. */
+  get hasForgotten(): boolean {
+    return this.savesNothing || this.#gaps.has("forgetful");
+  }
+
   /** Takes an event that the router has recorded itself. */
   note(event: TraceEvent): void {
     const node = this.#run.nodes.indexOf(event.node ?? "");
@@ -139,6 +149,7 @@ export class MessageReader {
   sent(seen: SeenMessage): boolean {
     if (seen.from === seen.to) return false;
     this.#verdicts.noteReceiver(seen.to);
+    if (seen.arrival !== null) this.#verdicts.restarts.hear(seen.to);
     const asked = seen.replyTo === undefined ? undefined : this.#asked.get(seen.replyTo);
     const message = this.#opened(seen, asked);
     const { name, fields, correction } = message;

@@ -93,6 +93,13 @@ export class ProjectCode {
     this.#unmentioned = unmentioned;
   }
 
+  /** Whether the program seems to handle Maelstrom's cas. */
+  get hasCas(): boolean {
+    const marks = [...quotesOf("cas"), "cas_ok", "CasOk"];
+    const isMarked = (line: string) => marks.some((mark) => line.includes(mark));
+    return this.#functions.some(({ head, lines }) => isMarked(head) || lines.some(isMarked));
+  }
+
   /** The function that gets the reads of clients. */
   get placesOfReads(): readonly SourcePlace[] {
     const named = readHandlers.map((shape) =>

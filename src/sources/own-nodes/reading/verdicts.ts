@@ -29,6 +29,7 @@ import type { MessageFields } from "./message-fields.ts";
 import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
+import { SeenRestarts } from "./seen-restarts.ts";
 import type { ReadingContext, SeenMessage } from "./seen.ts";
 
 type Rules = readonly (BookRuleId | null)[];
@@ -56,6 +57,7 @@ const correct = `under "messages" in ${setupName}`;
 export class MessageVerdicts {
   readonly elections: SeenElections;
   readonly replies = new SeenReplies();
+  readonly restarts = new SeenRestarts();
   readonly #run: ReadingContext;
   readonly #code: ProjectCode;
   readonly #gaps: Gaps;
@@ -156,6 +158,8 @@ export class MessageVerdicts {
   take(happened: UntimedFact, at = this.#at): void {
     if (this.#isStopped || at === undefined) return;
     this.#at = at;
+    this.#followRestarts(happened);
+    if (this.#gaps.has("savesNothing")) return;
     this.#follow(happened);
     const time = this.#run.now();
     // Most facts are about calls, and a spread takes much longer.
@@ -280,6 +284,18 @@ export class MessageVerdicts {
     if (request !== undefined) gaps.push(evidenceGap("unreadCandidacy", request));
     if (term === elections.givenTerm) gaps.push(evidenceGap("givenLeader", nodes[from]));
     return gaps;
+  }
+
+  /** A program that saves nothing breaks no rule by that, so the rules must not get the request that shows it. */
+  #followRestarts(happened: UntimedFact): void {
+    const { restarts } = this;
+    if (happened.kind === "crashed") restarts.crash(happened.node);
+    if (happened.kind === "appeared") restarts.appear(happened.node);
+    if (happened.kind === "answered") restarts.answer(happened.call);
+    if (happened.kind !== "called") return;
+    const kept = restarts.send(happened.call);
+    if (kept === "term") happened.call.hasKeptTerm = true;
+    if (kept === "nothing") this.#gaps.cut("savesNothing", this.#run.nodes[happened.call.from]);
   }
 
   #follow(happened: UntimedFact): void {

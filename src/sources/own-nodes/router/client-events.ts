@@ -7,7 +7,16 @@ import type { SightedQuestion, Sighting } from "./sighting.ts";
 export function askedHappening({ action: id, operation }: SightedQuestion): NodeHappening {
   if (operation.kind === "read")
     return { kind: "readRequested", reads: [{ id, name: operation.key }] };
-  const command = objectText(new Map([[operation.key, jsonOf(operation.value)]]));
+  const { key, from, value } = operation;
+  const members: readonly (readonly [string, string])[] =
+    from === undefined
+      ? [[key, value]]
+      : [
+          ["cas", key],
+          ["from", from],
+          ["to", value],
+        ];
+  const command = objectText(new Map(members.map(([name, text]) => [name, jsonOf(text)])));
   return { kind: "requested", requests: [{ id, command }] };
 }
 
@@ -35,6 +44,9 @@ export function toldHappening(
         ...(isRead && { value: value === null ? null : jsonOf(value) }),
       });
     }
+    // The command has been carried out, and has changed nothing.
+    case "differs":
+      return answered({ kind: "confirmed" });
     case "refused": {
       const leaderId = nodes[outcome.leader ?? -1] ?? null;
       return answered({ kind: isRead ? "readRefused" : "notLeader", leaderId });

@@ -12,6 +12,7 @@ import {
 } from "../../../trace/index.ts";
 import type { WireMessage } from "../wire.ts";
 import type { Backlog } from "./backlog.ts";
+import { HangingCalls } from "./hanging-calls.ts";
 import { megabytes, type RouterLimits } from "./limits.ts";
 
 export interface RouterNetworkOptions {
@@ -35,10 +36,17 @@ interface Flight {
   timer?: NodeJS.Timeout;
 }
 
+/** So many of the last messages can be repeated, unless they are large. */
+const recent = { messages: 256, bytes: 64 * 1024 };
+
 /** Decides the fate of each message between the nodes: it arrives at once, later, or never. */
 export class RouterNetwork {
   readonly #options: RouterNetworkOptions;
   readonly #flights = new Map<MessageId, Flight>();
+  readonly #hanging: HangingCalls;
+  readonly #recent: (Flight | undefined)[] = [];
+  /** The last request that was repeated. Its sender has not sent it, so it must not get a reply. */
+  #repeated: MessageId | undefined;
   #flightBytes = 0;
   #links: Links = wholeLinks;
   #generator: number;
@@ -47,6 +55,7 @@ export class RouterNetwork {
   constructor(options: RouterNetworkOptions) {
     this.#options = options;
     this.#generator = options.seed;
+    this.#hanging = new HangingCalls(options.limits.flights);
   }
 
   /** How many messages the nodes have sent. */
@@ -76,6 +85,29 @@ export class RouterNetwork {
   /** Updates the links, if the event changes them. */
   take(happening: ClusterHappening): void {
     this.#links = linksAfter(this.#links, happening);
+    this.#hanging.end(({ from, to }) => !this.#isCutBetween(from, to));
+  }
+
+  /** The process of the node has ended, and its connections with it. */
+  noteDown(node: number): void {
+    this.#hanging.end(({ from, to }) => from === node || to === node);
+  }
+
+  /** As `OwnNodesControl.keep`. The run sees the repeated request as one that its sender sends late. */
+  keep(id: MessageId): (() => boolean) | undefined {
+    const flight = this.#recent[id % recent.messages];
+    const repeat = flight?.id === id ? flight.message.repeat : undefined;
+    if (flight === undefined || repeat === undefined) return undefined;
+    const { from, to, name, values, bytes } = flight.message;
+    return () => {
+      let hasArrived = false;
+      const deliver = (copy: MessageId) => {
+        this.#repeated = copy;
+        return (hasArrived = repeat(copy));
+      };
+      this.pass({ from, to, name, values, bytes, deliver, lose() {} });
+      return hasArrived;
+    };
   }
 
   pass(message: WireMessage): MessageId {
@@ -115,10 +147,11 @@ export class RouterNetwork {
   /** Ends the messages that are under way. The run is over, so it does not hear of them. */
   close(): void {
     for (const id of this.#flights.keys()) this.#takeOut(id)?.message.lose();
+    this.#hanging.end(() => true);
   }
 
   /** How long the message takes, or why it is lost at once. */
-  #fateOf({ from, to, bytes }: WireMessage): Millis | DropReason {
+  #fateOf({ from, to, bytes, replyTo }: WireMessage): Millis | DropReason {
     const { nodes, limits, onLimit } = this.#options;
     if (bytes > limits.messageBytes) {
       const limit = megabytes(limits.messageBytes);
@@ -130,6 +163,7 @@ export class RouterNetwork {
       return "lost";
     }
     if (this.#isCutBetween(from, to)) return "cut";
+    if (replyTo !== undefined && replyTo === this.#repeated) return "lost";
     const disturbance = disturbanceOf(this.#links, nodes[from] ?? "", nodes[to] ?? "");
     if (disturbance === undefined) return 0;
     if (this.#chance() < disturbance.loss) return "lost";
@@ -175,12 +209,15 @@ export class RouterNetwork {
     const { id, message, isRead } = flight;
     if (!isUp(message.to)) return this.#lose(flight, "down");
     const hasArrived = message.deliver(id) !== false;
+    if (hasArrived && message.bytes <= recent.bytes) this.#recent[id % recent.messages] = flight;
     if (!isRead) return;
     backlog.add(hasArrived ? { kind: "arrived", id } : { kind: "lost", id, reason: "down" });
   }
 
   #lose({ id, message, isRead }: Flight, reason: DropReason, action?: ActionId): void {
-    message.lose();
+    const hangs = reason === "cut" && message.isOfCall === true && this.#options.isUp(message.to);
+    if (hangs) this.#hanging.add(message);
+    else message.lose();
     if (isRead)
       this.#options.backlog.add({
         kind: "lost",

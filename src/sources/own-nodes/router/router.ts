@@ -13,6 +13,7 @@ import type { MessageGuess, MessageReader, ReadingContext } from "../reading/ind
 import type {
   ClientOperation,
   ClientOutcome,
+  OperationName,
   StartFailure,
   Switchboard,
   Wire,
@@ -59,7 +60,7 @@ const describeMillis = 1000;
 /** Stands between the nodes of a wire. It carries out the user's actions, and feeds what happens to a run. */
 export class Router implements Switchboard, OwnNodesControl {
   readonly members: readonly Member[];
-  readonly operations: readonly ClientOperation["kind"][];
+  readonly operations: readonly OperationName[];
   readonly #options: RouterOptions;
   readonly #ids: readonly NodeId[];
   readonly #backlog: Backlog;
@@ -69,6 +70,7 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #writer: RunWriter;
   readonly #leaderless = new LeaderlessTime();
   readonly #outcomes = new Outcomes();
+  readonly #listeners = new Set<(event: TraceEvent) => void>();
   #onFailure: ((failure: StartFailure) => void) | undefined;
   #into: RunInput | undefined;
   /** The start of the run on the clock of `performance.now`. */
@@ -99,7 +101,10 @@ export class Router implements Switchboard, OwnNodesControl {
       backlog,
       warnings,
       hasBegun: () => this.#network.count > 0,
-      onDown: (node) => this.#clients?.giveUpOn(node),
+      onDown: (node) => {
+        this.#network.noteDown(node);
+        this.#clients?.giveUpOn(node);
+      },
       onFailure: (failure) => this.#onFailure?.(failure),
     });
     this.#writer = new RunWriter(
@@ -186,6 +191,19 @@ export class Router implements Switchboard, OwnNodesControl {
     return this.#writer.reader.guesses;
   }
 
+  hasForgotten(): boolean {
+    return this.#writer.reader.hasForgotten;
+  }
+
+  listen(listener: (event: TraceEvent) => void): () => void {
+    this.#listeners.add(listener);
+    return () => void this.#listeners.delete(listener);
+  }
+
+  keep(id: MessageId): (() => boolean) | undefined {
+    return this.#network.keep(id);
+  }
+
   act(id: ActionId, action: Action): void {
     // The end of the run ends the wait for this action.
     if (this.#isStopped) return;
@@ -202,7 +220,8 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   async ask(node: NodeId, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome> {
-    const canAsk = this.isUp(node) && this.operations.includes(operation.kind);
+    const name = "from" in operation ? "cas" : operation.kind;
+    const canAsk = this.isUp(node) && this.operations.includes(name);
     if (this.#clients === undefined || !canAsk) return { kind: "refused" };
     const question = { node: this.#ids.indexOf(node), action: this.#newId(), operation };
     return await this.#clients.ask(question, signal);
@@ -278,6 +297,7 @@ export class Router implements Switchboard, OwnNodesControl {
   #take(event: TraceEvent): void {
     this.#into?.take(event);
     this.#outcomes.take(event);
+    for (const listener of this.#listeners) listener(event);
     if (event.kind === "roleChanged") this.#lookForLeader();
   }
 

@@ -1,6 +1,6 @@
 import { unreachable, type Millis, type NodeId, type Term } from "../../../raft/index.ts";
 import type { Finding } from "../../../rules/index.ts";
-import { ClientJudge } from "../../../rules/linearizability/index.ts";
+import { ClientJudge, LoneWrites } from "../../../rules/linearizability/index.ts";
 import type {
   ClusterHappening,
   MessageId,
@@ -23,9 +23,10 @@ export class RunWriter {
   readonly #nodes: readonly NodeId[];
   readonly #output: RunOutput;
   readonly #judge: ClientJudge;
+  readonly #loneWrites: LoneWrites;
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
-  readonly #answers = new Map<SightedQuestion, ReturnType<ClientJudge["asked"]>>();
+  readonly #answers = new Map<SightedQuestion, readonly ReturnType<ClientJudge["asked"]>[]>();
   /** The messages under way that the trace has. It has none that is no message of Raft. */
   readonly #shown = new Set<MessageId>();
   /** The nodes that believe that they lead, with their terms. */
@@ -48,13 +49,16 @@ export class RunWriter {
       record: (node, happening) => this.#atNode(node, happening),
       found: (finding) => output.note(finding),
     });
+    const idOf = (node: number) => this.#idOf(node);
+    const onFinding = (found: Finding) => {
+      const finding = this.reader.placed(found);
+      this.#clientFindings.push(finding);
+      output.note(finding);
+    };
+    this.#loneWrites = new LoneWrites(idOf, onFinding);
     this.#judge = new ClientJudge(
-      (node) => this.#idOf(node),
-      (found) => {
-        const finding = this.reader.placed(found);
-        this.#clientFindings.push(finding);
-        output.note(finding);
-      },
+      idOf,
+      onFinding,
       (node, { seq }) => (this.#firstLed.get(this.#idOf(node)) ?? Infinity) < seq,
     );
   }
@@ -98,6 +102,8 @@ export class RunWriter {
         return;
       case "sent":
         if (reader.sent(sighting.message)) this.#shown.add(sighting.message.id);
+        if (sighting.message.arrival !== null) this.#loneWrites.carries(sighting.message.from);
+        if (reader.savesNothing) this.#judge.stop();
         return;
       case "arrived":
         this.#shown.delete(sighting.id);
@@ -112,18 +118,21 @@ export class RunWriter {
         return reader.note(this.#atCluster(sighting.happening));
       case "asked": {
         const { question } = sighting;
-        this.#answers.set(question, this.#judge.asked(question.node, question.operation));
+        const judges = [this.#judge, this.#loneWrites];
+        const answers = judges.map((judge) => judge.asked(question.node, question.operation));
+        this.#answers.set(question, answers);
         this.#atNode(this.#idOf(question.node), askedHappening(question));
         return;
       }
       case "told": {
         const { question, outcome } = sighting;
         const at = this.#atNode(this.#idOf(question.node), toldHappening(sighting, this.#nodes));
-        this.#answers.get(question)?.(outcome, at);
+        for (const told of this.#answers.get(question) ?? []) told(outcome, at);
         this.#answers.delete(question);
         return;
       }
       case "overflowed":
+        this.#loneWrites.stop();
         return reader.stopJudging();
       default:
         return unreachable(sighting);
@@ -143,6 +152,10 @@ export class RunWriter {
   }
 
   #atNode(node: NodeId, happening: NodeHappening): TraceEvent {
+    if (happening.kind === "sent" && happening.message.kind === "AppendEntries") {
+      const { term, entries } = happening.message;
+      this.#loneWrites.leads(this.#nodes.indexOf(node), term, entries.length > 0);
+    }
     if (happening.kind === "roleChanged" && happening.role === "leader") {
       this.#leaders.set(node, happening.term);
       if (!this.#firstLed.has(node)) this.#firstLed.set(node, this.#seq);

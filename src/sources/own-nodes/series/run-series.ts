@@ -1,14 +1,24 @@
-import { sleep } from "../../../platform/index.ts";
-import type { Action } from "../../../cluster/index.ts";
-import type { Millis, NodeId } from "../../../raft/index.ts";
-import { Chance } from "../../simulator/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import { aimsWith, type SeriesAim } from "./aims.ts";
+import {
+  askWithShortLog,
+  cutLeader,
+  disturb,
+  makeConflict,
+  repeatRequest,
+} from "./network-faults.ts";
+import { restartAll, restartOne } from "./restarts.ts";
 import type { SeriesStep } from "./series-step.ts";
-import { Workload, type SeriesControl } from "./workload.ts";
+import { SeriesStage, startPatience } from "./stage.ts";
+import type { SeriesControl } from "./workload.ts";
 
 export interface SeriesOptions {
   /** Decides which follower is cut off, how bad the network gets, and what the clients ask. */
   readonly seed: number;
-  /** How long the series takes after the first election. Slow elections make it longer. */
+  /**
+   * How long the series takes after the first election. A short series leaves out its last steps, and a long one
+   * repeats those before the restarts. By default each step is taken once.
+   */
   readonly seconds?: number | undefined;
   /** If false, only the clients work. True by default. */
   readonly hasFaults?: boolean;
@@ -27,253 +37,110 @@ export interface SeriesResult {
   readonly aims?: readonly SeriesAim[];
 }
 
-/** A situation in which a known bug shows. */
-export interface SeriesAim {
-  /** For other programs, such as `short-log-candidate`. */
-  readonly id: string;
-  /** A few words for a list, without a comma, such as `a candidate with a short log`. */
-  readonly text: string;
-  /** True only if the situation was seen to come about. */
-  readonly isReached: boolean;
-}
-
-/**
- * Runs the standard series: it cuts off the leader, loses and delays messages, cuts off a follower, and kills
- * the leader. Clients write and read all the time. The network is whole afterwards, also if `signal` aborts.
- * The killed node stays down, because many programs save nothing. Call it when the nodes have started.
- */
-export function runSeries(
-  control: SeriesControl,
-  options: SeriesOptions,
-  signal: AbortSignal,
-): Promise<SeriesResult> {
-  return new Series(control, options).run(signal);
-}
-
-/** One round of the faults takes about this long. A longer series has several rounds before the kill. */
-const roundSeconds = 20;
 const calmSeconds = 10;
 
 /** Some courses prescribe election timeouts of 5 to 10 seconds, and a vote may be split. */
 const electionPatience = { least: 10_000, most: 30_000 };
 
-const startPatience: Millis = 30_000;
+/** The first commits show how a program counts its entries. A fault before them would be misread. */
+const warmUp = { writes: 8, most: 5000, withoutClients: 500 };
 
-const lookAgain: Millis = 20;
+/** Another round begins only if the time is enough for it and for the restarts, which take this share of one. */
+const restartsShare = 0.7;
 
-class Series {
-  readonly #control: SeriesControl;
-  readonly #onStep: (step: SeriesStep) => void;
-  readonly #chance: Chance;
-  readonly #workload: Workload;
-  readonly #stopping = new AbortController();
-  readonly #remarks = new Set<string>();
-  /** 0 if there are no faults. */
-  readonly #rounds: number;
-  /** How long each state of the network lasts, if elections take no time. */
-  readonly #stepMillis: Millis;
-  #stepsLeft: number;
-  /** When the series should end. */
-  #due: Millis = 0;
-  readonly #patience: Millis;
-  /** The longest time that the nodes have needed to replace a leader. */
-  #slowestElection: Millis = 0;
-  #leaderlessSeconds: number | undefined;
-
-  constructor(control: SeriesControl, options: SeriesOptions) {
-    const { seed, hasFaults = true, onStep = () => {} } = options;
-    const seconds = options.seconds ?? (hasFaults ? roundSeconds : calmSeconds);
-    this.#control = control;
-    this.#onStep = onStep;
-    this.#chance = new Chance(seed);
-    this.#workload = new Workload(control, new Chance(this.#chance.seed()));
-    this.#rounds = hasFaults ? Math.max(1, Math.round(seconds / roundSeconds)) : 0;
-    // A round has three faults, each with a calm after it. A calm comes first, and the kill last.
-    this.#stepsLeft = hasFaults ? 6 * this.#rounds + 2 : 1;
-    this.#stepMillis = (1000 * seconds) / this.#stepsLeft;
-    const { least, most } = electionPatience;
-    this.#patience = Math.min(most, Math.max(least, 3000 * seconds));
-  }
-
-  async run(signal: AbortSignal): Promise<SeriesResult> {
-    const stop = () => this.#stopping.abort();
-    signal.addEventListener("abort", stop);
-    if (signal.aborted) stop();
-    const hadLeader = await this.#steps();
-    signal.removeEventListener("abort", stop);
-    const remarks = [...this.#remarks];
-    if (signal.aborted) return { ending: "cancelled", remarks };
-    if (this.#running.length === 0) return { ending: "nodesEnded", remarks };
-    return {
-      ending: hadLeader ? "done" : "noLeader",
-      remarks,
-      leaderlessSeconds: this.#leaderlessSeconds,
-    };
-  }
-
-  /** Answers false if no leader ever came. */
-  async #steps(): Promise<boolean> {
-    const { signal } = this.#stopping;
-    if (this.#isOver) return false;
-    if (this.#control.leader() === null) this.#onStep({ kind: "awaitLeader" });
-    const elected = new AbortController();
-    const knocking = this.#workload.knock(elected.signal);
-    const leader = (await this.#awaitMessage()) ? await this.#awaitLeader("", null) : null;
-    elected.abort();
-    await knocking;
-    if (leader === null) return false;
-    this.#due = this.#control.readTime() + this.#stepsLeft * this.#stepMillis;
-    this.#onStep({ kind: "calm", leader, hasClients: this.#workload.canWrite });
-    const clients = this.#workload.run(signal);
-    await Promise.all([this.#workload.probe(leader, signal), this.#hold()]);
-    for (let round = 0; round < this.#rounds; round++) {
-      await this.#cutLeader();
-      await this.#disturb();
-      await this.#cutFollower();
-    }
-    if (this.#rounds > 0) await this.#killLeader();
-    this.#stopping.abort();
+/**
+ * Runs the standard series. Each of its steps is there to make one known bug show, and waits for its condition
+ * in the messages. The network is whole afterwards, also if `signal` aborts. Call it when the nodes have started.
+ */
+export async function runSeries(
+  control: SeriesControl,
+  { seed, seconds, hasFaults = true, onStep = () => {} }: SeriesOptions,
+  signal: AbortSignal,
+): Promise<SeriesResult> {
+  const stopping = new AbortController();
+  const { least, most } = electionPatience;
+  const stage = new SeriesStage(control, {
+    seed,
+    patience: Math.min(most, Math.max(least, 3000 * (seconds ?? calmSeconds))),
+    onStep,
+    signal: AbortSignal.any([signal, stopping.signal]),
+  });
+  const stopListening = control.listen((event) => stage.messages.take(event));
+  const hadLeader = await awaitFirstLeader(stage);
+  if (hadLeader) {
+    const clients = stage.clients.run();
+    await (hasFaults ? runFaults(stage, seconds) : runCalm(stage, seconds ?? calmSeconds));
+    stopping.abort();
     await clients;
-    return true;
   }
+  stopListening();
+  const seen = { remarks: [...stage.remarks], ...(hasFaults && { aims: aimsWith(stage.reached) }) };
+  if (signal.aborted) return { ending: "cancelled", ...seen };
+  if (stage.running.length === 0) return { ending: "nodesEnded", ...seen };
+  const { leaderlessSeconds } = stage;
+  return { ending: hadLeader ? "done" : "noLeader", ...seen, leaderlessSeconds };
+}
 
-  async #cutLeader(): Promise<void> {
-    const node = await this.#leaderToLose("cut off");
-    if (node === null) return;
-    await this.#begin({ kind: "cutLeader", node }, this.#apart(node));
-    this.#workload.oldLeader = node;
-    const next = await this.#awaitLeader(` after ${this.#nameOf(node)} was cut off`, node);
-    if (next !== null) await this.#workload.probe(node, this.#stopping.signal);
-    await this.#hold();
-    await this.#heal();
-    this.#workload.oldLeader = null;
+async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
+  const { control, clients } = stage;
+  if (stage.isOver) return false;
+  if (control.leader() === null) await stage.begin({ kind: "awaitLeader" });
+  const elected = new AbortController();
+  const knocking = clients.knock(elected.signal);
+  const hasBegun = await stage.until(() => control.guesses().length > 0, startPatience);
+  if (!hasBegun && !stage.isOver)
+    stage.remarks.add(`No node sent a message to another within ${startPatience / 1000} s.`);
+  const leader = hasBegun && (await stage.awaitLeader(""));
+  elected.abort();
+  await knocking;
+  if (leader === undefined) return false;
+  await stage.begin({ kind: "calm", leader, hasClients: clients.canWrite });
+  return true;
+}
+
+async function runCalm(stage: SeriesStage, seconds: number): Promise<void> {
+  const { clients } = stage;
+  const probe = async () => (await clients.confirm()) && clients.readBack();
+  await Promise.all([probe(), stage.until(() => false, 1000 * seconds)]);
+}
+
+async function runFaults(stage: SeriesStage, seconds: number | undefined): Promise<void> {
+  const { control, clients } = stage;
+  const allowed: Millis = 1000 * (seconds ?? Infinity);
+  const due = control.readTime() + allowed;
+  const left = () => due - control.readTime();
+  let rounds = 0;
+  const mayBegin = () => {
+    if (stage.isOver) return false;
+    // A slow later round must not cost the restarts.
+    if (left() > 0 || rounds > 1) return true;
+    stage.remarks.add(`The ${seconds} s were over before the last steps of the series.`);
+    return false;
+  };
+  for (let isLast = false; !isLast && !stage.isOver;) {
+    const [before, writes] = [left(), clients.confirmed + warmUp.writes];
+    const calm = clients.canWrite ? warmUp.most : warmUp.withoutClients;
+    await stage.until(() => clients.confirmed >= writes, Math.min(calm, allowed / 4));
+    rounds++;
+    await runRound(stage, mayBegin);
+    isLast = seconds === undefined || left() <= (1 + restartsShare) * (before - left());
   }
+  if (!mayBegin()) return;
+  const hasKeptState = await restartOne(stage);
+  await stage.heal();
+  if (!hasKeptState || !mayBegin()) return;
+  await restartAll(stage);
+  if (seconds !== undefined) await stage.until(() => false, left());
+}
 
-  async #disturb(): Promise<void> {
-    if (this.#isOver || this.#running.length < 2) return;
-    const lossPercent = 10 + 5 * this.#chance.below(3);
-    const delay = 20 + 10 * this.#chance.below(4);
-    await this.#begin(
-      { kind: "disturb", lossPercent, delay },
-      {
-        kind: "disturb",
-        from: null,
-        to: null,
-        loss: lossPercent / 100,
-        delay: { min: 0, max: delay },
-      },
-    );
-    await this.#hold();
-    await this.#heal();
-  }
-
-  async #cutFollower(): Promise<void> {
-    const leader = this.#control.leader();
-    const node = this.#chance.pick(this.#running.filter((id) => id !== leader));
-    if (this.#isOver || node === undefined) return;
-    await this.#begin({ kind: "cutFollower", node }, this.#apart(node));
-    // The follower should time out, and come back with a newer term and an older log.
-    await this.#hold(1.5);
-    await this.#heal();
-  }
-
-  async #killLeader(): Promise<void> {
-    const node = await this.#leaderToLose("killed");
-    if (node === null) return;
-    await this.#begin({ kind: "killLeader", node }, { kind: "crash", node });
-    const next = await this.#awaitLeader(` after ${this.#nameOf(node)} was killed`, node);
-    if (next === null) return;
-    await Promise.all([this.#workload.probe(next, this.#stopping.signal), this.#hold()]);
-  }
-
-  /** The leader, if the other nodes are enough to elect the next one. */
-  async #leaderToLose(how: "cut off" | "killed"): Promise<NodeId | null> {
-    if (this.#isOver) return null;
-    if (this.#running.length - 1 > this.#control.members.length / 2) {
-      return this.#awaitLeader(`, so no leader was ${how}`, null);
-    }
-    this.#remarks.add(`No leader was ${how}, because the other running nodes are no majority.`);
-    return null;
-  }
-
-  /** A program may take long to start, as with `go run`. That time is no part of an election. */
-  async #awaitMessage(): Promise<boolean> {
-    const end = this.#control.readTime() + startPatience;
-    while (!this.#isOver && this.#control.guesses().length === 0) {
-      if (this.#control.readTime() >= end) {
-        this.#remarks.add(`No node sent a message to another within ${startPatience / 1000} s.`);
-        return false;
-      }
-      await sleep(lookAgain, this.#stopping.signal);
-    }
-    return true;
-  }
-
-  /** Waits for a leader other than `old`. If none comes, the remark about that ends with `ending`. */
-  async #awaitLeader(ending: string, old: NodeId | null): Promise<NodeId | null> {
-    const began = this.#control.readTime();
-    const patience = Math.max(this.#patience, 3 * this.#slowestElection);
-    while (!this.#isOver) {
-      const leader = this.#control.leader();
-      const waited = this.#control.readTime() - began;
-      if (leader !== null && leader !== old) {
-        if (old !== null) this.#slowestElection = Math.max(this.#slowestElection, waited);
-        return leader;
-      }
-      if (waited >= patience) {
-        const time = `${Math.round(patience / 1000)} s${ending}`;
-        const hasLed = this.#control.guesses().some(({ kind }) => kind === "AppendEntries");
-        const isCutOff = old !== null && this.#control.isUp(old);
-        if (!isCutOff && this.#running.length > this.#control.members.length / 2)
-          this.#leaderlessSeconds = Math.round(patience / 1000);
-        if (old !== null) this.#remarks.add(`No other node became leader within ${time}.`);
-        else if (hasLed)
-          this.#remarks.add(`A node has led, but no lasting leader came in ${time}.`);
-        else this.#remarks.add(`No node became leader within ${time}.`);
-        break;
-      }
-      await sleep(lookAgain, this.#stopping.signal);
-    }
-    return null;
-  }
-
-  async #begin(step: SeriesStep, action: Action): Promise<void> {
-    this.#onStep(step);
-    await this.#control.perform(action);
-  }
-
-  async #heal(): Promise<void> {
-    await this.#begin({ kind: "heal" }, { kind: "healAll" });
-    await this.#hold();
-  }
-
-  /**
-   * Leaves the network as it is for one step, and at least for this share of an election. The steps get a
-   * little shorter to make up for the time that elections have taken.
-   */
-  async #hold(elections = 0.5): Promise<void> {
-    const share = (this.#due - this.#control.readTime()) / this.#stepsLeft--;
-    const millis = Math.max(share, 0.75 * this.#stepMillis, elections * this.#slowestElection);
-    const end = this.#control.readTime() + millis;
-    while (!this.#isOver && this.#control.readTime() < end) {
-      await sleep(lookAgain, this.#stopping.signal);
-    }
-  }
-
-  #apart(node: NodeId): Action {
-    const others = this.#control.members.map(({ id }) => id).filter((id) => id !== node);
-    return { kind: "partition", groups: [[node], others] };
-  }
-
-  #nameOf(node: NodeId): string {
-    return this.#control.members.find(({ id }) => id === node)?.name ?? node;
-  }
-
-  get #running(): readonly NodeId[] {
-    return this.#control.members.map(({ id }) => id).filter((id) => this.#control.isUp(id));
-  }
-
-  get #isOver(): boolean {
-    return this.#stopping.signal.aborted || this.#running.length === 0;
+/** The first step is taken however little time there is. */
+async function runRound(stage: SeriesStage, mayBegin: () => boolean): Promise<void> {
+  const oldLeader = stage.isOver ? undefined : await cutLeader(stage);
+  if (oldLeader !== undefined && mayBegin()) await makeConflict(stage, oldLeader);
+  await stage.heal();
+  for (const step of [askWithShortLog, repeatRequest, disturb]) {
+    if (!mayBegin()) return;
+    await step(stage);
+    await stage.heal();
   }
 }

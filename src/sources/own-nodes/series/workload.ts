@@ -2,17 +2,28 @@ import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { Chance } from "../../simulator/index.ts";
 import type { OwnNodesControl } from "../own-nodes-run.ts";
-import type { ClientOperation } from "../wire.ts";
+import type { ClientOperation, ClientOutcome } from "../wire.ts";
 
 /** The part of a run's control that the series uses. */
 export type SeriesControl = Pick<
   OwnNodesControl,
-  "members" | "operations" | "readTime" | "guesses" | "leader" | "isUp" | "perform" | "ask"
+  | "members"
+  | "operations"
+  | "readTime"
+  | "guesses"
+  | "leader"
+  | "isUp"
+  | "hasForgotten"
+  | "listen"
+  | "keep"
+  | "perform"
+  | "ask"
 >;
 
 /** The time between two questions. */
 const pace: Millis = 40;
 
+const hushedPace: Millis = 500;
 const knockPace: Millis = 3000;
 
 /** A program that commits only with its heartbeats may need some seconds for an answer. */
@@ -22,42 +33,69 @@ const answerPatience: Millis = 4000;
 const questionsForKeys = 200;
 
 /**
- * Clients that write and read until they are stopped. Each write has a new value, so a read shows which write
+ * Clients that write and read until the series is over. Each write has a new value, so a read shows which write
  * it has seen. Keys and values are digits, because some programs take only numbers.
  */
 export class Workload {
-  /** A node that may still believe that it leads. The clients go on asking it. */
-  oldLeader: NodeId | null = null;
   readonly #control: SeriesControl;
   readonly #chance: Chance;
+  readonly #signal: AbortSignal;
   /** The questions that wait for an answer, each with the means to give it up. */
   readonly #open = new Map<AbortController, Promise<unknown>>();
-  /** A node gets only one write and one read at a time, so a slow program is not flooded. */
+  /** A node gets only one question of a kind at a time, so a slow program is not flooded. */
   readonly #busy = new Set<string>();
-  /** Only a leader is asked to write this key. The other keys follow it. */
-  readonly #probeKey: number;
+  /** The keys of the clients that ask by chance, each with its last two confirmed values. */
+  #keys = new Map<string, readonly string[]>();
+  /** Only the steps of the series write this key. */
+  #probeKey: string;
+  #lastKey: number;
   #questions = 0;
+  #probes = 0;
+  #confirmed = 0;
   /** Values begin far from the keys, so that nobody takes one for the other. */
   #value = 1000;
+  #hushed: { readonly spared: NodeId | undefined } | undefined;
 
-  constructor(control: SeriesControl, chance: Chance) {
+  /** `signal` aborts when the series is over. */
+  constructor(control: SeriesControl, chance: Chance, signal: AbortSignal) {
     this.#control = control;
     this.#chance = chance;
+    this.#signal = signal;
     // Keys are used up more slowly than one a second, so a later series in the same run has new ones.
-    this.#probeKey = 1 + Math.floor(control.readTime() / 1000);
+    this.#lastKey = Math.floor(control.readTime() / 1000);
+    this.#probeKey = this.#newKey();
   }
 
   get canWrite(): boolean {
     return this.#control.operations.includes("write");
   }
 
-  /** Asks until `signal` aborts. Then it gives up all open questions. */
-  async run(signal: AbortSignal): Promise<void> {
-    while (this.canWrite && !signal.aborted) {
-      this.#askSomebody();
-      await sleep(pace, signal);
+  get canRead(): boolean {
+    return this.#control.operations.includes("read");
+  }
+
+  /** How many writes were confirmed. */
+  get confirmed(): number {
+    return this.#confirmed;
+  }
+
+  /** Asks until the series is over. Then it gives up all open questions. */
+  async run(): Promise<void> {
+    for (let turn = 0; !this.#signal.aborted; turn++) {
+      if (this.#hushed === undefined) this.#askSomebody();
+      else if (turn % Math.round(hushedPace / pace) === 0) this.#knockAtFollower();
+      await sleep(pace, this.#signal);
     }
     await this.#giveUp();
+  }
+
+  /** Until `resume`, the leader and `spared` get only the questions of the steps. */
+  hush(spared?: NodeId): void {
+    this.#hushed = { spared };
+  }
+
+  resume(): void {
+    this.#hushed = undefined;
   }
 
   /**
@@ -66,31 +104,48 @@ export class Workload {
    */
   async knock(signal: AbortSignal): Promise<void> {
     const { members } = this.#control;
-    for (let turn = 0; this.#canRead; turn++) {
+    for (let turn = 0; this.canRead; turn++) {
       await sleep(knockPace, signal);
       if (signal.aborted) break;
       const node = members[turn % members.length]?.id;
-      if (node === undefined || !this.#control.isUp(node)) continue;
-      void this.#ask(node, { kind: "read", key: String(this.#probeKey) });
+      if (node !== undefined && this.#control.isUp(node)) this.readAt(node);
     }
     await this.#giveUp();
   }
 
-  /**
-   * Writes a value at the leader. When the write is confirmed, it asks `reader` for that value, and does not
-   * wait for the answer. A cut-off leader that reads without a majority is caught by this, and not by luck.
-   */
-  async probe(reader: NodeId, signal: AbortSignal): Promise<void> {
-    const key = String(this.#probeKey);
+  /** Writes a new value at the leader, and answers whether it was confirmed. */
+  async confirm(): Promise<boolean> {
+    if (++this.#probes % questionsForKeys === 0) this.#probeKey = this.#newKey();
+    return this.canWrite && (await this.#insist(() => this.#write(this.#probeKey)));
+  }
+
+  /** Reads the value of `confirm` at the leader, and answers whether that was answered. */
+  async readBack(): Promise<boolean> {
+    return this.canRead && (await this.#insist(() => ({ kind: "read", key: this.#probeKey })));
+  }
+
+  /** Asks this node for the value of `confirm`. The result says whether the question has ended. */
+  readAt(node: NodeId): () => boolean {
+    let hasEnded = false;
+    void this.#ask(node, { kind: "read", key: this.#probeKey }).then(() => (hasEnded = true));
+    return () => hasEnded;
+  }
+
+  /** Asks this node to replace the value of `confirm`, and does not wait. */
+  writeAt(node: NodeId): void {
+    void this.#ask(node, this.#write(this.#probeKey));
+  }
+
+  /** Asks the leader until it says yes. Nodes that have never confirmed a write are asked only once. */
+  async #insist(operation: () => ClientOperation): Promise<boolean> {
     const end = this.#control.readTime() + answerPatience;
-    while (this.canWrite && !signal.aborted && this.#control.readTime() < end) {
+    while (!this.#signal.aborted) {
       const leader = this.#control.leader();
-      if (leader !== null && (await this.#ask(leader, this.#write(key)))) {
-        if (this.#canRead && !signal.aborted) void this.#ask(reader, { kind: "read", key });
-        return;
-      }
-      await sleep(5 * pace, signal);
+      if (leader !== null && (await this.#ask(leader, operation())).kind === "ok") return true;
+      if (this.#confirmed === 0 || this.#control.readTime() >= end) break;
+      await sleep(5 * pace, this.#signal);
     }
+    return false;
   }
 
   async #giveUp(): Promise<void> {
@@ -98,46 +153,59 @@ export class Workload {
     await Promise.all(this.#open.values());
   }
 
-  get #canRead(): boolean {
-    return this.#control.operations.includes("read");
-  }
-
   #askSomebody(): void {
-    const node = this.#chooseNode();
-    const isRead = this.#chance.happens(1 / 2) && this.#canRead;
-    const pair = Math.floor(this.#questions / questionsForKeys);
-    const key = String(this.#probeKey + 1 + 2 * pair + this.#chance.below(2));
-    const lane = `${isRead} ${node}`;
+    if (!this.canWrite) return;
+    const [any, isAny] = [this.#chance.pick(this.#running), this.#chance.happens(1 / 10)];
+    const node = isAny ? any : (this.#control.leader() ?? any);
+    const operation = this.#someOperation();
+    const lane = `${operation.kind} ${"from" in operation} ${node}`;
     if (node === undefined || this.#busy.has(lane)) return;
-    this.#questions++;
+    if (++this.#questions % questionsForKeys === 0) this.#keys = new Map();
     this.#busy.add(lane);
-    void this.#ask(node, isRead ? { kind: "read", key } : this.#write(key)).then(() =>
-      this.#busy.delete(lane),
-    );
+    void this.#ask(node, operation).then(() => this.#busy.delete(lane));
   }
 
-  #chooseNode(): NodeId | undefined {
-    const running = this.#control.members
-      .map(({ id }) => id)
-      .filter((id) => this.#control.isUp(id));
-    const [any, share] = [this.#chance.pick(running), this.#chance.next()];
-    if (share < 0.1) return any;
-    return (share < 0.4 ? this.oldLeader : null) ?? this.#control.leader() ?? any;
+  #someOperation(): ClientOperation {
+    while (this.#keys.size < 2) this.#keys.set(this.#newKey(), []);
+    const [key, values] = this.#chance.pick([...this.#keys]) ?? ["", []];
+    const [share, from] = [this.#chance.next(), this.#chance.pick(values)];
+    if (share < 1 / 2 && this.canRead) return { kind: "read", key };
+    const isCas = share > 7 / 8 && from !== undefined && this.#control.operations.includes("cas");
+    return { ...this.#write(key), ...(isCas && { from }) };
   }
 
-  #write(key: string): ClientOperation {
-    return { kind: "write", key, value: String(++this.#value) };
+  /** See `knock`. */
+  #knockAtFollower(): void {
+    const spared = [this.#hushed?.spared, this.#control.leader()];
+    const node = this.#chance.pick(this.#running.filter((id) => !spared.includes(id)));
+    if (node !== undefined && this.canRead) this.readAt(node);
   }
 
-  /** Answers whether the operation was confirmed. */
-  async #ask(node: NodeId, operation: ClientOperation): Promise<boolean> {
+  get #running(): readonly NodeId[] {
+    return this.#control.members.map(({ id }) => id).filter((id) => this.#control.isUp(id));
+  }
+
+  #newKey(): string {
+    return String(++this.#lastKey);
+  }
+
+  #write(key: string) {
+    return { kind: "write", key, value: String(++this.#value) } as const;
+  }
+
+  async #ask(node: NodeId, operation: ClientOperation): Promise<ClientOutcome> {
+    if (this.#signal.aborted) return { kind: "refused" };
     const question = new AbortController();
     const timer = setTimeout(() => question.abort(), answerPatience);
-    const outcome = this.#control.ask(node, operation, question.signal);
-    this.#open.set(question, outcome);
-    const { kind } = await outcome;
+    const asked = this.#control.ask(node, operation, question.signal);
+    this.#open.set(question, asked);
+    const outcome = await asked;
     clearTimeout(timer);
     this.#open.delete(question);
-    return kind === "ok";
+    if (outcome.kind !== "ok" || operation.kind !== "write") return outcome;
+    this.#confirmed++;
+    const values = this.#keys.get(operation.key);
+    if (values !== undefined) this.#keys.set(operation.key, [...values.slice(-1), operation.value]);
+    return outcome;
   }
 }

@@ -24,7 +24,9 @@ function clients(hasLed = true) {
   };
   const write = (node: number, value: string, key?: string) => beginWrite(node, value, key)();
   const read = (node: number, value: string | null, key?: string) => beginRead(node, key)(value);
-  return { judge, findings, beginWrite, beginRead, write, read };
+  const cas = (from: string, value: string, kind: "ok" | "differs" | "unknown") =>
+    judge.asked(0, { kind: "write", key: "x", value, from })({ kind }, event());
+  return { judge, findings, cas, beginWrite, beginRead, write, read };
 }
 
 test("a stale read is reported at once, with the read, the write, their nodes and their times", () => {
@@ -178,4 +180,54 @@ test("a node that has never led is not asked whether it still leads", () => {
     findings[0]?.text ?? "",
     /Either n1 answered from its own data although it is no leader,/,
   );
+});
+
+/** The texts of the findings, if the value is "2" after a confirmed cas, and `goOn` follows. */
+function afterCas(goOn: (asking: ReturnType<typeof clients>) => void): readonly string[] {
+  const asking = clients();
+  asking.write(0, "1");
+  asking.read(0, "1");
+  asking.cas("1", "2", "ok");
+  goOn(asking);
+  asking.judge.end();
+  return asking.findings.map(({ text }) => text);
+}
+
+test("a cas must succeed exactly if the key has its value", () => {
+  assert.deepEqual(
+    afterCas(({ cas }) => cas("1", "3", "differs")),
+    [],
+  );
+  assert.match(
+    afterCas(({ cas }) => cas("1", "3", "ok")).join(),
+    /confirmed a cas from "1" to "3"/,
+  );
+  assert.match(afterCas(({ cas }) => cas("2", "3", "differs")).join(), /the value was not "2"/);
+});
+
+test("an operation without an answer excuses what a cas has found", () => {
+  const findings = afterCas(({ cas, beginWrite }) => {
+    cas("2", "3", "unknown");
+    cas("3", "4", "ok");
+    beginWrite(0, "5")("unknown");
+    cas("4", "6", "differs");
+  });
+  assert.deepEqual(findings, []);
+});
+
+test("a node that refuses every cas is not accused", () => {
+  const { judge, write, read, cas } = clients();
+  write(0, "1");
+  cas("1", "2", "differs");
+  read(0, "1");
+  assert.equal(judge.end().verdict, "linearizable");
+});
+
+test("answers after a stop are counted, but not judged", () => {
+  const { judge, findings, write, read } = clients();
+  write(0, "1");
+  read(0, "1");
+  judge.stop();
+  read(0, null);
+  assert.deepEqual([judge.end().reads, findings], [2, []]);
 });

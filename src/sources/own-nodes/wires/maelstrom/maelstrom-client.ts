@@ -1,22 +1,24 @@
 import { unreachable } from "../../../../raft/index.ts";
-import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
+import type { ClientOperation, ClientOutcome, OperationName, WireClient } from "../../wire.ts";
 import { quotedStartOf, OpenQuestions, type JsonObject } from "../json/index.ts";
 import type { Envelope } from "./envelopes.ts";
 
 /** The clients of Maelstrom's workload `lin-kv`. They are called c1, c2 and so on. */
 export class MaelstromClient implements WireClient {
-  readonly operations = ["write", "read"] as const;
-  readonly #questions = new OpenQuestions<{ id: number; kind: ClientOperation["kind"] }>();
+  readonly operations: readonly OperationName[];
+  readonly #questions = new OpenQuestions<{ id: number; kind: OperationName }>();
   readonly #send: (node: number, client: string, body: JsonObject) => boolean;
   #requests = 0;
 
-  constructor(send: (node: number, client: string, body: JsonObject) => boolean) {
+  constructor(send: (node: number, client: string, body: JsonObject) => boolean, hasCas: boolean) {
+    this.operations = hasCas ? ["write", "read", "cas"] : ["write", "read"];
     this.#send = send;
   }
 
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome> {
     const id = ++this.#requests;
-    return this.#questions.ask({ id, kind: operation.kind }, signal, (client) =>
+    const kind = "from" in operation ? "cas" : operation.kind;
+    return this.#questions.ask({ id, kind }, signal, (client) =>
       this.#send(node, `c${client}`, { ...requestBody(operation), msg_id: id }),
     );
   }
@@ -40,7 +42,9 @@ function requestBody(operation: ClientOperation): JsonObject {
     case "read":
       return { type: "read", key };
     case "write":
-      return { type: "write", key, value: typed(operation.value) };
+      return operation.from === undefined
+        ? { type: "write", key, value: typed(operation.value) }
+        : { type: "cas", key, from: typed(operation.from), to: typed(operation.value) };
     default:
       return unreachable(operation);
   }
@@ -58,11 +62,12 @@ function storedText(value: unknown): string | null {
 }
 
 const keyDoesNotExist = 20;
+const preconditionFailed = 22;
 
 /** The errors which promise that nothing has happened. All others, such as a timeout, leave that open. */
 const definiteErrors: ReadonlySet<unknown> = new Set([1, 10, 11, 12, 14, 20, 21, 22, 30]);
 
-function outcomeOf(kind: ClientOperation["kind"], { name: type, body }: Envelope): ClientOutcome {
+function outcomeOf(kind: OperationName, { name: type, body }: Envelope): ClientOutcome {
   if (type === `${kind}_ok`) {
     return kind === "read" ? { kind: "ok", value: storedText(body["value"]) } : { kind: "ok" };
   }
@@ -70,6 +75,7 @@ function outcomeOf(kind: ClientOperation["kind"], { name: type, body }: Envelope
     return { kind: "unknown", reason: `The node answered ${quotedStartOf(type)}.` };
   const { code, text } = body;
   if (kind === "read" && code === keyDoesNotExist) return { kind: "ok", value: null };
+  if (kind === "cas" && code === preconditionFailed) return { kind: "differs" };
   const error = typeof code === "number" ? `error ${code}` : "an error";
   const reason = `The node answered with ${error}${typeof text === "string" ? `: ${quotedStartOf(text)}` : ""}.`;
   return { kind: definiteErrors.has(code) ? "refused" : "unknown", reason };

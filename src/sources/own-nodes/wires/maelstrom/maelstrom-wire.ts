@@ -5,13 +5,17 @@ import { quotedStartOf, tooDeepText, type JsonObject } from "../json/index.ts";
 import { envelopesOn, type Envelope } from "./envelopes.ts";
 import { MaelstromClient } from "./maelstrom-client.ts";
 
-/** Maelstrom's protocol: each node reads messages from stdin and prints its own, as lines of JSON. */
+/**
+ * Maelstrom's protocol: each node reads messages from stdin and prints its own, as lines of JSON. Clients send
+ * cas only if `hasCas`, because some libraries end the process at a type that has no handler.
+ */
 export function openMaelstromWire(
   setup: Pick<Setup, "nodes">,
   switchboard: Switchboard,
+  hasCas = false,
 ): Promise<Wire> {
   const ids = setup.nodes.map(({ id }, index) => id ?? `n${index}`);
-  return Promise.resolve(new MaelstromWire(ids, switchboard));
+  return Promise.resolve(new MaelstromWire(ids, switchboard, hasCas));
 }
 
 /** A running process of a node. */
@@ -29,9 +33,7 @@ const notSupported = 10;
 
 class MaelstromWire implements Wire {
   readonly nodes: readonly WireNode[];
-  readonly client = new MaelstromClient((node, src, body) =>
-    this.#write(node, this.#textTo(node, src, body)),
-  );
+  readonly client: MaelstromClient;
   readonly readsStdout = true;
   readonly silenceAdvice =
     "A node must answer init with init_ok, print each message to stdout as one line of JSON, and flush stdout after each line.";
@@ -41,7 +43,11 @@ class MaelstromWire implements Wire {
   /** Maelstrom numbers all messages in a field `id` beside `src`, and some programs read it. */
   #nextId = 0;
 
-  constructor(ids: readonly string[], switchboard: Switchboard) {
+  constructor(ids: readonly string[], switchboard: Switchboard, hasCas: boolean) {
+    this.client = new MaelstromClient(
+      (node, src, body) => this.#write(node, this.#textTo(node, src, body)),
+      hasCas,
+    );
     this.#ids = ids;
     this.#switchboard = switchboard;
     this.nodes = ids.map((id) => ({ id, address: "", reaches: ids }));
@@ -107,6 +113,11 @@ class MaelstromWire implements Wire {
     const replyTo = life.requests.take(to, inReplyTo);
     // The msg_id of a forwarded message is the client's, and its reply goes to the client.
     const awaitsReply = src === this.#ids[from] && replyTo === undefined;
+    const deliver = (id: MessageId) => {
+      if (!this.#write(to, text)) return false;
+      if (awaitsReply) this.#lives.get(to)?.requests.add(from, msgId, id);
+      return true;
+    };
     this.#switchboard.pass({
       from,
       to,
@@ -114,11 +125,8 @@ class MaelstromWire implements Wire {
       values,
       bytes: text.length,
       ...(replyTo === undefined ? {} : { replyTo }),
-      deliver: (id) => {
-        if (!this.#write(to, text)) return false;
-        if (awaitsReply) this.#lives.get(to)?.requests.add(from, msgId, id);
-        return true;
-      },
+      deliver,
+      repeat: deliver,
       lose: () => {},
     });
   }

@@ -195,6 +195,7 @@ class RaftosWire implements Wire {
       bytes: Buffer.byteLength(packed, "base64"),
       ...(replyTo === null ? {} : { replyTo }),
       deliver,
+      repeat: deliver,
       lose() {},
     });
   }

@@ -141,7 +141,8 @@ class UdpWire implements Wire {
     const { dst, type: name, values } = datagram;
     const pass = (to: number): void => {
       const deliver = (): boolean => this.#send(to, bytes);
-      this.#switchboard.pass({ from, to, name, values, bytes: bytes.length, deliver, lose() {} });
+      const fates = { deliver, repeat: deliver, lose() {} };
+      this.#switchboard.pass({ from, to, name, values, bytes: bytes.length, ...fates });
     };
     this.client.overhear(from, datagram);
     const to = this.#ports.findIndex(({ id }) => id === dst);

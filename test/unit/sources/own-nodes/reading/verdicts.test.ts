@@ -169,8 +169,39 @@ test("a node that restarts with nothing is named, and no other rule is blamed", 
   candidate.restart(1);
   candidate.elect(1, 2, 1);
   candidate.copy(1, 2, appendOf(1, [0, 0], ["other"]));
-  assert.deepEqual(candidate.broken, ["terms-never-go-back"]);
+  assert.deepEqual([candidate.broken, candidate.reader.savesNothing], [[], true]);
+  assert.match(candidate.missing, /bob has restarted without its term and its log/);
   assert.deepEqual(candidate.logOf("bob"), ["1 other"]);
+});
+
+test("a node that keeps its log and loses its term gets an error", () => {
+  const talk = withEntries(3);
+  talk.restart(1);
+  talk.elect(1, 2, 1, [3, 1]);
+  assert.deepEqual(talk.broken, ["terms-never-go-back"]);
+});
+
+test("a node that keeps its term and loses its log gets an error, unless it may have heard the term", () => {
+  for (const hasHeard of [false, true]) {
+    const talk = withEntries(3);
+    talk.elect(0, 1, 2, [3, 1]);
+    talk.copy(0, 1, appendOf(2, [3, 1], ["y"], 3));
+    talk.restart(1);
+    if (hasHeard) talk.say(0, 1, "put", { key: "1", value: "2" });
+    talk.lose(1, 0, "request_vote", { term: 3, last_log_index: 0, last_log_term: 0 });
+    assert.deepEqual(talk.broken, [`log-survives-restart${hasHeard ? "?" : ""}`]);
+    assert.deepEqual([talk.reader.hasForgotten, talk.reader.savesNothing], [true, false]);
+  }
+});
+
+test("a follower that refuses its own last entry after a late request gets a hint", () => {
+  for (const success of [true, false]) {
+    const talk = withEntries(3);
+    talk.copy(0, 1, appendOf(1, [0, 0], ["c0"]));
+    talk.say(0, 1, "append_entries", appendOf(1, [3, 1], ["x"], 3));
+    talk.say(1, 0, "append_entries_res", { term: 1, success });
+    assert.deepEqual(talk.broken, success ? [] : ["late-request-keeps-log?"]);
+  }
 });
 
 test("a node that restarts with its state is not blamed", () => {

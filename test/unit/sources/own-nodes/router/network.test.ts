@@ -182,3 +182,28 @@ test("an action that needs a node's help or its clock is refused, and the descri
     reason: { kind: "unknownNode", node: "z" },
   });
 });
+
+test("a call hangs on a cut link, until the link heals or its receiver dies", async (context) => {
+  const nodes = await memoryNodes(context);
+  await nodes.perform({ kind: "partition", groups: [["a"], ["b", "c"]] });
+  const calls = ["b", "c"].map((to) => nodes.heartbeat("a", to, 1, { isOfCall: true }));
+  const fates = () => calls.map(({ fate }) => fate).join();
+  assert.equal(fates(), "open,open");
+  await nodes.perform({ kind: "crash", node: "c" });
+  assert.equal(fates(), "open,lost");
+  assert.equal(nodes.heartbeat("a", "c", 1, { isOfCall: true }).fate, "lost");
+  await nodes.perform({ kind: "healAll" });
+  assert.equal(fates(), "lost,lost");
+});
+
+test("a kept request arrives again, and its sender gets no second reply", async (context) => {
+  const nodes = await memoryNodes(context);
+  const copies: number[] = [];
+  const { id } = nodes.heartbeat("a", "b", 1, { repeat: (copy) => copies.push(copy) > 0 });
+  assert.equal(nodes.control.keep(nodes.heartbeat("a", "b").id), undefined);
+  assert.equal(nodes.control.keep(id)?.(), true);
+  const replies = [id, ...copies].map((replyTo) => {
+    return nodes.send("b", "a", "append_entries_ok", { term: 1, success: true }, { replyTo }).fate;
+  });
+  assert.deepEqual(replies, ["arrived", "lost"]);
+});

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import type { Action } from "../../../../../src/cluster/index.ts";
+import type { Message } from "../../../../../src/raft/index.ts";
 import type { ClientOperation, ClientOutcome } from "../../../../../src/sources/own-nodes/index.ts";
 import {
   runSeries,
@@ -8,12 +9,14 @@ import {
   type SeriesControl,
   type SeriesOptions,
 } from "../../../../../src/sources/own-nodes/series/index.ts";
+import type { TraceEvent } from "../../../../../src/trace/index.ts";
 
 interface Program {
   readonly size?: number;
   /** How long each election takes, in their order. The last time holds for all further ones. */
   readonly elections?: readonly number[];
   readonly hasClient?: boolean;
+  readonly savesNothing?: boolean;
   /** The first message is sent at this time. */
   readonly startsAt?: number;
   /** A node has led, though `leader` may never have shown it. */
@@ -22,38 +25,39 @@ interface Program {
   readonly exitsAt?: number;
 }
 
-/** Nodes that replace a leader after a set time. A node that is cut off never answers. */
+/**
+ * Nodes that replace a leader after a set time. Each write is one entry, and a leader sends its entries at once.
+ * A node that is cut off never answers, and asks for votes unless it leads.
+ */
 class Nodes implements SeriesControl {
   readonly members;
   readonly operations: SeriesControl["operations"];
   readonly asked: { node: string; operation: ClientOperation; isCutOff: boolean }[] = [];
   readonly actions: Action["kind"][] = [];
   open = 0;
+  repeats = 0;
+  readonly #program: Program;
   readonly #elections: number[];
-  readonly #startsAt: number;
-  readonly #exitsAt: number;
-  readonly #hasLed: boolean;
-  #leader: string | null = null;
+  readonly #down = new Set<string>();
+  /** The length of each node's log. */
+  readonly #logs = new Map<string, number>();
+  /** The nodes that believe that they lead, with their terms. */
+  readonly #leaders = new Map<string, number>();
+  #listener: ((event: TraceEvent) => void) | undefined;
+  #term = 0;
   #cutOff: string | undefined;
-  #killed: string | undefined;
+  #isHeard = false;
 
-  constructor({
-    size = 3,
-    elections = [300],
-    hasClient = true,
-    exitsAt = Infinity,
-    startsAt = 0,
-    hasLed = false,
-  }: Program) {
-    this.#hasLed = hasLed;
-    this.#startsAt = startsAt;
+  constructor(program: Program) {
+    const { size = 3, elections = [300], hasClient = true } = program;
+    this.#program = program;
     this.members = Array.from({ length: size }, (_, at) => {
       return { id: `n${at}`, name: `n${at}`, address: "" };
     });
-    this.operations = hasClient ? ["write", "read"] : [];
+    this.operations = hasClient ? ["write", "read", "cas"] : [];
     this.#elections = [...elections];
-    this.#exitsAt = exitsAt;
-    this.#elect(undefined);
+    this.#elect();
+    setInterval(() => this.#beat(), 200);
   }
 
   readTime(): number {
@@ -62,29 +66,50 @@ class Nodes implements SeriesControl {
 
   guesses(): ReturnType<SeriesControl["guesses"]> {
     const vote = { name: "vote", kind: "RequestVote", count: 1, isCorrected: false } as const;
-    if (this.#hasLed) return [vote, { ...vote, name: "append", kind: "AppendEntries" }];
-    return Date.now() < this.#startsAt ? [] : [vote];
+    if (this.#program.hasLed) return [vote, { ...vote, name: "append", kind: "AppendEntries" }];
+    return Date.now() < (this.#program.startsAt ?? 0) ? [] : [vote];
   }
 
   leader(): string | null {
-    return this.#leader !== null && this.isUp(this.#leader) ? this.#leader : null;
+    const [leader] = [...this.#leaders].find(([, term]) => term === this.#term) ?? [];
+    return leader !== undefined && this.isUp(leader) ? leader : null;
   }
 
   isUp(node: string): boolean {
-    return node !== this.#killed && Date.now() < this.#exitsAt;
+    return !this.#down.has(node) && Date.now() < (this.#program.exitsAt ?? Infinity);
+  }
+
+  hasForgotten(): boolean {
+    return this.#program.savesNothing === true && this.actions.includes("restart");
+  }
+
+  listen(listener: (event: TraceEvent) => void) {
+    this.#listener = listener;
+    return () => (this.#listener = undefined);
+  }
+
+  keep() {
+    return () => ++this.repeats > 0;
   }
 
   perform(action: Action) {
+    const leader = this.leader();
     this.actions.push(action.kind);
-    this.#cutOff = action.kind === "partition" ? action.groups[0]?.[0] : undefined;
-    if (action.kind === "crash") this.#killed = action.node;
-    const lost = this.#killed ?? this.#cutOff;
-    if (lost === this.#leader) this.#elect(lost);
+    this.#isHeard = action.kind === "healLink";
+    if (action.kind === "partition") this.#cutOff = action.groups[0]?.[0];
+    if (action.kind === "healAll") this.#cutOff = undefined;
+    if (action.kind === "restart") this.#down.delete(action.node);
+    if (action.kind === "crash") this.#leaders.delete(action.node);
+    if (action.kind === "crash") this.#down.add(action.node);
+    const isCutOff = action.kind === "partition" && leader === this.#cutOff;
+    if (leader !== null && (isCutOff || this.#down.has(leader))) this.#elect();
+    if (action.kind === "restart" && this.members.length === 2) this.#elect();
     return Promise.resolve({ kind: "done" } as const);
   }
 
   ask(node: string, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome> {
     this.asked.push({ node, operation, isCutOff: node === this.#cutOff });
+    if (operation.kind === "write" && this.#leaders.has(node)) this.#replicate(node, 1);
     if (node !== this.#cutOff) return Promise.resolve({ kind: "ok" });
     this.open++;
     return new Promise((resolve) => {
@@ -95,11 +120,46 @@ class Nodes implements SeriesControl {
     });
   }
 
-  #elect(without: string | undefined): void {
+  #elect(): void {
     const millis = this.#elections.length > 1 ? this.#elections.shift() : this.#elections[0];
     if (millis === Infinity) return;
-    const next = this.members.find(({ id }) => id !== without)?.id ?? null;
-    setTimeout(() => (this.#leader = next), millis);
+    setTimeout(() => {
+      const able = this.members.filter(({ id }) => id !== this.#cutOff && this.isUp(id));
+      const next = able.find(({ id }) => !this.#leaders.has(id)) ?? able[0];
+      if (next !== undefined) this.#leaders.set(next.id, ++this.#term);
+    }, millis);
+  }
+
+  #beat(): void {
+    for (const leader of this.#leaders.keys()) this.#replicate(leader, 0);
+    const from = this.#cutOff;
+    if (from === undefined || this.#leaders.has(from) || !this.isUp(from)) return;
+    const log = { lastLogIndex: this.#logs.get(from) ?? 0, lastLogTerm: 1 };
+    this.#send({ kind: "RequestVote", from, to: "", term: 99, ...log }, this.#isHeard);
+  }
+
+  #replicate(from: string, count: number): void {
+    const [term = 0, prevLogIndex = 0] = [this.#leaders.get(from), this.#logs.get(from)];
+    const entries = Array.from({ length: count }, () => {
+      return { kind: "command", term, command: "" } as const;
+    });
+    const log = { prevLogIndex, prevLogTerm: term, entries, leaderCommit: 0 };
+    const outcome = { success: true, matchIndex: prevLogIndex + count } as const;
+    this.#logs.set(from, outcome.matchIndex);
+    for (const { id: to } of this.members.filter(({ id }) => id !== from)) {
+      const arrives = ![from, to].includes(this.#cutOff ?? "") && this.isUp(to);
+      this.#send({ kind: "AppendEntries", from, to, term, ...log }, arrives);
+      if (!arrives || term < this.#term) continue;
+      this.#leaders.delete(to);
+      this.#logs.set(to, outcome.matchIndex);
+      this.#send({ kind: "AppendEntriesReply", from: to, to: from, term, outcome }, true);
+    }
+  }
+
+  #send(message: Message, arrives: boolean): void {
+    const [time, node] = [Date.now(), message.from];
+    const arrival = arrives ? time : null;
+    this.#listener?.({ kind: "sent", seq: 0, id: 0, time, node, message, arrival });
   }
 }
 
@@ -109,14 +169,12 @@ async function series(
   program: Program,
   { cancelAt, ...options }: Partial<SeriesOptions> & { readonly cancelAt?: string } = {},
 ) {
-  mock.timers.enable({ apis: ["setTimeout", "Date"] });
+  mock.timers.enable({ apis: ["setTimeout", "setInterval", "Date"] });
   const nodes = new Nodes(program);
   const cancelling = new AbortController();
   const steps: string[] = [];
-  const times: number[] = [];
   const onStep: SeriesOptions["onStep"] = (step) => {
     steps.push(seriesStepText(step, (node) => node));
-    times.push(Date.now());
     if (step.kind === cancelAt) setTimeout(() => cancelling.abort(), 100);
   };
   const ending = runSeries(nodes, { seed: 1, onStep, ...options }, cancelling.signal);
@@ -127,67 +185,96 @@ async function series(
     const seconds = Date.now() / 1000;
     if (result !== undefined) {
       mock.timers.reset();
-      return { ...result, steps, times, seconds, nodes };
+      const missed = (result.aims ?? []).flatMap(({ id, isReached }) => (isReached ? [] : id));
+      return { ...result, steps, seconds, nodes, missed };
     }
     assert(seconds < 300, "the series ends");
     mock.timers.tick(20);
   }
 }
 
-test("the series says each step, takes its time, and leaves no question open", async (t) => {
-  const { ending, remarks, steps, seconds, nodes } = await series(t, {});
-  assert.deepEqual([ending, remarks, nodes.open], ["done", [], 0]);
-  assert.match(
-    steps.join("\n"),
-    /^Wait for a leader\nn0 leads, and clients begin\nCut off the leader, n0\nHeal the network\nLose \d+% .*\nHeal the network\nCut off a follower, n[02]\nHeal the network\nKill the leader, n1$/,
-  );
-  assert.equal(nodes.actions.join(), "partition,healAll,disturb,healAll,partition,healAll,crash");
-  assert(seconds >= 20 && seconds < 22, `${seconds} s`);
-  const values = nodes.asked.flatMap(({ operation }) =>
-    "value" in operation ? operation.value : [],
-  );
-  assert(values.length > 100 && new Set(values).size === values.length);
-});
-
-test("the cut-off leader is asked to write, and to read what the new leader has just confirmed", async (t) => {
-  const { asked } = (await series(t, {}, { seconds: 1 })).nodes;
-  const probes = asked.filter(({ operation }) => operation.key === "1").slice(2, 4);
+test("a fast cluster reaches each aim soon, and no question stays open", async (t) => {
+  const { ending, remarks, steps, seconds, nodes, missed } = await series(t, {});
+  assert.deepEqual([ending, remarks, missed, nodes.open, nodes.repeats], ["done", [], [], 0, 1]);
   assert.deepEqual(
-    probes.map(({ node, operation, isCutOff }) => [node, operation.kind, isCutOff]),
+    steps.map((step) => step.replace(/\d+/g, "")),
     [
-      ["n1", "write", false],
-      ["n0", "read", true],
+      "Wait for a leader",
+      "n leads, and clients begin",
+      "Cut off the leader, n",
+      "Read at the old leader, n",
+      "Write at the old leader, n",
+      "Cut off n, and bring back n with its conflicting entries",
+      "Heal the network",
+      "Cut off a follower, n",
+      "Let n ask for votes before it can catch up",
+      "Heal the network",
+      "Deliver an old request to n again",
+      "Lose % of the messages, and delay the others by up to  ms",
+      "Heal the network",
+      "Kill the leader, n",
+      "Restart n, cut off from the others",
+      "Heal the network",
+      "Kill all nodes, and restart them",
     ],
   );
-  assert(asked.some(({ operation, isCutOff }) => isCutOff && operation.kind === "write"));
+  assert(seconds < 10, `${seconds} s`);
+  const writes = nodes.asked.flatMap(({ operation }) => ("value" in operation ? operation : []));
+  assert(writes.length > 20 && new Set(writes.map(({ value }) => value)).size === writes.length);
+  assert(writes.some(({ from }) => from !== undefined));
+});
+
+test("the cut-off leader gets only a read of what the new leader has just confirmed, then only writes", async (t) => {
+  const { asked } = (await series(t, {}, { seconds: 1 })).nodes;
+  const first = asked.findIndex(({ isCutOff }) => isCutOff);
+  assert.deepEqual(
+    asked
+      .filter(({ node, isCutOff }, at) => at === first - 1 || (isCutOff && node === "n0"))
+      .map(({ node, operation }) => `${node} ${operation.kind} ${operation.key}`),
+    ["n1 write 1", "n0 read 1", ...Array.from({ length: 4 }, () => "n0 write 1")],
+  );
+});
+
+test("with few seconds, the first steps are taken and the others are not reached", async (t) => {
+  const { missed, remarks } = await series(t, {}, { seconds: 0.5 });
+  assert.deepEqual([missed[0], missed.length], ["follower-conflict", 6]);
+  assert.deepEqual(remarks, ["The 0.5 s were over before the last steps of the series."]);
+});
+
+test("nodes that save nothing are not all restarted", async (t) => {
+  const { missed, nodes } = await series(t, { savesNothing: true });
+  assert.deepEqual([missed, nodes.actions.at(-1)], [["restart-all"], "healAll"]);
 });
 
 test("the same seed gives the same steps, and other seeds give others", async (t) => {
-  const stepsOf = async (seed: number) => (await series(t, {}, { seed, seconds: 1 })).steps.join();
+  const stepsOf = async (seed: number) => (await series(t, {}, { seed })).steps.join();
   const first = await stepsOf(1);
   assert.equal(await stepsOf(1), first);
   assert.notEqual(await stepsOf(2), first);
 });
 
-test("slow elections are waited for, and a follower is cut off for longer than one takes", async (t) => {
-  const { ending, remarks, steps, times } = await series(t, { elections: [9000] });
-  assert.deepEqual([ending, remarks], ["done", []]);
-  const at = steps.findIndex((step) => step.startsWith("Cut off a follower"));
-  assert((times[at + 1] ?? 0) - (times[at] ?? 0) > 9000);
+test("slow elections are waited for", async (t) => {
+  const { ending, remarks, missed } = await series(t, { elections: [9000] });
+  assert.deepEqual([ending, remarks, missed], ["done", [], []]);
 });
 
-test("a long series repeats its faults, and kills only once", async (t) => {
+test("a long series repeats its faults, and restarts only at its end", async (t) => {
   const { nodes, seconds } = await series(t, {}, { seconds: 40 });
   const count = (kind: string) => nodes.actions.filter((each) => each === kind).length;
-  assert.deepEqual([count("disturb"), count("crash"), Math.floor(seconds / 4)], [2, 1, 10]);
+  assert.deepEqual([count("disturb") > 2, count("crash"), Math.floor(seconds)], [true, 4, 40]);
+  assert(nodes.actions.lastIndexOf("disturb") < nodes.actions.indexOf("crash"));
 });
 
 test("without faults only the clients work, and without clients only the faults", async (t) => {
   const calm = await series(t, {}, { hasFaults: false, seconds: 2 });
   assert.deepEqual([calm.nodes.actions, Math.floor(calm.seconds)], [[], 2]);
   assert(calm.nodes.asked.length > 10);
-  const { nodes, steps } = await series(t, { hasClient: false }, { seconds: 1 });
-  assert.deepEqual([nodes.asked, nodes.actions.length, steps[1]], [[], 7, "n0 leads"]);
+  const { nodes, steps, missed } = await series(t, { hasClient: false });
+  assert.deepEqual([nodes.asked, steps[1]], [[], "n0 leads"]);
+  assert.equal(
+    missed.join(),
+    "cut-off-reads,cut-off-writes,follower-conflict,short-log-candidate,late-request",
+  );
 });
 
 test("the series says that no leader came, or no second one", async (t) => {
@@ -196,26 +283,25 @@ test("the series says that no leader came, or no second one", async (t) => {
     [none.ending, none.remarks, none.nodes.actions],
     ["noLeader", ["No node became leader within 30 s."], []],
   );
-  assert.deepEqual((await series(t, { elections: [300, Infinity] }, { seconds: 1 })).remarks, [
-    "No other node became leader within 10 s after n0 was cut off.",
-    "No other node became leader within 10 s after n0 was killed.",
+  assert.deepEqual((await series(t, { elections: [300, Infinity] })).remarks, [
+    "No other node became leader within 30 s after n0 was cut off.",
+    "No other node became leader within 30 s after n0 was killed.",
   ]);
 });
 
 test("a slow start is not taken for a failed election, and silent nodes are not waited for for ever", async (t) => {
-  const slow = await series(t, { startsAt: 20_000, elections: [25_000, 300] }, { seconds: 1 });
+  const slow = await series(t, { startsAt: 20_000, elections: [25_000, 300] });
   assert.deepEqual([slow.ending, slow.remarks], ["done", []]);
   const silent = await series(t, { startsAt: Infinity, elections: [Infinity] });
   assert.deepEqual(silent.remarks, ["No node sent a message to another within 30 s."]);
 });
 
-test("the leader of two nodes is left alone, because the other could not take over", async (t) => {
-  const { remarks, nodes } = await series(t, { size: 2 }, { seconds: 1 });
-  assert.equal(
-    remarks[1],
-    "No leader was killed, because the other running nodes are no majority.",
-  );
-  assert(!nodes.actions.includes("crash"));
+test("the leader of two nodes is not cut off, because the other could not take over", async (t) => {
+  const { remarks, steps } = await series(t, { size: 2 });
+  assert.deepEqual(remarks, [
+    "No leader was cut off, because the other running nodes are no majority.",
+  ]);
+  assert(!steps.some((step) => step.startsWith("Cut off")));
 });
 
 test("a cancelled series heals the network at once, and does nothing more", async (t) => {
@@ -241,9 +327,9 @@ test("the series does not deny a leader that has stepped down at once", async (t
 });
 
 test("the series says how long a whole network had no leader", async (t) => {
-  const stuck = await series(t, { elections: [300, 300, Infinity] }, { seconds: 1 });
-  const sound = await series(t, {}, { seconds: 1 });
-  assert.deepEqual([stuck.leaderlessSeconds, sound.leaderlessSeconds], [10, undefined]);
+  const stuck = await series(t, { elections: [300, 300, 300, Infinity] });
+  const sound = await series(t, {});
+  assert.deepEqual([stuck.leaderlessSeconds, sound.leaderlessSeconds], [30, undefined]);
 });
 
 test("a client knocks at silent nodes, because some look at their timers only after a message", async (t) => {

@@ -1,0 +1,87 @@
+import type { Term } from "../../raft/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
+import { cite, type Finding } from "../finding.ts";
+import type { ClientQuestion, OperationOutcome } from "./key-history.ts";
+import { shortText } from "./violation.ts";
+
+/** What the messages of one node have shown. */
+interface Sender {
+  /** How many of them may have arrived. */
+  carried: number;
+  /** The newest term that it has led. */
+  led?: Term;
+  /** A write that it has confirmed alone, while it seemed to lead that term. */
+  suspicion?: Finding | undefined;
+  isReported?: true;
+}
+
+/**
+ * Finds a leader that confirms a write although no other node can hold it (§5.3). This needs no read, so it
+ * also judges a program that has none.
+ */
+export class LoneWrites {
+  readonly #nameOf: (node: number) => string;
+  readonly #onFinding: (finding: Finding) => void;
+  readonly #senders = new Map<number, Sender>();
+  #hasSeenEntries = false;
+  #isStopped = false;
+
+  /** Nodes are counted from 0. */
+  constructor(nameOf: (node: number) => string, onFinding: (finding: Finding) => void) {
+    this.#nameOf = nameOf;
+    this.#onFinding = onFinding;
+  }
+
+  /** As `ClientJudge.asked`. */
+  asked(
+    node: number,
+    question: ClientQuestion,
+  ): (outcome: OperationOutcome, at: TraceEvent) => void {
+    const sender = this.#of(node);
+    const { carried } = sender;
+    return ({ kind }, at) => {
+      const isConfirmedWrite = question.kind === "write" && kind === "ok";
+      if (!isConfirmedWrite || sender.carried > carried) return;
+      const name = this.#nameOf(node);
+      sender.suspicion ??= {
+        ...cite("clients", "acknowledged-is-committed"),
+        certainty: "proved",
+        text: `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although no message of ${name} had reached another node since the client asked. A leader may confirm a write only when a majority holds its entry`,
+        at,
+        because: [],
+        node,
+      };
+    };
+  }
+
+  /** Any message of the node is on its way, also one that was not read. */
+  carries(node: number): void {
+    this.#of(node).carried++;
+  }
+
+  /**
+   * The node sends AppendEntries. A node that no longer leads may have passed the write on, and entries may
+   * travel past us. So only a later request of the same term, in a run that shows entries, proves a suspicion.
+   */
+  leads(node: number, term: Term, hasEntries: boolean): void {
+    const sender = this.#of(node);
+    const { suspicion, led } = sender;
+    this.#hasSeenEntries ||= hasEntries;
+    [sender.suspicion, sender.led] = [undefined, term];
+    const isProved = suspicion !== undefined && led === term && this.#hasSeenEntries;
+    if (!isProved || sender.isReported || this.#isStopped) return;
+    sender.isReported = true;
+    this.#onFinding(suspicion);
+  }
+
+  /** Messages are left out from now on. */
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  #of(node: number): Sender {
+    const sender = this.#senders.get(node) ?? { carried: 0 };
+    this.#senders.set(node, sender);
+    return sender;
+  }
+}

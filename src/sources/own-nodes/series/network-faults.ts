@@ -1,0 +1,153 @@
+// The steps that only touch the network. Each leaves its fault in place, and the series heals it.
+import type { Millis, NodeId } from "../../../raft/index.ts";
+import type { SeriesStage } from "./stage.ts";
+
+/** A node that answers at all does so within this time. Many ignore what they must refuse. */
+const replyPatience: Millis = 500;
+
+/** A leader may send new entries only with its next heartbeat, and that may take seconds. */
+const entryPatience: Millis = 3000;
+
+/** The cut-off leader gets more entries than the next leader does, so they cover that leader's last index. */
+const loneWrites = 4;
+
+/**
+ * Cuts off the leader. It gets a read of a value that the next leader has replaced, which shows a read without
+ * a majority. Writes come only afterwards, because an open write may keep a leader from reading. They show a
+ * commit without a majority. Answers the old leader, if a new one was elected.
+ */
+export async function cutLeader(stage: SeriesStage): Promise<NodeId | undefined> {
+  const { clients, messages, reached } = stage;
+  if (!stage.canSpareNode) {
+    stage.remarks.add("No leader was cut off, because the other running nodes are no majority.");
+    return undefined;
+  }
+  clients.hush();
+  const node = await stage.workingLeader(", so no leader was cut off");
+  if (node === undefined) return undefined;
+  clients.hush(node);
+  await stage.begin({ kind: "cutLeader", node }, stage.apart(node));
+  const next = await stage.awaitLeader(` after ${stage.nameOf(node)} was cut off`, node);
+  if (next !== undefined) reached.add("leader-replaced");
+  const isThere = () => !stage.isOver && stage.control.isUp(node);
+  if (next !== undefined && (await clients.confirm()) && clients.canRead && isThere()) {
+    await stage.begin({ kind: "readAtOldLeader", node });
+    await stage.until(clients.readAt(node), replyPatience);
+    reached.add("cut-off-reads");
+  }
+  if (clients.canWrite && isThere()) {
+    const end = messages.sentBy(node) + loneWrites;
+    await stage.begin({ kind: "writeAtOldLeader", node });
+    for (let count = 0; count < loneWrites; count++) clients.writeAt(node);
+    await stage.until(() => messages.sentBy(node) >= end, replyPatience);
+    // Only its next request shows what it has committed.
+    const request = messages.expect(({ message: { kind, from } }) => {
+      return kind === "AppendEntries" && from === node;
+    });
+    await stage.until(request, entryPatience);
+    reached.add("cut-off-writes");
+  }
+  return next && node;
+}
+
+/**
+ * Joins the old leader to the followers, and cuts off the new one. The third leader begins at the end of its
+ * log, where the old leader has entries of its own. That shows a follower that does not check the previous
+ * entry, or keeps a conflict.
+ */
+export async function makeConflict(stage: SeriesStage, follower: NodeId): Promise<void> {
+  const { messages } = stage;
+  const [node, shared] = [stage.control.leader(), messages.acceptedFrom(follower)];
+  if (node === null || node === follower || messages.sentBy(follower) <= shared) return;
+  const replaced = messages.expect(({ message }) => {
+    if (message.kind !== "AppendEntriesReply" || message.from !== follower) return false;
+    return message.outcome.success && message.outcome.matchIndex > shared;
+  });
+  await stage.begin({ kind: "conflict", node, follower }, stage.apart(node));
+  const third = await stage.awaitLeader(` after ${stage.nameOf(node)} was cut off`, node);
+  if (third === undefined || third === follower) return;
+  await stage.clients.confirm();
+  if (await stage.until(replaced, entryPatience)) stage.reached.add("follower-conflict");
+}
+
+/**
+ * Cuts off a follower while the others go on. Then its requests get through, but it still hears nothing, so it
+ * cannot catch up before it asks for votes. That shows a voter that does not compare the logs (§5.4.1).
+ */
+export async function askWithShortLog(stage: SeriesStage): Promise<void> {
+  const { messages } = stage;
+  if (!stage.canSpareNode) return;
+  const leader = await stage.workingLeader(", so no follower was cut off");
+  const node = stage.chance.pick(stage.running.filter((id) => id !== leader));
+  if (leader === undefined || node === undefined) return;
+  await stage.begin({ kind: "cutFollower", node }, stage.apart(node));
+  // A program may count its entries in its own way, so one entry more would prove nothing.
+  const ahead = messages.sentBy(leader) + 3;
+  const isAhead = () => messages.acceptedFrom(leader) >= ahead;
+  await stage.until(isAhead, stage.clients.canWrite ? entryPatience : 0);
+  if (stage.isOver) return;
+  const asked = messages.expect(({ message, arrival }) => {
+    if (message.from !== node || arrival === null || !("lastLogIndex" in message)) return false;
+    return { isShort: message.lastLogIndex < messages.acceptedFrom(leader) };
+  });
+  const voters = stage.running.filter((id) => id !== node);
+  const replies = voters.map((voter) =>
+    messages.expect(({ message }) => "voteGranted" in message && message.from === voter),
+  );
+  const links = voters.map((to) => ({ kind: "healLink", from: node, to }) as const);
+  await stage.begin({ kind: "letAsk", node }, ...links);
+  const request = await stage.until(asked, stage.patience);
+  if (request?.isShort === true) stage.reached.add("short-log-candidate");
+  await stage.until(() => replies.every((reply) => reply()), replyPatience);
+}
+
+/**
+ * Gives a follower an old request again, after it has accepted newer entries. That shows a follower that cuts
+ * its log although no entry conflicts, or appends what it already has (§5.3).
+ */
+export async function repeatRequest(stage: SeriesStage): Promise<void> {
+  const { control, clients, messages } = stage;
+  const leader = await stage.workingLeader(", so no request was repeated");
+  if (leader === undefined) return;
+  const kept = messages.expect(({ id, message }) => {
+    if (message.kind !== "AppendEntries" || message.from !== leader) return false;
+    const repeat = message.entries.length > 0 && control.keep(id);
+    return repeat && { ...message, repeat };
+  });
+  const old = await stage.until(kept, clients.canWrite ? entryPatience : replyPatience);
+  if (old === undefined) return;
+  const { to: node, term, prevLogIndex, entries } = old;
+  const overtaken = messages.expect(({ message }) => {
+    if (message.kind !== "AppendEntriesReply" || message.from !== node) return false;
+    const { outcome } = message;
+    return outcome.success && outcome.matchIndex > prevLogIndex + entries.length + 1;
+  });
+  if (!(await stage.until(overtaken, entryPatience)) || control.leader() !== leader) return;
+  await stage.begin({ kind: "repeat", node });
+  if (!old.repeat()) return;
+  stage.reached.add("late-request");
+  // The follower's answers to the next entries show what is left of its log.
+  const end = messages.sentBy(leader);
+  const goesOn = messages.expect(({ message }) => {
+    if (message.kind !== "AppendEntriesReply" || message.from !== node) return false;
+    return message.term > term || (message.outcome.success && message.outcome.matchIndex > end);
+  });
+  await stage.until(goesOn, entryPatience);
+}
+
+/** So many messages meet the bad network. */
+const disturbedMessages = { wanted: 100, least: 10 };
+
+/** Loses messages, and lets the others overtake each other. That shows a leader that misreads a late reply. */
+export async function disturb(stage: SeriesStage): Promise<void> {
+  const { chance, messages } = stage;
+  if ((await stage.awaitLeader(", so no message was lost")) === undefined) return;
+  const [lossPercent, max] = [10 + 5 * chance.below(3), 20 + 10 * chance.below(4)];
+  await stage.begin(
+    { kind: "disturb", lossPercent, delay: max },
+    { kind: "disturb", from: null, to: null, loss: lossPercent / 100, delay: { min: 0, max } },
+  );
+  const before = messages.count;
+  await stage.until(() => messages.count - before >= disturbedMessages.wanted, entryPatience);
+  if (messages.count - before >= disturbedMessages.least) stage.reached.add("lossy-network");
+}

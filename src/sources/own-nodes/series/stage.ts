@@ -1,0 +1,136 @@
+import type { Action } from "../../../cluster/index.ts";
+import { sleep } from "../../../platform/index.ts";
+import type { Millis, NodeId } from "../../../raft/index.ts";
+import { Chance } from "../../simulator/index.ts";
+import type { AimId } from "./aims.ts";
+import { MessageWatch } from "./message-watch.ts";
+import type { SeriesStep } from "./series-step.ts";
+import { Workload, type SeriesControl } from "./workload.ts";
+
+export interface StageOptions {
+  readonly seed: number;
+  /** How long an election may take. */
+  readonly patience: Millis;
+  readonly onStep: (step: SeriesStep) => void;
+  readonly signal: AbortSignal;
+}
+
+/** A program may take long to start, as with `go run`. That time is no part of an election. */
+export const startPatience: Millis = 30_000;
+
+const lookAgain: Millis = 20;
+
+/** What the steps of a series work with: the nodes, the clients and the messages. It keeps what they have seen. */
+export class SeriesStage {
+  readonly control: SeriesControl;
+  readonly chance: Chance;
+  readonly clients: Workload;
+  readonly messages = new MessageWatch();
+  readonly reached = new Set<AimId>();
+  readonly remarks = new Set<string>();
+  /** How long we waited in vain for a leader, although the network was whole and a majority was running. */
+  leaderlessSeconds: number | undefined;
+  readonly #options: StageOptions;
+  /** The longest time that the nodes have needed to replace a leader. */
+  #slowestElection: Millis = 0;
+  #isWhole = true;
+  /** No leader came although the network was whole, so no later step would get one. */
+  #isStuck = false;
+
+  constructor(control: SeriesControl, options: StageOptions) {
+    this.control = control;
+    this.#options = options;
+    this.chance = new Chance(options.seed);
+    this.clients = new Workload(control, new Chance(this.chance.seed()), options.signal);
+  }
+
+  get running(): readonly NodeId[] {
+    return this.control.members.map(({ id }) => id).filter((id) => this.control.isUp(id));
+  }
+
+  get isOver(): boolean {
+    return this.#options.signal.aborted || this.#isStuck || this.running.length === 0;
+  }
+
+  /** Whether the running nodes are a majority without one of them. */
+  get canSpareNode(): boolean {
+    return this.running.length - 1 > this.control.members.length / 2;
+  }
+
+  get patience(): Millis {
+    return Math.max(this.#options.patience, 3 * this.#slowestElection);
+  }
+
+  nameOf(node: NodeId): string {
+    return this.control.members.find(({ id }) => id === node)?.name ?? node;
+  }
+
+  /** Announces a step, and does its actions to the nodes. */
+  async begin(step: SeriesStep, ...actions: readonly Action[]): Promise<void> {
+    this.#options.onStep(step);
+    this.#isWhole &&= actions.every(({ kind }) => kind !== "partition" && kind !== "disturb");
+    await Promise.all(actions.map((action) => this.control.perform(action)));
+  }
+
+  /** The action that cuts off this node, and heals the links between all others. */
+  apart(node: NodeId): Action {
+    const others = this.control.members.map(({ id }) => id).filter((id) => id !== node);
+    return { kind: "partition", groups: [[node], others] };
+  }
+
+  /** Ends a fault: the network is whole, and the clients ask all nodes again. */
+  async heal(): Promise<void> {
+    this.messages.forget();
+    if (!this.#isWhole) await this.begin({ kind: "heal" }, { kind: "healAll" });
+    this.#isWhole = true;
+    this.clients.resume();
+  }
+
+  /** Answers what `look` answers, as soon as that is something. Undefined if the time or the series is over. */
+  async until<Found>(
+    look: () => Found | false | undefined,
+    millis: Millis,
+  ): Promise<Found | undefined> {
+    const end = this.control.readTime() + millis;
+    while (!this.isOver) {
+      const found = look();
+      if (found !== false && found !== undefined) return found;
+      if (this.control.readTime() >= end) break;
+      await sleep(lookAgain, this.#options.signal);
+    }
+    return undefined;
+  }
+
+  /** A leader that has just confirmed a write, if the nodes confirm any. */
+  async workingLeader(ending: string): Promise<NodeId | undefined> {
+    if ((await this.awaitLeader(ending)) === undefined) return undefined;
+    await this.clients.confirm();
+    return this.awaitLeader(ending);
+  }
+
+  /** Waits for a leader other than `old`. If none comes, the remark about that ends with `ending`. */
+  async awaitLeader(ending: string, old?: NodeId): Promise<NodeId | undefined> {
+    const { control, patience } = this;
+    const began = control.readTime();
+    const leader = await this.until(() => {
+      const newest = control.leader();
+      return newest !== null && newest !== old && newest;
+    }, patience);
+    if (leader === undefined && !this.isOver) this.#missLeader(patience, ending, old);
+    if (leader !== undefined && old !== undefined)
+      this.#slowestElection = Math.max(this.#slowestElection, control.readTime() - began);
+    return leader;
+  }
+
+  #missLeader(waited: Millis, ending: string, old: NodeId | undefined): void {
+    const seconds = Math.round(waited / 1000);
+    const time = `${seconds} s${ending}`;
+    const hasLed = this.control.guesses().some(({ kind }) => kind === "AppendEntries");
+    this.#isStuck = this.#isWhole;
+    if (this.#isWhole && this.running.length > this.control.members.length / 2)
+      this.leaderlessSeconds = seconds;
+    if (old !== undefined) this.remarks.add(`No other node became leader within ${time}.`);
+    else if (hasLed) this.remarks.add(`A node has led, but no lasting leader came in ${time}.`);
+    else this.remarks.add(`No node became leader within ${time}.`);
+  }
+}

@@ -112,6 +112,25 @@ const cases: readonly Case[] = [
       );
     },
   },
+  {
+    name: "reads-when-idle: a cut-off leader is asked to read before it gets a write",
+    setup: maelstrom("reads-when-idle"),
+    hasFaults: true,
+    seconds: 120,
+    until: ({ history }) => history.findings.length > 0,
+    verify: (text) => assert.match(text, /^error .*answered a read/m),
+  },
+  {
+    name: "confirms-alone: a leader that confirms a write alone gets an error, although nobody can read",
+    setup: {
+      ...http("confirms-alone"),
+      client: { write: { call: "PUT /kv/{key}", request: { value: "{value}" } } },
+    },
+    hasFaults: true,
+    seconds: 120,
+    until: ({ history }) => history.findings.length > 0,
+    verify: (text) => assert.match(text, /^error .*confirmed the write/m),
+  },
 ];
 
 async function runCase(each: Case, project: string): Promise<EndedNodes> {

@@ -44,14 +44,14 @@ function assertReadAndRight({ events, findings, messages, warnings }: Ended): vo
 suite("a right Raft gets no finding in the standard series", { concurrency: true }, () => {
   for (const wire of testedWires) {
     void test(`on the wire ${wire}`, async () => {
-      assertReadAndRight(await runStandardSeries(setupOf(smallRaft(wire)), 1, 8));
+      assertReadAndRight(await runStandardSeries(setupOf(smallRaft(wire)), 1));
     });
   }
 
   void test("the sample, as it is shipped", async () => {
     const reading = await loadSetup(join(import.meta.dirname, "../../media/sample"));
     assert.ok(reading?.kind === "read", JSON.stringify(reading));
-    const ended = await runStandardSeries(reading.setup, 1, 8);
+    const ended = await runStandardSeries(reading.setup, 1);
     assertReadAndRight(ended);
     assert.deepEqual(ended.missing, []);
   });

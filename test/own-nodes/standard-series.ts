@@ -5,18 +5,25 @@ import { until } from "../support/until.ts";
 import { runNodes, type Ended, type RunningNodes } from "./running-nodes.ts";
 
 /**
- * Runs the standard series. Then it restarts the killed leader, and writes and reads once more, so the run has
+ * Runs the standard series. Then it writes and reads once more, so the run has
  * a confirmed write and a read however slow the machine is.
  */
-export function runStandardSeries(setup: Setup, seed: number, seconds: number): Promise<Ended> {
+export async function runStandardSeries(
+  setup: Setup,
+  seed: number,
+  seconds?: number,
+): Promise<Ended & { readonly unreached: readonly string[] }> {
+  const unreached: string[] = [];
   const script = async (nodes: RunningNodes) => {
     const { control, ids } = nodes;
     await nodes.until("a leader", () => control.leader() !== null);
-    const { ending } = await runSeries(control, { seed, seconds }, new AbortController().signal);
+    const { ending, aims = [] } = await runSeries(
+      control,
+      { seed, seconds },
+      new AbortController().signal,
+    );
     assert.equal(ending, "done");
-    for (const node of ids.filter((id) => !control.isUp(id))) {
-      await nodes.perform({ kind: "restart", node });
-    }
+    unreached.push(...aims.flatMap(({ id, isReached }) => (isReached ? [] : id)));
     const key = "1000000";
     await until("a write that is read back", async () => {
       const leader = control.leader();
@@ -29,5 +36,5 @@ export function runStandardSeries(setup: Setup, seed: number, seconds: number): 
     const has = (node: string) => nodes.linesOf(node).some((line) => line.includes(key));
     await nodes.until("the last write on all nodes", () => ids.every(has));
   };
-  return runNodes(setup, script, seed);
+  return { ...(await runNodes(setup, script, seed)), unreached };
 }

@@ -33,11 +33,12 @@ without a COMMAND, run starts nothing and prints a proposal for the file.
 
   --wire W       how the nodes talk: ${wireNames.join(", ")}
   --nodes N      the number of nodes
-  --seconds S    how long to run after the first election: 10, or 20 with --faults.
-                 Slow elections make the run longer. run waits 30 seconds for the first
-                 message, and 10 to 30 seconds for a leader
-  --faults       cut off the leader, lose and delay messages, cut off a follower, and
-                 kill the leader
+  --seconds S    how long to run after the first election: 10, or with --faults until
+                 each step was taken once. A short run leaves out the last steps, and a
+                 long one repeats them. Slow elections make the run longer. run waits 30
+                 seconds for the first message, and 10 to 30 seconds for a leader
+  --faults       cut off the leader and a follower, repeat, lose and delay messages,
+                 and restart one node and then all
   --seed N       choose the same faults again. Your nodes keep their own clocks, so the
                  run itself will differ
   --out FILE     save the run as a .rafttrace file, for VS Code, raft-lab report and

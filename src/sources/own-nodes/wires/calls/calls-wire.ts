@@ -64,8 +64,15 @@ export async function openCallsWire(
       nodes,
       ...(calls && { client: new CallsClient(calls, residents, callees, doors) }),
       silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
-      started: (node) => callees.started(node),
-      ended: (node) => callees.ended(node),
+      started(node) {
+        callees.started(node);
+        void doors?.reopenTo(node);
+      },
+      ended(node) {
+        callees.ended(node);
+        // gRPC shows a refusal as the status that our doors give, and would wait minutes before it tries again.
+        if (setup.wire === "http") doors?.shutTo(node);
+      },
       async close() {
         for (const node of ids.keys()) callees.ended(node);
         await closePorts();

@@ -1,12 +1,19 @@
 import { createServer as createHttpServer, type IncomingMessage, type Server } from "node:http";
 import { createServer as createHttp2Server, type Http2Server } from "node:http2";
 import { createServer, Socket, type Server as NetServer } from "node:net";
+import { sleep } from "../../../../platform/index.ts";
 import type { Switchboard } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
 import { carryGrpcCall } from "./grpc-call.ts";
 import type { GrpcMethods } from "./grpc-methods.ts";
 import { carryHttpCall } from "./http-call.ts";
-import { listenOn, listeningPortAt, stopListening, type ListeningPort } from "./places.ts";
+import {
+  listeningHost,
+  listenOn,
+  listeningPortAt,
+  stopListening,
+  type ListeningPort,
+} from "./places.ts";
 import type { CallRoute } from "./route.ts";
 
 /** Where a connection came in. `to` is missing at a node's proxy, where each request names its receiver. */
@@ -15,6 +22,7 @@ interface Entrance {
   readonly to: ListeningPort | undefined;
 }
 
+const lookAgainMillis = 25;
 const firstByteOfTls = 0x16;
 const refusal = "Raft Lab forwards only to the nodes that it has started.";
 
@@ -32,6 +40,10 @@ export class Doors {
   readonly #grpc = new Map<string, Http2Server>();
   /** The doors that lead to a place, as places of their own: a node may name one to its proxy. */
   readonly #leadsTo = new Map<ListeningPort, ListeningPort>();
+  readonly #doorsTo: { readonly to: ListeningPort; readonly listener: NetServer; port: number }[] =
+    [];
+  /** The nodes whose doors are shut. Each signal ends the wait for one process. */
+  readonly #shut = new Map<number, AbortController>();
 
   constructor(callees: Callees, methods: GrpcMethods, switchboard: Switchboard) {
     this.#callees = callees;
@@ -62,7 +74,31 @@ export class Doors {
     this.#listeners.push(listener);
     const port = await listenOn(listener, "127.0.0.1", 0);
     if (to !== undefined) this.#leadsTo.set({ node: to.node, host: "127.0.0.1", port }, to);
+    if (to !== undefined) this.#doorsTo.push({ to, listener, port });
     return port;
+  }
+
+  /** Makes the doors to a node refuse connections, as its own port does now. Many programs expect that error. */
+  shutTo(node: number): void {
+    this.#shut.get(node)?.abort();
+    this.#shut.set(node, new AbortController());
+    for (const { to, listener } of this.#doorsTo) if (to.node === node) listener.close();
+    for (const [socket, { to }] of this.#entrances) if (to?.node === node) socket.destroy();
+  }
+
+  /** Opens the shut doors to a node as soon as it listens. Never rejects. */
+  async reopenTo(node: number): Promise<void> {
+    const signal = this.#shut.get(node)?.signal;
+    const doors = this.#doorsTo.filter(({ to }) => to.node === node);
+    const places = [...new Set(doors.map(({ to }) => to))];
+    // A connection of some program may hold a door's port for a moment, so a door may need several tries.
+    while (signal?.aborted === false && doors.some(({ listener }) => !listener.listening)) {
+      const hosts = await Promise.all(places.map(listeningHost));
+      const isListening = !signal.aborted && hosts.some((host) => host !== undefined);
+      for (const { listener, port } of isListening ? doors : [])
+        if (!listener.listening) listener.listen(port, "127.0.0.1");
+      await sleep(lookAgainMillis, signal);
+    }
   }
 
   /** The place that an address means: a port of a node, or a door to one. */
@@ -72,6 +108,7 @@ export class Doors {
   }
 
   async close(): Promise<void> {
+    for (const waiting of this.#shut.values()) waiting.abort();
     const closed = this.#listeners.splice(0).map(stopListening);
     for (const socket of this.#entrances.keys()) socket.destroy();
     await Promise.all(closed);

@@ -11,7 +11,14 @@ import type { MessageId } from "../../../../trace/index.ts";
 import { messageBytesLimit } from "../../wire.ts";
 import { GrpcFrames, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
-import { passOn, warnOfFailure, warnOfSize, type CallDirection, type CallRoute } from "./route.ts";
+import {
+  passOn,
+  repeatMillis,
+  warnOfFailure,
+  warnOfSize,
+  type CallDirection,
+  type CallRoute,
+} from "./route.ts";
 import { StreamOrder } from "./stream-order.ts";
 
 const statuses = { ok: "0", cancelled: "1", late: "4", tooLarge: "8", unavailable: "14" } as const;
@@ -170,7 +177,22 @@ class GrpcCall {
         return true;
       },
       lose: () => this.#fail(),
+      repeat: direction === "request" && isTied ? () => this.#repeat(frame) : undefined,
     });
+  }
+
+  /** Makes the call once more, and drops its reply. */
+  #repeat(frame: Buffer): boolean {
+    try {
+      const headers = { ...this.#headers, "grpc-timeout": `${repeatMillis}m` };
+      const callee = this.#route.callees.sessionTo(this.#route.to)?.request(headers);
+      callee?.on("error", () => {});
+      callee?.resume().end(frame);
+      return callee !== undefined;
+    } catch {
+      // The connection is closing.
+      return false;
+    }
   }
 
   #read(direction: CallDirection, message: Buffer | undefined): unknown {

@@ -1,9 +1,9 @@
 import type { IncomingMessage, ServerResponse } from "node:http";
 import type { MessageId } from "../../../../trace/index.ts";
-import { beginExchange, wholeBody } from "./http-exchange.ts";
+import { beginExchange, exchange, wholeBody } from "./http-exchange.ts";
 import { carryHttpReply } from "./http-reply.ts";
 import { readHttpRequest } from "./http-values.ts";
-import { passOn, warnOfSize, type CallRoute } from "./route.ts";
+import { passOn, repeatMillis, warnOfSize, type CallRoute } from "./route.ts";
 
 /** Carries one call of HTTP. If the request or the reply is lost, the caller's connection breaks. */
 export async function carryHttpCall(
@@ -40,7 +40,14 @@ export async function carryHttpCall(
     else send(host, id).catch(() => response.destroy());
     return host !== undefined;
   };
+  const repeat = () => {
+    const host = callees.hostOf(to);
+    if (host !== undefined)
+      void exchange(host, to.port, request, AbortSignal.timeout(repeatMillis));
+    return host !== undefined;
+  };
   return passOn(route, "request", {
+    repeat,
     name,
     values,
     bytes: body.length + path.length,

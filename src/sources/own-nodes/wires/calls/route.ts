@@ -12,10 +12,16 @@ export interface CallRoute {
 }
 
 /** A request or a reply. Both have the name of their call. */
-export interface CallMessage extends Pick<WireMessage, "name" | "values" | "bytes" | "lose"> {
+export interface CallMessage extends Pick<
+  WireMessage,
+  "name" | "values" | "bytes" | "lose" | "repeat"
+> {
   readonly replyTo?: MessageId | undefined;
   deliver(id: MessageId | undefined): boolean;
 }
+
+/** A request that we repeat has no caller. Its receiver gets this long for it. */
+export const repeatMillis = 5000;
 
 export type CallDirection = "request" | "reply";
 
@@ -29,7 +35,13 @@ export function passOn(route: CallRoute, direction: CallDirection, message: Call
     message.deliver(undefined);
     return;
   }
-  route.switchboard.pass({ ...rest, from, to, ...(replyTo !== undefined && { replyTo }) });
+  route.switchboard.pass({
+    ...rest,
+    from,
+    to,
+    isOfCall: true,
+    ...(replyTo !== undefined && { replyTo }),
+  });
 }
 
 export function warnOfSize(route: CallRoute, direction: CallDirection, name: string): void {

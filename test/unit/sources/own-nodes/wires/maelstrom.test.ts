@@ -192,6 +192,12 @@ test("only an error that promises it counts as an operation that has not happene
   const { ask } = await cluster();
   const error = (code: unknown) => ({ type: "error", code });
   const cases: readonly (readonly [ClientOperation, object, ClientOutcome])[] = [
+    [{ kind: "write", key: "1", from: "2", value: "3" }, { type: "cas_ok" }, { kind: "ok" }],
+    [
+      { kind: "write", key: "1", from: "2", value: "3" },
+      { type: "error", code: 22 },
+      { kind: "differs" },
+    ],
     [write, { type: "write_ok" }, { kind: "ok" }],
     [read, { type: "read_ok", value: 7 }, { kind: "ok", value: "7" }],
     [read, { type: "read_ok", value: "a" }, { kind: "ok", value: "a" }],

@@ -23,6 +23,7 @@ import {
   readHttpReply,
   readHttpRequest,
 } from "../../../../../../src/sources/own-nodes/wires/calls/http-values.ts";
+import { until } from "../../../../../support/until.ts";
 import { serve, wiredNodes } from "./wired-nodes.ts";
 
 /** The status and the body of the answer, or `broken`. */
@@ -428,4 +429,19 @@ test("a write may have happened if the node called others before it refused, or 
     lab.nodeAt(2).port2,
   );
   assert.equal(brief(await lab.perform(2, write, patience.signal)), "unknown");
+});
+
+test("a node that is down refuses connections, until it listens again", async (context) => {
+  const lab = await wiredNodes(context, {});
+  await lab.run(1, createServer());
+  const knock = () =>
+    new Promise<string>((resolve) => {
+      const socket = connect(lab.door(0, 1), "127.0.0.1");
+      socket.on("error", ({ message }) => resolve(message));
+      socket.on("connect", () => resolve(socket.destroy().destroyed ? "open" : ""));
+    });
+  lab.wire.ended(1);
+  assert.match(await knock(), /ECONNREFUSED/);
+  lab.start(1);
+  await until("the door", async () => (await knock()) === "open" || undefined);
 });

@@ -1,0 +1,48 @@
+/** Runs the sample as a student would: copied, perhaps broken at a marked place, and tested with faults. */
+import assert from "node:assert/strict";
+import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { feedOwnNodes, type EndedNodes } from "../../src/hosts/cli/run/own-nodes-feed.ts";
+import { loadSetup, setupName } from "../../src/sources/own-nodes/index.ts";
+
+export interface MarkedBug {
+  /** The function that has the mark. */
+  readonly place: string;
+  readonly right: string;
+  readonly wrong: string;
+}
+
+export const markedBugs: readonly MarkedBug[] = [
+  { place: "handle_request_vote", right: "= its_log >= my_log", wrong: "= True" },
+  { place: "advance_commit_index", right: "first[self.majority - 1]", wrong: "first[0]" },
+  { place: "handle_client", right: "log = False", wrong: 'log = request["type"] == "read"' },
+  { place: "load", right: 'self.log = state["log"]', wrong: "" },
+];
+
+const sample = join(import.meta.dirname, "../../media/sample");
+
+export async function runSample(bug: MarkedBug | undefined, seed: number): Promise<EndedNodes> {
+  const project = await mkdtemp(join(tmpdir(), "raft-lab-sample-"));
+  try {
+    const text = await readFile(join(sample, "raft.py"), "utf8");
+    assert.ok(bug === undefined || text.split(bug.right).length === 2, bug?.right);
+    await writeFile(join(project, "raft.py"), bug ? text.replace(bug.right, bug.wrong) : text);
+    await copyFile(join(sample, setupName), join(project, setupName));
+    const reading = await loadSetup(project);
+    assert.ok(reading?.kind === "read", JSON.stringify(reading));
+    const asked = { name: "sample", seed, seconds: undefined, hasFaults: true };
+    return await feedOwnNodes(reading.setup, asked, { say() {} }, new AbortController().signal);
+  } finally {
+    await rm(project, { recursive: true, force: true });
+  }
+}
+
+/** What is wrong with the result; undefined if the right sample is clean, or the bug is an error in its function. */
+export function missOf(bug: MarkedBug | undefined, ended: EndedNodes): string | undefined {
+  const cause = ended.run.description.diagnoses?.[0]?.cause;
+  if (bug === undefined) return ended.findings[0]?.text ?? ended.result.warnings[0]?.text;
+  if (!cause) return "no cause was named";
+  const place = cause.places[0]?.function;
+  return place === bug.place && !cause.isHint ? undefined : `in ${place}: ${cause.text}`;
+}

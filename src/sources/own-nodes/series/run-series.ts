@@ -31,8 +31,6 @@ export interface SeriesResult {
   readonly ending: "done" | "cancelled" | "noLeader" | "nodesEnded";
   /** Sentences about elections that did not come, and about steps that were left out. */
   readonly remarks: readonly string[];
-  /** How long we waited in vain for a leader, although the network was whole and a majority was running. */
-  readonly leaderlessSeconds?: number | undefined;
   /** What the faults were meant to bring about, in their order. Missing if there were no faults. */
   readonly aims?: readonly SeriesAim[];
 }
@@ -77,8 +75,7 @@ export async function runSeries(
   const seen = { remarks: [...stage.remarks], ...(hasFaults && { aims: aimsWith(stage.reached) }) };
   if (signal.aborted) return { ending: "cancelled", ...seen };
   if (stage.running.length === 0) return { ending: "nodesEnded", ...seen };
-  const { leaderlessSeconds } = stage;
-  return { ending: hadLeader ? "done" : "noLeader", ...seen, leaderlessSeconds };
+  return { ending: hadLeader ? "done" : "noLeader", ...seen };
 }
 
 async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {

@@ -7,7 +7,7 @@ import { MessageWatch } from "./message-watch.ts";
 import type { SeriesStep } from "./series-step.ts";
 import { Workload, type SeriesControl } from "./workload.ts";
 
-export interface StageOptions {
+interface StageOptions {
   readonly seed: number;
   /** How long an election may take. */
   readonly patience: Millis;
@@ -28,8 +28,6 @@ export class SeriesStage {
   readonly messages = new MessageWatch();
   readonly reached = new Set<AimId>();
   readonly remarks = new Set<string>();
-  /** How long we waited in vain for a leader, although the network was whole and a majority was running. */
-  leaderlessSeconds: number | undefined;
   readonly #options: StageOptions;
   /** The longest time that the nodes have needed to replace a leader. */
   #slowestElection: Millis = 0;
@@ -123,12 +121,9 @@ export class SeriesStage {
   }
 
   #missLeader(waited: Millis, ending: string, old: NodeId | undefined): void {
-    const seconds = Math.round(waited / 1000);
-    const time = `${seconds} s${ending}`;
+    const time = `${Math.round(waited / 1000)} s${ending}`;
     const hasLed = this.control.guesses().some(({ kind }) => kind === "AppendEntries");
     this.#isStuck = this.#isWhole;
-    if (this.#isWhole && this.running.length > this.control.members.length / 2)
-      this.leaderlessSeconds = seconds;
     if (old !== undefined) this.remarks.add(`No other node became leader within ${time}.`);
     else if (hasLed) this.remarks.add(`A node has led, but no lasting leader came in ${time}.`);
     else this.remarks.add(`No node became leader within ${time}.`);

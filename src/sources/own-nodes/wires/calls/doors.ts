@@ -89,10 +89,11 @@ export class Doors {
   /** Opens the shut doors to a node as soon as it listens. Never rejects. */
   async reopenTo(node: number): Promise<void> {
     const signal = this.#shut.get(node)?.signal;
+    if (signal === undefined) return;
     const doors = this.#doorsTo.filter(({ to }) => to.node === node);
     const places = [...new Set(doors.map(({ to }) => to))];
     // A connection of some program may hold a door's port for a moment, so a door may need several tries.
-    while (signal?.aborted === false && doors.some(({ listener }) => !listener.listening)) {
+    while (!signal.aborted && doors.some(({ listener }) => !listener.listening)) {
       const hosts = await Promise.all(places.map(listeningHost));
       const isListening = !signal.aborted && hosts.some((host) => host !== undefined);
       for (const { listener, port } of isListening ? doors : [])

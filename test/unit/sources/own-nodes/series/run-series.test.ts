@@ -326,10 +326,15 @@ test("the series does not deny a leader that has stepped down at once", async (t
   assert.deepEqual(remarks, ["A node has led, but no lasting leader came in 30 s."]);
 });
 
-test("the series says how long a whole network had no leader", async (t) => {
+test("the series ends when a whole network has no leader", async (t) => {
   const stuck = await series(t, { elections: [300, 300, 300, Infinity] });
-  const sound = await series(t, {});
-  assert.deepEqual([stuck.leaderlessSeconds, sound.leaderlessSeconds], [30, undefined]);
+  assert.deepEqual(
+    [stuck.remarks, stuck.missed],
+    [
+      ["No other node became leader within 30 s after n2 was killed."],
+      ["restart-one", "restart-all"],
+    ],
+  );
 });
 
 test("a client knocks at silent nodes, because some look at their timers only after a message", async (t) => {

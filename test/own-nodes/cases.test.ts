@@ -131,6 +131,20 @@ const cases: readonly Case[] = [
     until: ({ history }) => history.findings.length > 0,
     verify: (text) => assert.match(text, /^error .*confirmed the write/m),
   },
+  {
+    name: "a receipt in the program's own words is learned to confirm a write",
+    setup: {
+      ...http("plain-receipt"),
+      client: { write: { call: "PUT /kv/{key}", request: { value: "{value}" } } },
+    },
+    seconds: 60,
+    until: ({ history }) =>
+      history
+        .events(history.start.seq, history.count)
+        .some((event) => event.kind === "answered" && event.answer.kind === "confirmed"),
+    verify: (_, ended) =>
+      assert.match(ended.result.clientReading?.lines?.join("") ?? "", /kept at a majority/),
+  },
 ];
 
 async function runCase(each: Case, project: string): Promise<EndedNodes> {

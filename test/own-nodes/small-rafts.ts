@@ -28,18 +28,22 @@ const calling = ["{index}", "{port}", "{peers:{index}={address}}"];
 /** The words after the node's folder. Maelstrom needs none, and the UDP wire adds its own. */
 const words = { maelstrom: [], udp: [], grpc: calling, http: calling };
 
-/** The other wires know or guess how a client asks. */
+/** The other wires know or learn how a client asks. */
 const httpClient = {
   write: { call: "PUT /kv/{key}", request: { value: "{value}" } },
   read: { call: "GET /kv/{key}" },
 };
+
+/** Trial calls would add entries of their own to a script that runs by hand. */
+const grpcClient = { write: "SetVal", read: "GetVal" };
 
 /** The project of the file is `raftsFolder`. */
 export function smallRaft(wire: TestedWire, { bug, byHand = false }: SmallRaftOptions = {}) {
   const flags = [...(bug === undefined ? [] : ["--bug", bug]), ...(byHand ? ["--by-hand"] : [])];
   const program = [debianPython, join(raftsFolder, "node.py"), ...flags];
   const command = [...program, wire, "{folder}", ...words[wire]];
-  return { wire, nodes: 3, command, ...(wire === "http" && { client: httpClient }) };
+  const client = wire === "http" ? httpClient : wire === "grpc" && byHand && grpcClient;
+  return { wire, nodes: 3, command, ...(client && { client }) };
 }
 
 /** The command of a node that misbehaves. `trouble` is a function of rafts/trouble.py. */

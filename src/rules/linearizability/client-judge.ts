@@ -1,7 +1,9 @@
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
+import { withGuesses, type StatedReading } from "../verdict.ts";
 import { judgeHistory } from "./judge-history.ts";
 import {
+  firmHistoryOf,
   keyHistoryOf,
   type ClientQuestion,
   type Exchange,
@@ -89,6 +91,7 @@ export class ClientJudge {
       if (outcome.kind === "refused" || (differs && !this.#hasCas) || this.#isStopped) return;
       this.#hasCas ||= "from" in question;
       exchange.answer = { value: outcome.value ?? null, ret: this.#ticks++, at, differs };
+      exchange.guess = outcome.guess;
       if (question.kind === "read") this.#afterRead(question.key, outcome.value, at);
     };
   }
@@ -150,20 +153,28 @@ export class ClientJudge {
 
   /** Answers false if the steps were not enough. */
   #judge(key: string, steps: number): boolean {
-    const { operations, hasForeignValue } = keyHistoryOf(this.#keys.get(key)?.exchanges ?? []);
-    if (hasForeignValue) this.#gaps.add("foreignValue");
-    if (![...operations.keys()].some(({ op }) => op !== "put")) return true;
+    const exchanges = this.#keys.get(key)?.exchanges ?? [];
+    const whole = keyHistoryOf(exchanges);
+    if (whole.hasForeignValue) this.#gaps.add("foreignValue");
+    if (![...whole.operations.keys()].some(({ op }) => op !== "put")) return true;
     this.#hasJudgedReads = true;
-    const verdict = judgeHistory([...operations.keys()], { steps });
-    if (verdict.kind !== "violation") return verdict.kind === "linearizable";
+    const wrong = wrongAnswersIn(whole, steps);
+    if (typeof wrong === "string") return wrong === "none";
+    // An error must hold without the answers whose meaning we guess.
+    const guess = [...wrong.part, ...exchanges].find((each) => each.guess)?.guess;
+    const proved = guess === undefined ? wrong : wrongAnswersIn(firmHistoryOf(exchanges), steps);
+    if (typeof proved === "string") {
+      if (!this.#gaps.has("guessed")) this.#report(wrong, guess);
+      this.#gaps.add("guessed");
+      return proved === "none";
+    }
     this.#keys.delete(key);
     this.#closed.set(key, "broken");
-    const part = verdict.operations.flatMap((operation) => operations.get(operation) ?? []);
-    if (this.#findings++ < limits.findings) this.#report(part, [...operations.values()]);
+    if (this.#findings++ < limits.findings) this.#report(proved);
     return true;
   }
 
-  #report(part: readonly Exchange[], all: readonly Exchange[]): void {
+  #report({ part, all }: WrongAnswers, guess?: StatedReading): void {
     const found = wrongReadOf(part, all, this.#nameOf, this.#hasLed);
     const doubt = ". No read has returned a written value, so Raft Lab may misread the replies";
     this.#onFinding({
@@ -172,11 +183,30 @@ export class ClientJudge {
       ...(this.#isUnderstood
         ? { certainty: "proved" }
         : { certainty: "likely", text: found.text + doubt }),
+      ...(guess && { certainty: "likely", text: withGuesses(found.text, [guess]) }),
     });
   }
 }
 
+/** `part` has a few exchanges that no order explains, and `all` has all that were judged with them. */
+interface WrongAnswers {
+  readonly part: readonly Exchange[];
+  readonly all: readonly Exchange[];
+}
+
+function wrongAnswersIn(
+  { operations }: ReturnType<typeof keyHistoryOf>,
+  steps: number,
+): WrongAnswers | "none" | "undecided" {
+  const verdict = judgeHistory([...operations.keys()], { steps });
+  if (verdict.kind !== "violation") return verdict.kind === "linearizable" ? "none" : "undecided";
+  const part = verdict.operations.flatMap((operation) => operations.get(operation) ?? []);
+  return { part, all: [...operations.values()] };
+}
+
 const gapTexts = {
+  guessed:
+    "Some answers to clients look wrong, but that rests on a guess about what a reply means.",
   tooMuch: "Some answers to clients cannot be judged, because there were too many about one key.",
   foreignValue:
     "Some reads cannot be judged, because they returned a value that no client wrote in this run.",

@@ -1,4 +1,5 @@
 import type { TraceEvent } from "../../trace/index.ts";
+import type { StatedReading } from "../verdict.ts";
 import type { Operation } from "./operation.ts";
 
 /** What a client asks a student's node. */
@@ -12,6 +13,8 @@ export interface OperationOutcome {
   readonly kind: "ok" | "differs" | "refused" | "unknown";
   /** What a read has returned; null if the key has no value. */
   readonly value?: string | null;
+  /** Given if we only guess that the reply says "done". */
+  readonly guess?: StatedReading;
 }
 
 /** A question and its answer. `call` and `ret` count all questions and answers in their order. */
@@ -27,6 +30,8 @@ export interface Exchange {
     /** The operation was a cas, and has found another value. */
     readonly differs?: boolean;
   };
+  /** The guess on which the answer rests. */
+  guess?: StatedReading | undefined;
 }
 
 /** The value that a cas needs; undefined for any other question. */
@@ -49,13 +54,15 @@ export function valueWritten({ question }: Exchange): string | null {
  * - A cas may have found another value because of a write that nobody has seen. After such a write, a failed cas
  *   has an unknown outcome.
  */
-export function keyHistoryOf(exchanges: readonly Exchange[]): {
+export function keyHistoryOf(
+  exchanges: readonly Exchange[],
+  firstWrite = Math.min(...exchanges.map((each) => confirmedAt(each) ?? Infinity)),
+): {
   readonly operations: ReadonlyMap<Operation, Exchange>;
   readonly hasForeignValue: boolean;
 } {
   const written = new Set(exchanges.map(valueWritten));
   const read = new Set(exchanges.map((each) => valueNeeded(each) ?? each.answer?.value));
-  const firstWrite = Math.min(...exchanges.map((each) => confirmedAt(each) ?? Infinity));
   const operations = new Map<Operation, Exchange>();
   let hasForeignValue = false;
   const isUnseen = (each: Exchange) => {
@@ -85,6 +92,21 @@ export function keyHistoryOf(exchanges: readonly Exchange[]): {
     }
   }
   return { operations, hasForeignValue };
+}
+
+/** The history without the answers that rest on a guess. There, a write is known to be done once it is read. */
+export function firmHistoryOf(exchanges: readonly Exchange[]): ReturnType<typeof keyHistoryOf> {
+  const firm = exchanges.map((each): Exchange => {
+    const { node, question, call, guess } = each;
+    return guess === undefined ? each : { node, question, call };
+  });
+  const sent = new Map(firm.map((each) => [valueWritten(each), each.call]));
+  const done = firm.map((each) => {
+    const { value = null, ret = Infinity } = each.answer ?? {};
+    const showsWrite = value !== null && (sent.get(value) ?? Infinity) < ret;
+    return confirmedAt(each) ?? (showsWrite ? ret : Infinity);
+  });
+  return keyHistoryOf(firm, Math.min(...done));
 }
 
 function confirmedAt({ question, answer }: Exchange): number | null {

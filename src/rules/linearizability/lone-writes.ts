@@ -1,6 +1,7 @@
 import type { Term } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { cite, type Finding } from "../finding.ts";
+import { withGuesses } from "../verdict.ts";
 import type { ClientQuestion, OperationOutcome } from "./key-history.ts";
 import { shortText } from "./violation.ts";
 
@@ -39,14 +40,15 @@ export class LoneWrites {
   ): (outcome: OperationOutcome, at: TraceEvent) => void {
     const sender = this.#of(node);
     const { carried } = sender;
-    return ({ kind }, at) => {
+    return ({ kind, guess }, at) => {
       const isConfirmedWrite = question.kind === "write" && kind === "ok";
       if (!isConfirmedWrite || sender.carried > carried) return;
       const name = this.#nameOf(node);
+      const text = `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although no message of ${name} had reached another node since the client asked. A leader may confirm a write only when a majority holds its entry`;
       sender.suspicion ??= {
         ...cite("clients", "acknowledged-is-committed"),
-        certainty: "proved",
-        text: `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although no message of ${name} had reached another node since the client asked. A leader may confirm a write only when a majority holds its entry`,
+        certainty: guess === undefined ? "proved" : "likely",
+        text: guess === undefined ? text : withGuesses(text, [guess]),
         at,
         because: [],
         node,

@@ -1,12 +1,16 @@
 export type {
-  ClientReading,
   OwnNodesControl,
   OwnNodesResult,
   OwnNodesSource,
   OwnNodesWarning,
 } from "./own-nodes-run.ts";
 export { openOwnNodes } from "./own-nodes-source.ts";
-export { StartFailure, type ClientOperation, type ClientOutcome } from "./wire.ts";
+export {
+  StartFailure,
+  type ClientOperation,
+  type ClientOutcome,
+  type ClientReading,
+} from "./wire.ts";
 export {
   runSeries,
   seriesStepText,

@@ -5,7 +5,7 @@ import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import type { MessageGuess } from "./reading/index.ts";
-import type { ClientOperation, ClientOutcome, OperationName } from "./wire.ts";
+import type { ClientOperation, ClientOutcome, ClientReading, OperationName } from "./wire.ts";
 
 /**
  * A run of a student's own nodes. `feed` starts the processes, and ends them when its signal aborts. It
@@ -19,8 +19,10 @@ export interface OwnNodesSource extends RunSource<OwnNodesResult> {
 
 export interface OwnNodesControl extends Control {
   readonly members: readonly Member[];
-  /** What clients can ask. Empty if their protocol is unknown. */
+  /** What clients can ask. Empty if their protocol is unknown. It may shrink while `isLearningClient`. */
   readonly operations: readonly OperationName[];
+  /** True until the trial calls, which begin with the first leader, have shown how a client asks. */
+  readonly isLearningClient?: boolean;
   /** The running node that has led the newest term, as its messages show. */
   leader(): NodeId | null;
   isUp(node: NodeId): boolean;
@@ -85,16 +87,4 @@ export interface OwnNodesResult {
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
   readonly clientReading?: ClientReading | undefined;
   readonly coverage: Coverage;
-}
-
-/** What we have found out about the calls of a client. It is plain data. */
-export interface ClientReading {
-  /** The calls that were learned from the answers, in one sentence. */
-  readonly learned?: string | undefined;
-  /** What was not found or not understood, in whole sentences. */
-  readonly problem?: string | undefined;
-  /** One real reply that was not understood, on one line. */
-  readonly example?: string | undefined;
-  /** The lines to put into `raft-nodes.jsonc`, beginning with `"client": {`. */
-  readonly lines?: readonly string[] | undefined;
 }

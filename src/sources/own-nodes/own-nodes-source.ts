@@ -49,9 +49,8 @@ async function openWire(setup: Setup, switchboard: Switchboard, hasCas: boolean)
     case "udp":
       return openUdpWire(setup, switchboard);
     case "grpc":
-      return openCallsWire(setup, switchboard, (await readProjectFiles(setup.project)).files);
     case "http":
-      return openCallsWire(setup, switchboard);
+      return openCallsWire(setup, switchboard, (await readProjectFiles(setup.project)).files);
     case "raftos":
       return openRaftosWire(setup, switchboard);
     default:

@@ -1,3 +1,4 @@
+import type { StatedReading } from "../../rules/index.ts";
 import type { MessageId } from "../../trace/index.ts";
 
 /**
@@ -99,6 +100,37 @@ export interface WireClient {
   readonly operations: readonly OperationName[];
   /** Asks once and follows no redirect. Answers `unknown` as soon as `signal` aborts. Never rejects. */
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome>;
+  /** Only for a wire on which each program has its own calls. */
+  readonly learning?: ClientLearning;
+}
+
+/** Finds out by trial calls how a client asks, and what the replies mean. No judge sees these calls. */
+export interface ClientLearning {
+  /** True until it is known which operations there are. `perform` waits for that. */
+  readonly isPending: boolean;
+  /** Undefined while there is nothing to tell. */
+  readonly reading: ClientReading | undefined;
+  /** Call it once, when the nodes start. Never rejects. */
+  run(view: LearningView, signal: AbortSignal): Promise<void>;
+}
+
+/** What the messages between the nodes have shown so far. */
+export interface LearningView {
+  leader(): number | undefined;
+  /** Whether messages of this name are taken for Raft's own. */
+  isRaftCall(name: string): boolean;
+}
+
+/** What we have found out about the calls of a client. It is plain data. */
+export interface ClientReading {
+  /** The calls that were learned from the answers, in one sentence. */
+  readonly learned?: string | undefined;
+  /** What was not found or not understood, in whole sentences. */
+  readonly problem?: string | undefined;
+  /** One real reply that was not understood, on one line. */
+  readonly example?: string | undefined;
+  /** The lines to put into `raft-nodes.jsonc`, beginning with `"client": {`. */
+  readonly lines?: readonly string[] | undefined;
 }
 
 /** `cas` is a write that has `from`. */
@@ -111,8 +143,11 @@ export type ClientOperation =
   | { readonly kind: "read"; readonly key: string };
 
 export type ClientOutcome =
-  /** The operation has happened. A read has its `value`, which is null if the key has none. */
-  | { readonly kind: "ok"; readonly value?: string | null }
+  /**
+   * The operation has happened. A read has its `value`, which is null if the key has none. With `guess`, the
+   * reply may mean less, such as "accepted".
+   */
+  | { readonly kind: "ok"; readonly value?: string | null; readonly guess?: StatedReading }
   /** The operation has certainly not happened. `leader` is the node that the client should ask instead. */
   | { readonly kind: "refused"; readonly leader?: number; readonly reason?: string }
   /** A write with `from` has not happened, because the key had another value. */

@@ -13,6 +13,7 @@ import type { MessageGuess, MessageReader, ReadingContext } from "../reading/ind
 import type {
   ClientOperation,
   ClientOutcome,
+  LearningView,
   OperationName,
   StartFailure,
   Switchboard,
@@ -60,7 +61,6 @@ const describeMillis = 1000;
 /** Stands between the nodes of a wire. It carries out the user's actions, and feeds what happens to a run. */
 export class Router implements Switchboard, OwnNodesControl {
   readonly members: readonly Member[];
-  readonly operations: readonly OperationName[];
   readonly #options: RouterOptions;
   readonly #ids: readonly NodeId[];
   readonly #backlog: Backlog;
@@ -88,7 +88,6 @@ export class Router implements Switchboard, OwnNodesControl {
     const onLimit = (node: number | null, topic: string, text: string) =>
       warnings.tellOnce(topic, { kind: "limit", node: this.#idOf(node), text });
     this.members = members;
-    this.operations = wire.client?.operations ?? [];
     this.#options = options;
     this.#ids = nodes;
     this.#backlog = backlog;
@@ -114,6 +113,14 @@ export class Router implements Switchboard, OwnNodesControl {
     );
   }
 
+  get operations(): readonly OperationName[] {
+    return this.#options.wire.client?.operations ?? [];
+  }
+
+  get isLearningClient(): boolean {
+    return this.#options.wire.client?.learning?.isPending ?? false;
+  }
+
   get offered(): readonly Action["kind"][] {
     const writes = this.operations.includes("write") ? (["submit"] as const) : [];
     const reads = this.operations.includes("read") ? (["read"] as const) : [];
@@ -134,12 +141,15 @@ export class Router implements Switchboard, OwnNodesControl {
       this.#lookForLeader();
     }, describeMillis);
     const failed = new Promise<StartFailure>((resolve) => (this.#onFailure = resolve));
+    const ending = new AbortController();
     let failure: StartFailure | void;
     try {
       if (!signal.aborted) this.#lives.startAll();
+      void this.#learnClient(ending.signal);
       failure = await Promise.race([stopped(signal), failed, reading]);
       if (failure === undefined && this.#now() >= startMillis) this.#tellSilence();
     } finally {
+      ending.abort();
       clearTimeout(silence);
       clearInterval(describing);
       await this.#stop(reading);
@@ -155,6 +165,7 @@ export class Router implements Switchboard, OwnNodesControl {
       missing,
       guesses: this.guesses(),
       clients,
+      clientReading: this.#options.wire.client?.learning?.reading,
       coverage: this.#writer.reader.coverage,
       idle: this.#writer.reader.idle,
       leaderlessSeconds: this.#leaderless.seconds,
@@ -225,6 +236,19 @@ export class Router implements Switchboard, OwnNodesControl {
     if (this.#clients === undefined || !canAsk) return { kind: "refused" };
     const question = { node: this.#ids.indexOf(node), action: this.#newId(), operation };
     return await this.#clients.ask(question, signal);
+  }
+
+  async #learnClient(signal: AbortSignal): Promise<void> {
+    const view: LearningView = {
+      leader: () => {
+        const leader = this.leader();
+        return leader === null ? undefined : this.#ids.indexOf(leader);
+      },
+      isRaftCall: (name) =>
+        this.guesses().some((each) => each.name === name && each.kind !== "other"),
+    };
+    await this.#options.wire.client?.learning?.run(view, signal);
+    this.#into?.describe({ offered: this.offered });
   }
 
   #refusalOf(action: Action): Refusal | null {

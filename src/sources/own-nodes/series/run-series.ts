@@ -91,6 +91,8 @@ async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
   elected.abort();
   await knocking;
   if (leader === undefined) return false;
+  // A fault would spoil the trial calls, which have a limit of their own.
+  await stage.until(() => control.isLearningClient !== true, Infinity);
   await stage.begin({ kind: "calm", leader, hasClients: clients.canWrite });
   return true;
 }

@@ -9,6 +9,7 @@ export type SeriesControl = Pick<
   OwnNodesControl,
   | "members"
   | "operations"
+  | "isLearningClient"
   | "readTime"
   | "guesses"
   | "leader"

@@ -47,15 +47,15 @@ export interface ClientSetup {
   readonly read?: ClientCallSetup | undefined;
 }
 
-/** `{key}` and `{value}` in the call and in the strings of the request stand for those of the operation. */
+/** In the call and in the strings of the request, `{key}`, `{value}` and `{serial}` are filled for each operation. */
 export interface ClientCallSetup {
-  /** A method of gRPC such as `SetVal`, or a method and a path of HTTP such as `PUT /kv/{key}`. */
+  /** A method of gRPC such as `SetVal`, a method and a path of HTTP such as `PUT /kv/{key}`, or `XMLRPC put`. */
   readonly call: string;
   /** The message or the body, as JSON. */
   readonly request?: unknown;
-  /** The field of the reply that has the value that was read. */
+  /** The field of the reply that has the value that was read, or `field=a sentence with {value}`. */
   readonly value?: string | undefined;
-  /** The field of the reply that is true if the call has succeeded. */
+  /** The field of the reply that is true if the call has succeeded, or `field=text`. */
   readonly ok?: string | undefined;
 }
 

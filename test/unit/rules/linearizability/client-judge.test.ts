@@ -231,3 +231,23 @@ test("answers after a stop are counted, but not judged", () => {
   read(0, null);
   assert.deepEqual([judge.end().reads, findings], [2, []]);
 });
+
+test("a write whose reply may only mean accepted gives a hint, and reads that contradict each other an error", () => {
+  const { judge, findings, read } = clients();
+  const guess = { name: "receipt", strength: "guessed", text: "It may mean accepted." } as const;
+  const at: TraceEvent = { seq: 0, time: 0, node: "n0", kind: "woke" };
+  const accept = (value: string) =>
+    judge.asked(1, { kind: "write", key: "x", value })({ kind: "ok", guess }, at);
+  accept("1");
+  read(1, "1");
+  accept("2");
+  read(1, "1");
+  read(1, "2");
+  assert.deepEqual(
+    findings.map(({ certainty }) => certainty),
+    ["likely"],
+  );
+  assert.match(findings[0]?.text ?? "", /rests on a guess: It may mean accepted$/);
+  read(2, "1");
+  assert.equal(findings[1]?.certainty, "proved");
+});

@@ -1,3 +1,4 @@
+import { randomInt } from "node:crypto";
 import type { ClientOperation, ClientOutcome, WireClient } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
 import {
@@ -6,10 +7,13 @@ import {
   saysNoSuchKey,
   saysNotLeader,
   successIn,
-  valueIn,
+  valueFieldIn,
+  possibleValuesIn,
   type WireAnswer,
 } from "./client-answer.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
+import { CallsLearning } from "./calls-learning.ts";
+import { receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
 import {
   askByGrpc,
   askByHttp,
@@ -19,6 +23,8 @@ import {
 } from "./client-request.ts";
 import type { Doors } from "./doors.ts";
 import type { ListeningPort } from "./places.ts";
+import { formOf, saysPending } from "./reply-forms.ts";
+import type { ValueWatch } from "./value-watch.ts";
 
 const rememberedWrites = 50_000;
 
@@ -30,26 +36,36 @@ const nothing: readonly unknown[] = [null, "", "None", "null", "nil"];
  * would accuse it falsely. So an answer that leaves a doubt has an unknown outcome.
  */
 export class CallsClient implements WireClient {
-  readonly operations: readonly ClientOperation["kind"][];
-  readonly #calls: ClientCalls;
+  readonly learning: CallsLearning;
+  readonly #areGiven: boolean;
   readonly #nodes: readonly { readonly place: ListeningPort; readonly port2: number }[];
   readonly #callees: Callees;
   readonly #doors: Doors;
   /** The newest keys and values that we have sent. Any other text in an answer may be a remark. */
   readonly #written = new Set<string>();
-  #hasReadBack = false;
+  /** A program may remember the numbers of an earlier run. */
+  #serial = randomInt(1, 900_000_000);
 
   constructor(
     calls: ClientCalls,
     nodes: readonly { readonly place: ListeningPort; readonly port2: number }[],
     callees: Callees,
     doors: Doors,
+    watch: ValueWatch,
   ) {
-    this.operations = calls.read === undefined ? ["write"] : ["write", "read"];
-    this.#calls = calls;
+    this.learning = new CallsLearning(calls, {
+      ids: callees.ids,
+      watch,
+      ask: (...question) => this.#ask(...question),
+    });
+    this.#areGiven = calls.areGiven;
     this.#nodes = nodes;
     this.#callees = callees;
     this.#doors = doors;
+  }
+
+  get operations(): readonly ClientOperation["kind"][] {
+    return this.learning.operations;
   }
 
   async perform(
@@ -57,6 +73,7 @@ export class CallsClient implements WireClient {
     operation: ClientOperation,
     signal: AbortSignal,
   ): Promise<ClientOutcome> {
+    if (this.learning.isPending) await this.learning.settled(signal);
     if (operation.kind !== "write") return this.#outcomeOf(node, operation, signal);
     const pair = JSON.stringify([operation.key, operation.value]);
     const isNew = !this.#written.has(pair);
@@ -72,12 +89,12 @@ export class CallsClient implements WireClient {
     operation: ClientOperation,
     signal: AbortSignal,
   ): Promise<ClientOutcome> {
-    const call = this.#calls[operation.kind];
+    const call = this.learning.callFor(operation.kind);
     if (call === undefined) return { kind: "refused", reason: "The nodes have no call for that." };
     const { key } = operation;
     const value = operation.kind === "write" ? operation.value : "";
     const callsBefore = this.#callees.callsBy(node);
-    const result = await untilAborted(signal, () => this.#ask(node, call, { key, value }, signal));
+    const result = await this.#ask(node, call, { key, value }, signal);
     if (result.kind === "notSent") return { kind: "refused", reason: result.reason };
     if (result.kind === "unanswered")
       return { kind: "unknown", reason: "The node did not answer." };
@@ -85,23 +102,62 @@ export class CallsClient implements WireClient {
     const success = successIn(answer, call);
     const leader = this.#leaderIn(answer, node);
     const reason = `The node answered: ${quotedAnswer(answer.values)}`;
-    const isSentAway = success !== true && (saysNotLeader(answer) || leader !== undefined);
+    const { found } = this.learning;
+    const form = found && formOf(answer, { key, value }, this.#callees.ids);
+    const isKnownRefusal = form !== undefined && form === found?.refusal;
+    const isSentAway =
+      isKnownRefusal || (success !== true && (saysNotLeader(answer) || leader !== undefined));
+    const isRefusal = isKnownRefusal || (isSentAway && success === false);
     const refusal = { kind: "refused", reason, ...(leader !== undefined && { leader }) } as const;
+    const isUnseen = !this.#areGiven && found?.isInAppends === false;
+    const doubt = isUnseen && { guess: unseenWriteGuessOf(found.write) };
+    const isUnclear = answer.status !== "failed" && success !== false && !isSentAway;
     if (operation.kind === "read") {
-      if (isSentAway && success === false) return refusal;
-      const read = this.#valueRead(key, answer, call, isSentAway ? false : success);
-      return read === undefined ? { kind: "unknown", reason } : { kind: "ok", value: read };
+      if (isRefusal) return refusal;
+      const read = this.#valueRead(key, answer, call, isSentAway ? false : success, form);
+      if (read !== undefined) return { kind: "ok", value: read, ...doubt };
+      if (isUnclear && this.#hidesWrittenValue(key, answer)) this.learning.notePuzzlingReply();
+      return { kind: "unknown", reason };
     }
-    const isBareSuccess =
-      answer.protocol === "http" && answer.status === "ok" && answer.values === "";
-    if (success ?? (isBareSuccess && call.ok === undefined)) return { kind: "ok" };
+    const confirmation = this.#confirmationIn(answer, call, form);
+    if (confirmation !== undefined) return { ...confirmation, ...doubt };
+    if (isUnclear && call.ok === undefined) this.learning.notePuzzlingReply();
     // A leader that is deposed while it waits also says "not the leader", and its entry may still be committed.
     // Such a node has called others meanwhile, and so has a node that forwards the write.
     const wasSilent = this.#callees.callsBy(node) === callsBefore;
-    return isSentAway && success === false && wasSilent ? refusal : { kind: "unknown", reason };
+    return isRefusal && wasSilent ? refusal : { kind: "unknown", reason };
   }
 
-  async #ask(
+  /** Undefined if the answer does not confirm the write. */
+  #confirmationIn(answer: WireAnswer, call: ClientCall, form: string | undefined) {
+    const success = successIn(answer, call);
+    const isBareSuccess =
+      answer.protocol === "http" && answer.status === "ok" && answer.values === "";
+    if (this.#areGiven && (success ?? (isBareSuccess && call.ok === undefined)))
+      return { kind: "ok" } as const;
+    const receipt = this.learning.found?.receipt;
+    const isReceipt = receipt?.forms.includes(form ?? "") === true;
+    if (isReceipt && receipt.isAfterMajority) return { kind: "ok" } as const;
+    const mayConfirm = isReceipt || (success === true && !saysPending(answer));
+    return mayConfirm ? ({ kind: "ok", guess: receiptGuessOf(answer) } as const) : undefined;
+  }
+
+  #hidesWrittenValue(key: string, { values }: WireAnswer): boolean {
+    const words = quotedAnswer(values).split(/\W/);
+    return words.some((word) => this.#written.has(JSON.stringify([key, word])));
+  }
+
+  #ask(
+    node: number,
+    call: ClientCall,
+    words: KeyAndValue,
+    signal: AbortSignal,
+  ): Promise<ClientResult> {
+    const serial = String(++this.#serial);
+    return untilAborted(signal, () => this.#send(node, call, { ...words, serial }, signal));
+  }
+
+  async #send(
     node: number,
     call: ClientCall,
     words: KeyAndValue,
@@ -134,16 +190,16 @@ export class CallsClient implements WireClient {
     answer: WireAnswer,
     call: ClientCall,
     success: boolean | undefined,
+    form: string | undefined,
   ): string | null | undefined {
-    const value = valueIn(answer, call);
-    const text = typeof value === "string" ? value : JSON.stringify(value);
     const isGood = success ?? (answer.status === "ok" && call.ok === undefined);
-    if (isGood && this.#written.has(JSON.stringify([key, text]))) {
-      this.#hasReadBack = true;
-      return text;
-    }
-    // A wrong guess at the calls would find every key empty.
-    if (this.#calls.isGuessed && !this.#hasReadBack) return undefined;
+    const [text, other] = possibleValuesIn(answer, call, key).filter((each) =>
+      this.#written.has(JSON.stringify([key, each])),
+    );
+    if (isGood && text !== undefined && other === undefined) return text;
+    // A node that cannot answer may send an empty value, too. So it must say what it said of an unknown key.
+    if (!this.#areGiven && form !== this.learning.found?.read?.absent) return undefined;
+    const value = valueFieldIn(answer, call, key);
     // An empty field is also what a node sends that refuses without a word.
     const isEmpty =
       success === true

@@ -7,7 +7,9 @@ import { clientCallsOf, portOfCall } from "./client-calls.ts";
 import { Detours, whyNoDetour, type CodeText } from "./detours.ts";
 import { Doors } from "./doors.ts";
 import { GrpcMethods } from "./grpc-methods.ts";
+import type { ProjectText } from "./likely-calls/index.ts";
 import { HeldPorts, type ListeningPort } from "./places.ts";
+import { ValueWatch } from "./value-watch.ts";
 
 export type CallsSetup = Pick<Setup, "wire" | "nodes" | "project" | "proto" | "client">;
 
@@ -22,16 +24,17 @@ interface Resident {
 /**
  * The wires `grpc` and `http`. Each node listens on a port of its own. Its calls come to our doors, because
  * it was given them as its peers' addresses, or because its environment leads there. `code` shows
- * whether a program ignores that environment.
+ * whether a program ignores that environment, and which calls a client may make.
  */
 export async function openCallsWire(
   setup: CallsSetup,
-  switchboard: Switchboard,
-  code: readonly CodeText[] = [],
+  router: Switchboard,
+  code: readonly (CodeText & ProjectText)[] = [],
 ): Promise<Wire> {
   const obstacles = setup.nodes.map(({ command }) => whyNoDetour(setup.wire, command, code));
+  const switchboard = new ValueWatch(router);
   const methods = await methodsOf(setup);
-  const calls = clientCallsOf(setup.client, methods);
+  const calls = clientCallsOf(setup, methods, code);
   const held = new HeldPorts();
   const detours = new Detours(setup.wire);
   let doors: Doors | undefined;
@@ -41,8 +44,8 @@ export async function openCallsWire(
   try {
     const residents = await residentsOf(setup, held);
     const places = residents.flatMap(({ place, port2 }) => {
-      const ofClients = [calls?.write, calls?.read].map(
-        (call) => (call && portOfCall(call, place, port2)) ?? place.port,
+      const ofClients = [...calls.writes, ...calls.reads].map((call) =>
+        portOfCall(call, place, port2),
       );
       const others = new Set([port2, ...ofClients].filter((port) => port !== place.port));
       return [place, ...[...others].map((port) => ({ ...place, port }))];
@@ -62,7 +65,7 @@ export async function openCallsWire(
     }
     return {
       nodes,
-      ...(calls && { client: new CallsClient(calls, residents, callees, doors) }),
+      client: new CallsClient(calls, residents, callees, doors, switchboard),
       silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
       started(node) {
         callees.started(node);

@@ -8,6 +8,8 @@ export interface WireAnswer {
   /** `failed` is a status of failure of gRPC or HTTP. With `accepted`, the node says that it is not done yet. */
   readonly status: "ok" | "accepted" | "redirected" | "failed";
   readonly protocol: "grpc" | "http";
+  /** The status as a number. */
+  readonly code?: number | undefined;
   /** Where a redirect of HTTP leads. */
   readonly location?: string | undefined;
 }
@@ -24,8 +26,8 @@ export function successIn(
   const { values, status } = answer;
   if (status !== "ok") return status === "accepted" ? undefined : false;
   if (call.ok !== undefined) {
-    const [path = "", expected] = call.ok.split("=");
-    const said = fieldAt(values, path.trim());
+    const [path, expected] = fieldAndText(call.ok);
+    const said = fieldAt(values, path);
     return expected === undefined
       ? flagIn(said)
       : JSON.stringify(said)?.replaceAll('"', "") === expected.trim();
@@ -38,14 +40,38 @@ export function successIn(
   if (isWrongNode || (Boolean(error) && flagIn(error) !== true) || error === true) return false;
   const flags = isJsonObject(values)
     ? successFields.map((name) => flagIn(fields.get(name)))
-    : [flagIn(values)];
+    : [flagIn(Array.isArray(values) ? values[0] : values)];
   if (flags.includes(false)) return false;
   return flags.includes(true) || flagIn(error) === true ? true : undefined;
 }
 
-/** The value in the answer to a read. Undefined if the answer has no such field. */
-export function valueIn({ values }: WireAnswer, call: Pick<ClientCallSetup, "value">): unknown {
-  if (call.value !== undefined) return fieldAt(values, call.value);
+/**
+ * The texts that may be the value in the answer to a read. There are several only if the value stands in a
+ * sentence, and the words before it occur more than once.
+ */
+export function possibleValuesIn(
+  answer: WireAnswer,
+  call: Pick<ClientCallSetup, "value">,
+  key: string,
+): readonly string[] {
+  const value = valueFieldIn(answer, call, key);
+  if (value === undefined) return [];
+  const text = typeof value === "string" ? value : JSON.stringify(value);
+  const [, sentence = "{value}"] = fieldAndText(call.value ?? "");
+  const [before = "", after = ""] = sentence
+    .split("{value}")
+    .map((part) => part.replaceAll("{key}", () => key));
+  const rests = before === "" ? [text] : text.split(before).slice(1);
+  return rests.map((rest) => (after === "" ? rest : (rest.split(after)[0] ?? "")));
+}
+
+/** The field with the value in the answer to a read. Undefined if the answer has no such field. */
+export function valueFieldIn(
+  { values }: WireAnswer,
+  call: Pick<ClientCallSetup, "value">,
+  key: string,
+): unknown {
+  if (call.value !== undefined) return fieldAt(values, fieldAndText(call.value)[0], key);
   if (!isJsonObject(values)) return values;
   const fields = fieldsOf(values);
   return fields.get(valueFields.find((name) => fields.has(name)) ?? "");
@@ -96,10 +122,18 @@ function fieldsOf(values: unknown): ReadonlyMap<string, unknown> {
   return new Map(entries.map(([name, value]) => [name.toLowerCase().replaceAll("_", ""), value]));
 }
 
-/** The field at a path such as `result.value`. */
-function fieldAt(values: unknown, path: string): unknown {
-  return path.split(".").reduce<unknown>((outer, name) => {
+/** Splits `field=text`. The text may have further equals signs. */
+function fieldAndText(setting: string): readonly [string, string | undefined] {
+  const at = setting.indexOf("=");
+  return at === -1
+    ? [setting.trim(), undefined]
+    : [setting.slice(0, at).trim(), setting.slice(at + 1)];
+}
+
+/** The field at a path such as `result.value`. An empty path is the whole reply. */
+function fieldAt(values: unknown, path: string, key = ""): unknown {
+  return (path === "" ? [] : path.split(".")).reduce<unknown>((outer, name) => {
     const entries = typeof outer === "object" && outer !== null ? Object.entries(outer) : [];
-    return entries.find(([each]) => each === name)?.[1];
+    return entries.find(([each]) => each === (name === "{key}" ? key : name))?.[1];
   }, values);
 }

@@ -1,38 +1,60 @@
-import { fillText, type ClientCallSetup, type ClientSetup } from "../../setup/index.ts";
+import { fillText, placeholdersIn, type ClientCallSetup, type Setup } from "../../setup/index.ts";
 import { isJsonObject } from "../../is-json-object.ts";
 import { StartFailure } from "../../wire.ts";
 import type { GrpcMethod, GrpcMethods } from "./grpc-methods.ts";
+import { likelyCallsOf, type ProjectText } from "./likely-calls/index.ts";
 import type { ListeningPort } from "./places.ts";
 
 /** How a client writes and reads. */
 export interface ClientCalls {
-  readonly write: ClientCall;
-  readonly read: ClientCall | undefined;
-  /** True if the calls come from the `.proto` file, and not from the setup. */
-  readonly isGuessed: boolean;
+  /** The likeliest first. The setup gives one write, and at most one read. */
+  readonly writes: readonly ClientCall[];
+  readonly reads: readonly ClientCall[];
+  /** False if the calls are only likely, so that trials must choose among them. */
+  readonly areGiven: boolean;
 }
 
 export type ClientCall = Omit<ClientCallSetup, "call"> & {
+  /** As the setup spells it, such as `PUT /kv/{key}`. */
+  readonly name: string;
   /** The port with placeholders, if it is not the node's first one. */
   readonly port?: string | undefined;
 } & (
     | { readonly kind: "grpc"; readonly method: GrpcMethod }
     | { readonly kind: "http"; readonly verb: string; readonly path: string }
+    | { readonly kind: "xmlRpc"; readonly method: string; readonly request: readonly unknown[] }
   );
 
 /**
- * The calls that the setup names, or else those that the `.proto` file leaves no doubt about.
+ * The calls that the setup names, or else the likely ones of the project.
  *
  * @throws StartFailure if a call of the setup cannot be made
  */
 export function clientCallsOf(
-  client: ClientSetup | undefined,
+  { client, wire, nodes }: Pick<Setup, "client" | "wire" | "nodes">,
   methods: GrpcMethods,
-): ClientCalls | undefined {
+  texts: readonly ProjectText[],
+): ClientCalls {
   const unary = methods.all.filter((each) => !each.streamsRequests && !each.streamsReplies);
-  if (client === undefined) return guessedCalls(unary);
-  const write = namedCall(client.write, unary, true);
-  return { write, read: client.read && namedCall(client.read, unary, false), isGuessed: false };
+  const hasSecondPort = nodes.some(({ command, environment }) =>
+    [...command, ...Object.values(environment)].flatMap(placeholdersIn).includes("port2"),
+  );
+  const httpPorts = [...(hasSecondPort ? [":{port2}"] : []), ...(wire === "http" ? [""] : [])];
+  const { write, read } =
+    client === undefined
+      ? likelyCallsOf({ methods: unary, texts, httpPorts })
+      : { write: [client.write], read: client.read === undefined ? [] : [client.read] };
+  return {
+    writes: write.map((call) => namedCall(call, unary, true)),
+    reads: read.map((call) => namedCall(call, unary, false)),
+    areGiven: client !== undefined,
+  };
+}
+
+/** The name that the call has when one node sends it to another. */
+export function messageNameOf(call: ClientCall): string {
+  if (call.kind === "http") return call.path.split("?")[0] ?? "";
+  return call.kind === "grpc" ? call.method.name : call.method;
 }
 
 /** The port of a node that a call goes to. */
@@ -50,7 +72,7 @@ export function portOfCall(
   );
 }
 
-/** Reads `SetVal`, `PUT /kv/{key}`, or either with a port: `:{port2}/SetVal`, `PUT :{port2}/kv/{key}`. */
+/** Reads `SetVal`, `PUT /kv/{key}`, `XMLRPC put`, or each with a port: `:{port2}/SetVal`, `PUT :{port2}/kv/{key}`. */
 function namedCall(
   { call, ...rest }: ClientCallSetup,
   methods: readonly GrpcMethod[],
@@ -58,9 +80,16 @@ function namedCall(
 ): ClientCall {
   const [start = "", verb, port] = /^(?:([A-Z]{3,7}) )?(?::([^/]{1,30}))?/.exec(call) ?? [];
   const path = call.slice(start.length);
-  if (verb !== undefined && path.startsWith("/"))
-    return { ...rest, kind: "http", verb, path, port };
   const ending = path.startsWith("/") ? path.slice(1) : path;
+  const common = { ...rest, name: call, port };
+  if (verb === "XMLRPC") {
+    const request: unknown = rest.request ?? (isWrite ? ["{key}", "{value}"] : ["{key}"]);
+    if (Array.isArray(request)) return { ...common, kind: "xmlRpc", method: ending, request };
+    throw new StartFailure(
+      `In "client", the "request" of ${call} must be the list of its arguments.`,
+    );
+  }
+  if (verb !== undefined && path.startsWith("/")) return { ...common, kind: "http", verb, path };
   const [method, other] = methods.filter((each) =>
     ["/", "."].some((before) => each.path.endsWith(before + ending)),
   );
@@ -77,29 +106,7 @@ function namedCall(
       `In "client", give ${method.name} a "request" with its fields: ${[...fields.keys()].join(", ")}.`,
     );
   }
-  return { ...rest, kind: "grpc", method, request, port };
-}
-
-function guessedCalls(methods: readonly GrpcMethod[]): ClientCalls | undefined {
-  const only = (
-    name: RegExp,
-    requestOf: (method: GrpcMethod) => unknown,
-  ): ClientCall | undefined => {
-    const [call, other] = methods
-      .filter((method) => name.test(method.name))
-      .map((method) => ({ kind: "grpc" as const, method, request: requestOf(method) }))
-      .filter(({ request }) => request !== undefined);
-    return other === undefined ? call : undefined;
-  };
-  const write =
-    only(/^(?:client)?(?:set|put|write)(?:val|value|key|keyvalue|kv)?$/i, (each) =>
-      plainRequest(each, true),
-    ) ?? only(/^serveclient$/i, (each) => commandRequest(each, ["SET", "{key}", "{value}"]));
-  const read =
-    only(/^(?:client)?(?:get|read)(?:val|value|key|keyvalue|kv)?$/i, (each) =>
-      plainRequest(each, false),
-    ) ?? only(/^serveclient$/i, (each) => commandRequest(each, ["GET", "{key}"]));
-  return write && { write, read, isGuessed: true };
+  return { ...common, kind: "grpc", method, request };
 }
 
 /** The request of a method that takes a key, or a key and a value, and nothing else. */
@@ -113,13 +120,4 @@ function plainRequest({ request }: GrpcMethod, isWrite: boolean): unknown {
   const needed = isWrite ? ["{key}", "{value}"] : ["{key}"];
   const isWhole = needed.every((text) => known.some((entry) => entry[1] === text));
   return isWhole && known.length === entries.length ? Object.fromEntries(known) : undefined;
-}
-
-/** A widespread assignment prescribes `ServeClient` with `SET key value` and `GET key`, in one field or three. */
-function commandRequest({ request }: GrpcMethod, words: readonly string[]): unknown {
-  const names = [...request.fields.keys()];
-  if ([...request.fields.values()].some((type) => type !== "string")) return undefined;
-  if (names.length === 1) return Object.fromEntries(names.map((name) => [name, words.join(" ")]));
-  if (!/^[a-z_]{1,20},key,value$/i.test(names.join())) return undefined;
-  return Object.fromEntries(names.map((name, at) => [name, words[at] ?? ""]));
 }

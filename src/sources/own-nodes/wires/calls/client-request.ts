@@ -5,13 +5,16 @@ import type { WireAnswer } from "./client-answer.ts";
 import type { ClientCall } from "./client-calls.ts";
 import { GrpcFrames, grpcFrameOf, messageInFrame } from "./grpc-frames.ts";
 import type { GrpcMethod } from "./grpc-methods.ts";
-import { exchange } from "./http-exchange.ts";
+import { exchange, type HttpRequest } from "./http-exchange.ts";
 import { textOfBody } from "./http-values.ts";
 import { jsonIn, plainValues } from "./plain-values.ts";
+import { readXmlRpc, xmlRpcCall } from "./xml-rpc.ts";
 
 export interface KeyAndValue {
   readonly key: string;
   readonly value: string;
+  /** A number that no other call has, for a program that drops repeated requests. */
+  readonly serial?: string;
 }
 
 export type ClientResult =
@@ -23,10 +26,38 @@ export const notListening: ClientResult = { kind: "notSent", reason: "The node d
 
 export async function askByHttp(
   place: { readonly host: string; readonly port: number },
-  call: Extract<ClientCall, { kind: "http" }>,
+  call: Exclude<ClientCall, { kind: "grpc" }>,
   words: KeyAndValue,
   signal: AbortSignal,
 ): Promise<ClientResult> {
+  const result = await exchange(place.host, place.port, contentOf(call, words), signal);
+  if (result.kind === "refused") return notListening;
+  if (result.kind !== "answered") return { kind: "unanswered" };
+  const text = await textOfBody(result);
+  const xml = readXmlRpc(text);
+  const decoded = xml === undefined ? jsonIn(text) : (xml.values ?? null);
+  const values = decoded === undefined ? text.trim() : plainValues(decoded);
+  const status = xml?.isFault === true ? "failed" : statusOf(result.status);
+  const { location } = result.headers;
+  return {
+    kind: "answered",
+    answer: { protocol: "http", status, code: result.status, values, location },
+  };
+}
+
+function contentOf(call: Exclude<ClientCall, { kind: "grpc" }>, words: KeyAndValue): HttpRequest {
+  if (call.kind === "xmlRpc") {
+    const text = xmlRpcCall(
+      call.method,
+      call.request.map((each) => filled(each, words)),
+    );
+    return {
+      method: "POST",
+      path: "/RPC2",
+      headers: { "content-type": "text/xml" },
+      body: Buffer.from(text),
+    };
+  }
   const { request, verb } = call;
   // A text with a pair such as `key={key}` is a form. Any other text is the body itself.
   const isForm = typeof request === "string" && /^\w{1,40}=/.test(request);
@@ -38,18 +69,7 @@ export async function askByHttp(
       : ["application/json", JSON.stringify(filled(request, words)) ?? ""];
   const headers = request === undefined ? {} : { "content-type": type };
   const path = filledText(call.path, words, encodeURIComponent);
-  const content = { method: verb, path, headers, body: Buffer.from(body) };
-  const result = await exchange(place.host, place.port, content, signal);
-  if (result.kind === "refused") return notListening;
-  if (result.kind !== "answered") return { kind: "unanswered" };
-  const text = await textOfBody(result);
-  const json = jsonIn(text);
-  const values = json === undefined ? text.trim() : plainValues(json);
-  const { location } = result.headers;
-  return {
-    kind: "answered",
-    answer: { protocol: "http", status: statusOf(result.status), values, location },
-  };
+  return { method: verb, path, headers, body: Buffer.from(body) };
 }
 
 function statusOf(status: number): WireAnswer["status"] {
@@ -100,7 +120,10 @@ export async function askByGrpc(
   const status = ending["grpc-status"];
   if (status !== undefined && status !== "0") {
     const text = unescape(String(ending["grpc-message"] ?? `status ${String(status)}`));
-    return { kind: "answered", answer: { protocol: "grpc", status: "failed", values: text } };
+    return {
+      kind: "answered",
+      answer: { protocol: "grpc", status: "failed", code: Number(status), values: text },
+    };
   }
   const message = status === "0" && frame !== undefined ? await messageInFrame(frame) : undefined;
   const reply = message && method.reply.decode(message);
@@ -132,8 +155,9 @@ function filled(template: unknown, words: KeyAndValue): unknown {
 
 function filledText(
   text: string,
-  { key, value }: KeyAndValue,
+  { key, value, serial = "" }: KeyAndValue,
   encode = (word: string) => word,
 ): string {
-  return text.replaceAll(/\{(?:key|value)\}/g, (name) => encode(name === "{key}" ? key : value));
+  const words: Readonly<Record<string, string>> = { key, value, serial };
+  return text.replaceAll(/\{(key|value|serial)\}/g, (_, name: string) => encode(words[name] ?? ""));
 }

@@ -16,11 +16,19 @@ export interface GrpcMethod {
 export interface GrpcMessageType {
   /** The name and the type of each field, such as `string` or `repeated Entry`. */
   readonly fields: ReadonlyMap<string, string>;
+  readonly parts: readonly RequestField[];
   /** The fields with their defaults, as plain data. Undefined if the bytes are no such message. */
   decode(bytes: Uint8Array): unknown;
   /** Undefined if the values do not fit the fields. */
   encode(values: Readonly<Record<string, unknown>>): Uint8Array | undefined;
 }
+
+/** A field, as far as a client can fill it. A field of JSON takes `any` value. */
+export type RequestField = { readonly name: string } & (
+  | { readonly kind: "text" | "number" | "any" | "other" }
+  | { readonly kind: "choice"; readonly choices: readonly string[] }
+  | { readonly kind: "group"; readonly fields: readonly RequestField[] }
+);
 
 /** The methods of a project. A method that two files declare differently is not read: we might misread it. */
 export class GrpcMethods {

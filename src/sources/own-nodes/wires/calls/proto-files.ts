@@ -5,7 +5,12 @@ import descriptor from "protobufjs/ext/descriptor.js";
 import { textOfUserFile } from "../../../../cluster/index.ts";
 import { errorText, readRegular } from "../../../../platform/node/index.ts";
 import { StartFailure } from "../../wire.ts";
-import { GrpcMethods, type GrpcMessageType, type GrpcMethod } from "./grpc-methods.ts";
+import {
+  GrpcMethods,
+  type GrpcMessageType,
+  type GrpcMethod,
+  type RequestField,
+} from "./grpc-methods.ts";
 import { plainValues } from "./plain-values.ts";
 
 const limits = { folders: 2000, files: 100, fileBytes: 1024 * 1024 };
@@ -141,6 +146,7 @@ function messageTypeOf(type: protobuf.Type): GrpcMessageType {
   const names = [...fields.keys()];
   return {
     fields,
+    parts: partsOf(type, true),
     decode(bytes) {
       try {
         // Zero and false are not sent, but a term 0 and a refused vote are values like any other.
@@ -166,6 +172,22 @@ function messageTypeOf(type: protobuf.Type): GrpcMessageType {
       }
     },
   };
+}
+
+/** Only the outer message has its bytes and numbers converted, so an inner one offers only its texts. */
+function partsOf(type: protobuf.Type, isOuter: boolean): readonly RequestField[] {
+  return type.fieldsArray.map(
+    ({ name, type: typeName, resolvedType, repeated, map }): RequestField => {
+      if (repeated || map) return { name, kind: "other" };
+      if (resolvedType instanceof protobuf.Enum)
+        return { name, kind: "choice", choices: Object.keys(resolvedType.values) };
+      if (resolvedType instanceof protobuf.Type && isOuter)
+        return { name, kind: "group", fields: partsOf(resolvedType, false) };
+      if (typeName === "string" || (typeName === "bytes" && isOuter)) return { name, kind: "text" };
+      const isNumber = isOuter && /^(?:[su]?int|s?fixed)\d\d$/.test(typeName);
+      return { name, kind: isNumber ? "number" : "other" };
+    },
+  );
 }
 
 const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t" };

@@ -37,6 +37,30 @@ export function readXmlRpc(text: string): XmlRpcMessage | undefined {
   };
 }
 
+/** The body of a call with these arguments. */
+export function xmlRpcCall(method: string, values: readonly unknown[]): string {
+  const params = values.map((value) => `<param>${xmlOf(value)}</param>`).join("");
+  return `<?xml version="1.0"?><methodCall><methodName>${escapedXml(method)}</methodName><params>${params}</params></methodCall>`;
+}
+
+function xmlOf(value: unknown): string {
+  const typed = (tag: string, inner: string) => `<value><${tag}>${inner}</${tag}></value>`;
+  if (typeof value === "string") return typed("string", escapedXml(value));
+  if (typeof value === "boolean") return typed("boolean", value ? "1" : "0");
+  if (typeof value === "number")
+    return typed(Number.isInteger(value) ? "int" : "double", `${value}`);
+  if (Array.isArray(value)) return typed("array", `<data>${value.map(xmlOf).join("")}</data>`);
+  if (typeof value !== "object" || value === null) return "<value><nil/></value>";
+  const members = Object.entries(value).map(
+    ([name, inner]) => `<member><name>${escapedXml(name)}</name>${xmlOf(inner)}</member>`,
+  );
+  return typed("struct", members.join(""));
+}
+
+function escapedXml(text: string): string {
+  return text.replaceAll("&", "&amp;").replaceAll("<", "&lt;").replaceAll(">", "&gt;");
+}
+
 function elementsIn(text: string): Element | undefined {
   const document: Element = { tag: "", text: "", children: [] };
   const open = [document];

@@ -248,32 +248,37 @@ test("names come from imports or generated Python, and files that disagree are n
   }
 });
 
-test("the calls of a client are guessed, and an empty key is believed only after a value came back", async (context) => {
+test("the calls of a client are learned from the .proto file, and a write that no append shows stays a guess", async (context) => {
   const lab = await grpcNodes(context);
-  const heard: unknown[] = [];
-  let value = "";
+  const data = new Map<unknown, unknown>();
+  const heard = new Set<unknown>();
   await lab.run(
     0,
-    answering((frame, headers) => {
-      heard.push([headers[":path"], frame]);
-      return { success: true, value };
+    answering((frame, { ":path": path }) => {
+      const pair = root.lookupType("Pair");
+      const { key, value } = pair.toObject(pair.decode(frame.subarray(5)));
+      heard.add(path);
+      if (value === undefined) return { success: true, value: data.get(key) };
+      data.set(key, value);
+      return { success: true };
     }),
   );
-  const read = { kind: "read", key: "x" } as const;
-  assert.deepEqual(await lab.perform(0, { kind: "write", key: "x", value: "1" }), { kind: "ok" });
-  assert.deepEqual(heard, [["/lab.Raft/SetVal", frameOf("Pair", { key: "x", value: "1" })]]);
-  assert.equal((await lab.perform(0, read)).kind, "unknown");
-  value = "1";
-  assert.deepEqual(await lab.perform(0, read), { kind: "ok", value: "1" });
-  value = "";
-  assert.deepEqual(await lab.perform(0, read), { kind: "ok", value: null });
+  const view = { leader: () => 0, isRaftCall: () => false };
+  await lab.wire.client?.learning?.run(view, new AbortController().signal);
+  assert.deepEqual([...heard], ["/lab.Raft/SetVal", "/lab.Raft/GetVal"]);
+  const read = async () => {
+    const outcome = await lab.perform(0, { kind: "read", key: "x" });
+    return outcome.kind === "ok" && [outcome.value, outcome.guess?.name];
+  };
+  assert.deepEqual(await read(), [null, "write"]);
+  assert.equal((await lab.perform(0, { kind: "write", key: "x", value: "1" })).kind, "ok");
+  assert.deepEqual(await read(), ["1", "write"]);
 });
 
-test("a call with a field that we do not understand is not guessed, and a wrong one is named", async (context) => {
+test("a call of the setup that cannot be made is named", async (context) => {
   const files = {
     "raft.proto": proto.replace("message Pair {", "message Pair { int32 serial = 3;"),
   };
-  assert.equal((await grpcNodes(context, { files })).wire.client, undefined);
   await assert.rejects(
     grpcNodes(context, { files, client: { write: { call: "SetVal" } } }),
     /give SetVal a "request" with its fields: serial, key, value/,

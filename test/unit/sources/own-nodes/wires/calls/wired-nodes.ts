@@ -44,7 +44,11 @@ export async function wiredNodes(context: TestContext, { files = {}, ...setup }:
       },
       print: () => assert.fail("this wire prints nothing"),
     },
-    Object.entries(files).map(([path, text]) => ({ path, text })),
+    Object.entries(files).map(([path, text]) => ({
+      kind: path.endsWith(".md") ? "manual" : (path.split(".").at(-1) ?? ""),
+      path,
+      text,
+    })),
   );
   context.after(() => wire.close());
   const nodeAt = (node: number) => wire.nodes[node] ?? assert.fail(`no node ${node}`);

@@ -1,0 +1,68 @@
+import { sleep } from "../../../../platform/index.ts";
+import type { ClientLearning, ClientOperation, ClientReading, LearningView } from "../../wire.ts";
+import { messageNameOf, type ClientCall, type ClientCalls } from "./client-calls.ts";
+import { clientReadingOf, noLikelyCall } from "./client-reading.ts";
+import { ClientTrials, type FoundCalls, type TrialWorld } from "./client-trials.ts";
+
+type Means = Omit<TrialWorld, keyof LearningView>;
+
+const lookAgainMillis = 20;
+
+/**
+ * Knows the calls of a client. Likely calls are tried as soon as a leader is seen. The calls of the setup are
+ * used at once, and are tried only if one of their replies is not understood.
+ */
+export class CallsLearning implements ClientLearning {
+  isPending: boolean;
+  reading: ClientReading | undefined;
+  found: FoundCalls | undefined;
+  readonly #calls: ClientCalls;
+  readonly #means: Means;
+  #isPuzzled = false;
+
+  constructor(calls: ClientCalls, means: Means) {
+    this.#calls = calls;
+    this.#means = means;
+    this.isPending = !calls.areGiven && calls.writes.length > 0;
+    if (calls.writes.length === 0) this.reading = noLikelyCall;
+  }
+
+  /** While the trials are pending, these are the operations that may turn out to exist. */
+  get operations(): readonly ClientOperation["kind"][] {
+    const mayRead = this.isPending && this.#calls.reads.length > 0;
+    if (!this.isPending && this.callFor("write") === undefined) return [];
+    return mayRead || this.callFor("read") !== undefined ? ["write", "read"] : ["write"];
+  }
+
+  callFor(kind: ClientOperation["kind"]): ClientCall | undefined {
+    const { writes, reads, areGiven } = this.#calls;
+    const learned = kind === "read" ? this.found?.read?.call : this.found?.write;
+    return learned ?? (areGiven ? (kind === "read" ? reads : writes)[0] : undefined);
+  }
+
+  /** Takes note of a reply that was not understood. */
+  notePuzzlingReply(): void {
+    this.#isPuzzled = true;
+  }
+
+  /** Resolves when the trials have ended, or `signal` aborts. */
+  async settled(signal: AbortSignal): Promise<void> {
+    while (this.isPending && !signal.aborted) await sleep(lookAgainMillis, signal);
+  }
+
+  async run(view: LearningView, signal: AbortSignal): Promise<void> {
+    const { writes, reads, areGiven } = this.#calls;
+    if (writes.length === 0) return;
+    const isDue = () => (!areGiven || this.#isPuzzled) && view.leader() !== undefined;
+    while (!isDue() && !signal.aborted) await sleep(lookAgainMillis, signal);
+    if (!signal.aborted) {
+      const isAllowed = (call: ClientCall) => areGiven || !view.isRaftCall(messageNameOf(call));
+      const trials = new ClientTrials({ ...view, ...this.#means }, signal);
+      const result = await trials.run(writes.filter(isAllowed), reads.filter(isAllowed));
+      this.#means.watch.forget();
+      if (result.kind === "found") this.found = result;
+      this.reading = clientReadingOf(result, areGiven ? reads[0] : undefined);
+    }
+    this.isPending = false;
+  }
+}

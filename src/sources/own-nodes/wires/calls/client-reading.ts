@@ -1,0 +1,107 @@
+import type { StatedReading } from "../../../../rules/index.ts";
+import { setupName, type ClientCallSetup } from "../../setup/index.ts";
+import type { ClientReading } from "../../wire.ts";
+import { quotedAnswer, successIn, type WireAnswer } from "./client-answer.ts";
+import type { ClientCall } from "./client-calls.ts";
+import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
+import { likelyOkOf } from "./reply-forms.ts";
+
+/** What the user is told about the trial calls. `givenRead` is the read that their file names. */
+export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): ClientReading {
+  if (result.kind === "none") {
+    const { calls, example } = result;
+    const tried = calls === 1 ? "1 trial call" : `${calls} trial calls`;
+    return {
+      problem: `Raft Lab made ${tried}, but the leader sent none of their values to another node.`,
+      example: example && exampleText(example),
+      lines:
+        example && linesOf(setupOf(example.call, okOf(example)), givenRead && setupOf(givenRead)),
+    };
+  }
+  const { write, answer, receipt, read, unreadExample } = result;
+  const reply = answer && { call: write, answer };
+  const readCall = read?.call ?? givenRead;
+  const example = receipt === undefined ? reply : unreadExample;
+  const problems = [
+    receipt === undefined && "Raft Lab cannot tell which reply confirms a write.",
+    receipt?.isAfterMajority === false && guessText(result),
+    read === undefined &&
+      unreadExample !== undefined &&
+      "No read that Raft Lab tried has returned the newest written value.",
+    readCall === undefined &&
+      unreadExample === undefined &&
+      "Raft Lab found no call that reads a key.",
+  ].filter((problem) => problem !== false);
+  const reads = read === undefined ? "" : `, and reads with ${read.call.name}`;
+  const confirms =
+    receipt?.isAfterMajority === true && answer !== undefined
+      ? `; the reply ${replyText(answer)} confirms a write, because it came only after a majority had the entry`
+      : "";
+  return {
+    learned: `Trial calls have shown that a client writes with ${write.name}${reads}${confirms}.`,
+    problem: problems.length === 0 ? undefined : problems.join(" "),
+    example: example && exampleText(example),
+    lines: linesOf(setupOf(write, reply && okOf(reply)), readCall && setupOf(readCall)),
+  };
+}
+
+/** The guess on which a confirmed write rests, if its reply may only mean "accepted". */
+export function receiptGuessOf(answer: WireAnswer): StatedReading {
+  return {
+    name: "receipt",
+    strength: "guessed",
+    text: `Raft Lab takes the reply ${replyText(answer)} to mean that the write is committed, but it may only mean "accepted".`,
+    advice: `If it does promise a commit, name it with "ok" under "client" in ${setupName}.`,
+  };
+}
+
+/** The guess on which every answer rests, if the write may be no command of Raft at all. */
+export function unseenWriteGuessOf({ name }: ClientCall): StatedReading {
+  return {
+    name: "write",
+    strength: "guessed",
+    text: `Raft Lab takes ${name} for a write through Raft, but has not seen its value in an append.`,
+    advice: `If it is one, name it under "client" in ${setupName}.`,
+  };
+}
+
+/** For a project in which no call is worth a try. */
+export const noLikelyCall: ClientReading = {
+  problem: "Raft Lab found no call in the project that looks like a client's write.",
+};
+
+function guessText({ write, answer, isInAppends }: FoundCalls): string {
+  if (!isInAppends) return `${unseenWriteGuessOf(write).text} So a wrong answer gives only a hint.`;
+  const reply = answer === undefined ? "The leader's reply" : `The reply ${replyText(answer)}`;
+  return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write gives only a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
+}
+
+function okOf({ call, answer }: TrialReply): string | undefined {
+  const isUnclear = answer.status === "ok" && successIn(answer, call) === undefined;
+  return call.ok ?? (isUnclear ? likelyOkOf(answer) : undefined);
+}
+
+function exampleText({ call, answer }: TrialReply): string {
+  const status =
+    answer.status === "ok" || answer.code === undefined ? "" : `status ${answer.code}, `;
+  return `${call.name} answered ${status}${replyText(answer)}`;
+}
+
+function replyText({ values }: WireAnswer): string {
+  return quotedAnswer(values).replaceAll(/[\s\p{Cc}]{1,200}/gu, " ") || "(empty)";
+}
+
+function setupOf({ name, request, value, ok: given }: ClientCall, ok = given): ClientCallSetup {
+  return { call: name, request, value, ok };
+}
+
+function linesOf(write: ClientCallSetup, read: ClientCallSetup | undefined): readonly string[] {
+  const oneLine = (call: ClientCallSetup) =>
+    JSON.stringify(call, null, 1).replaceAll(/\n {0,80}/g, " ");
+  return [
+    '"client": {',
+    `  "write": ${oneLine(write)},`,
+    ...(read === undefined ? [] : [`  "read": ${oneLine(read)},`]),
+    "},",
+  ];
+}

@@ -1,0 +1,307 @@
+import { randomInt } from "node:crypto";
+import { sleep } from "../../../../platform/index.ts";
+import type { LearningView } from "../../wire.ts";
+import { saysNotLeader, successIn, possibleValuesIn, type WireAnswer } from "./client-answer.ts";
+import type { ClientCall } from "./client-calls.ts";
+import type { ClientResult, KeyAndValue } from "./client-request.ts";
+import { formOf, placeOfValue, saysPending } from "./reply-forms.ts";
+import type { ValueSpread, ValueWatch } from "./value-watch.ts";
+
+/** The manual states the first two. */
+export const trialLimits = {
+  calls: 200,
+  millis: 25_000,
+  /** A leader may refuse clients until it has a lease, or has committed an entry of its term. */
+  retryMillis: 12_000,
+  /** Some programs send and commit entries only with a heartbeat, once in a second or two. */
+  stepMillis: 4000,
+  /** A command in a wrong form stays in the log, so only a few forms are stored. */
+  storedForms: 3,
+  /** One reply may come after a majority by chance. */
+  receipts: 4,
+};
+
+export interface TrialWorld extends LearningView {
+  readonly ids: readonly string[];
+  readonly watch: ValueWatch;
+  ask(
+    node: number,
+    call: ClientCall,
+    words: KeyAndValue,
+    signal: AbortSignal,
+  ): Promise<ClientResult>;
+}
+
+export interface TrialReply {
+  readonly call: ClientCall;
+  readonly answer: WireAnswer;
+}
+
+/** What the trial calls have shown. */
+export type TrialsResult =
+  | { readonly kind: "none"; readonly calls: number; readonly example: TrialReply | undefined }
+  | {
+      readonly kind: "found";
+      readonly write: ClientCall;
+      /** False if only a read has shown that the call writes. */
+      readonly isInAppends: boolean;
+      /** The leader's reply to the write. */
+      readonly answer: WireAnswer | undefined;
+      readonly receipt: Receipt | undefined;
+      /** The form in which a follower refuses. */
+      readonly refusal: string | undefined;
+      readonly read: LearnedRead | undefined;
+      /** The reply to the likeliest read, if no read has returned the value. */
+      readonly unreadExample: TrialReply | undefined;
+    };
+
+export type FoundCalls = Extract<TrialsResult, { kind: "found" }>;
+
+/** The reply that we take to confirm a write. */
+export interface Receipt {
+  /** The first write of a key may get another reply than the later ones. */
+  readonly forms: readonly string[];
+  /** True if it has always come after a majority had the entry. Otherwise it may only mean "accepted". */
+  readonly isAfterMajority: boolean;
+}
+
+export interface LearnedRead {
+  /** Its `value` says where the reply has the value. */
+  readonly call: ClientCall;
+  /** The form of the reply about a key that nobody has written. */
+  readonly absent: string | undefined;
+}
+
+interface TrialWrite {
+  readonly call: ClientCall;
+  readonly words: KeyAndValue;
+  readonly answer: WireAnswer | undefined;
+  readonly spread: ValueSpread;
+  readonly isAfterMajority: boolean;
+}
+
+/**
+ * Tries calls at the leader. A write is recognised when the leader sends its value to another node, and a read
+ * when it returns that value. The keys and values are long random numbers, which no other client uses.
+ */
+export class ClientTrials {
+  readonly #world: TrialWorld;
+  readonly #signal: AbortSignal;
+  readonly #began = performance.now();
+  readonly #replies: TrialReply[] = [];
+  readonly #readReplies = new Map<ClientCall, WireAnswer>();
+  #calls = 0;
+
+  constructor(world: TrialWorld, signal: AbortSignal) {
+    this.#world = world;
+    this.#signal = AbortSignal.any([signal, AbortSignal.timeout(trialLimits.millis)]);
+  }
+
+  async run(writes: readonly ClientCall[], reads: readonly ClientCall[]): Promise<TrialsResult> {
+    const stored: TrialWrite[] = [];
+    for await (const write of this.#takenWrites(writes)) {
+      const patience = write.spread.appends.size > 0 ? trialLimits.stepMillis : 0;
+      const read = await this.#readOf(write.words, reads, patience);
+      if (read !== undefined) return this.#examine(write, read);
+      if (write.spread.appends.size > 0) stored.push(write);
+      if (stored.length >= (reads.length === 0 ? 1 : trialLimits.storedForms)) break;
+      // Enough time must be left to examine the write that we have.
+      if (stored.length > 0 && this.#millis > trialLimits.millis / 3) break;
+    }
+    if (stored[0] !== undefined) return this.#examine(stored[0], undefined);
+    return { kind: "none", calls: this.#calls, example: mostTelling(this.#replies) };
+  }
+
+  /** The writes that the leader has sent on, or has at least not refused. */
+  async *#takenWrites(writes: readonly ClientCall[]): AsyncGenerator<TrialWrite> {
+    const missing = new Set<string>();
+    for (let calls = writes; calls.length > 0;) {
+      const again: ClientCall[] = [];
+      let isTaken = false;
+      for (const call of calls) {
+        if (missing.has(routeOf(call))) continue;
+        const leader = await this.#leader();
+        if (leader === undefined) return;
+        const write = await this.#write(call, newKey(), leader);
+        const { answer, spread } = write;
+        if (isWelcome(write)) await this.#until(() => spread.appends.size > 0);
+        if (spread.appends.size > 0 || isWelcome(write)) {
+          isTaken = true;
+          yield write;
+        } else if (answer !== undefined && isNoSuchCall(answer)) missing.add(routeOf(call));
+        else if (answer === undefined || mayBeTooEarly(answer) || this.#world.leader() !== leader)
+          again.push(call);
+      }
+      calls = isTaken || this.#millis > trialLimits.retryMillis ? [] : again.slice(0, 4);
+      if (calls.length > 0) await sleep(400, this.#signal);
+    }
+  }
+
+  /** The first call that returns the value, which the node may apply only some time after its reply. */
+  async #readOf(words: KeyAndValue, reads: readonly ClientCall[], patience: number) {
+    const end = this.#millis + patience;
+    for (let pause = 50, calls = reads; calls.length > 0; pause *= 3) {
+      const leader = await this.#leader();
+      if (leader === undefined) break;
+      for (const call of calls) {
+        const answer = await this.#ask(leader, call, { key: words.key, value: "" });
+        if (answer === undefined) continue;
+        this.#readReplies.set(call, answer);
+        const value = isGood(answer, call) ? placeOfValue(answer, words) : undefined;
+        if (value === undefined) continue;
+        const read = { ...call, value };
+        if (possibleValuesIn(answer, read, words.key).includes(words.value)) return read;
+      }
+      if (this.#millis >= end) break;
+      calls = calls.filter((call) => this.#readReplies.has(call));
+      await sleep(Math.min(pause, end - this.#millis), this.#signal);
+    }
+    return undefined;
+  }
+
+  /** Writes the same key again, at the leader and at a follower, to see what the replies mean. */
+  async #examine(first: TrialWrite, read: ClientCall | undefined): Promise<TrialsResult> {
+    const { call } = first;
+    const leader = await this.#leader();
+    const follower = this.#world.ids.findIndex((_, node) => node !== leader);
+    const [aside, writes] = await Promise.all([
+      leader === undefined ? undefined : this.#write(call, newKey(), leader, follower),
+      leader === undefined ? [first] : this.#repeated(first, leader),
+    ]);
+    const learnedRead =
+      read && (await this.#checked(read, writes.findLast(isWelcome) ?? writes.at(-1) ?? first));
+    const receipt = this.#receiptOf(writes, aside);
+    const asideForm = aside && this.#formOf(aside);
+    const isRefusal =
+      aside?.answer !== undefined &&
+      aside.spread.appends.size === 0 &&
+      successIn(aside.answer, call) !== true &&
+      writes.every((write) => this.#formOf(write) !== asideForm);
+    const unread = [...this.#readReplies].map(([each, answer]) => ({ call: each, answer }));
+    return {
+      kind: "found",
+      write: call,
+      isInAppends: writes.some(({ spread }) => spread.appends.size > 0),
+      answer: first.answer,
+      receipt,
+      refusal: isRefusal ? asideForm : undefined,
+      read: learnedRead,
+      unreadExample: learnedRead === undefined ? mostTelling(unread) : undefined,
+    };
+  }
+
+  /** The first write and its repetitions. One early reply settles the question, so it ends them. */
+  async #repeated(first: TrialWrite, leader: number): Promise<readonly TrialWrite[]> {
+    const writes = [first];
+    do writes.push(await this.#write(first.call, first.words.key, leader));
+    while (writes.length < trialLimits.receipts && writes.every((each) => each.isAfterMajority));
+    return writes;
+  }
+
+  /** A read must follow a newer write. A call that shows the log, for example, goes on showing the first. */
+  async #checked(call: ClientCall, newer: TrialWrite): Promise<LearnedRead | undefined> {
+    const again = await this.#readOf(newer.words, [call], trialLimits.stepMillis);
+    const leader = this.#world.leader();
+    if (again?.value !== call.value || leader === undefined) return undefined;
+    const words = { key: newKey(), value: "" };
+    const answer = await this.#ask(leader, call, words);
+    // A call that ignores its key returns the value here, too.
+    if (answer !== undefined && placeOfValue(answer, newer.words) !== undefined) return undefined;
+    return { call, absent: answer && formOf(answer, words, this.#world.ids) };
+  }
+
+  #receiptOf(writes: readonly TrialWrite[], aside: TrialWrite | undefined): Receipt | undefined {
+    const welcome = writes.filter(isWelcome);
+    const [first] = welcome;
+    const forms = welcome.flatMap((write) => this.#formOf(write) ?? []);
+    if (first?.answer === undefined) return undefined;
+    const isPending = saysPending(first.answer);
+    if (isPending && successIn(first.answer, first.call) !== true) return undefined;
+    // A follower that says the same without a majority shows that the reply promises nothing.
+    const alike = aside !== undefined && forms.includes(this.#formOf(aside) ?? "") ? [aside] : [];
+    const isAlwaysLate = [...welcome, ...alike].every(({ isAfterMajority }) => isAfterMajority);
+    return { forms, isAfterMajority: isAlwaysLate && welcome.length > 2 && !isPending };
+  }
+
+  #formOf({ answer, words }: TrialWrite): string | undefined {
+    return answer && formOf(answer, words, this.#world.ids);
+  }
+
+  async #write(call: ClientCall, key: string, leader: number, node = leader): Promise<TrialWrite> {
+    const words = { key, value: String(randomInt(100_000_000, 900_000_000)) };
+    const spread = this.#world.watch.watch(words.value, leader);
+    const answer = await this.#ask(node, call, words);
+    if (answer !== undefined) this.#replies.push({ call, answer });
+    const isAfterMajority = 2 * spread.holders.size > this.#world.ids.length;
+    return { call, words, answer, spread, isAfterMajority };
+  }
+
+  async #ask(node: number, call: ClientCall, words: KeyAndValue): Promise<WireAnswer | undefined> {
+    if (this.#isOver) return undefined;
+    this.#calls++;
+    const patience = new AbortController();
+    const timer = setTimeout(() => patience.abort(), trialLimits.stepMillis);
+    const signal = AbortSignal.any([this.#signal, patience.signal]);
+    const result = await this.#world.ask(node, call, words, signal);
+    clearTimeout(timer);
+    return result.kind === "answered" ? result.answer : undefined;
+  }
+
+  /** Undefined if no further call may be made. */
+  async #leader(): Promise<number | undefined> {
+    await this.#until(() => this.#world.leader() !== undefined, Infinity);
+    return this.#isOver ? undefined : this.#world.leader();
+  }
+
+  async #until(isReached: () => boolean, millis = trialLimits.stepMillis): Promise<void> {
+    const end = this.#millis + millis;
+    while (!isReached() && !this.#isOver && this.#millis < end) await sleep(10, this.#signal);
+  }
+
+  get #millis(): number {
+    return performance.now() - this.#began;
+  }
+
+  get #isOver(): boolean {
+    return (
+      this.#signal.aborted || this.#millis > trialLimits.millis || this.#calls >= trialLimits.calls
+    );
+  }
+}
+
+function newKey(): string {
+  return String(randomInt(10_000_000, 100_000_000));
+}
+
+/** The call without its query. */
+function routeOf({ name }: ClientCall): string {
+  return name.split("?")[0] ?? "";
+}
+
+function isWelcome({ answer, call }: TrialWrite): boolean {
+  return answer !== undefined && isGood(answer, call);
+}
+
+function isGood(answer: WireAnswer, call: ClientCall): boolean {
+  return successIn(answer, call) ?? !saysNotLeader(answer);
+}
+
+/** 12 is gRPC's "unimplemented". */
+function isNoSuchCall({ protocol, code = 0 }: WireAnswer): boolean {
+  return (protocol === "grpc" ? [12] : [404, 405, 501]).includes(code);
+}
+
+/** 9 and 14 are gRPC's "failed precondition" and "unavailable". */
+function mayBeTooEarly(answer: WireAnswer): boolean {
+  return (
+    answer.status !== "failed" || saysNotLeader(answer) || [9, 14, 503].includes(answer.code ?? 0)
+  );
+}
+
+function mostTelling(replies: readonly TrialReply[]): TrialReply | undefined {
+  return (
+    replies.find(({ answer }) => answer.status !== "failed") ??
+    replies.find(({ answer }) => !isNoSuchCall(answer)) ??
+    replies[0]
+  );
+}

@@ -1,0 +1,72 @@
+import type { MessageId } from "../../../../trace/index.ts";
+import type { Switchboard, WireMessage } from "../../wire.ts";
+import { leavesOf } from "./reply-forms.ts";
+
+/** How far the value of one trial write has come. */
+export interface ValueSpread {
+  /** The requests in which the leader has sent the value. */
+  readonly appends: Set<MessageId>;
+  readonly receivers: Set<number>;
+  /** The nodes that have answered such a request, and the leader. */
+  readonly holders: Set<number>;
+}
+
+/** Stands before the router, and looks for the values of trial writes in the messages between the nodes. */
+export class ValueWatch implements Switchboard {
+  readonly #next: Switchboard;
+  readonly #watched = new Map<string, ValueSpread & { readonly leader: number }>();
+
+  constructor(next: Switchboard) {
+    this.#next = next;
+  }
+
+  /** The result grows until `forget` is called. */
+  watch(value: string, leader: number): ValueSpread {
+    const spread = {
+      leader,
+      appends: new Set<MessageId>(),
+      receivers: new Set<number>(),
+      holders: new Set([leader]),
+    };
+    this.#watched.set(value, spread);
+    return spread;
+  }
+
+  forget(): void {
+    this.#watched.clear();
+  }
+
+  pass(message: WireMessage): MessageId {
+    const id = this.#next.pass(message);
+    if (this.#watched.size === 0) return id;
+    const { from, to, replyTo } = message;
+    const text = replyTo === undefined ? textOf(message.values) : "";
+    for (const [value, { leader, appends, receivers, holders }] of this.#watched) {
+      // On a stream, nothing ties a reply to its request.
+      const isAnswer = replyTo === undefined ? receivers.has(from) : appends.has(replyTo);
+      if (isAnswer) holders.add(from);
+      if (from !== leader || !text.includes(value)) continue;
+      appends.add(id);
+      receivers.add(to);
+    }
+    return id;
+  }
+
+  warn(node: number | null, topic: string, sentence: string): void {
+    this.#next.warn(node, topic, sentence);
+  }
+
+  print(node: number, line: string): void {
+    this.#next.print(node, line);
+  }
+}
+
+/** All texts of a message. A command may be in base64, as Go writes bytes into JSON. */
+function textOf(values: unknown): string {
+  const texts = leavesOf(values).flatMap(([path, leaf]) => [
+    path,
+    String(leaf),
+    typeof leaf === "string" ? Buffer.from(leaf, "base64").toString("latin1") : "",
+  ]);
+  return texts.join(" ");
+}

@@ -1,0 +1,89 @@
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer, request } from "node:http";
+import { text } from "node:stream/consumers";
+import { test, type TestContext } from "node:test";
+import { wiredNodes } from "./wired-nodes.ts";
+
+const readme = "POST /shutdown\nPOST /put/{key}/{value}\nGET /get/{key}";
+
+/** The first node leads. It answers a write with `receipt`, before or after it has sent the entry. */
+async function learned(context: TestContext, receipt: object, sends: "first" | "later" | "never") {
+  const lab = await wiredNodes(context, { files: { "README.md": readme } });
+  const data = new Map<string, string>();
+  const verbs = new Set<string>();
+  const unsent: (() => Promise<unknown>)[] = [];
+  const append = async (value: string) => {
+    const call = request({ host: "127.0.0.1", port: lab.door(0, 1), method: "POST", path: "/ae" });
+    await once(call.end(JSON.stringify({ entries: [value] })), "response");
+    call.destroy();
+  };
+  const answer = async (url: string) => {
+    const [, verb = "", key = "", value = ""] = url.split("/");
+    verbs.add(verb);
+    if (verb === "get") return { text: `In term 3, ${key} is ${data.get(key)}.` };
+    if (sends === "never") return receipt;
+    const commit = () => append(value).then(() => data.set(key, value));
+    if (sends === "first") await commit();
+    else unsent.push(commit);
+    return receipt;
+  };
+  const pass = setInterval(
+    () => void Promise.allSettled(unsent.splice(0).map((commit) => commit())),
+    20,
+  );
+  context.after(() => clearInterval(pass));
+  await lab.run(
+    0,
+    createServer(({ url = "" }, response) => {
+      void answer(url).then((body) =>
+        response.writeHead(sends === "never" ? 400 : 200).end(JSON.stringify(body)),
+      );
+    }),
+  );
+  await lab.run(
+    1,
+    createServer((incoming, response) => {
+      void text(incoming).then(() => response.end('{"note":"ask elsewhere"}'));
+    }),
+  );
+  const learning = lab.wire.client?.learning ?? assert.fail("no learning");
+  await learning.run({ leader: () => 0, isRaftCall: () => false }, new AbortController().signal);
+  return { ...lab, verbs, reading: learning.reading };
+}
+
+const write = { kind: "write", key: "x", value: "3" } as const;
+
+test("a reply that comes only after a majority confirms a write, and a value is read from a sentence", async (context) => {
+  const lab = await learned(context, { note: "kept" }, "first");
+  assert.deepEqual(await lab.perform(0, write), { kind: "ok" });
+  assert.deepEqual(await lab.perform(0, { kind: "read", key: "x" }), { kind: "ok", value: "3" });
+  assert.equal((await lab.perform(1, { ...write, value: "4" })).kind, "refused");
+  assert.deepEqual([...lab.verbs], ["put", "get"]);
+  assert.deepEqual(lab.reading?.lines, [
+    '"client": {',
+    '  "write": { "call": "POST /put/{key}/{value}", "ok": "note=kept" },',
+    '  "read": { "call": "GET /get/{key}", "value": "text=, {key} is {value}." },',
+    "},",
+  ]);
+});
+
+test("a success that comes before a majority has the entry is only a guess", async (context) => {
+  const lab = await learned(context, { success: true }, "later");
+  const outcome = await lab.perform(0, write);
+  assert.ok(outcome.kind === "ok" && outcome.guess?.strength === "guessed");
+  assert.match(lab.reading?.problem ?? "", /may only mean "accepted"/);
+  assert.deepEqual(lab.wire.client?.operations, ["write", "read"]);
+});
+
+test("a reply that says queued confirms nothing, and is quoted", async (context) => {
+  const lab = await learned(context, { state: "queued" }, "later");
+  assert.equal((await lab.perform(0, write)).kind, "unknown");
+  assert.equal(lab.reading?.example, 'POST /put/{key}/{value} answered {"state":"queued"}');
+});
+
+test("if no call writes, there is no client, and one real reply is quoted", async (context) => {
+  const lab = await learned(context, { why: "no token" }, "never");
+  assert.deepEqual(lab.wire.client?.operations, []);
+  assert.match(lab.reading?.example ?? "", /answered status 400, \{"why":"no token"\}/);
+});

@@ -134,7 +134,7 @@ export function wrongEntrySent(
   if (index > log.most) {
     const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
     const possibleCauses = [
-      maybe("Start does not give a new entry the leader's currentTerm", {
+      maybe("it does not give a new entry its currentTerm", {
         kind: "start",
         mentions: ["Term", "append"],
       }),

@@ -61,7 +61,7 @@ export const majorityMakesLeader = stallDetector(
     if (awaited.length === 0) return { ...blame, text, clues: [counts] };
     const possibleCauses = [
       maybe(
-        `it still waits for ${observedNodesText(awaited)}, which the tester has cut off`,
+        `it still waits for ${observedNodesText(awaited)}, which it cannot reach`,
         callerClue(call, ["Wait(", "<-", "/2", "granted"]),
       ),
       maybe("it wants more votes than a majority", counts),

@@ -209,7 +209,7 @@ test("a follower that overwrites a conflicting entry and keeps the rest is named
 test("a new entry with an old term is blamed on Start", () => {
   const steps = [vote(1, 2, 2, [2, 1]), append([1, 2], 2, [0, 0], [1, 1, 1])];
   assert.deepEqual(sentences([...begin, ...steps]), [
-    "node 1 leads term 2, but its new entry 3 has the term 1. Perhaps Start does not give a new entry the leader's currentTerm, or it has stored an entry that it did not accept",
+    "node 1 leads term 2, but its new entry 3 has the term 1. Perhaps it does not give a new entry its currentTerm, or it has stored an entry that it did not accept",
   ]);
 });
 

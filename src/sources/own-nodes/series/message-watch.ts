@@ -14,6 +14,8 @@ interface Progress {
 export class MessageWatch {
   readonly #expected = new Set<(sent: Sent) => boolean>();
   readonly #leaders = new Map<NodeId, Progress>();
+  /** The votes that have reached each candidate in its newest election. */
+  readonly #votes = new Map<NodeId, { readonly term: Term; readonly voters: Set<NodeId> }>();
   #count = 0;
 
   /** How many messages were sent. */
@@ -29,6 +31,11 @@ export class MessageWatch {
   /** The last index that any follower has accepted from that leader. */
   acceptedFrom(leader: NodeId): LogIndex {
     return this.#leaders.get(leader)?.accepted ?? 0;
+  }
+
+  /** A node that has the votes of a majority of `size` nodes in its newest election, if it counts its own. */
+  winnerAmong(size: number): NodeId | undefined {
+    return [...this.#votes].find(([, { voters }]) => voters.size > size / 2)?.[0];
   }
 
   /** Looks at each message from now on, until `pick` answers something. The result then answers that, too. */
@@ -62,6 +69,12 @@ export class MessageWatch {
     if (message.kind === "AppendEntriesReply" && message.outcome.success) {
       const own = this.#leaders.get(message.to);
       if (own !== undefined) own.accepted = Math.max(own.accepted, message.outcome.matchIndex);
+    }
+    if (message.kind === "RequestVote" && this.#votes.get(message.from)?.term !== message.term)
+      this.#votes.set(message.from, { term: message.term, voters: new Set([message.from]) });
+    if (message.kind === "RequestVoteReply" && message.voteGranted && event.arrival !== null) {
+      const election = this.#votes.get(message.to);
+      if (election?.term === message.term) election.voters.add(message.from);
     }
     for (const isFound of this.#expected) if (isFound(event)) this.#expected.delete(isFound);
   }

@@ -2,6 +2,7 @@ import type { Action } from "../../../cluster/index.ts";
 import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { Chance } from "../../simulator/index.ts";
+import { setupName } from "../setup/index.ts";
 import type { AimId } from "./aims.ts";
 import { MessageWatch } from "./message-watch.ts";
 import type { SeriesStep } from "./series-step.ts";
@@ -126,6 +127,13 @@ export class SeriesStage {
     this.#isStuck = this.#isWhole;
     if (old !== undefined) this.remarks.add(`No other node became leader within ${time}.`);
     else if (hasLed) this.remarks.add(`A node has led, but no lasting leader came in ${time}.`);
-    else this.remarks.add(`No node became leader within ${time}.`);
+    else this.remarks.add(this.#unseenLeaderText(time));
+  }
+
+  /** Only heartbeats show a leader, and we may be unable to read them. */
+  #unseenLeaderText(time: string): string {
+    const winner = this.messages.winnerAmong(this.control.members.length);
+    if (winner === undefined) return `No leader was seen within ${time}.`;
+    return `${this.nameOf(winner)} got the votes of a majority, but no heartbeat was recognised within ${time}. If it sends one, name that message under "messages" in ${setupName}.`;
   }
 }

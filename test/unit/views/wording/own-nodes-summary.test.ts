@@ -99,7 +99,7 @@ test("dead nodes head the summary, and a clean end and a long time without a lea
 });
 
 test("a run without a leader or without a message is no all-clear", () => {
-  const series = { ending: "noLeader", remarks: ["No node became leader within 30 s."] };
+  const series = { ending: "noLeader", remarks: ["No leader was seen within 30 s."] };
   const lines = linesOf({ missing: ["A field is unknown."] }, { hasLed: false, series });
   assert.match(lines[0] ?? "", /^No node was seen to lead, so little could be judged/);
   assert.deepEqual(lines.slice(2), [...series.remarks, "A field is unknown."]);

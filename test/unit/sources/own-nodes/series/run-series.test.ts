@@ -21,6 +21,8 @@ interface Program {
   readonly startsAt?: number;
   /** A node has led, though `leader` may never have shown it. */
   readonly hasLed?: boolean;
+  /** n0 wins an election, but its heartbeats cannot be read. */
+  readonly hasUnreadLeader?: boolean;
   /** All nodes exit at this time. */
   readonly exitsAt?: number;
 }
@@ -131,6 +133,14 @@ class Nodes implements SeriesControl {
   }
 
   #beat(): void {
+    if (this.#program.hasUnreadLeader) {
+      const log = { lastLogIndex: 0, lastLogTerm: 0 };
+      this.#send({ kind: "RequestVote", from: "n0", to: "n1", term: 1, ...log }, true);
+      this.#send(
+        { kind: "RequestVoteReply", from: "n1", to: "n0", term: 1, voteGranted: true },
+        true,
+      );
+    }
     for (const leader of this.#leaders.keys()) this.#replicate(leader, 0);
     const from = this.#cutOff;
     if (from === undefined || this.#leaders.has(from) || !this.isUp(from)) return;
@@ -281,7 +291,7 @@ test("the series says that no leader came, or no second one", async (t) => {
   const none = await series(t, { elections: [Infinity] });
   assert.deepEqual(
     [none.ending, none.remarks, none.nodes.actions],
-    ["noLeader", ["No node became leader within 30 s."], []],
+    ["noLeader", ["No leader was seen within 30 s."], []],
   );
   assert.deepEqual((await series(t, { elections: [300, Infinity] })).remarks, [
     "No other node became leader within 30 s after n0 was cut off.",
@@ -324,6 +334,11 @@ test("the time of the elections is part of the seconds that were asked for", asy
 test("the series does not deny a leader that has stepped down at once", async (t) => {
   const { remarks } = await series(t, { elections: [Infinity], hasLed: true });
   assert.deepEqual(remarks, ["A node has led, but no lasting leader came in 30 s."]);
+});
+
+test("the series does not deny a leader whose heartbeats cannot be read", async (t) => {
+  const { remarks } = await series(t, { elections: [Infinity], hasUnreadLeader: true });
+  assert.match(remarks.join(), /^n0 got the votes of a majority, but no heartbeat .* "messages"/);
 });
 
 test("the series ends when a whole network has no leader", async (t) => {

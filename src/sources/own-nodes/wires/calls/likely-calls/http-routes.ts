@@ -1,3 +1,4 @@
+import { nameParts } from "./call-names.ts";
 import type { FileLines } from "./project-lines.ts";
 import { fieldRoleOf } from "./request-shapes.ts";
 
@@ -70,9 +71,16 @@ function pathOf(written: string): string | undefined {
     // Code that cuts the key from the path names only its beginning.
     const isOpenEnd = part === "" && at > 0 && at === parts.length - 1;
     if (!isOpenEnd && !/^[{<:$%]/.test(part)) return /^[\w-]{1,40}$/.test(part) ? part : undefined;
-    return /node|peer|server|port|term|index/i.test(part) ? undefined : placeholders.shift();
+    const isOther = /node|peer|server|port|term|index/i.test(part) || namesAddress(part);
+    return isOther ? undefined : placeholders.shift();
   });
   return filled.includes(undefined) ? undefined : `/${filled.join("/")}`;
+}
+
+/** A node might connect to such a parameter, and a long number is a valid address of another computer. */
+function namesAddress(parameter: string): boolean {
+  const endings = ["addr", "address", "host", "hostname", "ip", "url", "uri", "endpoint"];
+  return nameParts(parameter).some((word) => endings.some((ending) => word.endsWith(ending)));
 }
 
 function verbsIn(line: string, served: string | undefined): readonly string[] {

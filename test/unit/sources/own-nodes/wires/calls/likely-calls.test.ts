@@ -51,3 +51,10 @@ test("no call is tried that is Raft's own, destroys or manages", () => {
   const routes = `@app.post("/add_peer")\n@app.route("/kv/<key>", methods=["DELETE"])\n@app.post("/crash")`;
   assert.deepEqual(callsIn(routes), [[], []]);
 });
+
+test("no key is put where a route takes an address", () => {
+  assert.deepEqual(callsIn(`@app.post("/add/<address>")\n@app.get("/fetch/{targetUrl}")`), [
+    [],
+    [],
+  ]);
+});

@@ -1,4 +1,4 @@
-import type { MarkedRequirement, Task } from "../marking/index.ts";
+import { isFinding, type MarkedRequirement, type Task } from "../marking/index.ts";
 
 /** How far a student has come, by the judge of `raft-lab mark`. */
 export interface LabProgress {
@@ -14,6 +14,17 @@ export interface LabProgress {
   readonly requirements: readonly MarkedRequirement[];
   /** Null if there is no report yet. */
   readonly report: ReportProgress | null;
+}
+
+/**
+ * Files that were read while the nodes wrote them may seem to disagree, so a later look decides. A finding about a
+ * student's own nodes is part of their run, and no later look takes it back.
+ */
+export function needsSecondLook(
+  { requirements }: Pick<LabProgress, "requirements">,
+  isOwnProgram: boolean,
+): boolean {
+  return !isOwnProgram && requirements.some(isFinding);
 }
 
 export interface ReportProgress {

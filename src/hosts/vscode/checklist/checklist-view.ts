@@ -11,13 +11,13 @@ import { runInThread } from "../../../platform/node/index.ts";
 import { setupName } from "../../../sources/own-nodes/index.ts";
 import {
   checklistOf,
+  needsSecondLook,
   type LabChecklist,
   type LabProgress,
   type ProjectKind,
   type WindowSituation,
 } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
-import { isFinding } from "../../../teaching/marking/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import {
   decodeChecklistRequest,
@@ -187,11 +187,10 @@ export class ChecklistView implements Disposable {
         places,
         { signal },
       );
-      // Files that were read while the nodes wrote them may seem to disagree. The next look decides.
       if (
         this.#refresher.isAsked &&
         this.#shown !== undefined &&
-        progress.requirements.some(isFinding)
+        needsSecondLook(progress, places.isOwnProgram)
       )
         return;
       this.#shown = { ...checklistOf(progress, situation, say), places };

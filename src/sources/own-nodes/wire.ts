@@ -110,6 +110,8 @@ export interface ClientLearning {
   readonly isPending: boolean;
   /** Undefined while there is nothing to tell. */
   readonly reading: ClientReading | undefined;
+  /** Whether a call that we have only guessed may be why this node dies now. */
+  mayHaveKilled(node: number): boolean;
   /** Call it once, when the nodes start. Never rejects. */
   run(view: LearningView, signal: AbortSignal): Promise<void>;
 }

@@ -2,17 +2,21 @@ import type { NodeId } from "../../../raft/index.ts";
 import { cite, type Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProcessDeath } from "../processes/index.ts";
+import { setupName } from "../setup/index.ts";
 
 export interface SightedDeath extends ProcessDeath {
   readonly lastLines: readonly string[];
+  /** True if a call that we have only guessed may have killed the node. */
+  readonly isAfterTrial: boolean;
 }
 
 const namesError = /error|exception|panic|fatal/i;
 const longestQuote = 160;
+const trialExcuse = `. Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have killed it. To avoid them, describe the calls under "client" in ${setupName}`;
 
 /** The finding about a node whose process has failed. `node` counts from 0, and `at` is its crash. */
 export function deathFinding(
-  { how, place, lastLines }: SightedDeath,
+  { how, place, lastLines, isAfterTrial }: SightedDeath,
   node: number,
   id: NodeId,
   at: TraceEvent,
@@ -24,8 +28,8 @@ export function deathFinding(
   const name = /^\d/.test(id) ? `node ${id}` : id;
   return {
     ...cite("processes", "node-keeps-running"),
-    certainty: "proved",
-    text: `${name} dies with ${how}${quote === undefined ? "" : ` after it has printed "${quote}"`}`,
+    certainty: isAfterTrial ? "likely" : "proved",
+    text: `${name} dies with ${how}${quote === undefined ? "" : ` after it has printed "${quote}"`}${isAfterTrial ? trialExcuse : ""}`,
     ...(lastLines.length > 0 && { details: lastLines.join("\n") }),
     at,
     because: [],

@@ -153,7 +153,7 @@ export class NodeProcesses {
   }
 
   #exited(node: number, { kind, sentence, lastLines, death }: ProcessEnd): void {
-    const { members, backlog, warnings, hasBegun, onFailure } = this.#options;
+    const { members, wire, backlog, warnings, hasBegun, onFailure } = this.#options;
     const { id = null, name = "" } = members[node] ?? {};
     this.#tracebacks.get(node)?.forget();
     // A saved run has no warnings, so the node's output keeps the reason.
@@ -161,7 +161,8 @@ export class NodeProcesses {
     // A follower may die of its first message, before it has sent one.
     const hadStarted = hasBegun() && (this.#senders.has(node) || !death?.isLikeFailedStart);
     const hasDied = death !== undefined && hadStarted;
-    this.#down(node, null, hasDied ? { ...death, lastLines } : undefined);
+    const isAfterTrial = wire.client?.learning?.mayHaveKilled(node) ?? false;
+    this.#down(node, null, hasDied ? { ...death, lastLines, isAfterTrial } : undefined);
     const text = `${name} ${kind === "failed" ? "could not start" : "has ended by itself"}. ${sentence}`;
     const warning = { kind: "exited", node: id, text, lastLines } as const;
     if (hasBegun()) return warnings.tell({ ...warning, ...(hasDied && { hasDied }) });

@@ -8,6 +8,9 @@ type Means = Omit<TrialWorld, keyof LearningView>;
 
 const lookAgainMillis = 20;
 
+/** The end of a process may be noticed this long after its call has broken off, when the trials are over. */
+const dyingMillis = 1000;
+
 /**
  * Knows the calls of a client. Likely calls are tried as soon as a leader is seen. The calls of the setup are
  * used at once, and are tried only if one of their replies is not understood.
@@ -18,6 +21,8 @@ export class CallsLearning implements ClientLearning {
   found: FoundCalls | undefined;
   readonly #calls: ClientCalls;
   readonly #means: Means;
+  /** The nodes that have got a guessed call, and when the last one without an answer has ended. */
+  readonly #tried = new Map<number, number>();
   #isPuzzled = false;
 
   constructor(calls: ClientCalls, means: Means) {
@@ -40,6 +45,12 @@ export class CallsLearning implements ClientLearning {
     return learned ?? (areGiven ? (kind === "read" ? reads : writes)[0] : undefined);
   }
 
+  mayHaveKilled(node: number): boolean {
+    const unansweredAt = this.#tried.get(node);
+    if (unansweredAt === undefined) return false;
+    return this.isPending || performance.now() - unansweredAt < dyingMillis;
+  }
+
   /** Takes note of a reply that was not understood. */
   notePuzzlingReply(): void {
     this.#isPuzzled = true;
@@ -57,12 +68,22 @@ export class CallsLearning implements ClientLearning {
     while (!isDue() && !signal.aborted) await sleep(lookAgainMillis, signal);
     if (!signal.aborted) {
       const isAllowed = (call: ClientCall) => areGiven || !view.isRaftCall(messageNameOf(call));
-      const trials = new ClientTrials({ ...view, ...this.#means }, signal);
+      const means = areGiven ? this.#means : { ...this.#means, ask: this.#guess.bind(this) };
+      const trials = new ClientTrials({ ...view, ...means }, signal);
       const result = await trials.run(writes.filter(isAllowed), reads.filter(isAllowed));
       this.#means.watch.forget();
       if (result.kind === "found") this.found = result;
       this.reading = clientReadingOf(result, areGiven ? reads[0] : undefined);
     }
     this.isPending = false;
+  }
+
+  async #guess(...[node, ...rest]: Parameters<Means["ask"]>): ReturnType<Means["ask"]> {
+    const isFirst = !this.#tried.has(node);
+    if (isFirst) this.#tried.set(node, -Infinity);
+    const result = await this.#means.ask(node, ...rest);
+    if (result.kind === "notSent" && isFirst) this.#tried.delete(node);
+    if (result.kind === "unanswered") this.#tried.set(node, performance.now());
+    return result;
   }
 }

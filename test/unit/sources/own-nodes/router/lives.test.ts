@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
+import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
+import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
 import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { until } from "../../../../support/until.ts";
 import { elect, memoryNodes } from "./memory-nodes.ts";
@@ -100,6 +102,40 @@ test("a node that dies breaks a rule, but none that ends cleanly or cannot start
   );
   const { check, node, isHint } = nodes.run.description.diagnoses?.[0]?.cause ?? {};
   assert.deepEqual([check, node, isHint], ["node-keeps-running", 1, false]);
+});
+
+test("a death after a trial call is a hint, and that of a node without one stays an error", async (context) => {
+  const asked: number[] = [];
+  const learning = new CallsLearning(
+    {
+      areGiven: false,
+      writes: [{ kind: "http", name: "POST /put", verb: "POST", path: "/put" }],
+      reads: [],
+    },
+    {
+      ids: ["a", "b", "c"],
+      watch: new ValueWatch({ pass: () => 0, warn() {}, print() {} }),
+      ask(node, _call, _words, signal) {
+        asked.push(node);
+        return new Promise((resolve) =>
+          signal.addEventListener("abort", () => resolve({ kind: "unanswered" })),
+        );
+      },
+    },
+  );
+  const nodes = await memoryNodes(context, {
+    learning,
+    perform: async () => ({ kind: "refused" }),
+  });
+  await elect(nodes);
+  await until("a trial call", () => asked.at(0), 5);
+  for (const node of ["a", "b"]) nodes.processesOf(node)[0]?.die();
+  await nodes.settled();
+  await nodes.stop();
+  const [tried, untried] = nodes.run.history.findings;
+  assert.deepEqual([tried?.certainty, untried?.certainty], ["likely", "proved"]);
+  assert.match(tried?.text ?? "", /^a dies .* trial calls .* may have killed it/);
+  assert.equal(untried?.text, "b dies with exit code 1");
 });
 
 test("the error of raftos in a new Python is explained once, in place of each node's traceback", async (context) => {

@@ -65,6 +65,7 @@ export interface MemoryOptions {
   readonly seed?: number;
   readonly limits?: Partial<RouterLimits>;
   readonly perform?: WireClient["perform"];
+  readonly learning?: WireClient["learning"];
   readonly savesNothing?: boolean;
 }
 
@@ -72,7 +73,7 @@ const ids = ["a", "b", "c"];
 
 /** Runs the nodes a, b and c on a wire in memory. The test sends their messages. */
 export async function memoryNodes(context: TestContext, options: MemoryOptions = {}) {
-  const { seed = 1, perform, savesNothing = false } = options;
+  const { seed = 1, perform, learning, savesNothing = false } = options;
   const processes: MemoryProcess[][] = ids.map(() => []);
   const warnings: OwnNodesWarning[] = [];
   const events: TraceEvent[] = [];
@@ -87,7 +88,9 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
           nodes: ids.map((id) => ({ id, address: "", reaches: ids })),
           silenceAdvice: "Say hello first.",
           explain: explainRaftosError,
-          ...(perform && { client: { operations: ["write", "read"], perform } }),
+          ...(perform && {
+            client: { operations: ["write", "read"], perform, ...(learning && { learning }) },
+          }),
           started() {},
           ended() {},
           async close() {},

@@ -17,7 +17,10 @@ export interface StatedReading<Name extends string = string> {
 export type ReadingStrength = "given" | "confirmed" | "guessed" | "missing";
 
 /** Why a rule has not judged. */
-export type Hindrance = Pick<StatedReading, "text" | "advice">;
+export type Hindrance = Pick<StatedReading, "text" | "advice"> & {
+  /** Set if it holds only from a restart on. */
+  readonly since?: "restart";
+};
 
 /** What may be said about a rule that looks broken. */
 export type Ruling =

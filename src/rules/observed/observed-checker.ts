@@ -287,8 +287,10 @@ export class ObservedChecker {
     if (hindrance === undefined) {
       return isSurelyIdle || lacking.length > 0 ? { idle: [id] } : { judged: [id] };
     }
-    const { text, advice } = hindrance;
-    return { unjudged: [{ text, ...(advice && { advice }), rules: [id] }] };
+    const { text, advice, since } = hindrance;
+    return {
+      unjudged: [{ text, ...(advice && { advice }), ...(since && { since }), rules: [id] }],
+    };
   }
 
   #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {

@@ -89,6 +89,10 @@ export function gapsIn({ unread, unjudged, guesses }: Coverage, say: Say): reado
   const ofUnread = unjudged.filter(({ text }) => unread.some((each) => each.text === text));
   const rulesText = (rules: number) =>
     rules === 1 ? say("Not judged: 1 rule.") : say("Not judged: {0} rules.", rules);
+  const sinceRestartText = (rules: number) =>
+    rules === 1
+      ? say("Not judged from the restart on: 1 rule.")
+      : say("Not judged from the restart on: {0} rules.", rules);
   const hindered = ofUnread.flatMap(({ rules }) => rules).length;
   const head = [
     count === 1
@@ -102,7 +106,11 @@ export function gapsIn({ unread, unjudged, guesses }: Coverage, say: Say): reado
       : [{ head, text: most.text, example: most.example, advice: most.advice }]),
     ...unjudged
       .filter((each) => !ofUnread.includes(each))
-      .map(({ rules, text, advice }) => ({ head: rulesText(rules.length), text, advice })),
+      .map(({ rules, text, advice, since }) => ({
+        head: (since === "restart" ? sinceRestartText : rulesText)(rules.length),
+        text,
+        advice,
+      })),
     ...guesses.map(({ text, advice }) => ({
       head: say("Not certain: some rules rest on a guess."),
       text,

@@ -153,7 +153,11 @@ export class Gaps {
 
   cut(why: keyof typeof cuts, name = ""): void {
     const text = cuts[why](name);
-    this.#tell(why, text, { kind: "cut", why: { text } });
+    const isAtRestart = why === "savesNothing" || why === "forgetful";
+    this.#tell(why, text, {
+      kind: "cut",
+      why: isAtRestart ? { text, since: "restart" } : { text },
+    });
   }
 
   note(why: keyof typeof leftOut, name = ""): void {

@@ -204,8 +204,9 @@ function bestOf(
   return best;
 }
 
-function placeOf({ file, line, name, lines }: SourceFunction): SourcePlace {
-  return { file, line, precision: "probable", function: name, code: lines[0]?.trim() ?? "" };
+function placeOf({ file, line, name, lines, outsideFrom }: SourceFunction): SourcePlace {
+  const around = line < outsideFrom ? name : "";
+  return { file, line, precision: "probable", function: around, code: lines[0]?.trim() ?? "" };
 }
 
 function lastPartOf(message: string): string {

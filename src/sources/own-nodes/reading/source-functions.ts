@@ -10,6 +10,8 @@ export interface SourceFunction {
   /** The first line, and a decorator or an annotation above it. */
   readonly head: string;
   readonly lines: readonly string[];
+  /** The first line of the file that is outside the function again, as the main loop of a script is. */
+  readonly outsideFrom: number;
 }
 
 const longestLine = 200;
@@ -23,7 +25,8 @@ const beginnings = [
 ];
 
 export function sourceFunctionsIn(file: string, text: string): readonly SourceFunction[] {
-  const lines = text.split("\n").map((line) => line.trim().slice(0, longestLine));
+  const written = text.split("\n");
+  const lines = written.map((line) => line.trim().slice(0, longestLine));
   const starts = lines.flatMap((line, at) => {
     if (/^(?:#|\/\/|\*)/.test(line) || !/\(|^def /.test(line)) return [];
     const name = beginnings.map((shape) => shape.exec(line)?.[1]).find(Boolean);
@@ -31,6 +34,7 @@ export function sourceFunctionsIn(file: string, text: string): readonly SourceFu
   });
   return starts.map(({ at, name }, each) => {
     const above = lines[at - 1] ?? "";
+    const span = written.slice(at, starts[each + 1]?.at);
     return {
       file,
       line: at + 1,
@@ -38,6 +42,17 @@ export function sourceFunctionsIn(file: string, text: string): readonly SourceFu
       words: wordsOfIdentifier(name).join(" "),
       head: `${above.startsWith("@") ? above : ""} ${lines[at]}`,
       lines: lines.slice(at, starts[each + 1]?.at).filter((line) => !line.startsWith("@")),
+      outsideFrom: at + 1 + lengthOfFunction(span),
     };
   });
+}
+
+/** A statement that is indented no deeper than the first line is no longer part of the function. */
+function lengthOfFunction([first = "", ...rest]: readonly string[]): number {
+  const depthOf = (line: string) => line.length - line.trimStart().length;
+  const isStatement = (line: string) =>
+    line.trim() !== "" && !"#/*){}".includes(line.trim().charAt(0));
+  const isOutside = (line: string) => isStatement(line) && depthOf(line) <= depthOf(first);
+  const at = rest.findIndex(isOutside);
+  return 1 + (at === -1 ? rest.length : at);
 }

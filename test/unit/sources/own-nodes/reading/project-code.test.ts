@@ -7,7 +7,7 @@ import { readProjectCode } from "../../../../../src/sources/own-nodes/reading/in
 import { Talk } from "./talk.ts";
 
 /** Where a double vote leads in a project with these files. */
-async function placeIn(files: Readonly<Record<string, string>>, name: string, command?: string[]) {
+async function placesIn(files: Readonly<Record<string, string>>, name: string, command?: string[]) {
   const project = await mkdtemp(join(tmpdir(), "raft-lab-"));
   try {
     for (const [file, text] of Object.entries(files)) {
@@ -19,11 +19,15 @@ async function placeIn(files: Readonly<Record<string, string>>, name: string, co
       const id = talk.say(candidate, 2, name, { term: 1, lastLogIndex: 0, lastLogTerm: 0 });
       talk.say(2, candidate, name, { term: 1, granted: true }, id);
     }
-    const places = talk.reader.end()[0]?.cause?.places;
-    return places?.map(({ file, line, precision }) => `${file}:${line} ${precision}`);
+    return talk.reader.end()[0]?.cause?.places;
   } finally {
     await rm(project, { recursive: true });
   }
+}
+
+async function placeIn(...project: Parameters<typeof placesIn>) {
+  const places = await placesIn(...project);
+  return places?.map(({ file, line, precision }) => `${file}:${line} ${precision}`);
 }
 
 const sources = [
@@ -92,4 +96,12 @@ test("a function that nobody calls is no place", async () => {
 test("a table of handlers says more than their names do", async () => {
   const text = 'def weigh(m):\ndef on_ballot(m):\ndef run():\n"ballot": self.weigh,\non_ballot(m)';
   assert.deepEqual(await placeIn({ "a.py": text }, "ballot"), ["a.py:1 probable"]);
+});
+
+test("a line in the main loop of a script is not said to be in the function above it", async () => {
+  const around = async (text: string) =>
+    (await placesIn({ "a.py": text }, "ballot"))?.map((place) => [place.line, place.function]);
+  const branch = '  if m.type == "ballot":\n    pass\nstep(m)';
+  assert.deepEqual(await around(`def step(m):\n  pass\nfor m in inbox:\n${branch}`), [[4, ""]]);
+  assert.deepEqual(await around(`def step(m):\n\n# Votes\n${branch}`), [[4, "step"]]);
 });

@@ -114,7 +114,8 @@ function howToGetEntries(nodes: SummedNodes, say: Say): readonly string[] {
     return [say("To test more, submit an entry.")];
   if (hasCalls && result.clients.writes === 0)
     return [say('To test more, describe a write under "client" in raft-nodes.jsonc.')];
-  if (questionsOf(nodes) === 0) return [];
+  // Without a lasting leader, nothing shows that a leader keeps writes to itself.
+  if (questionsOf(nodes) === 0 || series?.ending === "noLeader") return [];
   return [say("To test more, let your leader send each write to its followers.")];
 }
 

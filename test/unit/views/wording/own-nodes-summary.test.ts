@@ -72,6 +72,14 @@ test("without an entry, the first line says so and how to change it, and no othe
   assert.match(linesOf(result, { series: undefined })[0] ?? "", /submit an entry\.$/);
 });
 
+test("a leader is told to send its writes on only if one has lasted", () => {
+  const result = { coverage: noCoverage, clients: { ...noClients, unanswered: 3 } };
+  const firstLine = (ending: string) =>
+    linesOf(result, { wire: "maelstrom", series: { ending, remarks: [] } })[0] ?? "";
+  assert.match(firstLine("done"), /send each write to its followers\.$/);
+  assert.match(firstLine("noLeader"), /0 hints\.$/);
+});
+
 test("a reply that was not understood is quoted, with the lines for the file", () => {
   const clientReading = { problem: "Not understood.", example: "kept", lines: ['"client": {}'] };
   assert.deepEqual(linesOf({ clientReading }).slice(2), [

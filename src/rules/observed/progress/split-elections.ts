@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import { callIn } from "../model/calls.ts";
-import { callerClue, maybe } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { complaint, ofMessages } from "../model/needs.ts";
@@ -11,7 +11,8 @@ const leastSplit = 4;
 
 /**
  * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
- * since then had several candidates. The election timeouts of the nodes are then too similar.
+ * since then had several candidates. The election timeouts of the nodes are then too similar,
+ * unless voters refuse before they have even entered the term.
  */
 export const electionsAreApart: ObservedDetector = {
   id: "elections-are-apart",
@@ -23,6 +24,8 @@ export const electionsAreApart: ObservedDetector = {
   watch(cluster) {
     /** The candidates of each term since a node last led. A node that is cut off is none. */
     const candidates = new Map<Term, Set<NodeNumber>>();
+    /** The terms in which a voter has refused while it was still in an older one. */
+    const refusedEarly = new Set<Term>();
     let last: Call | undefined;
     return (fact, found) => {
       const asked = callIn(fact, "arrived", "RequestVote");
@@ -31,11 +34,18 @@ export const electionsAreApart: ObservedDetector = {
         candidates.set(request.term, (candidates.get(request.term) ?? new Set()).add(from));
         last = asked;
       }
+      const answered = callIn(fact, "answered", "RequestVote");
+      if (answered?.reply?.isGranted === false) {
+        const { term } = answered.request;
+        if ((answered.reply.term ?? term) < term) refusedEarly.add(term);
+      }
       const led = callIn(fact, "called", "AppendEntries");
       if (led !== undefined) {
         const won = cluster.lacksTerm(led) ? cluster.termOf(led.from) : led.request.term;
         for (const term of candidates.keys()) {
-          if (term <= won) candidates.delete(term);
+          if (term > won) continue;
+          candidates.delete(term);
+          refusedEarly.delete(term);
         }
       }
       if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
@@ -43,7 +53,12 @@ export const electionsAreApart: ObservedDetector = {
       const areMostSplit = split > candidates.size / 2;
       if (split < leastSplit || !areMostSplit) return;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
+      const keepsVote = maybe(
+        "a voter does not take over the newer term of a request, and so keeps its old vote",
+        handlerClue(last, ["term", "voted"]),
+      );
       const possibleCauses = [
+        ...(refusedEarly.size > split / 2 ? [keepsVote] : []),
         maybe("their election timeouts are too similar", callerClue(last, ["rand", "timeout"])),
       ];
       const at = last.requestEvent;

@@ -274,6 +274,24 @@ test("split votes get a hint, but not if a slow machine brings no reply in time"
   }
 });
 
+test("voters that refuse while still in an older term are named before the timeouts", () => {
+  for (const isBehind of [false, true]) {
+    const talk = new Talk();
+    for (let term = 1; term <= 8; term++) {
+      talk.say(0, 1, "request_vote", { term, last_log_index: 0 });
+      talk.say(1, 0, "vote_reply", { term: isBehind ? term - 1 : term, granted: false });
+      talk.say(1, 0, "request_vote", { term, last_log_index: 0 });
+      talk.say(0, 1, "vote_reply", { term, granted: false });
+    }
+    talk.reader.end();
+    const hint = talk.findings.find(({ rule }) => rule === "elections-are-apart");
+    assert.match(
+      hint?.text ?? "",
+      isBehind ? /Perhaps a voter does not/ : /Perhaps their election/,
+    );
+  }
+});
+
 test("a leader is not blamed for votes that may have gone past the router", () => {
   for (const seen of ["nothing", "empty replies", "the answers of one node"]) {
     const talk = new Talk();

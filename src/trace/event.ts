@@ -39,22 +39,21 @@ export type TraceEvent = NodeEvent | ClusterEvent;
 export type EventOf<K extends TraceEvent["kind"]> = Extract<TraceEvent, { readonly kind: K }>;
 
 export type NodeEvent = NodeHappening &
-  Stamp &
-  CodePosition & {
+  Stamp & {
     readonly node: NodeId;
     /** The time on the node's own clock, if that clock is wrong. The node's deadlines follow this clock. */
     readonly clock?: Millis;
   };
 export type ClusterEvent = ClusterHappening & Stamp & { readonly node: null };
 
-interface Stamp {
+interface Stamp extends CodePosition {
   readonly seq: number;
   readonly time: Millis;
 }
 
 /**
- * Only in a recording in virtual time: how far the student's Raft has come. Its statements are counted from 1
- * as they begin, in all goroutines together. The same seed and code give the same numbers.
+ * Only in a node's events in virtual time: how far the student's Raft has come. Its statements are counted from
+ * 1 as they begin, in all goroutines together. The same seed and code give the same numbers.
  */
 export interface CodePosition {
   /** The last statement that has begun. */

@@ -1,6 +1,7 @@
 /**
  * A node on Maelstrom's wire that is just enough of a Raft: the first node is elected once, and then answers
  * all clients from its own memory. With `unelected`, it wins term 1, but leads term 2.
+ * With `refused`, it leads although all refuse their votes.
  * With `exiting`, each node asks for votes and exits. With `removing FOLDER`, it first removes that folder.
  */
 import { rmSync } from "node:fs";
@@ -16,6 +17,7 @@ const messageSchema = v.object({
 const [, folder] = process.argv.slice(process.argv.indexOf("removing"));
 if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
 
+const isWilling = !process.argv.includes("refused");
 const ledTerm = process.argv.includes("unelected") ? 2 : 1;
 const values = new Map<unknown, unknown>();
 let peers: readonly string[] = [];
@@ -53,7 +55,8 @@ for await (const line of createInterface({ input: process.stdin })) {
     const isExiting = process.argv.includes("exiting");
     if (isExiting || id === body.node_ids[0]) stand(id);
     if (isExiting) process.exit();
-  } else if (body.type === "request_vote") reply({ type: "vote", term: 1, vote_granted: true });
+  } else if (body.type === "request_vote")
+    reply({ type: "vote", term: 1, vote_granted: isWilling });
   else if (body.type === "vote") lead(id);
   else if (body.type === "append_entries")
     reply({ type: "appended", term: ledTerm, success: true });

@@ -74,6 +74,15 @@ test("a broken rule ends with 1, and stdout has only JSON", async (t) => {
   assert.match(err, /^Starting 3 nodes/);
 });
 
+test("a win on refusals alone is a hint that shows its guess, because the flag may be inverted", async (t) => {
+  const flags = "run --wire maelstrom --seconds 0.5 --format json --".split(" ");
+  const { code, out } = await raftLab(await emptyFolder(t), [...flags, ...node, "refused"]);
+  const { findings } = v.parse(v.object({ findings: v.array(v.looseObject({})) }), JSON.parse(out));
+  const found = findings.find(({ check }) => check === "leader-has-majority");
+  assert.deepEqual([code, found?.["isHint"]], [0, true], out);
+  assert.match(JSON.stringify(found), /with 1 vote.*This rests on a guess/);
+});
+
 test(
   "Ctrl+C ends all nodes, and the run is reported and saved with its steps",
   { skip: process.platform === "win32" && "Windows cannot send Ctrl+C to one process" },

@@ -154,7 +154,9 @@ export class ReplyFlags {
     else if (by !== "weak") flag.contradicted++;
     flag.isDoubted ||= value !== flag.yes;
     // A broken Raft may refuse at every chance, too, but it then gets nowhere.
-    const isRefuted = by === "progress" && flag.agreed === 0 && flag.contradicted > 2;
+    const isContradicted = by === "progress" && flag.agreed === 0 && flag.contradicted > 2;
+    // A win on `vote_granted: false` is more likely a bug than a habit, so that reading stays a guess.
+    const isRefuted = isContradicted && !(flag.isOfPaper && flag.meaning === "voteGranted");
     if (isRefuted) [flag.yes, flag.agreed, flag.contradicted] = [value, flag.contradicted, 0];
     this.#tell(flag, isRefuted);
   }

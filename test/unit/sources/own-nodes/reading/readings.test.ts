@@ -46,7 +46,7 @@ test("a flag is read the other way round if that explains the run, and accuses n
   const talk = new Talk();
   for (const to of [1, 2]) {
     const id = talk.say(0, to, "request_vote", { term: 1, ...emptyLog });
-    talk.say(to, 0, "reply", { term: 1, vote_granted: false }, id);
+    talk.say(to, 0, "reply", { term: 1, granted: false }, id);
   }
   talk.copy(0, 1, appendOf(1, [0, 0], []));
   talk.reader.end();

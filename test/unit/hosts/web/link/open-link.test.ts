@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout as after } from "node:timers/promises";
 import type { Action } from "../../../../../src/cluster/index.ts";
@@ -140,6 +142,17 @@ for (const [link, picture] of stored) {
     assert.equal(page.copy(), link);
   });
 }
+
+test("each link that bc53a7f has stored opens, and its fingerprint fits", async (context) => {
+  const file = join(import.meta.dirname, "../../../../released/bc53a7f/3-pages/links.txt");
+  const links = readFileSync(file, "utf8").trim().split("\n");
+  assert.equal(links.length, 5);
+  for (const link of links) {
+    const page = await scriptedPage(context, link);
+    assert.deepEqual(page.said(), [], link);
+    assert(page.panel.run !== undefined, link);
+  }
+});
 
 test("a link that is cut anywhere after its fingerprint gets a sentence, and leaves a run on the panel", async (context) => {
   const [link = ""] = stored[0] ?? [];

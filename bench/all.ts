@@ -1,7 +1,5 @@
 /**
- * `npm run bench [-- --only PART] [--json FILE]`: measures the figures of FIGURES.md. PART is raft,
- * simulation, live, rest, windowRest, elections, liveElections, linearizability, runs, recorder,
- * sizes or activation.
+ * `npm run bench -- all|PART [--json FILE]`: measures figures of FIGURES.md. The parts are listed below.
  *
  * Rates depend on the machine, so most limits are for ratios within one run, and for sizes. Exits
  * with code 1 if a limit is exceeded.

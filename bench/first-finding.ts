@@ -1,5 +1,5 @@
 /**
- * `npm run bench:logs:first [-- MEGABYTES [ROUNDS]]`: measures how long the language server takes
+ * `npm run bench -- logs:first [MEGABYTES [ROUNDS]]`: measures how long the language server takes
  * until the editor can show the first finding of a lab log, and until it can show all findings. The
  * log is as large as the largest that VS Code gives to an extension.
  *

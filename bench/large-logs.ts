@@ -1,5 +1,5 @@
 /**
- * `npm run bench:logs:large [-- MEGABYTES [OLDER]]`: compares `raft-lab check` with lnav (Debian: apt install
+ * `npm run bench -- logs:large [MEGABYTES [OLDER]]`: compares `raft-lab check` with lnav (Debian: apt install
  * lnav), which indexes the same file. The file is a log of etcd as the journal writes it; then one that is ten
  * times as long; then one that has nothing but elections. OLDER is the `raft-lab.cjs` of another commit, which
  * is then measured, too.

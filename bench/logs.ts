@@ -1,5 +1,5 @@
 /**
- * `npm run bench:logs [-- --json FILE]`: measures how long the language server takes for five logs
+ * `npm run bench -- logs [--json FILE]`: measures how long the language server takes for five logs
  * of 20,000 lines each. Exits with code 1 only if a goal is missed by far, because the machine may
  * be busy with other things.
  */

@@ -1,7 +1,7 @@
 // The nearest tsconfig.json leaves this file out, because it uses a page. So lint needs this line.
 /// <reference types="node" />
 /**
- * `npm run bench:page [-- --peer FILE] [--rounds N]`: measures the size of `raft-lab.html`, the time to its first
+ * `npm run bench -- page [--peer FILE] [--rounds N]`: measures the size of `raft-lab.html`, the time to its first
  * picture, and the processor time of all the browser's processes while five nodes rest.
  *
  * FILE is the page of another visualiser on this disk. It must give its nodes the class `server`, and their leader

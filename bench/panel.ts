@@ -1,7 +1,7 @@
 // The nearest tsconfig.json leaves this file out, because it uses a page. So lint needs this line.
 /// <reference types="node" />
 /**
- * `npm run bench:panel [-- --json FILE]`: measures how long the panel works for a frame, and how
+ * `npm run bench -- panel [--json FILE]`: measures how long the panel works for a frame, and how
  * much the host sends to it.
  *
  * The panel runs in Chromium with software drawing, at device scale 1. Frames a second depend on

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:recording -- FOLDER --run NAME [--rounds N] [--command FILE]`: measures the
+ * `npm run bench -- recording FOLDER --run NAME [--rounds N] [--command FILE]`: measures the
  * processor time that recording adds to tests of a lab. FILE is another build of `raft-lab`.
  *
  * Each round runs the tests twice: with `go test`, and with `raft-lab record`. Both times, Go starts

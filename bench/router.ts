@@ -1,5 +1,5 @@
 /**
- * `npm run bench:router [-- MINUTES]`: measures the router between real processes on the wire `udp`, while
+ * `npm run bench -- router [MINUTES]`: measures the router between real processes on the wire `udp`, while
  * every message is read and judged, and a `Run` keeps its past. Exits with code 1 if a goal is missed.
  */
 import { join } from "node:path";

@@ -1,5 +1,5 @@
 /**
- * `npm run soak [-- --minutes 30] [--pause 100] [--names 16] [--length 0] [--picture FILE] [--json FILE]`:
+ * `npm run bench -- soak [--minutes 30] [--pause 100] [--names 16] [--length 0] [--picture FILE] [--json FILE]`:
  * tests whether a cluster that runs in the editor for a long time needs more and more memory.
  *
  * Five live nodes commit the commands of clients, and every twenty seconds one node crashes.

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:virtual -- FOLDER… [--run TESTS] [--suites N] [--churn N] [--before CHECKOUT]`: the tests of
+ * `npm run bench -- virtual FOLDER… [--run TESTS] [--suites N] [--churn N] [--before CHECKOUT]`: the tests of
  * solutions in real time, beside the same tests in virtual time. Go's builds are not counted. It needs Linux
  * and bash.
  *

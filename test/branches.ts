@@ -1,5 +1,5 @@
 /**
- * `npm run branches -- N [--moments M]`: runs N seeds. From M random moments of each run, a branch goes on
+ * `npm run trial -- branches N [--moments M]`: runs N seeds. From M random moments of each run, a branch goes on
  * in another way, and every check judges the whole branch. The exit code is 1 if there is a finding.
  */
 import { parseArgs } from "node:util";
@@ -11,7 +11,7 @@ const { values, positionals } = parseArgs({
 });
 const [seeds, moments] = [Number(positionals[0] ?? "200"), Number(values.moments)];
 if (!Number.isSafeInteger(seeds) || !Number.isSafeInteger(moments) || seeds < 1 || moments < 1) {
-  console.error("usage: npm run branches -- N [--moments M]");
+  console.error("usage: npm run trial -- branches N [--moments M]");
   process.exit(2);
 }
 

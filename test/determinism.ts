@@ -1,5 +1,5 @@
 /**
- * `npm run determinism -- N [--json FILE]`: runs N seeds twice in this version of Node, and once in another
+ * `npm run trial -- determinism N [--json FILE]`: runs N seeds twice in this version of Node, and once in another
  * version. The exit code is 1 if the traces are not the same each time.
  */
 import { mkdir, writeFile } from "node:fs/promises";
@@ -18,7 +18,7 @@ const { values, positionals } = parseArgs({
 });
 const count = Number(positionals[0] ?? "1000");
 if (!Number.isSafeInteger(count) || count < 1) {
-  console.error("usage: npm run determinism -- N [--json FILE]");
+  console.error("usage: npm run trial -- determinism N [--json FILE]");
   process.exit(2);
 }
 

@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { existsSync } from "node:fs";
-import { setPriority } from "node:os";
+import { constants, setPriority } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { lowPriority } from "./priority.mjs";
 
@@ -66,6 +66,26 @@ export function runQuietly(
       const ending = code === null ? `was ended by ${signal}` : `ended with ${code}`;
       return reject(new Error(`${command} ${parameters.join(" ")} ${ending}\n${both.trim()}`));
     });
+  });
+}
+
+/**
+ * Runs a program in our terminal and with our environment, and waits for its end.
+ *
+ * @param {string} command
+ * @param {readonly string[]} parameters
+ * @returns {Promise<number>} its exit code, or a shell's code for the signal that has ended it
+ */
+export function runInTerminal(command, parameters) {
+  const child = spawn(command, parameters, { stdio: "inherit" });
+  // The terminal sends Ctrl+C to the program, too. We stay until the program has cleaned up.
+  process.on("SIGINT", () => {});
+  process.on("SIGTERM", () => child.kill("SIGTERM"));
+  return new Promise((resolve, reject) => {
+    child.on("error", reject);
+    child.on("exit", (code, signal) =>
+      resolve(code ?? 128 + constants.signals[signal ?? "SIGTERM"]),
+    );
   });
 }
 

@@ -1,7 +1,7 @@
 /**
- * `npm run windows`: the tests of files, sockets, clusters, the language, the command line and our
- * tools, on Node for Windows under Wine. `npm run windows -- FILE…` runs these test files only.
- * `npm run windows -- --short` runs the tests where Windows differs most; `npm test` does that, too.
+ * `npm run trial -- windows`: the tests of files, sockets, clusters, the language, the command line and our
+ * tools, on Node for Windows under Wine. `npm run trial -- windows FILE…` runs these test files only.
+ * `npm run trial -- windows --short` runs the tests where Windows differs most; `npm test` does that, too.
  *
  * out/windows has what each process printed. How long it takes depends on what else the computer
  * does. On a busy computer, Wine is too slow for some tests.

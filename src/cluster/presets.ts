@@ -17,7 +17,7 @@ export const presets: Readonly<Record<PresetName, Preset>> = {
    * Slow enough to follow with the eye. Votes are split when two nodes stand for election within the time
    * that a message takes. So the timeouts are drawn from a range that is ten times as long as this time
    * (§9.3). Then 95 of 100 clusters have their first leader within six seconds, and after a crash the next
-   * one within eight (`npm run bench -- --only elections`).
+   * one within eight (`npm run bench -- elections`).
    */
   watch: {
     timing: { electionTimeoutMillis: { min: 1000, max: 4500 }, heartbeatMillis: 500 },

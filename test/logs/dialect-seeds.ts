@@ -1,5 +1,5 @@
 /**
- * `npm run logs:dialects -- [N]`: writes the logs of N simulated runs in each dialect, and reads them back.
+ * `npm run trial -- logs:dialects [N]`: writes the logs of N simulated runs in each dialect, and reads them back.
  *
  * A correct run must have no finding. Then the nodes ignore one rule of the paper at a time, and a table
  * shows in which dialects the logs reveal this. The exit code is 1 if a correct run had a finding.

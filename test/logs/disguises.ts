@@ -1,5 +1,5 @@
 /**
- * `npm run logs:disguises -- [N] [--first SEED] [--write FOLDER]`: reads the logs of N correct runs in which
+ * `npm run trial -- logs:disguises [N] [--first SEED] [--write FOLDER]`: reads the logs of N correct runs in which
  * one form of line is dropped or reworded, or files are cut and joined.
  *
  * It prints each log about which something false is said, and then the exit code is 1. `--write` saves the
@@ -17,7 +17,7 @@ const { values, positionals } = parseArgs({
 });
 const [count, first] = [Number(positionals[0] ?? 100), Number(values.first)];
 if (!Number.isSafeInteger(count) || !Number.isSafeInteger(first)) {
-  console.error("usage: npm run logs:disguises -- [N] [--first SEED] [--write FOLDER]");
+  console.error("usage: npm run trial -- logs:disguises [N] [--first SEED] [--write FOLDER]");
   process.exit(2);
 }
 

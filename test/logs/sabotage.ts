@@ -1,5 +1,5 @@
 /**
- * `npm run logs:sabotage -- [--only WORDS] [--json FILE]`: plants each bug in a copy of the source, writes
+ * `npm run trial -- logs:sabotage [--only WORDS] [--json FILE]`: plants each bug in a copy of the source, writes
  * the files of the nodes in its simulated runs, and prints what the log language finds in them.
  *
  * The exit code is 1 if the log language misses a bug and `unseen.ts` does not explain why, or if it finds
@@ -38,7 +38,7 @@ const seedLimit = 200;
 const unseenLimit = 40;
 const controlSeeds = 60;
 
-const { chosen, json } = readArguments("logs:sabotage");
+const { chosen, json } = readArguments("trial -- logs:sabotage");
 const started = performance.now();
 const control = await inCopy(undefined);
 const rows = await inParallel(chosen, async (bug): Promise<Row> => {

@@ -1,5 +1,5 @@
 /**
- * `npm run logs:seeds -- [N] [--seed S] [--json FILE]`: writes the files of the nodes in N simulated runs,
+ * `npm run trial -- logs:seeds [N] [--seed S] [--json FILE]`: writes the files of the nodes in N simulated runs,
  * and the log language judges them.
  *
  * All nodes are correct, so the exit code is 1 if the files have an error or a warning at the end of a run,
@@ -151,6 +151,6 @@ function readArguments(): {
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
   }
-  console.error("usage: npm run logs:seeds -- [N] [--seed S] [--json FILE]");
+  console.error("usage: npm run trial -- logs:seeds [N] [--seed S] [--json FILE]");
   return process.exit(2);
 }

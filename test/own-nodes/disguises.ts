@@ -1,5 +1,5 @@
 /**
- * `npm run own-nodes:disguises -- N` reads a correct Raft and one with a bug in each of N disguises, on two
+ * `npm run trial -- own-nodes:disguises N` reads a correct Raft and one with a bug in each of N disguises, on two
  * wires. The exit code is 1 if the correct one gets an error. `--first SEED` begins at another seed, and `--gaps`
  * says why a disguise was not judged.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run own-nodes:runs -- N` runs the right Raft of each wire N times in the standard series, with the seeds
+ * `npm run trial -- own-nodes:runs N` runs the right Raft of each wire N times in the standard series, with the seeds
  * 1 to N. Each finding is a false alarm. With `--of sample` it runs the right sample instead, and with `--of bugs`
  * each of the sample's marked bugs, which must be found and placed. After any miss the exit code is 1.
  */
@@ -33,7 +33,7 @@ const subjects = new Map([
 const areWhole = [wanted, atOnce, seconds ?? 1].every((each) => Number.isInteger(each) && each > 0);
 if (subjects === undefined || !areWhole) {
   console.error(
-    "Usage: npm run own-nodes:runs -- [N] [--at-once N] [--seconds N | --of sample|bugs]",
+    "Usage: npm run trial -- own-nodes:runs [N] [--at-once N] [--seconds N | --of sample|bugs]",
   );
   process.exit(2);
 }

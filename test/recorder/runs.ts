@@ -1,5 +1,5 @@
 /**
- * `npm run recorder:runs -- N` records the tests of the stand-in lab N times. Its Raft keeps every rule,
+ * `npm run trial -- recorder:runs N` records the tests of the stand-in lab N times. Its Raft keeps every rule,
  * so each finding is a false alarm. After a false alarm the exit code is 1.
  */
 import { join } from "node:path";

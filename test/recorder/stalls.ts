@@ -1,5 +1,5 @@
 /**
- * `npm run recorder:stalls` plants bugs in a copy of our Raft that keep it from making progress, and reads
+ * `npm run trial -- recorder:stalls` plants bugs in a copy of our Raft that keep it from making progress, and reads
  * the diagnosis. Their rules measure time, so these tests need a quiet machine and are no part of `npm test`.
  */
 import assert from "node:assert/strict";

@@ -1,5 +1,5 @@
 /**
- * `npm run check:regexes`: a tool judges every regular expression of ours. It searches for texts that would
+ * `npm run trial -- regexes`: a tool judges every regular expression of ours. It searches for texts that would
  * make the expression run for ever.
  *
  * The exit code is 1 if an expression is unsafe, or cannot be read or judged, and `allowed.ts` does not

@@ -30,7 +30,12 @@ const mostPaths = 400;
  * @returns {readonly Step[]}
  */
 export function stepsForAll() {
-  return [lint([]), ...projects.map(types), ...tests(() => true), format([])];
+  return [...checksOfAllFiles(), ...tests(() => true)];
+}
+
+/** Lint, types and format. */
+export function checksOfAllFiles() {
+  return [lint([]), ...projects.map(types), format([])];
 }
 
 /**

@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { root } from "../../tools/npm.mjs";
+import { checksOfAllFiles } from "./check-steps.mjs";
 import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 
 /**
@@ -26,9 +27,7 @@ const oneProcess = "--test-isolation=none";
  * @type {readonly Stage[]}
  */
 const forTest = [
-  script("types"),
-  script("lint"),
-  script("format"),
+  ...checksOfAllFiles().map(({ name, parameters }) => computing(name, parameters)),
   nodeTests("unit:pure", "computing", [oneProcess, ...unit.pure]),
   {
     ...nodeTests("page", "computing", ["--test-concurrency=1", ...testsBelow("test/panel")]),
@@ -40,7 +39,7 @@ const forTest = [
 
   { name: "build", kind: "timed", command: ["node", "build.ts", "--tests"] },
   // The tool that judges the expressions has a time limit.
-  { ...script("regexes", "check:regexes"), kind: "timed" },
+  { name: "regexes", kind: "timed", command: ["node", "test/regexes/check-regexes.ts"] },
   // These tests spend much of their time waiting, so many run at once.
   nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),
   nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
@@ -62,7 +61,7 @@ const forTest = [
     "test/window/journey.test.ts",
   ]),
   { ...onWindows("windows:short", ["--short"]), sharing: "besideWindow" },
-  { ...script("package"), kind: "timed", after: ["build"] },
+  { name: "package", kind: "timed", command: ["node", "tools/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", { flags: ["--vsix"] }),
     report: "vsix.json",
@@ -136,11 +135,11 @@ function namesOf(stages) {
 
 /**
  * @param {string} name
- * @param {string} [inPackage] the name of the script in package.json
+ * @param {readonly string[]} parameters of Node
  * @returns {Stage}
  */
-function script(name, inPackage = name) {
-  return { name, kind: "computing", command: ["npm", "run", "--silent", inPackage] };
+function computing(name, parameters) {
+  return { name, kind: "computing", command: ["node", ...parameters] };
 }
 
 /**

@@ -39,6 +39,6 @@ export function readArguments(command: string): {
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
   }
-  console.error(`usage: npm run ${command} -- [--only WORDS] [--json FILE]`);
+  console.error(`usage: npm run ${command} [--only WORDS] [--json FILE]`);
   return process.exit(2);
 }

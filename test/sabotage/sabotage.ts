@@ -16,7 +16,7 @@ import { inParallel, readArguments } from "./run-bugs.ts";
 /** How many seeds the source without a bug must pass. */
 const controlSeeds = 400;
 
-const { chosen, json } = readArguments("sabotage");
+const { chosen, json } = readArguments("sabotage --");
 const started = performance.now();
 const found = await runControl();
 const control = found.length === 0 ? "clean" : "failed";

@@ -1,5 +1,5 @@
 /**
- * `npm run sabotage:shrink -- WORDS [--seed S] [--profile NAME] [--check CHECK] [--out FILE]`: does the
+ * `npm run trial -- sabotage:shrink WORDS [--seed S] [--profile NAME] [--check CHECK] [--out FILE]`: does the
  * same as `npm run shrink`, but with a bug. It plants the one bug with these words in its name in a copy of
  * the source, finds the first seed that shows the bug, and shortens its run to a scenario.
  *

@@ -10,7 +10,7 @@ import type { Pattern } from "../regexes/pattern.ts";
 import { sourcePatterns } from "../regexes/source-patterns.ts";
 import { longTest } from "../support/long-test.ts";
 
-// `npm run check:regexes` judges every regular expression. These tests make sure that it really
+// `npm run trial -- regexes` judges every regular expression. These tests make sure that it really
 // finds bad ones.
 
 const planted = String.raw`(\w+\s?)*$`;

@@ -1,5 +1,5 @@
 /**
- * Runs the tests that need a real VS Code: `npm run vscode -- --version newest`.
+ * Runs the tests that need a real VS Code: `npm run trial -- vscode --version newest`.
  *
  *   --version newest|1.100|all   in which VS Code; all by default
  *   --vsix                       instead, the tests of the packaged extension, in the newest

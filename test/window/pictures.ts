@@ -1,5 +1,5 @@
 /**
- * `npm run pictures:look [-- --only SCENE,SCENE]`: takes pictures of all parts of Raft Lab in a real VS
+ * `npm run trial -- look [--only SCENE,SCENE]`: takes pictures of all parts of Raft Lab in a real VS
  * Code, in four themes and four widths, so that people can judge how everything looks.
  *
  * The pictures are written to out/pictures/look/SCENE-THEME-WIDTH.png.

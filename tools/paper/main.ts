@@ -1,5 +1,5 @@
 /**
- * `npm run paper [-- --trials N] [--seed S] [--out FOLDER] [--json FILE]`: repeats the experiments
+ * `npm run trial -- paper [--trials N] [--seed S] [--out FOLDER] [--json FILE]`: repeats the experiments
  * of Figure 16 of the paper, N trials for each line.
  *
  * Writes the figure and a page about it into FOLDER. Exits with code 1 if a statement of the paper
@@ -93,6 +93,8 @@ function readArguments(): Arguments {
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
   }
-  console.error("usage: npm run paper [-- --trials N] [--seed S] [--out FOLDER] [--json FILE]");
+  console.error(
+    "usage: npm run trial -- paper [--trials N] [--seed S] [--out FOLDER] [--json FILE]",
+  );
   return process.exit(2);
 }

@@ -25,13 +25,13 @@ export function pageOf(report: Report, picture: string): string {
   const { trials: fewer } = lineOf(figure, 150, 150);
   return `# Figure 16, measured again
 
-For how long is a cluster without a leader when its leader crashes? Figure 16 of the Raft paper (§9.3) tells it for ten choices of election timeouts. \`npm run paper\` measures the same with the core of this project, in its simulator and in virtual time. It has written this page, too, and with the same seed it writes the same.
+For how long is a cluster without a leader when its leader crashes? Figure 16 of the Raft paper (§9.3) tells it for ten choices of election timeouts. \`npm run trial -- paper\` measures the same with the core of this project, in its simulator and in virtual time. It has written this page, too, and with the same seed it writes the same.
 
 ![Two plots of the time without leader, one line for each election timeout](${picture})
 
 ${lineTable(figure)}
 
-Each line stands for ${thousands(series.trials)} trials, but the first for ${fewer}: the paper, too, has a tenth of them there. The seed is ${series.seed}; \`npm run paper -- --seed ${series.seed + 1} --out FOLDER\` takes another one.
+Each line stands for ${thousands(series.trials)} trials, but the first for ${fewer}: the paper, too, has a tenth of them there. The seed is ${series.seed}; \`npm run trial -- paper --seed ${series.seed + 1} --out FOLDER\` takes another one.
 
 ## What the paper says in words
 

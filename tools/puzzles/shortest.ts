@@ -1,5 +1,5 @@
 /**
- * `npm run puzzles:shortest [-- NAME…] [--games N] [--seeds N]`: searches our puzzles, or those with these
+ * `npm run trial -- puzzles:shortest [NAME…] [--games N] [--seeds N]`: searches our puzzles, or those with these
  * names or paths, for a solution that is shorter than the one in the file. Then plays each at random.
  *
  * Exits with code 1 if it finds a shorter solution or a fault, and with 2 if it cannot read a puzzle.
@@ -48,7 +48,7 @@ async function levelAt(path: string): Promise<Level> {
 }
 
 function readArguments(): { names: readonly string[]; games: number; seeds: number } {
-  const usage = "usage: npm run puzzles:shortest [-- NAME…] [--games N] [--seeds N]";
+  const usage = "usage: npm run trial -- puzzles:shortest [NAME…] [--games N] [--seeds N]";
   try {
     const { values, positionals } = parseArgs({
       allowPositionals: true,

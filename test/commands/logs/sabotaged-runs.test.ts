@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { bugs } from "../../sabotage/bugs.ts";
 import { Copy } from "../../sabotage/copy.ts";
 
-// Two of the bugs that `npm run logs:sabotage` plants, in the first seeds only.
+// Two of the bugs that `npm run trial -- logs:sabotage` plants, in the first seeds only.
 
 const shown = [
   ["a node votes for everyone who asks", "one-vote-per-term"],

@@ -16,7 +16,7 @@ import { WrittenCluster, type Files } from "../../logs/written-cluster.ts";
 import { writeRun } from "../../logs/written-runs.ts";
 import { longTest } from "../../support/long-test.ts";
 
-// `npm run logs:seeds -- N` does the same with more seeds, and `npm run logs:sabotage` with bugs in
+// `npm run trial -- logs:seeds N` does the same with more seeds, and `npm run trial -- logs:sabotage` with bugs in
 // the source.
 
 const seeds = 25;
@@ -30,7 +30,7 @@ function ended(run: (typeof runs)[number]): Files {
 longTest("of a run that ended well nothing is told above information", () => {
   for (const run of runs) {
     const told = judgeFiles(ended(run)).filter(isAboveInformation).map(toldText);
-    assert.deepEqual(told, [], `npm run logs:seeds -- 1 --seed ${run.seed}`);
+    assert.deepEqual(told, [], `npm run trial -- logs:seeds 1 --seed ${run.seed}`);
   }
 });
 
@@ -53,7 +53,7 @@ longTest("an entry that is shown as committed stays", () => {
     )) {
       if (kind !== "committed") continue;
       committed++;
-      assert(stayed, `npm run logs:seeds -- 1 --seed ${run.seed}: ${file}:${line}`);
+      assert(stayed, `npm run trial -- logs:seeds 1 --seed ${run.seed}: ${file}:${line}`);
     }
   }
   assert(committed > 1000, `only ${committed} entries were shown as committed`);

@@ -6,11 +6,11 @@ import { assumed } from "../../../tools/paper/variations.ts";
 import { drawn } from "../../support/drawn.ts";
 import { longTest } from "../../support/long-test.ts";
 
-// A fifth of the trials of `npm run paper`.
+// A fifth of the trials of `npm run trial -- paper`.
 const series = { trials: drawn(200), seed: 1 };
 
 longTest("what the paper says of Figure 16 holds of this core", () => {
-  assert.deepEqual(broken(measureFigure16(series, assumed)), [], "see npm run paper");
+  assert.deepEqual(broken(measureFigure16(series, assumed)), [], "see npm run trial -- paper");
 });
 
 longTest("with timeouts that are all the same, what the paper says does not hold", () => {

@@ -5,7 +5,7 @@ import { disguisedLogs } from "../../../../logs/disguise.ts";
 import { drawn } from "../../../../support/drawn.ts";
 import { longTest } from "../../../../support/long-test.ts";
 
-// `npm run logs:disguises -- 1 --first SEED --write FOLDER` saves the logs of a seed that fails here.
+// `npm run trial -- logs:disguises 1 --first SEED --write FOLDER` saves the logs of a seed that fails here.
 
 /** Lines of these logs are cut out without a trace. A whole log with the same lines would be told rightly. */
 const stillFalse = new Map([

@@ -36,18 +36,21 @@ const { commands, keybindings, configuration } = v.parse(
 );
 
 const tablePattern = /^(?:\|.*\n)+/gm;
+const listHeading = "### Commands without an argument\n\n";
 
 test("docs/reference.md has the keys, settings and commands of package.json", () => {
   const page = readFileSync(pageFile, "utf8");
-  const tables = [keyTable(true), keyTable(false), settingTable(), commandTable(argumentsIn(page))];
+  const described = argumentsIn(page);
+  const tables = [keyTable(), settingTable(), commandTable(described)];
+  const list = listWithoutArgument(described);
   if (process.env["UPDATE"] === "1") {
     const written = tables.map(tableText);
-    writeFileSync(
-      pageFile,
-      page.replace(tablePattern, () => written.shift() ?? ""),
-    );
+    const [head = ""] = page.replace(tablePattern, () => written.shift() ?? "").split(listHeading);
+    writeFileSync(pageFile, head + listHeading + list);
   }
-  assert.deepEqual(tablesIn(readFileSync(pageFile, "utf8")), tables);
+  const stored = readFileSync(pageFile, "utf8");
+  assert.deepEqual(tablesIn(stored), tables);
+  assert.equal(stored.split(listHeading)[1], list);
 });
 
 test("docs/reference.md names the argument of every command, or says that it has none", () => {
@@ -87,20 +90,20 @@ function fieldsIn(text: string, lists: RegExp): readonly string[] {
     .flatMap((item) => /\w+/.exec(item)?.[0] ?? []);
 }
 
-function keyTable(isOfPanel: boolean): readonly Row[] {
-  const bindings = keybindings.filter(
-    ({ when }) => when.includes("raftLab.panel.focused") === isOfPanel,
-  );
-  const rows = [...new Set(bindings.map(({ key }) => key))].map((key) => {
-    const titles = bindings
-      .filter((binding) => binding.key === key)
-      .map((binding) => commands.find(({ command }) => command === binding.command)?.title);
-    return [
-      `\`${key.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}\``,
-      titles.join(", or "),
-    ];
-  });
-  return [[isOfPanel ? "key in the panel" : "key", "command"], ...rows];
+function keyTable(): readonly Row[] {
+  const keysOf = (id: string, isOfPanel: boolean) =>
+    keybindings
+      .filter(
+        ({ command, when }) =>
+          command === id && when.includes("raftLab.panel.focused") === isOfPanel,
+      )
+      .map(({ key }) => key.replace("ctrl+alt+r ", ""))
+      .map((key) => `\`${key.replace(/\b[a-z]/g, (letter) => letter.toUpperCase())}\``)
+      .join(", ");
+  const rows = commands
+    .filter(({ command }) => keybindings.some((binding) => binding.command === command))
+    .map(({ command, title }) => [title, keysOf(command, true), keysOf(command, false)]);
+  return [["command", "in the panel", "after `Ctrl+Alt+R`"], ...rows];
 }
 
 function settingTable(): readonly Row[] {
@@ -125,13 +128,24 @@ function commandTable(described: ReadonlyMap<string, string>): readonly Row[] {
     const id = `\`${command}\``;
     return [title, id, described.get(id) ?? ""];
   });
-  return [["command", "id", "argument"], ...rows];
+  return [["command", "id", "argument"], ...rows.filter(([, , argument]) => argument !== "none")];
 }
 
-/** The column "argument" of the page, by the cell with the command's id. */
+function listWithoutArgument(described: ReadonlyMap<string, string>): string {
+  return commands
+    .filter(({ command }) => described.get(`\`${command}\``) === "none")
+    .map(({ command, title }) => `- ${title}: \`${command}\`\n`)
+    .join("");
+}
+
+/** The argument of each command in the page, by the cell with the command's id. */
 function argumentsIn(page: string): ReadonlyMap<string, string> {
   const rows = tablesIn(page).at(-1) ?? [];
-  return new Map(rows.map(([, id = "", argument = ""]) => [id, argument]));
+  const [, list = ""] = page.split(listHeading);
+  return new Map([
+    ...Array.from(list.matchAll(/`[\w.]+`/g), ([id]) => [id, "none"] as const),
+    ...rows.map(([, id = "", argument = ""]) => [id, argument] as const),
+  ]);
 }
 
 /** The cells of each table, without the line below its head. */

@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checks, logKinds, type EventKind } from "../../../src/rules/checks/index.ts";
 import { chapters, type BookRule } from "../../../src/rules/index.ts";
 
 // The end of docs/checks.md is written from the book. UPDATE=1 writes it again.
@@ -14,7 +13,7 @@ const mark =
 test("docs/checks.md says of each rule what the book says", () => {
   const read = () => readFileSync(path, "utf8").replaceAll("\r\n", "\n");
   const [head = ""] = read().split(mark);
-  const page = [head + mark, ...Object.entries(chapters).map(chapterText), needsText()].join("\n");
+  const page = [head + mark, ...Object.entries(chapters).map(chapterText)].join("\n");
   if (process.env["UPDATE"] === "1") writeFileSync(path, page);
   assert.equal(read(), page, "UPDATE=1 writes the page again");
 });
@@ -24,10 +23,24 @@ function chapterText([title, rules]: readonly [
   Readonly<Record<string, BookRule>>,
 ]): string {
   const rows = Object.entries(rules).map(([id, rule]) => {
-    return [`\`${id}\``, rule.claim, rule.section, rule.otherwise, evidenceText(rule)];
+    const claim = rule.section === "" ? rule.claim : `${rule.claim} (${rule.section})`;
+    return { cells: [`\`${id}\``, claim, rule.otherwise], evidence: evidenceText(rule) };
   });
-  const head = ["rule", "what holds", "the paper", "what goes wrong otherwise", "found in"];
-  return `## ${title}\n\n${table(head, rows)}`;
+  const head = ["rule", "what holds", "what goes wrong otherwise"];
+  // Evidence that many rules share is named once, above a table of their own.
+  const isShared = (kind: string) => rows.filter(({ evidence }) => evidence === kind).length >= 5;
+  const groupOf = (kind: string) => (isShared(kind) ? kind : null);
+  const tables = [...new Set(rows.map(({ evidence }) => groupOf(evidence)))].map((group) => {
+    const members = rows.filter(({ evidence }) => groupOf(evidence) === group);
+    if (group !== null)
+      return `Found in _${group}_:\n\n${table(
+        head,
+        members.map(({ cells }) => cells),
+      )}`;
+    const named = members.map(({ cells, evidence }) => [...cells, evidence]);
+    return `With varying evidence:\n\n${table([...head, "found in"], named)}`;
+  });
+  return `## ${title}\n\n${tables.join("\n")}`;
 }
 
 function evidenceText({ foundIn, printedAs }: BookRule): string {
@@ -37,19 +50,6 @@ function evidenceText({ foundIn, printedAs }: BookRule): string {
     return `${kind} as \`${printed.code}\`${printed.section === undefined ? "" : ` (${printed.section})`}`;
   });
   return named.join(", ");
-}
-
-function needsText(): string {
-  const rows = checks.map(({ id, needs }) => [`\`${id}\``, kindsText(needs)]);
-  return `## The events that each check needs\n\n${table(["check", "needs"], rows)}`;
-}
-
-/** A check that needs the logs needs all kinds of events about them. */
-function kindsText(needs: readonly EventKind[]): string {
-  const ofLogs: ReadonlySet<EventKind> = new Set(logKinds);
-  const needsLogs = logKinds.every((kind) => needs.includes(kind));
-  const others = needs.filter((kind) => !needsLogs || !ofLogs.has(kind));
-  return [...(needsLogs ? ["_the logs_"] : []), ...others.map((kind) => `\`${kind}\``)].join(", ");
 }
 
 /** The columns are padded as the formatter pads them. */

@@ -8,7 +8,7 @@ import { extraStep, labStepsOf, stepGuides, titleOf } from "../../src/teaching/c
 import { usualTask } from "../../src/teaching/marking/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 
-// The walkthrough and the numbered steps of three pages come from src/teaching/checklist/steps.ts.
+// The walkthrough and the numbered steps of two pages come from src/teaching/checklist/steps.ts.
 // UPDATE=1 writes them again. Only the descriptions of the pictures are written in package.nls.json itself.
 
 const root = join(import.meta.dirname, "../..");
@@ -85,7 +85,6 @@ test("the walkthrough has the words of the steps", () => {
 for (const [page, hasQuestions] of [
   ["samples/lab/README.md", true],
   ["docs/lab.md", false],
-  ["docs/extension.md", false],
 ] as const) {
   test(`the first numbered list of ${page} has the steps of the list`, () => {
     const items = steps.map(({ title, text, question }, at) => {

@@ -9,7 +9,6 @@ export const testsOfTree = [
   "documents",
   "hosts/vscode/l10n",
   "lab-steps",
-  "old-words",
   "puzzle-texts",
   "reference",
   "rules/checks-page",

@@ -11,6 +11,8 @@ import { cleanEnvironment, pathFolders } from "./npm.mjs";
  * application beside the script. If the script is not on the path, the application is looked for
  * where the installer puts it.
  *
+ * On a Mac, `code` is on the path only if the user has put it there, so Applications is searched, too.
+ *
  * Answers undefined for root, because desktop VS Code refuses to start as root. It does the same in
  * a terminal of a remote window, where `code` is another program that opens nothing here.
  *
@@ -20,7 +22,13 @@ import { cleanEnvironment, pathFolders } from "./npm.mjs";
 export function findDesktop({ platform, env, getuid } = process) {
   if (env["VSCODE_IPC_HOOK_CLI"] !== undefined || getuid?.() === 0) return undefined;
   if (platform !== "win32") {
-    return spawnSync("code", ["--version"], { env }).status === 0 ? "code" : undefined;
+    if (spawnSync("code", ["--version"], { env }).status === 0) return "code";
+    if (platform !== "darwin") return undefined;
+    return [env["HOME"] ?? "/", "/"]
+      .map((home) =>
+        join(home, "Applications/Visual Studio Code.app/Contents/Resources/app/bin/code"),
+      )
+      .find((path) => existsSync(path));
   }
   const onPath = pathFolders(env).filter((folder) => existsSync(join(folder, "code.cmd")));
   const { LOCALAPPDATA: own, ProgramFiles: everybody } = env;

@@ -8,13 +8,14 @@
  *                what a user sees first, and end
  */
 import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "./bootstrap.mjs";
 import { findDesktop, openDesktop } from "./desktop.mjs";
-import { npm, root, runQuietly, timed } from "./npm.mjs";
+import { root, runQuietly, timed } from "./npm.mjs";
+import { unlessUpToDate } from "./source-stamp.mjs";
 import { installExtension, prepareServer, startServer } from "./vscode-server.mjs";
 
 const { values: flags } = parseArgs({
@@ -73,7 +74,10 @@ async function askForReadme(lab) {
  * @param {string} lab
  */
 async function openInDesktop(program, lab) {
-  await timed("Building", () => runQuietly(node, ["build.ts"]));
+  // Every other build removes dist/, and the stamp with it.
+  await unlessUpToDate(root, join(root, "dist", "sources.stamp"), () =>
+    timed("Building", () => runQuietly(node, ["build.ts"])),
+  );
   console.log("Opening VS Code with the extension and the folder lab/.");
   const parameters = ["--new-window", `--extensionDevelopmentPath=${root}`, lab];
   process.exitCode = await openDesktop(program, parameters);
@@ -97,12 +101,19 @@ The lab is the folder lab/; the list in the side bar says what to do. Ctrl+C end
 
 /** @param {string} dataFolder where it keeps settings and extensions */
 async function startWithExtension(dataFolder) {
-  await mkdir(dataFolder, { recursive: true });
-  await timed("Building and packaging", () => npm(["run", "package"]));
-  await prepareServer("newest");
-  await timed("Installing the extension", () =>
-    installExtension({ version: "newest", dataFolder, vsix: join(root, "raft-lab.vsix") }),
-  );
+  const extensions = join(dataFolder, "extensions");
+  const stamp = join(extensions, "sources.stamp");
+  await mkdir(extensions, { recursive: true });
+  // The user may have removed the extension in VS Code.
+  const list = await readFile(join(extensions, "extensions.json"), "utf8").catch(() => "");
+  if (!list.includes('"raft-lab.raft-lab"')) await rm(stamp, { force: true });
+  await unlessUpToDate(root, stamp, async () => {
+    await timed("Building and packaging", () => runQuietly(node, ["tools/package.mjs"]));
+    await prepareServer("newest");
+    await timed("Installing the extension", () =>
+      installExtension({ version: "newest", dataFolder, vsix: join(root, "raft-lab.vsix") }),
+    );
+  });
   return startServer({
     version: "newest",
     dataFolder,

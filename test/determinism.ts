@@ -7,7 +7,8 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { figuresLine } from "../tools/hunt/figures.ts";
-import { nodeBelow, npm, root, runQuietly } from "../tools/npm.mjs";
+import { installNode } from "../tools/node-package.mjs";
+import { root, runQuietly } from "../tools/npm.mjs";
 
 /** The version of Node in the oldest VS Code that we support. */
 const otherNode = "20.20.2";
@@ -33,10 +34,8 @@ await build({
   format: "esm",
   logLevel: "warning",
 });
-await writeFile(join(folder, "package.json"), '{ "private": true }\n');
-await npm(["install", "--no-save", `node@${otherNode}`], folder);
 
-const runs = [process.execPath, process.execPath, await nodeBelow(folder)];
+const runs = [process.execPath, process.execPath, await installNode(otherNode, folder)];
 const digests: string[] = [];
 for (const node of runs) {
   const begin = performance.now();

@@ -1,96 +1,124 @@
 /**
- * `npm test` and `npm run test:release`: run the stages of test/runner/stages.mjs, also in a fresh checkout.
+ * Runs the stages of test/runner/stages.mjs, also in a fresh checkout.
  *
- *   NAME…       only these stages, and the stages that they need
- *   --release   also the stages for a release
- *   --added     only the stages for a release, and the stages that they need
+ *   --set test|all|release   those of `npm test`, `npm run test:all` or `npm run test:release`
+ *   NAME…                    only these stages, and the stages that they need
+ *   --without PROGRAM,…      leaves out the stages that need these programs, and counts them as skipped
  *
  * If a stage fails, only the stages that need it are left out. The last line is `N passed, N failed`.
+ * out/results/stages-SET.json keeps the counts and the time of each stage.
  */
 import { existsSync } from "node:fs";
-import { mkdir, readFile, rm } from "node:fs/promises";
+import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "../tools/bootstrap.mjs";
 import { execute } from "./runner/execute.mjs";
-import { countsIn, failuresIn, judged, summaryOf, unableToRun } from "./runner/judge.mjs";
-import { obstacleTo } from "./runner/needs.mjs";
+import { countsIn, failuresIn, judged } from "./runner/judge.mjs";
+import { obstacleTo, programNames, programOf } from "./runner/needs.mjs";
 import { schedule } from "./runner/schedule.mjs";
-import { chosenStages, reports } from "./runner/stages.mjs";
+import { chosenStages, notCovered, reports, setNamed } from "./runner/stages.mjs";
+import { summaryOf, timesFile } from "./runner/summary.mjs";
 
 /** @typedef {import("./runner/stages.mjs").Stage} Stage */
 /** @typedef {import("./runner/judge.mjs").Verdict} Verdict */
 
-const isCi = process.env["CI"] === "true";
 const start = performance.now();
-/** @type {Map<string, import("./runner/judge.mjs").Outcome>} */
+/** @type {Map<string, import("./runner/summary.mjs").Outcome>} */
 const outcomes = new Map();
 /** @type {string[]} */
 const failures = [];
 const mostFailuresShown = 10;
 
+const { set, stages, without } = readArguments();
+await mkdir(reports, { recursive: true });
+await rm(timesFile(set), { force: true });
 try {
-  await runAll(stagesAskedFor());
+  await runAll(await bootstrap());
 } catch (error) {
   console.error(error instanceof Error ? error.message : error);
   outcomes.set("runner", { name: "runner", passed: 0, failed: 1, began: 0, seconds: now() });
 }
+const whole = { outcomes: [...outcomes.values()], seconds: now() };
+await writeFile(timesFile(set), `${JSON.stringify(whole, undefined, 2)}\n`);
 for (const failure of failures.slice(0, mostFailuresShown)) console.log(`\n${failure}`);
-console.log(`\n${summaryOf([...outcomes.values()], now())}`);
-if ([...outcomes.values()].some(({ failed }) => failed > 0)) process.exitCode = 1;
+console.log(`\n${summaryOf(whole, set === "named" ? [] : notCovered[set])}`);
+if (whole.outcomes.some(({ failed }) => failed > 0)) process.exitCode = 1;
 
-function stagesAskedFor() {
-  const { values, positionals: names } = parseArgs({
-    allowPositionals: true,
-    options: { release: { type: "boolean" }, added: { type: "boolean" } },
-  });
-  if (names.length > 0) return chosenStages(names);
-  if (values.added === true) return chosenStages("added");
-  return chosenStages(values.release === true ? "release" : "test");
+function readArguments() {
+  try {
+    const { values, positionals: names } = parseArgs({
+      allowPositionals: true,
+      options: { set: { type: "string" }, without: { type: "string", multiple: true } },
+    });
+    const leftOut = (values.without ?? []).flatMap((list) => list.split(","));
+    const unknown = leftOut.find((name) => !programNames.includes(name));
+    if (unknown !== undefined) {
+      throw new Error(`--without takes ${programNames.join(", ")}; not "${unknown}".`);
+    }
+    const asked = setNamed(values.set ?? "test");
+    return names.length > 0
+      ? { set: /** @type {const} */ ("named"), stages: chosenStages(names), without: leftOut }
+      : { set: asked, stages: chosenStages(asked), without: leftOut };
+  } catch (error) {
+    console.error(error instanceof Error ? error.message : error);
+    return process.exit(2);
+  }
 }
 
-/** @param {readonly Stage[]} stages */
-async function runAll(stages) {
-  const nodeFolder = dirname(await bootstrap());
-  await mkdir(reports, { recursive: true });
-  await schedule(stages, {
+/** @param {string} node the Node that runs the tests */
+function runAll(node) {
+  return schedule(stages, {
     cores: availableParallelism(),
-    prepare: ({ needs = [] }) => obstacleTo(needs),
+    prepare: (stage) => obstacleTo(unwantedBy(stage) === undefined ? (stage.needs ?? []) : []),
     run: async (stage) => {
       const began = now();
-      const verdict = await run(stage, nodeFolder);
+      const verdict = await run(stage, node);
       outcomes.set(stage.name, { name: stage.name, ...verdict, began, seconds: now() - began });
     },
   });
 }
 
 /**
+ * The program of a stage that the developer has asked to do without.
+ *
  * @param {Stage} stage
- * @param {string} nodeFolder
+ */
+function unwantedBy({ needs = [] }) {
+  return needs.map(programOf).find((program) => without.includes(program));
+}
+
+/**
+ * @param {Stage} stage
+ * @param {string} node
  * @returns {Promise<Verdict>}
  */
-async function run(stage, nodeFolder) {
+async function run(stage, node) {
   const { after = [], needs = [], report } = stage;
+  const unwanted = unwantedBy(stage);
+  if (unwanted !== undefined) {
+    return { passed: 0, failed: 0, isSkipped: true, note: `skipped: --without ${unwanted}` };
+  }
   const obstacle = await obstacleTo(needs);
-  if (obstacle !== undefined) return unableToRun(obstacle, isCi);
+  if (obstacle !== undefined) return { passed: 0, failed: 1, note: "not run", obstacle };
   const broken = after.find((other) => outcomes.get(other)?.failed !== 0);
   if (broken !== undefined) {
     return { passed: 0, failed: 1, note: `not run, because ${broken} failed` };
   }
   if (report === undefined) {
-    const failed = (await execute(stage, nodeFolder)) === 0 ? 0 : 1;
+    const failed = (await execute(stage, node)) === 0 ? 0 : 1;
     return { passed: 1 - failed, failed };
   }
   const file = join(reports, report);
   await rm(file, { force: true });
-  const code = await execute(stage, nodeFolder);
+  const code = await execute(stage, node);
   const text = existsSync(file) ? await readFile(file, "utf8") : "";
   failures.push(...failuresIn(text).map((failure) => `── failed in ${stage.name}\n${failure}`));
-  return judged(countsIn(text), code, isCi);
+  return judged(countsIn(text), code);
 }
 
-/** The seconds since the start. */
+/** The seconds since the start, to a tenth. */
 function now() {
-  return (performance.now() - start) / 1000;
+  return Math.round((performance.now() - start) / 100) / 10;
 }

@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { nodeBelow, nodeBinary, npm, root, timed } from "./npm.mjs";
+import { installedNode, installNode, isNewEnough, pinnedNode } from "./node-package.mjs";
+import { npm, root, timed } from "./npm.mjs";
 
 /**
- * Installs what is missing: the packages of package-lock.json, and Node 24.
+ * Installs what is missing: the packages of package-lock.json, and a newer Node if ours is too old.
  *
- * @returns {Promise<string>} the path of Node 24
+ * @returns {Promise<string>} the path of the Node for our tools and tests
  */
 export async function bootstrap() {
   if (!isInstalled()) {
@@ -15,13 +15,22 @@ export async function bootstrap() {
         "The packages have changed. Run `npm ci` first: Windows cannot replace the Node that runs this.",
       );
     }
-    await timed("Installing the packages of package-lock.json", () =>
-      npm(["ci", "--include=dev", "--include=optional"]),
-    );
+    // No package needs its script. Our own would build the library, which only `npm pack` needs.
+    const parameters = ["ci", "--include=dev", "--include=optional", "--ignore-scripts"];
+    await timed("Installing the packages of package-lock.json", () => npm(parameters));
   }
-  const node = nodeBinary(root);
-  if (existsSync(node)) return node;
-  return timed("Fetching Node 24", () => nodeBelow(root));
+  return nodeForTools();
+}
+
+/**
+ * The user's own Node if it is new enough. Otherwise the pinned one, which goes into node_modules, so that
+ * `npx node FILE.ts` finds it, too.
+ */
+export async function nodeForTools() {
+  // If this process runs on the pinned Node, `npm ci` may have just removed its file.
+  if (isNewEnough(process.versions.node) && existsSync(process.execPath)) return process.execPath;
+  if (existsSync(installedNode(root))) return installedNode(root);
+  return timed(`Fetching Node ${pinnedNode}`, () => installNode(pinnedNode, root));
 }
 
 /** Whether the packages that npm has installed are those of package-lock.json. */
@@ -42,5 +51,3 @@ function isInstalled() {
 function packagesOf(lock) {
   return existsSync(lock) ? JSON.parse(readFileSync(lock, "utf8")).packages : {};
 }
-
-if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) await bootstrap();

@@ -128,34 +128,6 @@ export function pathFolders(env) {
   return path.split(delimiter).filter((folder) => folder !== "");
 }
 
-/**
- * Answers the path of the Node that the npm package `node` has installed below a folder.
- *
- * The package fetches this Node with an install script. Some versions of npm do not run install
- * scripts, so the script is run here if Node is missing.
- *
- * @param {string} folder
- */
-export async function nodeBelow(folder) {
-  const home = join(folder, "node_modules", "node");
-  const binary = nodeBinary(folder);
-  if (!existsSync(binary)) {
-    await runQuietly(process.execPath, ["installArchSpecificPackage.js"], { cwd: home });
-  }
-  return binary;
-}
-
-/**
- * The path at which the npm package `node` has its Node. On Windows there is also a file `node`,
- * but it is empty.
- *
- * @param {string} folder
- */
-export function nodeBinary(folder) {
-  const name = process.platform === "win32" ? "node.exe" : "node";
-  return join(folder, "node_modules", "node", "bin", name);
-}
-
 /** Packages may take minutes, and a silent terminal looks stuck. */
 const stillMillis = 15_000;
 

@@ -7,8 +7,8 @@
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
 import { bootstrap } from "./bootstrap.mjs";
-import { whyNoDelve, whyNoGo } from "./go.mjs";
 import { root, runQuietly, timed } from "./npm.mjs";
+import { whyMissing } from "./programs.mjs";
 
 /** The name of each picture in the tests, and its name in the README. */
 const pictures = {
@@ -23,8 +23,8 @@ const pictures = {
 };
 
 const node = await bootstrap();
-const lacking = (await whyNoGo()) ?? (await whyNoDelve());
-if (lacking !== undefined) throw new Error(`No picture of a recording can be taken: ${lacking}.`);
+const lacking = whyMissing("go") ?? whyMissing("delve");
+if (lacking !== undefined) throw new Error(`No picture of a recording can be taken. ${lacking}`);
 await timed("Building", () => runQuietly(node, ["build.ts", "--tests"]));
 const tests = [
   "--test",

@@ -3,7 +3,12 @@
  * `npm install git+URL`. It builds what npm packs: the command `raft-lab` and the library
  * `raft-lab/core`.
  */
-import { nodeBelow, root, runQuietly } from "./npm.mjs";
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { bootstrap, nodeForTools } from "./bootstrap.mjs";
+import { root, runQuietly } from "./npm.mjs";
 
-// The Node that runs npm may be too old to read TypeScript.
-await runQuietly(await nodeBelow(root), ["build.ts", "--command", "--library"]);
+// `npm pack` in a fresh clone has installed nothing. After `npm install`, its choice of packages must stay.
+const hasPackages = existsSync(join(root, "node_modules", "esbuild"));
+const node = await (hasPackages ? nodeForTools() : bootstrap());
+await runQuietly(node, ["build.ts", "--command", "--library"]);

@@ -8,11 +8,15 @@ import { existsSync } from "node:fs";
 import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
+import { nodeForTools } from "./bootstrap.mjs";
 import { forgetArchive, keptFolder, unpack } from "./downloads.mjs";
-import { cleanEnvironment, nodeBelow, npm, root, runQuietly } from "./npm.mjs";
+import { installedNode, installNode } from "./node-package.mjs";
+import { cleanEnvironment, npm, runQuietly } from "./npm.mjs";
 
 /**
  * The versions of VS Code that we run in: the newest, and the oldest that the extension supports.
+ *
+ * `node`: the oldest VS Code runs on the Node that its desktop has; the newest on the Node of our tools.
  *
  * `takesDriver`: in versions after 1.100, a page can load an extension under development only if
  * the server was started with --enable-smoke-test-driver.
@@ -22,7 +26,7 @@ const releases = {
     codeServer: "4.139.1",
     integrity:
       "sha512-fUYvJVdz4ZoVJfakGiGWXFMpF8K1ObsrpGvX17ZxNpKOzdNHs7lANT670JTr4ZhA8DnWqyvvmFG/d3HV9Yy6ew==",
-    node: "24.21.0",
+    node: undefined,
     takesDriver: true,
   },
   "1.100": {
@@ -108,7 +112,7 @@ export async function prepareServer(version) {
     (folder) => fetchServer(release, folder),
   );
   return {
-    node: await prepareNode(node),
+    node: await (node === undefined ? nodeForTools() : prepareNode(node)),
     main: join(server, "lib", "vscode", "out", "server-main.js"),
   };
 }
@@ -157,21 +161,8 @@ async function shareServiceWorker(vscode) {
  * @returns {Promise<string>} the path of that Node
  */
 async function prepareNode(version) {
-  const ours = join(root, "node_modules", "node", "package.json");
-  if (existsSync(ours) && JSON.parse(await readFile(ours, "utf8")).version === version) {
-    return nodeBelow(root);
-  }
-  const home = await keptFolder(`node-${version}`, `Fetching Node ${version}`, async (folder) => {
-    const manifest = {
-      private: true,
-      dependencies: { node: version },
-      allowScripts: { node: true },
-    };
-    await writeFile(join(folder, "package.json"), JSON.stringify(manifest));
-    await npm(["install"], folder);
-    await nodeBelow(folder);
-  });
-  return join(home, "node_modules", "node", "bin", "node");
+  const fill = async (/** @type {string} */ folder) => void (await installNode(version, folder));
+  return installedNode(await keptFolder(`node-${version}`, `Fetching Node ${version}`, fill));
 }
 
 /**

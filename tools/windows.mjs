@@ -1,7 +1,7 @@
 /**
  * `npm run trial -- windows`: the tests of files, sockets, clusters, the language, the command line and our
  * tools, on Node for Windows under Wine. `npm run trial -- windows FILE…` runs these test files only.
- * `npm run trial -- windows --short` runs the tests where Windows differs most; `npm test` does that, too.
+ * `npm run trial -- windows --short` runs the tests where Windows differs most; `npm run test:all` does that, too.
  *
  * out/windows has what each process printed. How long it takes depends on what else the computer
  * does. On a busy computer, Wine is too slow for some tests.
@@ -10,7 +10,6 @@ import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { basename, join } from "node:path";
 import { testsBelow } from "../test/runner/test-files.mjs";
-import { bootstrap } from "./bootstrap.mjs";
 import { root } from "./npm.mjs";
 import { testsInTap } from "./tap.mjs";
 import { openWindows } from "./wine.mjs";
@@ -68,11 +67,10 @@ const impossible = new Map([
 const printed = join(root, "out", "windows");
 await mkdir(printed, { recursive: true });
 
-await bootstrap();
 const start = performance.now();
 const opened = await openWindows();
 if (typeof opened === "string") {
-  console.error(`The tests cannot run on Windows here: ${opened}.`);
+  console.error(`The tests cannot run on Windows here. ${opened}`);
   await report({ passed: [], failed: [], skipped: [], obstacle: opened });
   process.exitCode = 1;
 } else {
@@ -173,7 +171,7 @@ function isFailure({ name, ending }) {
 }
 
 /**
- * Prints the results of all tests, and saves them for `npm test`.
+ * Prints the results of all tests, and saves them for test/run.mjs.
  *
  * @param {string} version of Node
  * @param {readonly TestResult[]} tests
@@ -213,7 +211,7 @@ function namesOf(tests) {
 }
 
 /**
- * Writes the result to a file, which `npm test` reads.
+ * Writes the result to a file, which test/run.mjs reads.
  *
  * @param {Record<"passed" | "failed" | "skipped", readonly string[]> & { obstacle?: string }} outcome
  */

@@ -4,9 +4,9 @@ import { openSync, closeSync } from "node:fs";
 import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { install, mayInstall } from "./apt.mjs";
 import { forgetArchive, keptFolder, unpack } from "./downloads.mjs";
 import { cleanEnvironment, root, timed } from "./npm.mjs";
+import { whyMissing } from "./programs.mjs";
 
 /** The newest Node that the Wine of Debian 12 can run. Node 24 ends there with "out of memory". */
 const release = {
@@ -36,7 +36,7 @@ const release = {
  * @returns {Promise<Windows | string>} or the reason why this machine cannot run Wine
  */
 export async function openWindows() {
-  const obstacle = await whyNoWine();
+  const obstacle = whyMissing("wine");
   if (obstacle !== undefined) return obstacle;
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-wine-"));
   const windows = new WineFolder(folder, await nodeForWindows());
@@ -49,31 +49,8 @@ export async function openWindows() {
   }
 }
 
-/**
- * Installs Wine if this process is allowed to, and fetches Node for Windows.
- *
- * @returns {Promise<string | undefined>} the reason why one of them is missing
- */
-export async function whyNoWine() {
-  if (process.platform !== "linux" || process.arch !== "x64") {
-    return `Wine is used on Linux for x64 only, and this is ${process.platform} for ${process.arch}`;
-  }
-  let doing = "be installed";
-  try {
-    if (!hasWine()) {
-      if (!mayInstall()) return "there is no Wine (on Debian: sudo apt-get install wine wine64)";
-      await install(["wine", "wine64"]);
-    }
-    doing = "get Node for Windows";
-    await nodeForWindows();
-    return undefined;
-  } catch (error) {
-    return `Wine cannot ${doing}: ${firstLineOf(error)}`;
-  }
-}
-
 /** Fetches Node for Windows if it is not there yet, and answers its path. */
-async function nodeForWindows() {
+export async function nodeForWindows() {
   const home = await keptFolder(
     `${release.name}-${release.version}`,
     `Fetching Node ${release.version} for Windows`,
@@ -89,10 +66,6 @@ async function nodeForWindows() {
 function firstLineOf(error) {
   const [line = ""] = (error instanceof Error ? error.message : String(error)).split("\n");
   return line;
-}
-
-function hasWine() {
-  return spawnSync("wine", ["--version"]).status === 0;
 }
 
 /** A folder that Wine uses as a computer with Windows. It is removed in the end. */

@@ -7,7 +7,6 @@ import { join } from "node:path";
 import { promisify } from "node:util";
 import { freePorts } from "../../src/sources/live/sockets/free-ports.ts";
 import { until } from "../../test/support/until.ts";
-import { install, mayInstall } from "../../tools/apt.mjs";
 import { firstCommit, timing, value, type Contender } from "./contender.ts";
 
 interface Member {
@@ -18,18 +17,8 @@ interface Member {
   client: ClientHttp2Session | undefined;
 }
 
-/**
- * The version of etcd. Installs it if it is missing and this process is allowed to; otherwise answers
- * undefined.
- */
+/** The version of etcd, or undefined if it is not installed. */
 export async function etcdVersion(): Promise<string | undefined> {
-  const installed = await versionOfInstalled();
-  if (installed !== undefined || !mayInstall()) return installed;
-  await install(["etcd-server"]);
-  return versionOfInstalled();
-}
-
-async function versionOfInstalled(): Promise<string | undefined> {
   try {
     const { stdout } = await promisify(execFile)("etcd", ["--version"]);
     return /^etcd Version: (\S+)/m.exec(stdout)?.[1];

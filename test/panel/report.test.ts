@@ -9,7 +9,7 @@ import type { Browser } from "playwright-core";
 import { carriedFiles, htmlOfReport } from "../../src/sources/saved/index.ts";
 import { reportFormOf } from "../../src/sources/text/index.ts";
 import { typedIn, writeReport } from "../../src/teaching/report/index.ts";
-import { launchChromium, prepareChromium } from "../../tools/chromium.mjs";
+import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -92,7 +92,7 @@ test("the PDF of somebody's report is printed without running or loading anythin
   const [page, out] = [join(folder, "theirs.html"), join(folder, "theirs.pdf")];
   await writeFile(page, hostileReport(server.address));
   await writeFile(out, "my own work");
-  process.env["RAFT_LAB_CHROMIUM"] = await prepareChromium();
+  process.env["RAFT_LAB_CHROMIUM"] = chromiumPath();
   const outcome = await writeReport({
     source: page,
     folder: null,

@@ -1,6 +1,6 @@
 /**
  * Tests the recorder with a small Raft of our own in place of a student's. It can break one rule on
- * demand. These tests need Go, so `npm run check` leaves them out; `npm run test:all` runs them.
+ * demand. These tests need Go, so `npm test` leaves them out; `npm run test:all` runs them.
  */
 import assert from "node:assert/strict";
 import { cp, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";

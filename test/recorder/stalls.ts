@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- recorder:stalls` plants bugs in a copy of our Raft that keep it from making progress, and reads
- * the diagnosis. Their rules measure time, so these tests need a quiet machine and are no part of `npm test`.
+ * the diagnosis. Their rules measure time, so these tests need a quiet machine and are in no stage.
  */
 import assert from "node:assert/strict";
 import { rm } from "node:fs/promises";

@@ -5,7 +5,7 @@
 import { spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { nodeBinary } from "../../tools/npm.mjs";
+import { nodeForTools } from "../../tools/bootstrap.mjs";
 import { builtCommand } from "./built-command.mjs";
 
 /** The folders of each release. They are listed here, so that a missing folder is a failure. */
@@ -54,11 +54,12 @@ const steps = Object.entries(releases).flatMap(([name, { opened, isRead }]) => [
     : []),
   ...(isRead ? [{ name, script: "read-stored.ts", words: [name] }] : []),
 ]);
+// The Node that runs this file may be too old to read TypeScript.
+const node = await nodeForTools();
 const failed = [];
 for (const { name, script, words } of steps) {
   console.log(`== ${name}: ${script}`);
-  // The Node that runs this file may be too old to read TypeScript.
-  const { status, error } = spawnSync(nodeBinary(root), [script, root, ...words], {
+  const { status, error } = spawnSync(node, [script, root, ...words], {
     cwd: here,
     stdio: "inherit",
     timeout: 1_200_000,

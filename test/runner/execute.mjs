@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { setPriority } from "node:os";
-import { delimiter } from "node:path";
-import { cleanEnvironment, compileCache, npmCommand, root } from "../../tools/npm.mjs";
+import { delimiter, dirname } from "node:path";
+import { cleanEnvironment, compileCache, root } from "../../tools/npm.mjs";
 import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
 
 /**
@@ -9,18 +9,18 @@ import { lowPriority, setSessionPriority } from "../../tools/priority.mjs";
  * low priority, and its output is printed at its end.
  *
  * @param {import("./stages.mjs").Stage} stage
- * @param {string} nodeFolder holds the Node that runs the tests
+ * @param {string} node the Node that runs the tests
  * @returns {Promise<number | string>} the exit code, or the reason why there is none
  */
-export function execute({ name, kind, command, environment }, nodeFolder) {
-  const [word = "", ...parameters] = command;
-  const [program, ...first] = word === "npm" ? npmCommand() : [word];
+export function execute({ name, kind, parameters, environment }, node) {
   const isBeside = kind === "computing";
   const hasSession = isBeside && process.platform === "linux";
   const inherited = cleanEnvironment();
-  const PATH = [nodeFolder, inherited["PATH"]].join(delimiter);
+  // The folder of the user's own Node must keep its place on the path, because it may hold another Go.
+  const fetched = node.startsWith(root) ? [dirname(node)] : [];
+  const PATH = [...fetched, inherited["PATH"]].join(delimiter);
   if (!isBeside) console.log(`\n── ${name}`);
-  const child = spawn(program, [...first, ...parameters], {
+  const child = spawn(node, parameters, {
     cwd: root,
     env: { ...inherited, ...compileCache, ...environment, PATH },
     stdio: isBeside ? ["ignore", "pipe", "pipe"] : ["ignore", "inherit", "inherit"],

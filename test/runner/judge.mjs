@@ -12,9 +12,8 @@ import { testsInTap } from "../../tools/tap.mjs";
  * @property {number} passed
  * @property {number} failed
  * @property {string} [note]
- *
- * @typedef {Verdict & { name: string, began: number, seconds: number }} Outcome `began` is in seconds
- *   since the start of the whole run
+ * @property {string} [obstacle] what this machine lacks, and what to do about it
+ * @property {boolean} [isSkipped] the developer has asked to leave the stage out
  */
 
 /**
@@ -22,11 +21,10 @@ import { testsInTap } from "../../tools/tap.mjs";
  *
  * @param {Counts} counts
  * @param {number | string} code the exit code, or the reason why there is none
- * @param {boolean} isCi
  * @returns {Verdict}
  */
-export function judged({ passed, failed, skipped, repeated, obstacle }, code, isCi) {
-  if (obstacle !== undefined) return unableToRun(obstacle, isCi);
+export function judged({ passed, failed, skipped, repeated, obstacle }, code) {
+  if (obstacle !== undefined) return { passed: 0, failed: 1, note: "not run", obstacle };
   if (failed === 0 && passed === 0) return { passed, failed: 1, note: "no test ran" };
   if (failed === 0 && code !== 0) {
     return { passed, failed: 1, note: `all passed, yet it ended with ${code}` };
@@ -36,17 +34,6 @@ export function judged({ passed, failed, skipped, repeated, obstacle }, code, is
     ...(repeated > 0 ? [`${repeated} ran a second time`] : []),
   ];
   return { passed, failed, ...(notes.length === 0 ? {} : { note: notes.join(", ") }) };
-}
-
-/**
- * Judges a stage that this machine cannot run. In CI it fails, because nobody reads a summary that is green.
- *
- * @param {string} obstacle
- * @param {boolean} isCi
- * @returns {Verdict}
- */
-export function unableToRun(obstacle, isCi) {
-  return { passed: 0, failed: isCi ? 1 : 0, note: `not run: ${obstacle}` };
 }
 
 /**
@@ -87,44 +74,4 @@ export function failuresIn(report) {
   /** @type {{ failed: readonly (string | { title: string, stack: string })[] }} */
   const { failed } = JSON.parse(report);
   return failed.map((each) => (typeof each === "string" ? each : `${each.title}\n${each.stack}`));
-}
-
-/**
- * A line for each stage, in the order in which they began. The last line is `N passed, N failed`.
- *
- * @param {readonly Outcome[]} outcomes
- * @param {number} seconds of the whole run
- */
-export function summaryOf(outcomes, seconds) {
-  const row = (/** @type {readonly (string | number)[]} */ [name, ...cells]) =>
-    String(name).padEnd(20) + cells.map((cell) => String(cell).padStart(8)).join("");
-  const passed = outcomes.reduce((sum, outcome) => sum + outcome.passed, 0);
-  const failed = outcomes.reduce((sum, outcome) => sum + outcome.failed, 0);
-  return [
-    row(["stage", "passed", "failed", "began", "took"]),
-    ...outcomes
-      .toSorted((a, b) => a.began - b.began)
-      .map((each) => {
-        const line = row([
-          each.name,
-          each.passed,
-          each.failed,
-          clock(each.began),
-          clock(each.seconds),
-        ]);
-        return each.note === undefined ? line : `${line}  ${each.note}`;
-      }),
-    row(["all", "", "", "", clock(seconds)]),
-    `${passed} passed, ${failed} failed`,
-  ].join("\n");
-}
-
-/**
- * Writes a time as minutes and seconds: `12:05`.
- *
- * @param {number} seconds
- */
-function clock(seconds) {
-  const whole = Math.round(seconds);
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, "0")}`;
 }

@@ -1,60 +1,61 @@
-/** Installs the programs that stages need, each once, while other stages run. */
-import { whyNoDelve, whyNoGo } from "../../tools/go.mjs";
-import { whyNoPython } from "../../tools/python.mjs";
+/** Looks for the programs that stages need. It fetches only packages of npm, each once. */
+import { programs, whyMissing } from "../../tools/programs.mjs";
 import { prepareServer } from "../../tools/vscode-server.mjs";
-import { whyNoWine } from "../../tools/wine.mjs";
+import { nodeForWindows } from "../../tools/wine.mjs";
 
-/** Each answers why the program is missing, or undefined if it is there now. */
-const installers = {
-  chromium: async () => {
-    // Loaded only now, because it needs packages that the bootstrap installs.
-    const { prepareChromium } = await import("../../tools/chromium.mjs");
-    await prepareChromium();
-    return undefined;
-  },
-  delve: whyNoDelve,
-  go: whyNoGo,
-  python: whyNoPython,
-  wine: whyNoWine,
-  "server newest": () => whyNoServer("newest"),
-  "server 1.100": () => whyNoServer("1.100"),
-};
+/** @typedef {import("../../tools/programs.mjs").ProgramName | "server newest" | "server 1.100"} Need */
 
-/** @typedef {keyof typeof installers} Need */
+/** The names that `--without` takes. */
+export const programNames = [...Object.keys(programs), "server"];
+
+/** @param {Need} need */
+export function programOf(need) {
+  return need.startsWith("server ") ? "server" : need;
+}
 
 /** @type {Map<Need, Promise<string | undefined>>} */
 const asked = new Map();
-/** Installers run one after the other: apt has one lock, and downloads have one folder. */
+/** Downloads run one after the other, because they share a folder. */
 let latest = Promise.resolve(/** @type {string | undefined} */ (undefined));
 
 /**
- * Installs what is missing.
+ * Says what to do about the first need that is not met. Later needs are not fetched then.
  *
  * @param {readonly Need[]} needs
- * @returns {Promise<string | undefined>} why one of them cannot be had on this machine
+ * @returns {Promise<string | undefined>}
  */
 export async function obstacleTo(needs) {
-  const obstacles = await Promise.all(needs.map(installedOnce));
-  return obstacles.find((obstacle) => obstacle !== undefined);
+  for (const need of needs) {
+    const known = asked.get(need) ?? whyNot(need).catch(firstLineOf);
+    asked.set(need, known);
+    const why = await known;
+    if (why !== undefined) return `${why}\nOr leave its stages out: --without ${programOf(need)}`;
+  }
+  return undefined;
 }
 
 /** @param {Need} need */
-function installedOnce(need) {
-  const known = asked.get(need);
-  if (known !== undefined) return known;
-  latest = latest.then(installers[need]).catch((/** @type {unknown} */ error) => {
-    console.error(error instanceof Error ? error.message : error);
-    return `${need} is missing and could not be installed`;
-  });
-  asked.set(need, latest);
+async function whyNot(need) {
+  if (need === "server newest" || need === "server 1.100") {
+    if (process.platform === "win32") return "The VS Code server is not made for Windows.";
+    return fetched(() => prepareServer(need === "server newest" ? "newest" : "1.100"));
+  }
+  return whyMissing(need) ?? (need === "wine" ? fetched(nodeForWindows) : undefined);
+}
+
+/** @param {() => Promise<unknown>} fetch */
+function fetched(fetch) {
+  latest = latest.then(fetch).then(
+    () => undefined,
+    (/** @type {unknown} */ error) => {
+      console.error(error instanceof Error ? error.message : error);
+      return `A download has failed: ${firstLineOf(error)}`;
+    },
+  );
   return latest;
 }
 
-/** @param {import("../../tools/vscode-server.mjs").VersionName} version */
-async function whyNoServer(version) {
-  if (process.platform === "win32") {
-    return "it needs the VS Code server, which is not made for Windows";
-  }
-  await prepareServer(version);
-  return undefined;
+/** @param {unknown} error */
+function firstLineOf(error) {
+  return (error instanceof Error ? error.message : String(error)).split("\n", 1).join("");
 }

@@ -4,13 +4,15 @@ import { checksOfAllFiles } from "./check-steps.mjs";
 import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 
 /**
+ * @typedef {import("./needs.mjs").Need} Need
+ *
  * @typedef {import("./schedule.mjs").Job & Work} Stage A stage fails without running if one of the
  *   stages in `after` has failed.
  *
  * @typedef {object} Work
- * @property {readonly string[]} command
+ * @property {readonly string[]} parameters of Node
  * @property {Readonly<Record<string, string>>} [environment]
- * @property {readonly import("./needs.mjs").Need[]} [needs] programs that are installed if they are missing
+ * @property {readonly Need[]} [needs] without one of them, the stage fails
  * @property {string} [report] the file in `reports` that says which tests ran; without one, the stage
  *   as a whole is one test
  */
@@ -18,72 +20,102 @@ import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 export const reports = join(root, "out", "results");
 
 const unit = unitTests();
+const oneByOne = "--test-concurrency=1";
 const oneProcess = "--test-isolation=none";
 
+/** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
+const withDelve = ["test/recorder/debugging.test.ts"];
+const goJourney = "test/window/seed.test.ts";
+const pythonJourney = "test/window/own-nodes.test.ts";
+const goSuite = "recording a student's own Raft";
+
 /**
- * The stages of `npm test`. A stage that reads or writes dist/, or starts a cluster, must be timed: only
- * then does it have dist/ and the ports from 8000 on to itself.
+ * A stage that reads or writes dist/, or starts a cluster, must be timed: only then does it have dist/ and
+ * the ports from 8000 on to itself.
+ *
+ * @type {Stage}
+ */
+const build = { name: "build", kind: "timed", parameters: ["build.ts", "--tests"] };
+
+/**
+ * The stages of `npm test`. They need only Node, and must end within five minutes on two cores.
  *
  * @type {readonly Stage[]}
  */
 const forTest = [
   ...checksOfAllFiles().map(({ name, parameters }) => computing(name, parameters)),
   nodeTests("unit:pure", "computing", [oneProcess, ...unit.pure]),
-  {
-    ...nodeTests("page", "computing", ["--test-concurrency=1", ...testsBelow("test/panel")]),
-    needs: ["chromium"],
-  },
-  nodeTests("commands", "computing", ["--test-concurrency=1", ...testsBelow("test/commands")]),
+  nodeTests("commands", "computing", [oneByOne, ...testsBelow("test/commands")]),
   // This comes last, because it can use every core that is left.
   seeds("seeds", 150),
 
-  { name: "build", kind: "timed", command: ["node", "build.ts", "--tests"] },
+  build,
   // The tool that judges the expressions has a time limit.
-  { name: "regexes", kind: "timed", command: ["node", "test/regexes/check-regexes.ts"] },
+  { name: "regexes", kind: "timed", parameters: ["test/regexes/check-regexes.ts"] },
   // These tests spend much of their time waiting, so many run at once.
   nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),
   nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
+];
+
+/**
+ * The stages of `npm run test:all`. Together with `npm test` they must end within 25 minutes on two cores.
+ *
+ * @type {readonly Stage[]}
+ */
+const forAll = [
   {
-    ...nodeTests("recorder", "timed", ["--test-concurrency=1", ...testsBelow("test/recorder")]),
+    ...nodeTests("page", "computing", [oneByOne, ...testsBelow("test/panel")]),
+    needs: ["chromium"],
+  },
+  {
+    ...nodeTests("recorder", "timed", [oneByOne, ...testsWithout("test/recorder", withDelve)]),
+    needs: ["go"],
+    sharing: "besideWindow",
+  },
+  {
+    ...nodeTests("debugger", "timed", withDelve),
     needs: ["go", "delve"],
     sharing: "besideWindow",
   },
   {
     ...nodeTests("own-nodes", "timed", ["--test-concurrency=2", ...testsBelow("test/own-nodes")]),
-    needs: ["python"],
+    needs: ["python", "grpc"],
     sharing: "besideWindow",
   },
-  inVsCode("vscode", "newest", { hasRecordings: true }),
-  journey("journey", "newest", testsBelow("test/window")),
-  inVsCode("vscode:1.100:smoke", "1.100", { flags: ["--smoke"] }),
+  inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
+  inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
+  journey("journey", "newest", testsWithout("test/window", [goJourney, pythonJourney])),
+  journey("journey:go", "newest", [goJourney], ["go", "delve"]),
+  journey("journey:python", "newest", [pythonJourney], ["python"]),
+  inVsCode("vscode:1.100:smoke", "1.100", ["--smoke"]),
   journey("journey:1.100:seed", "1.100", [
     "--test-name-pattern=^by clicks: a leader, its crash",
     "test/window/journey.test.ts",
   ]),
   { ...onWindows("windows:short", ["--short"]), sharing: "besideWindow" },
-  { name: "package", kind: "timed", command: ["node", "tools/package.mjs"], after: ["build"] },
+  { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
   {
-    ...inVsCode("packaged", "newest", { flags: ["--vsix"] }),
+    ...inVsCode("packaged", "newest", ["--vsix"]),
     report: "vsix.json",
     after: ["package"],
   },
   {
     name: "start",
     kind: "timed",
-    command: ["node", "tools/start.mjs", "--check"],
+    parameters: ["tools/start.mjs", "--check"],
     needs: ["chromium", "server newest"],
     after: ["package"],
   },
 ];
 
 /**
- * The stages that `npm run test:release` adds.
+ * The stages that `npm run test:release` runs after those two sets.
  *
  * @type {readonly Stage[]}
  */
 const forRelease = [
   {
-    ...nodeTests("series", "timed", ["--test-concurrency=1", ...testsWithSeries()]),
+    ...nodeTests("series", "timed", [oneByOne, ...testsWithSeries()]),
     environment: { RAFT_LAB_TESTS: "whole" },
     needs: ["go", "chromium", "server newest"],
     after: ["build"],
@@ -92,40 +124,76 @@ const forRelease = [
   {
     name: "regexes:all",
     kind: "timed",
-    command: ["node", "test/regexes/check-regexes.ts", "--all"],
+    parameters: ["test/regexes/check-regexes.ts", "--all"],
   },
   {
     name: "released",
     kind: "timed",
-    command: ["node", "test/released/check.mjs", "."],
+    parameters: ["test/released/check.mjs", "."],
     needs: ["go", "python"],
     after: ["build"],
   },
-  inVsCode("vscode:1.100", "1.100", { flags: ["--themes"], hasRecordings: true }),
-  journey("journey:1.100", "1.100", testsBelow("test/window")),
+  inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"]),
+  journey("journey:1.100", "1.100", testsBelow("test/window"), ["go", "delve", "python"]),
   onWindows("windows", []),
-  { name: "soak", kind: "timed", command: ["node", "bench/soak.ts", "--minutes", "2"] },
+  { name: "soak", kind: "timed", parameters: ["bench/soak.ts", "--minutes", "2"] },
 ];
+
+const sets = { test: forTest, all: forAll, release: [...forTest, ...forAll, ...forRelease] };
+
+/** @typedef {keyof typeof sets} SetName */
+
+/**
+ * The last lines of each set's summary.
+ *
+ * @type {Readonly<Record<SetName, readonly string[]>>}
+ */
+export const notCovered = {
+  test: [
+    "Not covered: a real VS Code, the pages in a browser, Go, own nodes in Python, and Wine.",
+    "Run them with: npm run test:all",
+  ],
+  all: [
+    "Not covered: the stages of npm test, long series, and the promises of earlier releases.",
+    "Run everything with: npm run test:release",
+  ],
+  release: [],
+};
+
+/**
+ * @param {string} name
+ * @returns {SetName}
+ */
+export function setNamed(name) {
+  if (name === "test" || name === "all" || name === "release") return name;
+  throw new Error(`There is no set ${name}. The sets are: ${Object.keys(sets).join(", ")}.`);
+}
 
 /**
  * The stages of a run, with the stages that they need.
  *
- * @param {"test" | "release" | "added" | readonly string[]} choice `added` is the release without the
- *   stages of `npm test`; a list holds names of stages
+ * @param {SetName | readonly string[]} choice a list holds names of stages
  * @returns {readonly Stage[]}
  */
 export function chosenStages(choice) {
-  const all = [...forTest, ...forRelease];
+  const all = sets.release;
   /** @type {(name: string) => readonly Stage[]} */
   const withEarlier = (name) => {
     const stage = all.find((each) => each.name === name);
     if (stage !== undefined) return [stage, ...(stage.after ?? []).flatMap(withEarlier)];
     throw new Error(`There is no stage ${name}. The stages are: ${namesOf(all).join(", ")}.`);
   };
-  const sets = { test: forTest, release: all, added: forRelease };
   const names = typeof choice === "string" ? namesOf(sets[choice]) : choice;
   const chosen = new Set(names.flatMap(withEarlier));
   return all.filter((stage) => chosen.has(stage));
+}
+
+/**
+ * @param {string} folder
+ * @param {readonly string[]} files that another stage runs
+ */
+function testsWithout(folder, files) {
+  return testsBelow(folder).filter((file) => !files.includes(file));
 }
 
 /** @param {readonly Stage[]} stages */
@@ -139,7 +207,7 @@ function namesOf(stages) {
  * @returns {Stage}
  */
 function computing(name, parameters) {
-  return { name, kind: "computing", command: ["node", ...parameters] };
+  return { name, kind: "computing", parameters };
 }
 
 /**
@@ -154,9 +222,9 @@ function nodeTests(name, kind, parameters) {
     ...["spec", "tap"].map((reporter) => `--test-reporter=${reporter}`),
     ...["stdout", join(reports, report)].map((to) => `--test-reporter-destination=${to}`),
   ];
-  const command = ["node", "--test", ...reporters, ...parameters];
   // test/support/drawn.ts reads this variable.
-  return { name, kind, command, report, environment: { RAFT_LAB_TESTS: "fewer" } };
+  const environment = { RAFT_LAB_TESTS: "fewer" };
+  return { name, kind, parameters: ["--test", ...reporters, ...parameters], report, environment };
 }
 
 /**
@@ -165,8 +233,7 @@ function nodeTests(name, kind, parameters) {
  * @returns {Stage}
  */
 function seeds(name, count) {
-  const command = ["node", "tools/hunt/seeds.ts", String(count), "--profile", "all"];
-  return { name, kind: "computing", command };
+  return computing(name, ["tools/hunt/seeds.ts", String(count), "--profile", "all"]);
 }
 
 /**
@@ -175,15 +242,16 @@ function seeds(name, count) {
  * @param {string} name
  * @param {import("../../tools/vscode-server.mjs").VersionName} version
  * @param {readonly string[]} parameters of `node --test`
+ * @param {readonly Need[]} [needs] beside the window
  * @returns {Stage}
  */
-function journey(name, version, parameters) {
-  const tests = nodeTests(name, "timed", ["--test-concurrency=1", ...parameters]);
+function journey(name, version, parameters, needs = []) {
+  const tests = nodeTests(name, "timed", [oneByOne, ...parameters]);
   return {
     ...tests,
     sharing: "window",
     environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },
-    needs: ["chromium", `server ${version}`, "go", "delve", "python"],
+    needs: [...needs, "chromium", `server ${version}`],
     after: ["build"],
   };
 }
@@ -193,22 +261,20 @@ function journey(name, version, parameters) {
  *
  * @param {string} name
  * @param {import("../../tools/vscode-server.mjs").VersionName} version
- * @param {{ flags?: readonly string[], hasRecordings?: boolean }} options
+ * @param {readonly string[]} flags
+ * @param {readonly Need[]} [needs] beside the window
  * @returns {Stage}
  */
-function inVsCode(name, version, { flags = [], hasRecordings = false }) {
+function inVsCode(name, version, flags, needs = []) {
   // A desktop VS Code is its own window.
   const isDesktop = process.env["RAFT_LAB_VSCODE"] !== undefined && version === "newest";
   return {
     name,
     kind: "timed",
     sharing: "window",
-    command: ["node", "test/vscode/run.ts", "--version", version, ...flags],
+    parameters: ["test/vscode/run.ts", "--version", version, ...flags],
     report: `${version}.json`,
-    needs: [
-      ...(isDesktop ? [] : /** @type {const} */ (["chromium", `server ${version}`])),
-      ...(hasRecordings ? /** @type {const} */ (["go"]) : []),
-    ],
+    needs: isDesktop ? needs : [...needs, "chromium", `server ${version}`],
     after: ["build"],
   };
 }
@@ -219,6 +285,6 @@ function inVsCode(name, version, { flags = [], hasRecordings = false }) {
  * @returns {Stage}
  */
 function onWindows(name, flags) {
-  const command = ["node", "tools/windows.mjs", ...flags];
-  return { name, kind: "timed", command, report: "windows.json", needs: ["wine"] };
+  const parameters = ["tools/windows.mjs", ...flags];
+  return { name, kind: "timed", parameters, report: "windows.json", needs: ["wine"] };
 }

@@ -30,7 +30,7 @@ export function unitTests() {
   };
 }
 
-/** The test files with a long series of seeds or random cases, of which `npm test` runs only a part. */
+/** The test files with a long series of seeds or random cases, which only a release runs whole. */
 export function testsWithSeries() {
   return testsBelow("test").filter((file) =>
     /^import .*\/support\/drawn\.ts";$/m.test(readFileSync(join(root, file), "utf8")),

@@ -5,12 +5,14 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { rules } from "../../src/raft/index.ts";
 import { bugs } from "../sabotage/bugs.ts";
+import { namedPrograms } from "../../tools/named-programs.mjs";
 import { book } from "../../src/rules/index.ts";
 
 // The documents name files, headings, scenarios, rules and commands. All of them must exist.
 
 const root = join(import.meta.dirname, "../..");
 const documents = ["README.md", "ARCHITECTURE.md", "CHANGELOG.md", "bench/FIGURES.md"].concat(
+  "CONTRIBUTING.md",
   "test/sabotage/README.md",
   readdirSync(join(root, "docs"))
     .filter((name) => name.endsWith(".md"))
@@ -34,6 +36,10 @@ for (const document of documents) {
     for (const span of spans) {
       const [, script] = /^npm (?:run )?(?!install|pack\b)([a-z][a-z:-]*)/.exec(span) ?? [];
       if (script !== undefined) assert(script in scripts, `there is no npm run ${script}`);
+      const [, name] = /^npm run (?:bench|trial) -- ([a-z][\w:-]*)/.exec(span) ?? [];
+      if (name !== undefined && (script === "bench" || script === "trial")) {
+        assert(name in namedPrograms[script], `there is no ${script} ${name}`);
+      }
       if (!/^[\w./-]+\.(?:ts|mjs)$/.test(span)) continue;
       assert(
         sources.some((path) => path.endsWith(`/${span}`)),

@@ -1,9 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { countsIn, failuresIn, judged, summaryOf, unableToRun } from "../../runner/judge.mjs";
+import { countsIn, failuresIn, judged } from "../../runner/judge.mjs";
 
-const verdict = (report: string, code: number | string = 0, isCi = false) =>
-  judged(countsIn(report), code, isCi);
+const verdict = (report: string, code: number | string = 0) => judged(countsIn(report), code);
 
 const tap = ({ pass = 0, fail = 0, cancelled = 0, skipped = 0 }) =>
   `1..9\n# tests 9\n# pass ${pass}\n# fail ${fail}\n# cancelled ${cancelled}\n# skipped ${skipped}\n`;
@@ -40,34 +39,10 @@ test("tests that were skipped or ran a second time are mentioned", () => {
   assert.equal(verdict(json({ passed: ["a"], repeated: ["a"] })).note, "1 ran a second time");
 });
 
-test("a stage that cannot run fails in CI, and is only named elsewhere", () => {
-  const note = "not run: there is no Wine";
-  const report = json({ obstacle: "there is no Wine" });
-  for (const [isCi, failed] of [
-    [true, 1],
-    [false, 0],
-  ] as const) {
-    assert.deepEqual(unableToRun("there is no Wine", isCi), { passed: 0, failed, note });
-    assert.deepEqual(verdict(report, 1, isCi), { passed: 0, failed, note });
-  }
-});
-
-test("the summary names each stage with its times and its note, and ends with the sums", () => {
-  const outcomes = [
-    { name: "recorder", passed: 0, failed: 1, began: 65, seconds: 0, note: "not run: no Go" },
-    { name: "unit", passed: 120, failed: 2, began: 3, seconds: 119.7 },
-  ];
-  const lines = summaryOf(outcomes, 605).split("\n");
-  assert.deepEqual(
-    lines.map((line) => line.replaceAll(/ +/g, " ")),
-    [
-      "stage passed failed began took",
-      "unit 120 2 0:03 2:00",
-      "recorder 0 1 1:05 0:00 not run: no Go",
-      "all 10:05",
-      "120 passed, 3 failed",
-    ],
-  );
+test("a stage that cannot run has failed, and keeps its reason", () => {
+  const obstacle = "Wine does not start";
+  const expected = { passed: 0, failed: 1, note: "not run", obstacle };
+  assert.deepEqual(verdict(json({ obstacle }), 1), expected);
 });
 
 test("the end of a run repeats each failed test with its error, and not its suite", () => {

@@ -1,30 +1,50 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stepsForAll } from "../../runner/check-steps.mjs";
+import type { Need } from "../../runner/needs.mjs";
 import { chosenStages } from "../../runner/stages.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 
 /** The test files that the commands name, in order and as often as they are named. */
-function filesIn(stages: readonly { readonly command: readonly string[] }[]): readonly string[] {
-  const words = stages.flatMap(({ command }) => command);
+function filesIn(stages: readonly { readonly parameters: readonly string[] }[]): readonly string[] {
+  const words = stages.flatMap(({ parameters }) => parameters);
   return words.filter((word) => word.endsWith(".test.ts")).toSorted();
 }
 
 const namesOf = (choice: Parameters<typeof chosenStages>[0]) =>
   chosenStages(choice).map(({ name }) => name);
 
-test("npm test runs every test file", () => {
+test("npm test and test:all together run every test file", () => {
   // The tests in test/vscode have a runner of their own, which takes its whole folder.
   const tests = testsBelow("test").filter((file) => !file.startsWith("test/vscode/"));
-  assert.deepEqual([...new Set(filesIn(chosenStages("test")))], tests);
+  assert.deepEqual([...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))], tests);
+});
+
+test("npm test needs no program but Node, and has all unit tests and commands", () => {
+  assert.deepEqual(
+    chosenStages("test").flatMap(({ needs = [] }) => needs),
+    [],
+  );
+  assert.deepEqual(
+    filesIn(chosenStages("test")),
+    ["test/commands", "test/unit"].flatMap(testsBelow),
+  );
+});
+
+test("a missing Python, gRPC, Go or Delve costs only the stages that use it", () => {
+  const needing = (need: Need) =>
+    chosenStages("all").flatMap(({ name, needs }) => (needs?.includes(need) ? [name] : []));
+  assert.deepEqual(needing("grpc"), ["own-nodes"]);
+  assert.deepEqual(needing("python"), ["own-nodes", "journey:python"]);
+  assert.deepEqual(needing("delve"), ["debugger", "journey:go"]);
+  assert.deepEqual(needing("go"), ["recorder", "debugger", "vscode:go", "journey:go"]);
 });
 
 test("npm run check:all runs every file of unit tests, once", () => {
-  const commands = stepsForAll().map(({ parameters }) => ({ command: parameters }));
-  assert.deepEqual(filesIn(commands), testsBelow("test/unit"));
+  assert.deepEqual(filesIn(stepsForAll()), testsBelow("test/unit"));
 });
 
-test("a release runs the stages of npm test and eight more, which can also run alone", () => {
+test("a release runs the stages of npm test, those of test:all, and eight more", () => {
   const added = [
     "series",
     "seeds:1000",
@@ -35,18 +55,21 @@ test("a release runs the stages of npm test and eight more, which can also run a
     "windows",
     "soak",
   ];
-  assert.deepEqual(namesOf("release"), [...namesOf("test"), ...added]);
-  assert.deepEqual(namesOf("added"), ["build", ...added]);
+  const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
+  assert.deepEqual(namesOf("release"), [...earlier, ...added]);
 });
 
-test("a series that npm test cuts short runs whole in a release", () => {
-  const modesOf = (file: string, choice: "test" | "added") =>
+test("a series that other runs cut short runs whole in a release", () => {
+  const modesOf = (file: string, choice: "test" | "all" | "release") =>
     chosenStages(choice)
-      .filter(({ command }) => command.includes(file))
+      .filter(({ parameters }) => parameters.includes(file))
       .map(({ environment }) => environment?.["RAFT_LAB_TESTS"]);
-  for (const file of ["test/unit/hunt/seeds.test.ts", "test/window/sittings.test.ts"]) {
-    assert.deepEqual(modesOf(file, "test"), ["fewer"], file);
-    assert(modesOf(file, "added").includes("whole"), file);
+  for (const [file, set] of [
+    ["test/unit/hunt/seeds.test.ts", "test"],
+    ["test/window/sittings.test.ts", "all"],
+  ] as const) {
+    assert.deepEqual(modesOf(file, set), ["fewer"], file);
+    assert(modesOf(file, "release").includes("whole"), file);
   }
 });
 

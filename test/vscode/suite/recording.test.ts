@@ -44,12 +44,6 @@ suite("recording a student's own Raft", () => {
 
   suiteSetup(async function () {
     this.timeout(240_000);
-    try {
-      await run("go", ["version"]);
-    } catch {
-      console.log("- nothing is recorded: Go is not installed, and the tests of a lab need it");
-      this.skip();
-    }
     const root = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath;
     assert(root !== undefined);
     const source = join(root, "6.5840", "src");

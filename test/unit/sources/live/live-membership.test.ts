@@ -222,12 +222,7 @@ test("a node whose addition was cut short before the file told of it is added wi
 });
 
 test("who cannot be added or removed is refused with the reason", async (context) => {
-  // On a busy machine, nine candidates with short timeouts can split their votes for minutes.
-  const timing = { electionTimeoutMillis: { min: 30_000, max: 60_000 }, heartbeatMillis: 1000 };
-  const options = { size: 9, preset: { ...preset, timing } };
-  const lab = await Lab.open(context, await folderOf(context), options);
-  lab.cluster.act("elect", { kind: "timeOut", node: "n1" });
-  await lab.leader();
+  const lab = await Lab.open(context, await folderOf(context), { size: 9, preset });
   const many = await lab.act({ kind: "addNode", as: "voter" });
   assert(many.kind === "refused" && many.reason.kind === "tooMany");
   const nobody = await lab.act({ kind: "removeNode", node: "n10" });

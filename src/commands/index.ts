@@ -1,3 +1,19 @@
+// The panel's commands, for any host: they import neither VS Code nor Node. A host provides these things. The
+// examples are from `hosts/vscode` and from `hosts/web`.
+//
+// - A `Host`, which asks the user and shows messages: `ui/host.ts` in both.
+// - A subclass of `Panel`, which opens the page, posts updates and passes on requests: `window/panel.ts` in both.
+// - The global `acquireVsCodeApi`, the page's end of that connection: VS Code's webview; `ui/page-frame.ts`.
+// - The page's HTML, with script, styles and codicons: `ui/panel-html.ts`; `tools/web-page.ts`.
+// - The theme, as `--vscode-*` variables: VS Code's own; `media/web/theme.css`.
+// - Context menus and keys: `package.json`; `menus/`.
+//
+// The host then makes a `Lab` and a `TourGuide`, and calls the handlers of `sharedCommands`. For puzzles and
+// questions it gives a `PracticeGuide` a page, an outline and a place for the answers. Commands that need files,
+// processes or editors are the host's own; `test/support/host-commands.ts` lists them. The panel shows no button
+// for a command that its host lacks (`Host.has`, `HostLimits`). `test/unit/commands/scripted-host.ts` is the
+// smallest host, and `test/panel/preview.ts` shows the pages with sample data.
+
 export { refuseBusy } from "./cluster/busy.ts";
 export { meantBy, whileRunning } from "./cluster/commands.ts";
 export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";

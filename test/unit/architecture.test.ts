@@ -4,31 +4,10 @@ import { builtinModules } from "node:module";
 import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
 import { grouped } from "../../src/platform/index.ts";
-
-interface Layer {
-  /** The layers that it may import. A name includes the layers inside its folder. */
-  readonly imports: readonly string[];
-  /** `node` stands for Node's own modules. */
-  readonly packages: readonly string[];
-}
+import { layerTable } from "./layer-table.ts";
 
 const root = join(import.meta.dirname, "../..");
-const listIn = (cell: string) => cell.match(/[^\s,]+/g) ?? [];
-
-/** The layers stand once, in the table of ARCHITECTURE.md, from the bottom up. */
-const layers: ReadonlyMap<string, Layer> = new Map(
-  [
-    ...readFileSync(join(root, "ARCHITECTURE.md"), "utf8").matchAll(
-      /^\| `([a-z/-]+)` +\|(.*)\|$/gm,
-    ),
-  ].map(([, folder = "", cells = ""]) => {
-    const [, named = "", packages = ""] = cells.split("|");
-    const above = listIn(named).flatMap((name) =>
-      name === "core" ? ["raft", "trace", "cluster"] : [name],
-    );
-    return [folder, { imports: above, packages: listIn(packages) }];
-  }),
-);
+const layers = new Map(layerTable.map((layer) => [layer.folder, layer]));
 
 /** The innermost layer that holds this path under src. */
 function layerOf(path: string): string {
@@ -72,26 +51,37 @@ test("there are files to look at", () => {
 
 test("every folder under src has its place in the layers, and src has at most twelve", () => {
   assert(readdirSync(src).length <= 12);
-  for (const { path, folder } of files) assert(layers.has(folder), `${path} has no layer`);
+  for (const { path, folder } of files)
+    assert(layers.has(folder), `${path} has no layer in layer-table.ts`);
   for (const folder of layers.keys()) {
     assert(existsSync(join(src, folder)), `the layer ${folder} has no folder`);
   }
 });
 
-test("a folder imports only folders below it, through their index", () => {
-  for (const file of files) {
-    const { path, folder } = file;
-    for (const resolved of importedBy(file)) {
-      const other = layerOf(resolved);
-      if (other === folder) continue;
-      assert(
-        mayImport(folder, other),
-        `${path} imports ${resolved}: ${folder} does not stand above ${other}`,
-      );
-      // Parts of a folder that need Node or a page are in their own folder, with their own index.
-      assert(resolved.endsWith("/index.ts"), `${path} reaches into ${other} past its index`);
+/** A sentence for each import of another layer that the table forbids, or that goes past an index. */
+function wrongImportsIn(file: SourceFile): readonly string[] {
+  const { path, folder } = file;
+  return importedBy(file).flatMap((resolved) => {
+    const other = layerOf(resolved);
+    if (other === folder) return [];
+    if (!mayImport(folder, other)) {
+      return [`${path} imports ${resolved}: layer-table.ts does not let ${folder} import ${other}`];
     }
-  }
+    // Parts of a folder that need Node or a page are in their own folder, with their own index.
+    return resolved.endsWith("/index.ts") ? [] : [`${path} reaches into ${other} past its index`];
+  });
+}
+
+test("a folder imports only folders below it, through their index", () => {
+  assert.deepEqual(files.flatMap(wrongImportsIn), []);
+});
+
+test("a planted import of a higher layer is found, and so is one past an index", () => {
+  const planted = (target: string) =>
+    wrongImportsIn({ path: "trace/planted.ts", folder: "trace", text: `import "../${target}";` });
+  assert.deepEqual(planted("raft/index.ts"), []);
+  assert.match(planted("run/index.ts").join(), /does not let trace import run/);
+  assert.match(planted("raft/node.ts").join(), /reaches into raft past its index/);
 });
 
 /** The first circle of imports among these files, as their paths; undefined if there is none. */
@@ -235,8 +225,8 @@ test("only where the layers say so does code touch Node or a package", () => {
     for (const name of imports(text).filter((each) => !each.startsWith("."))) {
       const isNode = name.startsWith("node:") || builtinModules.includes(name);
       const allowed = isNode
-        ? path.includes("/node/") || layer?.packages.includes("node")
-        : layer?.packages.some((each) => name === each || name.startsWith(`${each}/`));
+        ? path.includes("/node/") || layer?.packages?.includes("node")
+        : layer?.packages?.some((each) => name === each || name.startsWith(`${each}/`));
       assert(allowed, `${path} imports ${name}`);
     }
   }

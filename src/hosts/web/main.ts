@@ -1,3 +1,7 @@
+// Joins the features of the web page. Each has a folder, and imports `window` and `ui`, never another feature.
+// Each view runs unchanged in a frame of its own. A link, a dropped file and a packed run or course are data:
+// they are decoded within `linkLimits` and `pageLimits`, their text stays text, and a damaged one gets a sentence.
+
 import { announce, Lab, sharedCommands, TourGuide } from "../../commands/index.ts";
 import { WebCourse } from "./course/course.ts";
 import { followLinks } from "./link/links.ts";

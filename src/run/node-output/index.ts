@@ -1,2 +1,5 @@
+// Node output is a stored format. `sources/files/node-output/output-line.ts` and the grammar in `syntaxes` must
+// read every wording that was released.
+
 export { NodeOutput } from "./node-output.ts";
 export type { NodeOutputLine, LineSign } from "./line.ts";

@@ -1,3 +1,32 @@
+// From a failed Go test to a line of the student's code. `recording/record-tests.ts` joins the steps.
+//
+// 1. `lab/lab.ts` recognises MIT's lab, `instrument/overlay.ts` adds our recorder to copies of its files, and
+//    `running/` starts `go test` on them. `virtual/` simulates the clock, so that a seed repeats a run. There,
+//    `lines/` puts a probe before each statement of the student.
+// 2. `records/interpreter.ts` turns the recorder's bytes into facts: calls, replies, saved states.
+//    `sources/translation` finds the paper's names for the student's fields, and writes the trace. `faults/` adds
+//    hangs, panics, races and the end of a failed test. `output/` reads why the tester failed the test.
+// 3. The detectors in `rules/observed` judge the facts. They know no source code, so a finding has clues, such
+//    as "the handler of RequestVote, near votedFor".
+// 4. `diagnosis/source-places.ts` turns the clues into lines, and `diagnosis/mistakes.ts` adds guesses from the
+//    source alone. Both read statements in one form, whatever their layout (`lab/student-function.ts`).
+//    `diagnosis/witnessed-places.ts` corrects the guesses by the lines that ran.
+// 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
+//    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
+//
+// The debugger is `debugging/`, an adapter in front of `dlv dap` that knows no editor. A stop is the number of
+// a statement: the program counts its probes and stops itself (`virtual/go/debugging`), and Delve only shows
+// frames and values. Events have such numbers too, so `momentOfStatement` finds the moment that the panel shows.
+// Debug This Moment begins in `hosts/vscode/recording/debug-commands.ts`.
+//
+// A recorder for another course is a new folder beside this one: a `RunSource` of the kind `recording` that
+// produces facts (`rules/observed/model/facts.ts`). `Conventions` makes requests, replies and saved states from
+// the student's fields, and `records/gob.ts` reads Go's encoding. Give each fact first to a `TraceWriter`, then
+// with its event to an `ObservedChecker`, as `recording/recording-reader.ts` does. For lines and diagnoses,
+// export `diagnosis/` and `lab/student-code.ts` from here. The detectors of progress and of applied entries
+// assume MIT's tester, so leave them out, as `messageDetectors` does. A course whose nodes use a real network
+// needs no recorder: `sources/own-nodes` reads their messages.
+
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly } from "./lab/go-source.ts";
 export { findGo, goFor, type GoForLab } from "./lab/go.ts";

@@ -1,3 +1,6 @@
+// A node's wal is the truth, and its other files are written from it. If a user has changed one of these files,
+// the user's version is kept under another name.
+
 export type { Difference } from "./compare-files.ts";
 export { FolderInUse, FolderLost, hasHolderToAsk } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";

@@ -1,3 +1,8 @@
+// The name of a test or of a file does not alone decide what a run is: terms and clocks must agree
+// (`runs/terms-across.ts`), and the user is told what they leave open (`runs/doubts.ts`). A verdict on logs also
+// says what was understood in them. In a played log, term 0 is an unknown term, and no view may show an unknown
+// value as Raft's initial one.
+
 export { accountsOf, type ClusterAccount, type ToldSpell } from "./answer/account.ts";
 export {
   answerLines,

@@ -1,3 +1,6 @@
+// The router delivers a message first, and reads it later. If reading falls too far behind, no later message is
+// judged, and the run says so (`router/backlog.ts`).
+
 export type {
   OwnNodesControl,
   OwnNodesResult,

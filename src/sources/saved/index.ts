@@ -1,3 +1,9 @@
+// The lab's list, the report and the marks all read the same story: all runs in the cluster's folder (`story/`).
+// No sentence may depend on what a gap in the story hides.
+//
+// A report or an exported page that is opened as a run is only searched as text. The web host imports only
+// `reading/`, `writing/` and `packed/`, which need no Node.
+
 export {
   carriedFiles,
   carriedRun,

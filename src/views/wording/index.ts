@@ -1,3 +1,16 @@
+// Where a sentence is written. The examples are about a second vote in one term.
+//
+// - An event, a message or an entry: `sentences/`.
+// - Why a node did something: `narrator/long/votes.ts` for the panel, `narrator/short/votes.ts` for puzzles. The
+//   reasons are data in `trace/reasons`.
+// - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
+// - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
+// - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/left-out.ts`, under the same id.
+// - A finding is written by its detector: `rules/checks/one-vote-per-term.ts` for our own nodes,
+//   `rules/observed/elections/votes.ts` for a student's program, `sources/files/rules/node-output-rule.ts` for
+//   node files and node output, and `sources/logs/rules/votes.ts` for another program's log.
+// - The answer about logs, and what precedes a change of leader: `sources/logs/answer`.
+
 export { sayIn, type Say, type Strings } from "./say.ts";
 export { bareTimeText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";

@@ -10,6 +10,7 @@ export const testsOfTree = [
   "hosts/vscode/l10n",
   "lab-steps",
   "puzzle-texts",
+  "readme-figures",
   "reference",
   "rules/checks-page",
   "sabotage",

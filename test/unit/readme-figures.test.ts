@@ -1,0 +1,129 @@
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+
+// The README repeats only figures of bench/FIGURES.md. Almost any number occurs somewhere on that page, so each
+// phrase of the README is tied to its row.
+
+const root = join(import.meta.dirname, "../..");
+const readme = readFileSync(join(root, "README.md"), "utf8");
+const figures = readFileSync(join(root, "bench/FIGURES.md"), "utf8");
+
+interface Tie {
+  /** Words in the question of exactly one row. */
+  readonly row: string;
+  /** The README's phrase, from the numbers in that row's question and in its figure. */
+  readonly phrase: (question: readonly string[], figure: readonly string[]) => string;
+}
+
+const ties: readonly Tie[] = [
+  {
+    row: "findings / unjudged histories",
+    phrase: ([seeds], [findings]) =>
+      `found ${findings === "0" ? "nothing" : "something"} wrong in ${seeds} random runs`,
+  },
+  {
+    row: "planted bugs caught",
+    phrase: (_, [caught, planted]) => `catch ${caught} of ${planted} planted bugs`,
+  },
+  {
+    row: "times as many runs as the plain test",
+    phrase: ([solutions], [times]) =>
+      `${times} times as many runs in the same processor time, on ${solutions} solutions`,
+  },
+  {
+    row: "failing Rafts: named the bug",
+    phrase: ([rafts], grades) => `named ${grades[0]} of ${rafts} bugs, and misled on ${grades[4]}`,
+  },
+  {
+    row: "logs with a change of leader",
+    phrase: ([logs], [answered, , wrong]) =>
+      `right for ${answered} of ${logs} logs, and silently wrong for ${wrong}`,
+  },
+  {
+    row: "projects with their own nodes",
+    phrase: ([projects]) => `Of ${projects} projects with their own nodes`,
+  },
+  {
+    row: "/ a true error /",
+    phrase: (_, [falseErrors, trueErrors]) =>
+      `${trueErrors} got a true error and ${falseErrors} a false one`,
+  },
+];
+
+/** The README's phrases with a number that nobody has measured: names, versions and limits. */
+const unmeasured = [
+  "MIT 6.5840",
+  "127.0.0.1",
+  "20.11 or newer",
+  "24 or newer",
+  "at most five minutes",
+  "three nodes",
+  "1 to 9 nodes",
+  "newest 150,000 events",
+];
+
+const digits = /\d+(?:[.,]\d+)*/g;
+/** "One" is also an everyday word, so it counts only in a share. */
+const numberWords =
+  /\b(?:one in|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|[a-z]+teen|twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety|hundred|thousand|million|dozen|half|twice|none)\b/gi;
+
+/** A sentence for each phrase that the README lacks, and for each of its numbers that no phrase explains. */
+function mistakesIn(text: string, page: string): readonly string[] {
+  const phrases = ties.map((tie) => phraseOf(tie, page));
+  const prose = text.replace(/\]\([^()]*\)/g, "]");
+  const rest = [...phrases, ...unmeasured].reduce(
+    (left, phrase) => left.replace(wholeWords(phrase), ""),
+    prose,
+  );
+  return [
+    ...phrases
+      .filter((phrase) => prose.search(wholeWords(phrase)) < 0)
+      .map((phrase) => `the README must say "${phrase}"`),
+    ...[...(rest.match(digits) ?? []), ...(rest.match(numberWords) ?? [])].map(
+      (number) => `${number} is tied to no row`,
+    ),
+  ];
+}
+
+function wholeWords(phrase: string): RegExp {
+  return new RegExp(`\\b${phrase.replaceAll(".", "\\.")}\\b`, "g");
+}
+
+function phraseOf({ row, phrase }: Tie, page: string): string {
+  const found = page
+    .split("\n")
+    .map((line) => line.split("|"))
+    .filter(([, question]) => question?.includes(row));
+  assert.equal(found.length, 1, `exactly one row of FIGURES.md must have "${row}"`);
+  const [, question = "", figure = ""] = found[0] ?? [];
+  return phrase(question.match(digits) ?? [], figure.match(digits) ?? []);
+}
+
+test("each figure of the README is that of its row in FIGURES.md", () => {
+  assert.deepEqual(mistakesIn(readme, figures), []);
+});
+
+test("a planted older figure is found, although FIGURES.md has its numbers in another row", () => {
+  const page = `${figures}\n| another question | 23 / 26 / 37 |\n`;
+  for (const [now, older, number] of [
+    [/\d+ of \d+ logs/, "26 of 37 logs", "37"],
+    [/\d+ times/, "23 times", "23"],
+  ] as const) {
+    const mistakes = mistakesIn(readme.replace(now, older), page);
+    assert(mistakes.includes(`${number} is tied to no row`), older);
+  }
+});
+
+test("a planted further figure is found anywhere in the README, also in words", () => {
+  assert.deepEqual(mistakesIn(`It is 23 times as fast in eight solutions.\n${readme}`, figures), [
+    "23 is tied to no row",
+    "eight is tied to no row",
+  ]);
+});
+
+test("a row with a new figure asks for the README's new phrase", () => {
+  const page = figures.replace(/(?<question>planted bugs caught[^|]*\| )\d+/, "$<question>999");
+  assert.match(mistakesIn(readme, page).join(), /must say "catch 999 of/);
+});

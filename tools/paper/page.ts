@@ -25,36 +25,32 @@ export function pageOf(report: Report, picture: string): string {
   const { trials: fewer } = lineOf(figure, 150, 150);
   return `# Figure 16, measured again
 
-For how long is a cluster without a leader when its leader crashes? Figure 16 of the Raft paper (§9.3) tells it for ten choices of election timeouts. \`npm run trial -- paper\` measures the same with the core of this project, in its simulator and in virtual time. It has written this page, too, and with the same seed it writes the same.
+How long is a cluster without a leader after its leader crashes? Figure 16 of the Raft paper (§9.3) shows this for ten election timeouts. \`npm run trial -- paper\` measures it with our core in the simulator, and writes this page.
 
 ![Two plots of the time without leader, one line for each election timeout](${picture})
 
 ${lineTable(figure)}
 
-Each line stands for ${thousands(series.trials)} trials, but the first for ${fewer}: the paper, too, has a tenth of them there. The seed is ${series.seed}; \`npm run trial -- paper --seed ${series.seed + 1} --out FOLDER\` takes another one.
+Each line has ${thousands(series.trials)} trials, but the first only ${fewer}, as in the paper. The seed is ${series.seed}; \`--seed ${series.seed + 1} --out FOLDER\` takes another. The paper's text gives one median; we read the others off the dissertation's figure.
 
 ## What the paper says in words
 
 ${judgementTable(judgements)}
 
-The command ends with an error if a value leaves these limits. They leave room for chance, and none for a core that does not draw its timeouts, wants more votes than a majority, votes for who lacks entries, or does not start its timer anew when it votes.
+The command fails outside these limits. They allow for chance, but not for fixed timeouts, too large a quorum, votes for outdated logs, or votes that do not restart the timer.
 
-## What is as in the paper
+## The setup
 
-- There are five servers. The heartbeat interval is half of the shortest election timeout.
-- The leader sends its last heartbeats to all at the same time, so that the others' timers start together. It crashes at any moment of the interval that follows.
-- All logs have different lengths, so that two of the four servers that are left cannot become leader.
+As in the paper, there are five servers, and the heartbeat interval is half the shortest timeout. The leader sends its last heartbeats together, and crashes within the next interval. All logs differ in length, so two of the four survivors cannot become leader.
 
-## What the paper leaves open
+The paper leaves these open:
 
-- **What a broadcast is made of.** It took about 15 ms, network and disk together. Here a message takes 0.1 to 0.5 ms and a write 0 to 7 ms. A candidate writes down its own vote before it asks for others, and they write theirs before they answer: that makes 15 ms at most, and half of it on average.
-- **When the time ends.** Here it does when all servers that are left have heard from the new leader, as in the dissertation (§9.4).
-
-The text of the paper tells one median. The others are read off the figure, in the form that the dissertation prints it in.
+- **The parts of a broadcast**, which took about 15 ms. Here a message takes 0.1 to 0.5 ms, and a write 0 to 7 ms. A candidate saves its vote before it asks, and a voter before it answers: at most 15 ms together, and half that on average.
+- **When the time ends.** Here it ends once all survivors have heard from the new leader, as in the dissertation (§9.4).
 
 ## Where it differs, and why
 
-**How long a write takes matters more than anything else.** The paper does not tell it. 0 to 7 ms was chosen because then the lines come closest to the paper's: the figure shows that there is such a time, not that the paper's disks had it. The longer a write takes, the more servers stand for election before they hear that another does. Writes that differ in length help as random timeouts do:
+**The time of a write matters most**, and the paper does not give it. We chose 0 to 7 ms because it fits the paper's lines best; its disks may have differed. With slower writes, more servers become candidates before they hear of another. Varying writes help as random timeouts do:
 
 ${variationTable(variations)}
 
@@ -67,7 +63,7 @@ ${aboutLongest(report)}
 function aboutJitter({ figure, jitter }: Report): string {
   const without = lineOf(figure, 150, 150);
   const never = 1 - without.times.length / without.trials;
-  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have none after ${longestMillis / 1000} s, and ${percentText(1 - partOver(without, 10_000))} take less than 10 s. Simulated clocks all go alike: who stands how long after whom is settled by the last heartbeats, and stays so in every election. No real timer is that exact. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
+  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have none after ${longestMillis / 1000} s, and ${percentText(1 - partOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
 }
 
 function aboutLongest({ longestOf200, series }: Report): string {

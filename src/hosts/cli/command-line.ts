@@ -11,7 +11,7 @@ import { subcommand } from "./subcommand.ts";
 import { teachSubcommand } from "./teach.ts";
 import type { Terminal } from "./terminal.ts";
 
-const subcommands = [
+export const subcommands = [
   checkSubcommand,
   checksSubcommand,
   leadersSubcommand,

@@ -7,7 +7,7 @@ import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
 import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
-import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { runCommandLine, subcommands } from "../../../src/hosts/cli/command-line.ts";
 
 // Tests the command with real output of raftos, and with folders that are made here. The command runs as a
 // process of its own only where that makes a difference.
@@ -362,4 +362,22 @@ test("a folder that cannot be listed is told, and the others are still visited",
   assert.deepEqual(await foldersFrom(folder), { folders: ["", "a"], unreadable: [] });
   const none = await foldersFrom(join(folder, "none"));
   assert.deepEqual(none, { folders: [""], unreadable: [{ folder: "", error: "ENOENT" }] });
+});
+
+test("the help fits on a screen, and each command in it has a help of its own", async () => {
+  const { out } = await run("--help");
+  const lines = out.trimEnd().split("\n");
+  assert(lines.length <= 24, `${lines.length} lines`);
+  assert.deepEqual(
+    lines.filter((line) => line.length > 80),
+    [],
+  );
+  const names = lines.flatMap((line) => /^ {2}([a-z]+) /.exec(line)?.[1] ?? []);
+  assert.deepEqual(names.toSorted(), subcommands.map(({ name }) => name).toSorted());
+  for (const name of names) {
+    const help = await run(name, "--help");
+    const described = [...help.out.matchAll(/^(?:Usage:)? +raft-lab (\w+)/gm)].map(([, of]) => of);
+    assert.deepEqual(new Set(described), new Set([name]));
+    assert.match(help.out, /exit code|Exits with/, name);
+  }
 });

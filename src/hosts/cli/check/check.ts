@@ -12,13 +12,43 @@ import type { ClusterAccount } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
 import { fail, unreadText, UsageError } from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
-import { overview } from "../overview.ts";
 import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
 import { checkFound, checksOnFolder, moved, type PrintedFinding } from "./check-folder.ts";
 import { countOf, jsonReport, textReport, type CheckReport } from "./check-report.ts";
 import { checksReport } from "./checks-report.ts";
 import { noLogsRead, readingText, withLogsRead } from "./reading-text.ts";
+
+const checkHelp = `Usage: raft-lab check FOLDER_OR_FILES [--recursive] [--format text|json] [--all]
+
+check looks for problems in the files that the nodes of one Raft cluster left in
+a folder. It also checks the logs of etcd, Consul and other programs, whatever
+their names. You can name single files instead, or - for standard input.
+
+  --recursive    also check each folder below, separately, unless folders side
+                 by side each hold one node; skips node_modules and hidden ones
+  --format FORM  text (one line for each finding) or json (a list of findings)
+  --all          do not fold long series of one finding in the text
+  --help         show this help
+  --version      show the version
+
+Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
+  ${exampleNames.join(", ")}
+
+The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
+command is wrong, a path does not exist, or a folder cannot be read. It is 3 if
+there is no node file, and no log with a line of a node that check understands.
+`;
+
+const checksHelp = `Usage: raft-lab checks FOLDER
+
+checks lists the Raft properties that are checked on a running cluster. For
+each, it says whether the files in FOLDER show that it holds, show that it is
+broken, or cannot decide.
+
+The exit code is 1 if a property is broken, 2 if the command is wrong or FOLDER
+cannot be read, and 0 otherwise.
+`;
 
 export const checkOptions = {
   recursive: { type: "boolean", short: "r", default: false },
@@ -32,7 +62,7 @@ type ReportForm = "json" | "whole" | "folded";
 export const checkSubcommand = subcommand({
   name: "check",
   options: { ...checkOptions, all: { type: "boolean", default: false } },
-  help: overview,
+  help: checkHelp,
   async run({ values: { recursive, format, all }, positionals: paths }, terminal) {
     const form = isJsonFormat(format) ? "json" : all ? "whole" : "folded";
     const areFolders = await Promise.all(paths.map(isFolderAt));
@@ -46,7 +76,7 @@ export const checkSubcommand = subcommand({
 export const checksSubcommand = subcommand({
   name: "checks",
   options: checkOptions,
-  help: overview,
+  help: checksHelp,
   async run({ values: { recursive, format }, positionals }, terminal) {
     const folder = folderIn(positionals);
     if (recursive || format !== "text")

@@ -17,6 +17,8 @@ export interface Wire {
   explain?(line: string): string | undefined;
   /** True if the wire reads the nodes' stdout itself. Otherwise its lines are node output. */
   readonly readsStdout?: boolean;
+  /** The node's old process has ended, and a new one starts when this resolves. Never rejects. */
+  prepareRestart?(node: number): Promise<void>;
   /** The process of the node was started, for the first time or again. */
   started(node: number, pipes: NodePipes): void;
   /** The process of the node has ended. The wire forgets its connections. */

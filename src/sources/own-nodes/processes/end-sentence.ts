@@ -1,5 +1,6 @@
 import { stat } from "node:fs/promises";
 import { resolve } from "node:path";
+import { unknownTakenPortText } from "../taken-port.ts";
 import type { Launch } from "./launch.ts";
 
 /** Why a program could not start. `failure` is the system's code, such as ENOENT. */
@@ -52,9 +53,7 @@ const portTaken =
   /address (?:already )?in use|EADDRINUSE|AddrInUse|is in use by another|failed to bind|only one usage of each socket/i;
 
 function causeIn(text: string): string | undefined {
-  if (portTaken.test(text)) {
-    return "Its port seems to be taken. Stop the nodes that still run in a terminal, and check that each node has a port of its own.";
-  }
+  if (portTaken.test(text)) return unknownTakenPortText();
   const [, missing] =
     /(?:No module named|Cannot find (?:module|package)) '([^'\n]{1,200})'/.exec(text) ?? [];
   if (missing?.includes("_pb2") === true) {

@@ -96,11 +96,12 @@ export class NodeProcesses {
   }
 
   async #restart(node: number, action: ActionId): Promise<void> {
-    const { launcher, members, warnings, hasBegun } = this.#options;
+    const { launcher, members, wire, warnings, hasBegun } = this.#options;
     // The old process holds its port and its files until it has ended.
     await this.#ends.get(node);
     // Before the first message, a node has had nothing to save.
     const hasSavedNothing = hasBegun() && (await launcher.hasSavedNothing(node));
+    await wire.prepareRestart?.(node);
     if (this.#isClosed) return;
     if (hasSavedNothing) {
       const { id = null, name = "" } = members[node] ?? {};

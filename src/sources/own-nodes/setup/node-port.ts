@@ -1,5 +1,6 @@
 import { randomInt } from "node:crypto";
 import { createServer } from "node:net";
+import { isListening } from "../taken-port.ts";
 import { StartFailure } from "../wire.ts";
 
 /**
@@ -24,7 +25,8 @@ export async function portForNode(): Promise<number> {
   );
 }
 
-function isFree(port: number): Promise<boolean> {
+async function isFree(port: number): Promise<boolean> {
+  if ((await isListening("127.0.0.1", port)) || (await isListening("::1", port))) return false;
   return new Promise((resolve) => {
     const server = createServer((socket) => socket.destroy());
     server.on("error", () => resolve(false));

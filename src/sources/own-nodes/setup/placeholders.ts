@@ -17,7 +17,7 @@ export interface PlaceholderValues {
   readonly project: string;
 }
 
-/** The placeholders that a number can be added to, as in `{index+5000}`. */
+/** The placeholders that a number can be added to, as in `{index+8000}`. */
 const numberNames = ["index", "number", "port", "port2", "count"] as const;
 const textNames = ["id", "host", "address", "folder", "project"] as const;
 const listNames = ["peers", "all"] as const;

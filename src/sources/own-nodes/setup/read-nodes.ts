@@ -116,7 +116,7 @@ function nodeAddressIn(text: string): NodeAddress | string {
     /^(?:http:\/\/)?(?:(\[[\da-f:]{2,40}\]|[\w.-]{1,100})?:)?(\d{1,5})\/?$/.exec(text) ?? [];
   const port = Number(digits);
   if (!(port >= 1 && port <= 65_535)) {
-    return `"${text}" is not an address. Write a host and a port, as in "localhost:5000".`;
+    return `"${text}" is not an address. Write a host and a port, as in "localhost:8000".`;
   }
   return ownHost.test(host)
     ? { host, port }

@@ -1,9 +1,14 @@
 import { connect, type ClientHttp2Session } from "node:http2";
+import { setTimeout as sleep } from "node:timers/promises";
+import { takenPortText } from "../../taken-port.ts";
 import type { Switchboard } from "../../wire.ts";
 import { listeningHost, type ListeningPort } from "./places.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
 const patienceMillis = 15_000;
+
+/** A child of a killed node may keep the node's port a moment longer. */
+const lingering = { looks: 10, pauseMillis: 100 };
 
 /** What is known about one process of a node. */
 interface Life {
@@ -19,11 +24,23 @@ export class Callees {
   readonly #switchboard: Switchboard;
   readonly #lives = new Map<number, Life>();
   readonly #calls = new Map<number, number>();
+  /** The ports that another program had when their node was last started. */
+  readonly #taken = new Set<ListeningPort>();
 
   constructor(ids: readonly string[], places: readonly ListeningPort[], switchboard: Switchboard) {
     this.ids = ids;
     this.places = places;
     this.#switchboard = switchboard;
+  }
+
+  /** Call this before a restart: another program may have taken a port while the node was down. */
+  async findTakenPorts(node: number): Promise<void> {
+    for (const place of this.places.filter((each) => each.node === node)) {
+      this.#taken.delete(place);
+      if (await becomesFree(place)) continue;
+      this.#taken.add(place);
+      this.#switchboard.warn(node, "port taken", takenPortText(place.port, this.ids[node] ?? ""));
+    }
   }
 
   started(node: number): void {
@@ -48,7 +65,7 @@ export class Callees {
   /** Finds out whether the node listens by now, so that a message to a closed port counts as lost. */
   async look(place: ListeningPort): Promise<void> {
     const life = this.#lives.get(place.node);
-    if (life === undefined || life.hosts.has(place)) return;
+    if (life === undefined || life.hosts.has(place) || this.#taken.has(place)) return;
     const host = await listeningHost(place);
     if (host !== undefined) life.hosts.set(place, host);
     else if (performance.now() - life.startedAt > patienceMillis) {
@@ -84,4 +101,12 @@ export class Callees {
     life.sessions.set(place, session);
     return session;
   }
+}
+
+async function becomesFree(place: ListeningPort): Promise<boolean> {
+  for (let looks = 1; (await listeningHost(place)) !== undefined; looks++) {
+    if (looks === lingering.looks) return false;
+    await sleep(lingering.pauseMillis);
+  }
+  return true;
 }

@@ -67,6 +67,7 @@ export async function openCallsWire(
       nodes,
       client: new CallsClient(calls, residents, callees, doors, switchboard),
       silenceAdvice: silenceAdviceFor(setup, obstacles.find(Boolean)),
+      prepareRestart: (node) => callees.findTakenPorts(node),
       started(node) {
         callees.started(node);
         void doors?.reopenTo(node);

@@ -1,6 +1,7 @@
-import { connect, createServer, type Server } from "node:net";
+import { createServer, type Server } from "node:net";
 import { hasErrorCode } from "../../../../platform/node/index.ts";
 import { portForNode } from "../../setup/index.ts";
+import { isListening, takenPortText } from "../../taken-port.ts";
 import { StartFailure } from "../../wire.ts";
 
 /** A port on which a node listens. The wire connects to nothing else. */
@@ -46,18 +47,12 @@ function loopbacksOf(host: string): readonly string[] {
 }
 
 /** The address of loopback on which the place accepts a connection now, if there is one. */
-export async function listeningHost({ host, port }: ListeningPort): Promise<string | undefined> {
+export async function listeningHost({
+  host,
+  port,
+}: Omit<ListeningPort, "node">): Promise<string | undefined> {
   for (const loopback of loopbacksOf(host)) {
-    const accepts = await new Promise<boolean>((resolve) => {
-      const socket = connect(port, loopback);
-      socket.on("error", () => resolve(false));
-      socket.on("connect", () => {
-        // The system may connect a socket to itself if nobody listens on the port.
-        resolve(socket.localPort !== port);
-        socket.destroy();
-      });
-    });
-    if (accepts) return loopback;
+    if (await isListening(loopback, port)) return loopback;
   }
   return undefined;
 }
@@ -87,6 +82,8 @@ export class HeldPorts {
   /** Answers the port, which is a free one if `wanted` is 0. */
   async hold(host: string, wanted: number, id: string): Promise<number> {
     const port = wanted === 0 ? await portForNode() : wanted;
+    if (wanted !== 0 && (await listeningHost({ host, port })) !== undefined)
+      throw new StartFailure(takenPortText(port, id));
     for (const loopback of wanted === 0 ? ["127.0.0.1"] : loopbacksOf(host)) {
       const server = createServer((socket) => socket.destroy());
       this.#servers.push(server);
@@ -95,9 +92,7 @@ export class HeldPorts {
       } catch (error) {
         // Any other error is left to the node. For example, this computer may have no IPv6.
         if (!hasErrorCode(error, "EADDRINUSE")) continue;
-        throw new StartFailure(
-          `Port ${port} of ${id} is taken. Perhaps a node still runs in a terminal, or two nodes have the same address. End that program, or give ${id} another address.`,
-        );
+        throw new StartFailure(takenPortText(port, id));
       }
     }
     return port;

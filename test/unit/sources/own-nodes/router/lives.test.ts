@@ -8,7 +8,7 @@ import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/
 import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
 import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { until } from "../../../../support/until.ts";
-import { elect, memoryNodes } from "./memory-nodes.ts";
+import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
 test("a crash ends the process, and a restart starts a new one", async (context) => {
   const nodes = await memoryNodes(context);
@@ -30,6 +30,18 @@ test("a crash ends the process, and a restart starts a new one", async (context)
   assert.equal(nodes.run.watch.view.nodes.get("a")?.life.kind, "running");
   assert.equal(nodes.heartbeat("b", "a", 2).fate, "arrived");
   assert.deepEqual(nodes.warnings, []);
+});
+
+test("the wire prepares a restart before the new process starts", async (context) => {
+  const processCounts: number[] = [];
+  const prepareRestart = async () => {
+    await nodes.settled();
+    processCounts.push(nodes.processesOf("a").length);
+  };
+  const nodes: MemoryNodes = await memoryNodes(context, { prepareRestart });
+  await nodes.perform({ kind: "crash", node: "a" });
+  await nodes.perform({ kind: "restart", node: "a" });
+  assert.deepEqual(processCounts, [1]);
 });
 
 test("the end of the run ends every process and closes the wire, also during a restart", async (context) => {

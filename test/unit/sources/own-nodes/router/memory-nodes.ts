@@ -67,13 +67,14 @@ export interface MemoryOptions {
   readonly perform?: WireClient["perform"];
   readonly learning?: WireClient["learning"];
   readonly savesNothing?: boolean;
+  readonly prepareRestart?: (node: number) => Promise<void>;
 }
 
 const ids = ["a", "b", "c"];
 
 /** Runs the nodes a, b and c on a wire in memory. The test sends their messages. */
 export async function memoryNodes(context: TestContext, options: MemoryOptions = {}) {
-  const { seed = 1, perform, learning, savesNothing = false } = options;
+  const { seed = 1, perform, learning, prepareRestart, savesNothing = false } = options;
   const processes: MemoryProcess[][] = ids.map(() => []);
   const warnings: OwnNodesWarning[] = [];
   const events: TraceEvent[] = [];
@@ -91,6 +92,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
           ...(perform && {
             client: { operations: ["write", "read"], perform, ...(learning && { learning }) },
           }),
+          ...(prepareRestart && { prepareRestart }),
           started() {},
           ended() {},
           async close() {},

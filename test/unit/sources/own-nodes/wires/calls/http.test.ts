@@ -24,6 +24,7 @@ import {
   readHttpRequest,
 } from "../../../../../../src/sources/own-nodes/wires/calls/http-values.ts";
 import { until } from "../../../../../support/until.ts";
+import { listenAsOnMac } from "../../listen-as-on-mac.ts";
 import { serve, wiredNodes } from "./wired-nodes.ts";
 
 /** The status and the body of the answer, or `broken`. */
@@ -110,6 +111,31 @@ test("a port that another program has is found before a node starts", async (con
     wiredNodes(context, { nodes }),
     new RegExp(`Port ${port} of node1 is taken`),
   );
+});
+
+test("a port that another program has is found even if the system would share it", async (context) => {
+  const port = await serve(context, voter());
+  listenAsOnMac(context);
+  const nodes = [{ command: ["./raft"], environment: {}, address: { host: "localhost", port } }];
+  await assert.rejects(wiredNodes(context, { nodes }), /Port \d+ of node1 is taken/);
+});
+
+test("a program that takes the port of a crashed node is not called after the restart", async (context) => {
+  const lab = await wiredNodes(context, {});
+  const heard: string[] = [];
+  const other = voter(heard);
+  await serve(context, other, lab.port(1));
+  await lab.wire.prepareRestart?.(1);
+  lab.start(1);
+  assert.equal(await post(lab.door(0, 1), "/vote"), "broken");
+  assert.deepEqual(heard, []);
+  assert.match(lab.warnings.join(), /^Port \d+ of node2 is taken/);
+
+  other.close();
+  await lab.wire.prepareRestart?.(1);
+  await lab.run(1, voter(heard));
+  await post(lab.door(0, 1), "/vote");
+  assert.equal(heard.length, 1);
 });
 
 test("a lost request never arrives, a lost reply comes after the work, and both break the call", async (context) => {

@@ -2,7 +2,7 @@ import { lstat, mkdtemp, rename, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { errorName } from "../../cluster/index.ts";
-import { keepOld, temporaryBeside } from "../../platform/node/index.ts";
+import { createReplacement, keepOld, temporaryBeside } from "../../platform/node/index.ts";
 import type { Bookmark, Run } from "../../run/index.ts";
 import { oneLine } from "../../sources/files/node/index.ts";
 import { aboutOf, saveRun } from "../../sources/saved/index.ts";
@@ -18,6 +18,8 @@ export async function saveOut(
   const saveAs = (file: string) => saveRun(run.history, file, aboutOf(run), { bookmarks });
   const temporary = temporaryBeside(path);
   try {
+    // The empty file carries the mode of the old one, and saving keeps it.
+    await (await createReplacement(temporary, path)).close();
     await saveAs(temporary);
     // No two runs are the same, and the old one may show a failure that is rare.
     const old = await lstat(path).catch(() => undefined);

@@ -1,6 +1,7 @@
-import { readFile, rename, rm, stat, writeFile } from "node:fs/promises";
+import { readFile, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, relative, resolve } from "node:path";
 import { counted, encodingOf, errorName, textOfUserFile } from "../../cluster/index.ts";
+import { writeAtomically } from "../../platform/node/index.ts";
 import {
   learnedLines,
   resultWith,
@@ -202,14 +203,8 @@ async function write(
   const text = addLines(old, lines);
   if (text === null) return "has no list of lines any more";
   // If the disk is full, the old file stays whole.
-  const draft = `${path}.${process.pid}.new`;
-  try {
-    await writeFile(draft, savedAs(bytes, text), { flag: "wx", mode: (await stat(path)).mode });
-    await rename(draft, path);
-    return null;
-  } finally {
-    await rm(draft, { force: true });
-  }
+  await writeAtomically(path, savedAs(bytes, text));
+  return null;
 }
 
 /** A text in the Unicode encoding of an old file, with a byte order mark if that has one. */

@@ -11,6 +11,7 @@ export {
 export { find, isAbsence } from "./find.ts";
 export {
   createRegular,
+  createReplacement,
   isPresence,
   isSameFile,
   NotAFile,

@@ -42,10 +42,40 @@ const flagsOf = {
   durable: constants.O_RDWR | (writesEndOnDisk ? constants.O_DSYNC : 0),
 } as const;
 
-/** Creates a file that only the user may read. Rejects if the name exists already. */
-export function createRegular(path: string, access: Access = "write"): Promise<FileHandle> {
+/** Who may read a new file: everybody whom the umask allows, or only the user. */
+export type Readers = "umask" | "user";
+
+const modeFor = { umask: 0o666, user: 0o600 } as const;
+
+/** Creates a file. Rejects if the name exists already. */
+export function createRegular(
+  path: string,
+  access: Access = "write",
+  readers: Readers = "umask",
+): Promise<FileHandle> {
+  return create(path, access, modeFor[readers]);
+}
+
+/** Creates a file that will be renamed to `target`. It gets the mode of the file that it will replace. */
+export async function createReplacement(
+  path: string,
+  target: string,
+  readers: Readers = "umask",
+): Promise<FileHandle> {
+  const old = await lstat(target).catch(() => undefined);
+  // Windows has only one bit, for read-only, and such a file cannot be replaced there.
+  if (old?.isFile() !== true || process.platform === "win32")
+    return createRegular(path, "write", readers);
+  const mode = old.mode & 0o777;
+  const file = await create(path, "write", mode);
+  // The umask may have removed bits. Some drives, such as USB sticks, refuse to set a mode.
+  await file.chmod(mode).catch(() => {});
+  return file;
+}
+
+function create(path: string, access: Access, mode: number): Promise<FileHandle> {
   const flags = flagsOf[access] | constants.O_CREAT | constants.O_EXCL;
-  return open(path, flags | (constants.O_NOFOLLOW ?? 0), 0o600);
+  return open(path, flags | (constants.O_NOFOLLOW ?? 0), mode);
 }
 
 /** Whether a file could not be created because its name exists already. */

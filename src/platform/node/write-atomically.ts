@@ -4,19 +4,24 @@ import { basename, dirname, join } from "node:path";
 import timers from "node:timers/promises";
 import { errorText, hasErrorCode } from "./errors.ts";
 import { holdOver, tellOfWaiting } from "./folder-holds.ts";
-import { createRegular } from "./regular-file.ts";
+import { createReplacement, type Readers } from "./regular-file.ts";
 
-/** The text of a file, as a whole or in pieces. A piece may also be the text as bytes. */
-type FileText = string | Iterable<string> | AsyncIterable<string | Buffer>;
+/** The text of a file, as a whole or in pieces. It may also be given as bytes. */
+type FileText = string | Uint8Array | Iterable<string> | AsyncIterable<string | Buffer>;
 
 /**
  * Replaces the text of a file. If the machine stops meanwhile, the file holds either the whole old text or
- * the whole new one. Once this has resolved, it holds the new one.
+ * the whole new one. Once this has resolved, it holds the new one. The file keeps its mode, so
+ * `readers` counts only for a new file.
  *
  * A long text may come in pieces, so that making it does not hold up the extension host.
  */
-export async function writeAtomically(path: string, text: FileText): Promise<void> {
-  await replace(path, text);
+export async function writeAtomically(
+  path: string,
+  text: FileText,
+  readers: Readers = "umask",
+): Promise<void> {
+  await replace(path, text, readers);
   await syncFolder(dirname(path));
 }
 
@@ -56,13 +61,14 @@ export function temporaryBeside(path: string): string {
   return join(dirname(path), `.${basename(path)}.${unique}.raft-lab`);
 }
 
-async function replace(path: string, text: FileText): Promise<void> {
+async function replace(path: string, text: FileText, readers: Readers): Promise<void> {
   const temporary = temporaryBeside(path);
   await holdOver(path)?.look();
   try {
-    const file = await createRegular(temporary);
+    const file = await createReplacement(temporary, path, readers);
     try {
-      for await (const piece of typeof text === "string" ? [text] : text) {
+      const isWhole = typeof text === "string" || text instanceof Uint8Array;
+      for await (const piece of isWhole ? [text] : text) {
         await file.appendFile(piece);
       }
       await file.datasync();

@@ -20,7 +20,7 @@ export async function keepSeedRun(lab: string, seed: WholeSeed, run: PastRun): P
   try {
     const folder = await runsFolder();
     const text = `${run.hasFailed ? "failed" : "passed"}\n${run.schedule}`;
-    await writeAtomically(join(folder, nameOf(lab, seed)), text);
+    await writeAtomically(join(folder, nameOf(lab, seed)), text, "user");
     await forgetOldRuns(folder);
   } catch {
     // The cache may be full or read-only, and another search may have removed a file first.

@@ -107,7 +107,7 @@ export async function readMark(path: string): Promise<FoundMark | undefined> {
 /** Creates a file; false if it exists already. */
 export async function createExclusively(path: string, text: string): Promise<boolean> {
   try {
-    const file = await createRegular(path);
+    const file = await createRegular(path, "write", "user");
     try {
       await file.writeFile(text);
     } catch (error) {
@@ -205,7 +205,7 @@ async function ask(path: string, id: string): Promise<void> {
  */
 export async function isYoungerThan(millis: number, path: string): Promise<boolean> {
   const probePath = temporaryBeside(path, randomBytes(8).toString("hex"));
-  const probe = await createRegular(probePath);
+  const probe = await createRegular(probePath, "write", "user");
   try {
     // Ask the open file for its time, not the path: if another process has just taken the folder, it has
     // removed our new file.

@@ -4,7 +4,7 @@ import { crc32 } from "node:zlib";
 import { completed, keepAsideIfThere, type OnNotice } from "../derived-file.ts";
 import {
   find,
-  createRegular,
+  createReplacement,
   NotAFile,
   openRegular,
   readRegular,
@@ -65,7 +65,7 @@ export class WholeFile {
 export async function putText(path: string, text: string): Promise<void> {
   const temporary = temporaryBeside(path);
   try {
-    const file = await createRegular(temporary);
+    const file = await createReplacement(temporary, path);
     try {
       await file.appendFile(text);
     } finally {

@@ -54,7 +54,11 @@ export class EarlierWork {
     const older = await earlierCopies(folder);
     // The clock may have been set back. The new copy must still get a new name and count as the newest.
     const until = Math.max(written, (older[0]?.until ?? 0) + 1);
-    await writeAtomically(join(folder, `until-${until}.rafttrace`), withStart([], this.#path, 0));
+    await writeAtomically(
+      join(folder, `until-${until}.rafttrace`),
+      withStart([], this.#path, 0),
+      "user",
+    );
     await remove(older.slice(mostCopies - 1));
   }
 

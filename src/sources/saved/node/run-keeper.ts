@@ -201,7 +201,7 @@ export class RunKeeper {
     this.#noted = { ...this.#noted, remarks: "{}" };
     this.#encoder = encoder;
     this.#bytes = 0;
-    await writeAtomically(path, withStart(this.#counted(beginning), path, place.bytes));
+    await writeAtomically(path, withStart(this.#counted(beginning), path, place.bytes), "user");
     this.#places.cut(place, this.#bytes);
     this.#bytes += kept;
     this.#makeRoom();
@@ -222,7 +222,7 @@ export class RunKeeper {
     const remarks = this.#options.remarks?.() ?? {};
     this.#noted = { findings: history.findings.length, remarks: JSON.stringify(remarks) };
     const run = writtenRun(history, this.#first, { ...about, ...remarks }, this.#encoder);
-    await writeAtomically(path, this.#counted(run));
+    await writeAtomically(path, this.#counted(run), "user");
     this.#makeRoom();
   }
 

@@ -1,7 +1,12 @@
-import { lstat, readFile, realpath, rename, rm, writeFile } from "node:fs/promises";
+import { lstat, readFile, realpath, rename, rm } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
-import { isAbsence, keepOld, temporaryBeside } from "../../../platform/node/index.ts";
+import {
+  createReplacement,
+  isAbsence,
+  keepOld,
+  temporaryBeside,
+} from "../../../platform/node/index.ts";
 import { isWithin } from "../../../sources/files/node/index.ts";
 
 export type WrittenResults =
@@ -31,7 +36,12 @@ export async function writeResults(
       if ((await readFile(file, "utf8")) === text) return { kind: "written", kept: null, wasLink };
     }
     // Marks are private. If only the teacher could read the old file, the same holds for the new one.
-    await writeFile(temporary, text, { flag: "wx", mode: old?.isFile() ? old.mode : 0o666 });
+    const draft = await createReplacement(temporary, file);
+    try {
+      await draft.writeFile(text);
+    } finally {
+      await draft.close();
+    }
     const kept = old === undefined ? null : await keepOld(file);
     await rename(temporary, file);
     return { kind: "written", kept, wasLink };

@@ -1,29 +1,9 @@
 import { constants } from "node:fs";
-import { copyFile, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
-import {
-  find,
-  isPresence,
-  renamePatiently,
-  temporaryBeside,
-} from "../../../platform/node/index.ts";
+import { find, isPresence } from "../../../platform/node/index.ts";
 import { carryLimits } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
-
-/**
- * Writes the whole file or nothing. Unlike with `writeAtomically`, other users may read it, because a report
- * will be handed in.
- */
-export async function putFile(path: string, content: string | Uint8Array): Promise<void> {
-  const temporary = temporaryBeside(path);
-  try {
-    await writeFile(temporary, content, { flag: "wx" });
-    await renamePatiently(temporary, path);
-  } catch (error) {
-    await rm(temporary, { force: true });
-    throw error;
-  }
-}
 
 /** The bytes of a report. Empty if the file is far too large for one, and null if there is no such file. */
 export async function readReportFile(path: string): Promise<Buffer | null> {

@@ -8,10 +8,11 @@ import {
   guardGroup,
   makeTemporaryFolder,
   NoTemporaryFolder,
+  writeAtomically,
 } from "../../../platform/node/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { safePage } from "../page/safe-page.ts";
-import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
+import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
 
 export interface PrintOptions {
   /** The path of a Chrome, Edge or Chromium. */
@@ -56,7 +57,7 @@ export async function printPdf(
     const old = await readReportFile(out);
     const isPrinted = old === null || /\/Producer \(Skia\/PDF m\d+\)/.test(old.toString("latin1"));
     const keptAs = isPrinted ? null : await keepBeside(out);
-    await putFile(out, pdf);
+    await writeAtomically(out, pdf);
     return { kind: "printed", keptAs };
   } catch (error) {
     return { kind: "notWritten", reason: whyNotWritten(error, say) };

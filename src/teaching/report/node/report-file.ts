@@ -1,8 +1,9 @@
+import { writeAtomically } from "../../../platform/node/index.ts";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { withText } from "../page/edit-field.ts";
 import { fieldsIn, isSameField, type FieldKey } from "../page/fields.ts";
-import { putFile, readReportFile } from "./disk.ts";
+import { readReportFile } from "./disk.ts";
 
 interface Edit {
   readonly key: FieldKey;
@@ -73,7 +74,7 @@ export class ReportFile {
       (text, edit) => withText(text, edit.key, edit.text, this.#say),
       found,
     );
-    if (edits.length > 0) await putFile(this.#path, html);
+    if (edits.length > 0) await writeAtomically(this.#path, html);
     this.#unsaved = this.#unsaved.filter((each) => !edits.includes(each));
     const isNew = found !== this.#known;
     this.#known = html;

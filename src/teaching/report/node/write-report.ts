@@ -11,7 +11,7 @@ import {
 import { reportFormOf } from "../../../sources/text/index.ts";
 import { loadDrawing, type PictureRequest } from "../../../views/pictures/index.ts";
 import { sayIn, type Say, type Strings } from "../../../views/wording/index.ts";
-import { pathExists } from "../../../platform/node/index.ts";
+import { pathExists, writeAtomically } from "../../../platform/node/index.ts";
 import { openStory } from "../../../sources/saved/index.ts";
 import type { PracticeTask } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
@@ -30,7 +30,7 @@ import { carry, continues, keepsPractice } from "./carry.ts";
 import { findBrowser } from "./find-browser.ts";
 import { printPdf } from "./print-pdf.ts";
 import { readCarried, readSource, type ReadingOptions } from "./read-source.ts";
-import { keepBeside, putFile, readReportFile, whyNotWritten } from "./disk.ts";
+import { keepBeside, readReportFile, whyNotWritten } from "./disk.ts";
 
 /** A report can be written to files with these endings. */
 export const reportExtensions = [".html", ".md", ".pdf"] as const;
@@ -221,7 +221,7 @@ async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOu
   const report = withTyped(page.report, [...page.fields, ...others], say);
   const html = await sealed(toHtml(report, page.carried));
   const keptAs = old !== null && (await holdsMore(old, html)) ? await keepBeside(out) : null;
-  await putFile(out, html);
+  await writeAtomically(out, html);
   const asked = new Set(others.flatMap(({ kind, label }) => (kind === "answer" ? [label] : [])));
   const moved = fieldsIn(html).filter(
     ({ kind, label }) => kind === "earlierAnswer" && asked.has(label),
@@ -245,9 +245,9 @@ async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome
   const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
   const keptAs = old !== text && hasAnswers(old, report.labels) ? await keepBeside(out) : null;
   if (!(await pathExists(folder))) await mkdir(folder);
-  for (const { name, picture } of pictures) await putFile(join(folder, name), picture.svg);
+  for (const { name, picture } of pictures) await writeAtomically(join(folder, name), picture.svg);
   // The text is written last. So if it exists, all of its pictures exist, too.
-  await putFile(out, text);
+  await writeAtomically(out, text);
   return { kind: "written", figures: pictures.length, earlierAnswers: 0, keptAs };
 }
 

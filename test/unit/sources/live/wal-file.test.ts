@@ -134,11 +134,6 @@ test("a wal is not created in place of another", async (t) => {
   assert.equal(await readFile(path, "utf8"), before);
 });
 
-test("only the user may read a wal", { skip: isWindows && "files have no mode" }, async (t) => {
-  const path = await newWal(t);
-  assert.equal((await stat(path)).mode & 0o777, 0o600);
-});
-
 test("a batch is one write and one sync, whatever is in it", async (t) => {
   const path = await newWal(t);
   const steps: string[] = [];
@@ -303,7 +298,6 @@ test("a file is replaced as a whole, with nothing left beside it", async (t) => 
   await writeAtomically(path, ["two", "three"]);
   assert.equal(await readFile(path, "utf8"), "twothree");
   assert.deepEqual(await readdir(folder), ["cluster.json"]);
-  if (!isWindows) assert.equal((await stat(path)).mode & 0o777, 0o600);
 });
 
 test("what is replaced durably is synced before it has its name, and the name after", async (t) => {

@@ -1,4 +1,4 @@
-import { constants, copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { isPresence } from "../../../../platform/node/index.ts";
 import { setupName } from "../../../../sources/own-nodes/index.ts";
@@ -16,7 +16,7 @@ export async function copySample(
   const text = await readFile(join(from, setupName), "utf8");
   const folder = await newFolder(parent);
   const [program, setup] = [join(folder, "raft.py"), join(folder, setupName)];
-  await copyFile(join(from, "raft.py"), program, constants.COPYFILE_EXCL);
+  await writeNew(program, await readFile(join(from, "raft.py"), "utf8"));
   await writeNew(setup, text.replace('["python3"', `["${python}"`));
   return { program, setup };
 }

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { History } from "../../../../../src/run/history/index.ts";
 import { openRun } from "../../../../../src/sources/saved/index.ts";
+import { modeOf, setUmask, withModes } from "../../../../support/file-modes.ts";
 import { runOf } from "../../../run/history/runs.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
@@ -52,6 +53,16 @@ test("the run of a cluster is kept in the storage of the extension, with the one
     assert.equal(opened.history.count, lengths[at]);
   }
   assert.deepEqual(told, []);
+});
+
+test("the kept run is private, whatever the umask allows", withModes, async (context) => {
+  setUmask(context, 0);
+  const { folder, keep } = await storage(context);
+  const run = new History();
+  const kept = keep(run);
+  for (const event of runOf(3, 20).events) run.take(event);
+  await kept.close();
+  assert.equal(await modeOf(join(folder, "runs", "last.rafttrace")), "600");
 });
 
 test("where nothing can be written that is told once, and the run goes on", async (context) => {

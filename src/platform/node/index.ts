@@ -40,6 +40,7 @@ export {
 export {
   runInThread,
   serveJobs,
+  ThreadOutOfMemory,
   type Job,
   type JobLoader,
   type ThreadChannel,

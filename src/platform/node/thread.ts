@@ -1,6 +1,14 @@
 import { on, once } from "node:events";
 import { setImmediate } from "node:timers/promises";
-import { parentPort, Worker, workerData, type MessagePort } from "node:worker_threads";
+import { getHeapStatistics } from "node:v8";
+import {
+  parentPort,
+  Worker,
+  workerData,
+  type MessagePort,
+  type ResourceLimits,
+} from "node:worker_threads";
+import { hasErrorCode } from "./errors.ts";
 
 /**
  * Work for a thread of its own.
@@ -24,6 +32,8 @@ export interface ThreadChannel<Word> {
 export interface Thread {
   readonly module: string;
   readonly job: string;
+  /** The limit of its heap, in place of the usual one. */
+  readonly heapMegabytes?: number;
 }
 
 export interface ThreadOptions<Word> {
@@ -43,14 +53,47 @@ type ThreadMessage<Word, Result> =
 /** The listener confirms each word with a message, so that the channel needs no shared memory. */
 type Answer<Order = unknown> = "heard" | "stop" | { readonly order: Order };
 
-/** Runs a job in a new thread. Rejects with the job's error, or with the signal's reason if it was stopped. */
+/** The job has filled its heap, and its thread has ended. The message is for the user. */
+export class ThreadOutOfMemory extends Error {
+  override readonly name = "ThreadOutOfMemory";
+
+  constructor(cause: unknown) {
+    super("Raft Lab ran out of memory.", { cause });
+  }
+}
+
+/**
+ * A submission at the limits of marking needs less than half of this. In VS Code, all threads share 4 GB of
+ * heap. So with Node's own limit of 4 GB, the whole extension host would run out of memory first.
+ */
+const mostHeapMegabytes = 2048;
+
+function limitsFor(heapMegabytes = mostHeapMegabytes): ResourceLimits {
+  // On a small computer, Node's own limit is lower.
+  const ownMegabytes = getHeapStatistics().heap_size_limit / 2 ** 20;
+  return {
+    maxOldGenerationSizeMb: Math.min(heapMegabytes, ownMegabytes),
+    // Node ends the whole process if a thread passes its limit by more than 16 MB at once. One collection
+    // can move a third of the young generation to the old one.
+    maxYoungGenerationSizeMb: 24,
+  };
+}
+
+/**
+ * Runs a job in a new thread. Rejects with the job's error, or with the signal's reason if it was stopped.
+ *
+ * @throws ThreadOutOfMemory
+ */
 export async function runInThread<Word, Result>(
-  { module, job }: Thread,
+  { module, job, heapMegabytes }: Thread,
   task: unknown,
   { signal, hear, connect, patienceMillis = 0 }: ThreadOptions<Word>,
 ): Promise<Result> {
   signal.throwIfAborted();
-  const worker = new Worker(module, { workerData: { job, task } });
+  const worker = new Worker(module, {
+    workerData: { job, task },
+    resourceLimits: limitsFor(heapMegabytes),
+  });
   connect?.((order) => worker.postMessage({ order } satisfies Answer));
   let patience: NodeJS.Timeout | undefined;
   const stop = (): void => {
@@ -69,7 +112,8 @@ export async function runInThread<Word, Result>(
     }
     throw new Error(`the thread of the job "${job}" ended too early`);
   } catch (error) {
-    throw signal.aborted ? signal.reason : error;
+    signal.throwIfAborted();
+    throw hasErrorCode(error, "ERR_WORKER_OUT_OF_MEMORY") ? new ThreadOutOfMemory(error) : error;
   } finally {
     signal.removeEventListener("abort", stop);
     clearTimeout(patience);

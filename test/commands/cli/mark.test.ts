@@ -288,9 +288,7 @@ longTest("a submission that fills the memory costs no other its marks", async (t
   });
   const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
   const out = await new Promise<string>((resolve) => {
-    // Node ends only the thread if it passes its limit by less than 16 MB. A large young generation can
-    // pass it by more in one collection, and then the whole process ends.
-    const words = ["--max-old-space-size=96", "--max-semi-space-size=1", main, "mark", folder];
+    const words = ["--max-old-space-size=96", main, "mark", folder];
     execFile(process.execPath, words, (_, stdout, stderr) => resolve(stdout + stderr));
   });
   assert.match(out, /^anna +0\/10\n +Raft Lab ran out of memory.*\n(?:.*\n)?ben .* 10\/10$/m);

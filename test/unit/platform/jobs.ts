@@ -1,4 +1,5 @@
 // The jobs of thread.test.ts.
+import { getHeapStatistics } from "node:v8";
 import { serveJobs, type ThreadChannel } from "../../../src/platform/node/index.ts";
 import { stopped } from "../../../src/run/index.ts";
 
@@ -43,5 +44,6 @@ void serveJobs({
   cleanUp: () => Promise.resolve(cleanUp),
   spin: () => Promise.resolve(spin),
   fail: () => Promise.resolve(fail),
+  heapLimit: () => Promise.resolve(() => Promise.resolve(getHeapStatistics().heap_size_limit)),
   exit: () => Promise.resolve(() => process.exit()),
 });

@@ -61,3 +61,8 @@ test("a stopped job can clean up if it is given time", async () => {
 test("a job that never waits is stopped all the same", async () => {
   await assert.rejects(run("spin", null, (stop) => stop(), 10).result, { name: "AbortError" });
 });
+
+test("a job may fill only about half of the 4 GB that VS Code has for all threads", async () => {
+  const bytes = Number(await run("heapLimit", null).result);
+  assert(bytes <= 2100 * 2 ** 20, `${bytes} bytes`);
+});

@@ -1,5 +1,9 @@
-import { errorName } from "../../../cluster/index.ts";
-import { runInThread, type Job, type Thread } from "../../../platform/node/index.ts";
+import {
+  runInThread,
+  ThreadOutOfMemory,
+  type Job,
+  type Thread,
+} from "../../../platform/node/index.ts";
 import {
   markOne,
   problemText,
@@ -68,7 +72,7 @@ export async function markApart(
       const handIn = handIns[done++];
       const problem = late.signal.aborted
         ? `Raft Lab gave up on this submission after ${mostSeconds} seconds.`
-        : errorName(error) === "ERR_WORKER_OUT_OF_MEMORY"
+        : error instanceof ThreadOutOfMemory
           ? "Raft Lab ran out of memory while it read this submission."
           : problemText(error);
       if (handIn !== undefined) hear(unmarked(handIn, standard.task, problem));

@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { markInThread } from "../../../../../src/hosts/vscode/marking/mark-in-thread.ts";
+import { folderWith, fullMarks, zipWith } from "../../../../marking/class-with.ts";
 import { longTest } from "../../../../support/long-test.ts";
 import { sourceThread } from "../thread.ts";
 
@@ -49,5 +50,19 @@ longTest("what goes wrong in the thread is told to who waits for it", async () =
   await assert.rejects(
     markInThread(thread, folder, never, () => {}),
     /ENOENT/,
+  );
+});
+
+longTest("a submission that fills the heap gets a remark, and the others are marked", async (t) => {
+  const folder = await folderWith(t, {
+    "anna.zip": zipWith(fullMarks),
+    "ben/127.0.0.1_8000.log": '{"term":1,"command":{"x":1}}\n'.repeat(900_000),
+    "cem.zip": zipWith(fullMarks),
+  });
+  const marking = await markInThread({ ...thread, heapMegabytes: 96 }, folder, never, () => {});
+  assert(marking?.kind === "marked");
+  assert.deepEqual(
+    marking.marked.submissions.map(({ problem, points }) => problem ?? points),
+    [10, "Raft Lab ran out of memory while it read this submission.", 10],
   );
 });

@@ -1,6 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import { isObserved, type Moment, type TraceEvent } from "../../trace/index.ts";
+import { firstIndexAfter } from "./growing.ts";
 
 interface Arrival {
   readonly kind: "added";
@@ -25,12 +26,14 @@ type Change = Arrival | Departure | Renewal;
 
 /** Remembers which nodes joined the cluster and which left it. Such changes are few, so none is forgotten. */
 export class Members {
-  readonly #changes: Change[];
+  readonly #changes: Change[] = [];
+  /** The nodes that were added since the last test began. */
+  readonly #met = new Set<NodeId>();
   #told: { readonly first: readonly Member[]; readonly count: number } | undefined;
   #members: readonly Member[] = [];
 
   constructor(changes: readonly Change[] = []) {
-    this.#changes = [...changes];
+    for (const change of changes) this.#note(change);
   }
 
   /** A recording may begin in the middle of a test. Then the members are the nodes of that moment. */
@@ -50,25 +53,27 @@ export class Members {
     const seq = event.seq + 1;
     if (event.kind === "nodeAdded") {
       const { member: id, name, address } = event;
-      this.#changes.push({ kind: "added", seq, member: { id, name, address } });
+      this.#note({ kind: "added", seq, member: { id, name, address } });
     } else if (event.kind === "nodeRemoved") {
-      this.#changes.push({ kind: "removed", seq, node: event.member });
+      this.#note({ kind: "removed", seq, node: event.member });
     } else if (event.kind === "testBegan") {
-      this.#changes.push({ kind: "renewed", seq });
+      this.#note({ kind: "renewed", seq });
     } else if (event.kind === "appeared") {
       for (const id of event.members) this.#meet(id, seq);
     }
   }
 
+  #note(change: Change): void {
+    this.#changes.push(change);
+    if (change.kind === "added") this.#met.add(change.member.id);
+    else if (change.kind === "renewed") this.#met.clear();
+  }
+
   /** A recorded node belongs to the cluster from the first event that names it. */
   #meet(id: NodeId, seq: number): void {
-    const since = this.#changes.findLastIndex(({ kind }) => kind === "renewed");
-    const isKnown = this.#changes
-      .slice(since + 1)
-      .some((change) => change.kind === "added" && change.member.id === id);
-    if (isKnown) return;
+    if (this.#met.has(id)) return;
     const member = { id, name: id.replace(/^n(?=\d+$)/, "node "), address: "" };
-    this.#changes.push({ kind: "added", seq, member });
+    this.#note({ kind: "added", seq, member });
   }
 
   /**
@@ -76,10 +81,12 @@ export class Members {
    * members do not change, the answer is the same array.
    */
   at(seq: number, first: readonly Member[]): readonly Member[] {
-    const count = this.#changes.filter((change) => change.seq <= seq).length;
-    if (this.#told?.first === first && this.#told.count === count) return this.#members;
-    let members = first;
-    for (const change of this.#changes.slice(0, count)) members = membersAfter(members, change);
+    const count = firstIndexAfter(this.#changes, (change) => change.seq > seq);
+    // A reader that goes through the run asks at each change, so we go on from the last answer.
+    const told = this.#told?.first === first && this.#told.count <= count ? this.#told : undefined;
+    let members = told === undefined ? first : this.#members;
+    for (const change of this.#changes.slice(told?.count ?? 0, count))
+      members = membersAfter(members, change);
     this.#told = { first, count };
     this.#members = members;
     return members;

@@ -201,8 +201,9 @@ export class Timeline {
 
   /** Ends the lanes of the nodes that were only in an earlier test. A log does not say that they are down. */
   #endOthers({ members, time, namedBy }: Extract<TraceEvent, { readonly kind: "appeared" }>): void {
+    const present = new Set(members);
     for (const [id, lane] of this.#lanes) {
-      if (members.includes(id)) continue;
+      if (present.has(id)) continue;
       if (namedBy === undefined) this.#end(id, time);
       else if (lane.newest?.what !== "unknown") lane.push({ from: time, what: "unknown", term: 0 });
     }

@@ -17,6 +17,7 @@ import {
   storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
+import { mostNamesInRun, NameLimits } from "./name-limits.ts";
 import { diagnosis, gap, logs, scenario, user } from "./remark-authors.ts";
 
 /** A saved run: a file, or bytes in memory. */
@@ -43,9 +44,9 @@ export type SavedRunReading =
 export interface RunProblem {
   /**
    * `torn`: the last line is incomplete, as it is after a crash. `newer`: a later version of Raft Lab has
-   * written the file. `foreign`: it is no trace.
+   * written the file. `foreign`: it is no trace. `tooLarge`: it names too many nodes or variables.
    */
-  readonly kind: "damaged" | "torn" | "newer" | "foreign" | "empty";
+  readonly kind: "damaged" | "torn" | "newer" | "foreign" | "empty" | "tooLarge";
   readonly line: number;
   /** A whole sentence. */
   readonly text: string;
@@ -70,6 +71,7 @@ const oneVote = "one-vote-per-term";
 
 class Reading {
   readonly #decoder = new TraceDecoder();
+  readonly #names = new NameLimits();
   readonly #into: RunInput;
   readonly #signal: AbortSignal;
   /** Exists from the beginning of the run on. */
@@ -152,12 +154,24 @@ class Reading {
     this.#lines++;
     const event = this.#decoder.take(line);
     const [problem] = this.#decoder.problems;
-    if (problem !== undefined) this.#problem = this.#told(problem);
-    else if (event !== undefined) this.#follow(this.#asToday(event));
+    this.#problem = problem === undefined ? this.#excess(event) : this.#told(problem);
+    if (this.#problem !== undefined) return;
+    if (event !== undefined) this.#follow(this.#asToday(event));
     else {
       this.#note(this.#decoder.remark);
       this.#find(this.#decoder.finding);
     }
+  }
+
+  /** The problem if the newest line names one node or variable too many. */
+  #excess(event: TraceEvent | undefined): RunProblem | undefined {
+    if (event === undefined) this.#names.takeBeginning(this.#decoder.about, this.#decoder.from);
+    else this.#names.take(event);
+    const { exceeded } = this.#names;
+    if (exceeded === undefined) return undefined;
+    const limit = `Raft Lab reads at most ${mostNamesInRun} different ${exceeded} in a run, and line ${this.#lines} names more.`;
+    const text = this.#checker === undefined ? limit : `${limit} The run ends before it.`;
+    return { kind: "tooLarge", line: this.#lines, text };
   }
 
   /** Notes a finding that was made while the run was recorded, unless the checks have found it again. */
@@ -243,7 +257,8 @@ class Reading {
     this.#decoder.end();
     const [first] = this.#decoder.problems;
     let problem = this.#problem ?? (first && this.#told(first)) ?? null;
-    if (this.#decoder.from !== undefined) this.#checker ??= this.#begin();
+    if (this.#decoder.from !== undefined && problem?.kind !== "tooLarge")
+      this.#checker ??= this.#begin();
     if (this.#checker === undefined) {
       const text = "The file contains no events.";
       return { kind: "refused", problem: problem ?? { kind: "empty", line: this.#lines, text } };

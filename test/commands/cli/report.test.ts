@@ -149,3 +149,11 @@ test("without a browser, a PDF is refused with what to do instead", async (conte
   assert.equal(code, 2);
   assert.match(err, /needs Chrome, Edge or Chromium.* write an \.html report/);
 });
+
+test("the command says why a run ends early", async () => {
+  const torn = join(folder, "torn.rafttrace");
+  await writeFile(torn, `${await readFile(savedRun, "utf8")}{"seq"`);
+  const { code, err } = await report(torn, "--out", join(folder, "torn.md"));
+  assert.equal(code, 0);
+  assert.match(err, /^raft-lab: Line \d+ is incomplete.* The run ends before it\.\n$/);
+});

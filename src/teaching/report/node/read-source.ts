@@ -65,7 +65,7 @@ export interface ReadingOptions {
   /** Called with the share of the work that is done, from 0 to 1. */
   readonly progress?: (share: number) => void;
   readonly signal?: AbortSignal;
-  /** Hears each of the `remarks`, also if nothing can be read. */
+  /** Hears each of the `remarks`, also if nothing can be read, and why a saved run ends early. */
   readonly remarked?: (remark: string) => void;
 }
 

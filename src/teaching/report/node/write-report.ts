@@ -160,6 +160,7 @@ async function make(
     ? readSource(source, folder, reading)
     : readCarried(page, reading));
   if (found.kind !== "source") return found;
+  if (found.run?.problem != null) remarked(found.run.problem);
   const isHtml = extname(out).toLowerCase() === ".html";
   const own = request.answers === undefined ? null : await readAnswersAt(request.answers);
   const answers = own ?? found.answers;

@@ -10,7 +10,7 @@ export class MissingAnchor extends Error {}
  * seeded scheduler. The reasons are in the files under `go`; here are only the places that call them.
  *
  * The patch looks at the text, and not at Go's version. Changes stay within their lines, so that Go's
- * stacks name the right ones.
+ * stacks name the right ones. A seed's mark sums up the patched files in their order, so that order must stay.
  *
  * The shortcut makes gob faster, and changes no run.
  */
@@ -25,12 +25,13 @@ export async function patchLibrary(
   await patchClock(library);
   await patchScheduler(library);
   await patchCollector(library);
+  const hashKey = await patchHashes(library);
   await patchChance(library);
   await patchPoints(library, callerPc);
   await patchEnds(library);
   await patchPrints(library);
   if (hasShortcut) await library.add("encoding/gob/encode.go", await goFile("library/entries.go"));
-  await addRuntime(library, callerPc);
+  await addRuntime(library, callerPc, hashKey);
   return library.patched;
 }
 
@@ -90,7 +91,6 @@ async function patchCollector(library: Library): Promise<void> {
 
 async function patchChance(library: Library): Promise<void> {
   await library.edit(proc, /^\tgcenable\(\)/m, "$&; raftlabReadSeed()");
-  await library.begin("runtime/alg.go", "alginit", "if true { raftlabFixHashes(); return }");
   if (await library.has("runtime/rand.go", /^func rand\(/m)) {
     await library.answer("runtime/rand.go", "rand", "raftlabChanceOfTurn");
   } else {
@@ -111,6 +111,18 @@ async function patchChance(library: Library): Promise<void> {
     /^(func nextRandom\(\).{1,20}\n.{1,80}?)(?:fastrand|runtime_rand)\(\)/m,
     "$1raftlabRuntime.RaftLabUnseeded()",
   );
+}
+
+/** Answers how the runtime reaches the key of the maps' hash function. Go 1.27 has moved that key. */
+async function patchHashes(library: Library): Promise<string> {
+  const moved = "internal/runtime/maps/runtime_alg.go";
+  if (!(await library.has(moved, /^var hashkey /m))) {
+    await library.begin("runtime/alg.go", "alginit", "if true { raftlabFixHashes(); return }");
+    return "hashkey";
+  }
+  await library.edit(proc, /^\tmaps\.AlgInit\(\)/m, "\traftlabFixHashes()");
+  await library.add(moved, await goFile("library/hash-key.go"));
+  return "maps.RaftLabHashKey()";
 }
 
 async function patchMathRandom(library: Library, file: string): Promise<void> {
@@ -175,11 +187,13 @@ const runtimeFiles = [
   "standstill",
 ];
 
-/** Our files are written for Go 1.19. Later versions have changed two functions that they call. */
-async function addRuntime(library: Library, callerPc: string): Promise<void> {
+/** Our files are written for Go 1.19. Later versions have changed two functions and a variable that they use. */
+async function addRuntime(library: Library, callerPc: string, hashKey: string): Promise<void> {
   const takesOne = await library.has(proc, /^func globrunqget\(\)/m);
   for (const name of runtimeFiles) {
-    const text = (await goFile(`runtime/${name}.go`)).replaceAll("getcallerpc()", callerPc);
+    const text = (await goFile(`runtime/${name}.go`))
+      .replaceAll("getcallerpc()", callerPc)
+      .replaceAll("hashkey", hashKey);
     await library.add(proc, takesOne ? text.replace("globrunqget(pp, 1)", "globrunqget()") : text);
   }
   const roots = (await library.roots()).map((name) => JSON.stringify(name)).join(", ");

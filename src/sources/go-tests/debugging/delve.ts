@@ -3,6 +3,7 @@ import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import * as v from "valibot";
 import { guardGroup } from "../../../platform/node/index.ts";
+import { withMacAdvice } from "./mac-advice.ts";
 
 export interface DelveOrder {
   /** The path of the program `dlv`. */
@@ -110,7 +111,8 @@ export class Delve {
     });
     this.#waiting.delete(seq);
     if (answer.success === true) return answer.body;
-    throw new Error(v.is(errorSchema, answer.body) ? answer.body.error.format : answer.message);
+    const error = v.is(errorSchema, answer.body) ? answer.body.error.format : answer.message;
+    throw new Error(command === "launch" ? withMacAdvice(error) : error);
   }
 
   /** Sends a request that lets the program run, and waits for its next stop. Undefined if it has ended. */

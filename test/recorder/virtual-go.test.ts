@@ -56,23 +56,39 @@ async function whyNot(how: Parameters<typeof pretendedGo>[0]): Promise<string> {
   const { ask } = await pretendedGo(how);
   const answer = await ask();
   assert.deepEqual(await ask(), answer, "a failed proof must not count as done");
-  return answer.kind === "unavailable" ? answer.why : assert.fail("it is ready");
+  if (answer.kind === "ready") assert.fail("it is ready");
+  assert.equal(answer.needsOtherGo === true, answer.why.includes(newest));
+  return answer.why;
 }
 
 const unavailable = "Virtual time is not available with Go 1.22.4";
+const newest = "(the newest Go that fits is 1.27)";
 
 test("a Go before 1.19 is too old", async () => {
   assert.equal(
     await whyNot({ version: "1.18.10" }),
-    "Virtual time is not available with Go 1.18.10: it needs Go 1.19 or newer.",
+    `Virtual time is not available with Go 1.18.10 ${newest}: it needs Go 1.19 or newer.`,
   );
 });
 
 test("a library that lacks a place of the patch is named by its file", async () => {
   assert.equal(
     await whyNot({ root: folder }),
-    `${unavailable}: Raft Lab does not know this version of Go's runtime/time_nofake.go.`,
+    `${unavailable} ${newest}: Raft Lab does not know this version of Go's runtime/time_nofake.go.`,
   );
+});
+
+test("a newer Go is tried, and if it does not fit, the newest one that does is named", async () => {
+  const version = "1.99rc1";
+  assert.equal((await (await pretendedGo({ version })).ask()).kind, "ready");
+  for (const flaw of [{ root: folder }, { build: "exit 1" }, { proof: "echo digest 1" }]) {
+    const why = await whyNot({ version, ...flaw });
+    assert(why.startsWith(`Virtual time is not available with Go 1.99rc1 ${newest}: `), why);
+  }
+});
+
+test("the user of the newest Go that fits is not sent to that same Go", async () => {
+  assert.doesNotMatch(await whyNot({ version: "1.27.3", root: folder }), /newest/);
 });
 
 test("a build that fails is told with Go's first error", async () => {

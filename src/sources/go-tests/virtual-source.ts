@@ -113,7 +113,7 @@ class VirtualRun {
     const { environment } = await goEnvironment(this.#options);
     const build = await this.#builds.virtualFor(lab, { ...this.#options, environment });
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
-    if (build.kind === "unavailable") this.#say(realTimeNotice(build.why));
+    if (build.kind === "unavailable") this.#say(realTimeNotice(build.why), build.needsOtherGo);
     if (build.kind !== "ready") return this.#realTime(build.kind === "failed");
     const { program, notices } = build;
     for (const text of notices) this.#say({ about: "packageVariables", text });
@@ -228,9 +228,9 @@ class VirtualRun {
     return this.#ran(recorded);
   }
 
-  #say(notice: VirtualNotice): void {
+  #say(notice: VirtualNotice, needsOtherGo = false): void {
     this.#notices.push(notice);
-    this.#task.onNews({ kind: "notice", notice });
+    this.#task.onNews({ kind: "notice", notice, ...(needsOtherGo && { needsOtherGo }) });
   }
 
   #realTime(isOnce: boolean, run = this.#options.run): VirtualResult {

@@ -70,7 +70,8 @@ export type VirtualNews =
   | { readonly kind: "searching"; readonly count: SearchCount; readonly perSecond: number }
   /** This seed runs now, and is recorded. After a search, it is the one that has failed. */
   | { readonly kind: "seed"; readonly seed: WholeSeed }
-  | { readonly kind: "notice"; readonly notice: VirtualNotice };
+  /** With `needsOtherGo`, the notice says that virtual time does not fit this Go. */
+  | { readonly kind: "notice"; readonly notice: VirtualNotice; readonly needsOtherGo?: true };
 
 /** What a result says about virtual time. */
 export interface VirtualOutcome {

@@ -37,7 +37,7 @@ export type VirtualBuild =
       readonly notices: readonly string[];
     }
   /** `why` is one sentence. */
-  | { readonly kind: "unavailable"; readonly why: string }
+  | { readonly kind: "unavailable"; readonly why: string; readonly needsOtherGo?: true }
   /** The student's code cannot be built at all, or the build was stopped. */
   | { readonly kind: "failed" };
 

@@ -35,10 +35,12 @@ export type VirtualGo =
       readonly kind: "unavailable";
       /** One sentence. */
       readonly why: string;
+      /** Is set if the sentence names the newest Go that fits. */
+      readonly needsOtherGo?: true;
     };
 
-/** The oldest Go 1.x whose runtime the patch knows. */
-const oldestMinor = 19;
+/** The oldest and the newest Go 1.x whose runtime the patch knows. A newer Go is still tried. */
+const [oldestMinor, newestMinor] = [19, 27];
 
 /**
  * Makes virtual time from the user's own Go. With a new Go, system or patch, this takes half a minute,
@@ -61,9 +63,9 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
   const own = { ...order.environment, GOTOOLCHAIN: "local" };
   const { version, system, root, moduleCache } = await factsOf(go, own, signal);
   const withGo = `with Go ${version}${isRace ? " and -race" : ""}`;
-  if (Number(version.split(".")[1]) < oldestMinor) {
-    return unavailable(withGo, `it needs Go 1.${oldestMinor} or newer`);
-  }
+  // A release candidate has a version such as 1.28rc1.
+  const minor = Number.parseInt(version.split(".")[1] ?? "", 10);
+  if (minor < oldestMinor) return unfit(withGo, `it needs Go 1.${oldestMinor} or newer`);
   const patches = await Promise.all([patchLibrary(root, true), patchLibrary(root, false)]).catch(
     (error: unknown) => {
       if (error instanceof MissingAnchor) return error;
@@ -71,7 +73,8 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
     },
   );
   if (patches instanceof MissingAnchor) {
-    return unavailable(withGo, `Raft Lab does not know this version of Go's ${patches.message}`);
+    const flaw = `Raft Lab does not know this version of Go's ${patches.message}`;
+    return minor === newestMinor ? unavailable(withGo, flaw) : unfit(withGo, flaw);
   }
   const [fast, plain] = patches;
   const identity = `go${version}-${system}-${digestOf(JSON.stringify([...fast]))}`;
@@ -103,11 +106,17 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
     }
     reason = flaw;
   }
-  return unavailable(withGo, reason);
+  // If a Go that we know fails here, the cause is elsewhere, such as a missing C compiler for -race.
+  return minor > newestMinor ? unfit(withGo, reason) : unavailable(withGo, reason);
 }
 
-function unavailable(where: string, reason: string): VirtualGo {
+function unavailable(where: string, reason: string): Extract<VirtualGo, { readonly why: string }> {
   return { kind: "unavailable", why: `Virtual time is not available ${where}: ${reason}.` };
+}
+
+function unfit(where: string, reason: string): VirtualGo {
+  const advice = `(the newest Go that fits is 1.${newestMinor})`;
+  return { ...unavailable(`${where} ${advice}`, reason), needsOtherGo: true };
 }
 
 async function factsOf(

@@ -166,6 +166,15 @@ test("Go may not download another version, and the user learns which one the lab
   assert.match(missing.join(), /^This lab needs Go 1\.99 or newer, but this is Go 1\.21\.0\./);
 });
 
+test("a GOROOT that names another Go does not disturb the Go that was chosen", async (t) => {
+  const { root, folder } = await labWith(t, endings);
+  const { env } = process;
+  t.after(() => void (process.env = env));
+  process.env = { ...env, GOROOT: join(root, "removed-go") };
+  assert.equal((await findGo(go))?.path, go);
+  assert.match((await run({ folder, run: "TestPrints", go })).output, /to stdout 99/);
+});
+
 test("tests that hang are ended a minute after their timeout", async () => {
   assert.equal(longestRun(["-test.timeout=10m0s"]), 660_000);
   assert.equal(longestRun(["-test.timeout=1h0m1.5s", "-test.count=1"]), 3_661_500);

@@ -1,6 +1,8 @@
 import { execFile } from "node:child_process";
+import { realpath } from "node:fs/promises";
 import { homedir } from "node:os";
 import { delimiter, join } from "node:path";
+import { pathExists } from "../../../platform/node/index.ts";
 import { firstWithOverlays } from "./go-layout.ts";
 import type { GoLab } from "./lab.ts";
 
@@ -77,10 +79,20 @@ function candidates(hint: string | undefined): readonly string[] {
   ];
 }
 
-function versionOf(path: string): Promise<string | undefined> {
-  // Without this, Go would download the version that a go.mod asks for.
-  const env = { ...process.env, GOTOOLCHAIN: "local" };
-  return new Promise((done) => {
+/** The variables that make the program `go` work with its own compiler and library. */
+export async function ownToolchainOf(go: string): Promise<Readonly<Record<string, string>>> {
+  // Without this, Go would download the version that a go.mod or a go.work asks for.
+  const local = { GOTOOLCHAIN: "local" };
+  if ((process.env["GOROOT"] ?? "") === "") return local;
+  // The user's GOROOT may name another Go. A Go that lies beside its tools finds them by itself.
+  const path = await realpath(go).catch(() => undefined);
+  const hasTools = path !== undefined && (await pathExists(join(path, "..", "..", "pkg", "tool")));
+  return hasTools ? { ...local, GOROOT: "" } : local;
+}
+
+async function versionOf(path: string): Promise<string | undefined> {
+  const env = { ...process.env, ...(await ownToolchainOf(path)) };
+  return await new Promise((done) => {
     execFile(path, ["version"], { env, cwd: homedir(), timeout: 10_000 }, (error, text) => {
       done(error === null ? /\bgo(\d+(?:\.\d+)*)/.exec(text)?.[1] : undefined);
     });

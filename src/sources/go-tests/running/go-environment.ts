@@ -1,6 +1,7 @@
 import { isAbsolute } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
 import type { RecordOptions } from "../request/recording.ts";
+import { ownToolchainOf } from "../lab/go.ts";
 import { runProcess } from "../lab/run-process.ts";
 
 export interface GoEnvironment {
@@ -11,8 +12,7 @@ export interface GoEnvironment {
 
 /** The environment variables with which Go builds and runs the tests. */
 export async function goEnvironment(options: RecordOptions): Promise<GoEnvironment> {
-  // Without this, Go would download the version that a go.mod or a go.work asks for.
-  const local = { ...options.environment, GOTOOLCHAIN: "local" };
+  const local = { ...options.environment, ...(await ownToolchainOf(options.go)) };
   const { flags, GOTMPDIR } = await settingsOf({ ...options, environment: local });
   const environment = { ...local, ...(GOTMPDIR !== undefined && { GOTMPDIR }) };
   const kept = flags.filter((flag) => !/^--?cover(?:$|=[1tT]|mode|pkg|profile)/.test(flag));

@@ -113,10 +113,11 @@ function settingTable(): readonly Row[] {
       const values = setting.enum.map(
         (value, at) => `<br>\`${value}\`: ${setting.markdownEnumDescriptions[at]}`,
       );
-      // The formatter writes emphasis with underscores, and only VS Code knows links to settings.
+      // The formatter writes emphasis with underscores, and only VS Code knows links to settings and commands.
       const text = [setting.markdownDescription, ...values]
         .join("")
         .replace(/\*([^*]+)\*/g, "_$1_")
+        .replace(/ \[[^\]]{1,80}\]\(command:[\w.]{1,80}\)/g, "")
         .replace(/`#([\w.]+)#`/g, "`$1`");
       return [`\`${name}\``, `\`${JSON.stringify(setting.default)}\``, text];
     });

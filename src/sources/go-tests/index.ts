@@ -29,7 +29,7 @@
 
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly } from "./lab/go-source.ts";
-export { findGo, goFor, type GoForLab } from "./lab/go.ts";
+export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
 export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";

@@ -1,5 +1,6 @@
 import type { CommandHandlers } from "../window/command.ts";
 import { goToLastWrite } from "./debugging/last-write.ts";
+import { chooseGoFolder } from "./go-folder.ts";
 import type { Recordings } from "./recordings.ts";
 
 export function recordingCommands(recordings: () => Recordings) {
@@ -13,5 +14,6 @@ export function recordingCommands(recordings: () => Recordings) {
     "raftLab.goToCode": (raw) => recordings().goToCode(raw),
     "raftLab.showFinding": (raw) => recordings().showFinding(raw),
     "raftLab.explainRun": () => recordings().explainRun(),
+    "raftLab.chooseGoFolder": chooseGoFolder,
   } satisfies CommandHandlers;
 }

@@ -9,6 +9,7 @@ import {
   type GoForLab,
 } from "../../../sources/go-tests/index.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import { chosenGo, offerGoFolder } from "./go-folder.ts";
 import type { StudentLab } from "./labs.ts";
 
 /** Saves the open files of a lab and finds Go for its tests, or says why the tests cannot run. */
@@ -23,7 +24,9 @@ export async function readyFor(
   }
   // The lab's go.mod may have changed since the lab was found.
   const lab = { ...known, ...(await findLab(known.folder)) };
-  const found = await goFor(lab, namedTool(lab.uri, "go", "goroot"));
+  const chosen = await chosenGo();
+  if (chosen !== undefined && "refused" in chosen) return chosen;
+  const found = await goFor(lab, chosen?.path ?? namedTool(lab.uri, "go", "goroot"));
   if (found.kind !== "found") return refuseFor(found, lab);
   if (!(await areSaved(lab))) {
     return refuse(l10n.t("A file of the lab could not be saved. Save it, then try again."));
@@ -49,11 +52,6 @@ function refuseFor(
   found: Exclude<GoForLab, { readonly kind: "found" }>,
   { minimumGo }: StudentLab,
 ): Refused {
-  const settings = {
-    label: l10n.t("Open Settings"),
-    command: openSettings,
-    argument: "go.goroot",
-  } as const;
   switch (found.kind) {
     case "windows":
       return refuse(
@@ -61,27 +59,23 @@ function refuseFor(
       );
     case "missing":
       return refuse(
-        l10n.t(
-          "Go was not found. Install it from go.dev, or name its folder in the setting go.goroot.",
-        ),
-        settings,
+        l10n.t("Go was not found. Install it from go.dev, or choose its folder."),
+        offerGoFolder(),
       );
     case "old":
       return refuse(
         l10n.t(
-          "This lab needs Go {0}, and {1} is version {2}. Install a newer Go, or name its folder in the setting go.goroot.",
+          "This lab needs Go {0}, and {1} is version {2}. Install a newer Go, or choose its folder.",
           minimumGo,
           found.go.path,
           found.go.version,
         ),
-        settings,
+        offerGoFolder(),
       );
     default:
       return unreachable(found);
   }
 }
-
-const openSettings = "workbench.action.openSettings";
 
 /** Saves the changed files of the lab, because Go reads the files on disk. */
 async function areSaved({ root }: StudentLab): Promise<boolean> {

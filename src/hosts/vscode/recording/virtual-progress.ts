@@ -9,6 +9,7 @@ import {
   type WholeSeed,
 } from "../../../sources/go-tests/index.ts";
 import { notify } from "../ui/notifications.ts";
+import { offerGoFolder } from "./go-folder.ts";
 import { offerTestOutput } from "./result-text.ts";
 
 /** Shows how far a run in virtual time has come. It keeps the last news, because a stopped run has no result. */
@@ -47,7 +48,10 @@ export class VirtualProgress {
           this.#count = undefined;
           this.#tell(l10n.t("running in real time"));
         }
-        if (isToldAtOnce(news.notice)) notify("warning", news.notice.text, [offerTestOutput()]);
+        if (isToldAtOnce(news.notice)) {
+          const offers = news.needsOtherGo === true ? [offerGoFolder()] : [];
+          notify("warning", news.notice.text, [...offers, offerTestOutput()]);
+        }
         return undefined;
       default:
         return unreachable(news);

@@ -218,6 +218,13 @@ export interface RunExplained {
   readonly text: string;
 }
 
+/** `raftLab.chooseGoFolder`. */
+export interface GoChosen {
+  readonly folder: string;
+  /** Such as `1.22.4`. */
+  readonly version: string;
+}
+
 /** `raftLab.markClass`, called with the folder of a class: its path or URI, or `{ uri }`. */
 export interface ClassMarked {
   readonly submissions: readonly {

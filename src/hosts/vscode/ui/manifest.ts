@@ -83,6 +83,7 @@ export const commandIds = [
   "raftLab.goToCode",
   "raftLab.showFinding",
   "raftLab.explainRun",
+  "raftLab.chooseGoFolder",
   "raftLab.markClass",
   "raftLab.startOwnNodes",
   "raftLab.runFaultSeries",
@@ -200,6 +201,7 @@ export const settingDefaults = {
   "raftLab.snapshotAfterEntries": 10_000,
   "raftLab.detectLogs": "ask",
   "raftLab.panel.openWithCluster": true,
+  "raftLab.goFolder": "",
 } as const;
 
 /** Every value of the setting `raftLab.detectLogs`. */

@@ -25,6 +25,7 @@ export interface Offer {
 type BuiltInCommand =
   | "workbench.trust.manage"
   | "workbench.action.openSettings"
+  | "workbench.action.openRemoteSettings"
   | "workbench.actions.view.problems"
   | "testing.showMostRecentOutput";
 

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { realpath } from "node:fs/promises";
 import { homedir } from "node:os";
-import { delimiter, join } from "node:path";
+import { delimiter, isAbsolute, join } from "node:path";
 import { pathExists } from "../../../platform/node/index.ts";
 import { firstWithOverlays } from "./go-layout.ts";
 import type { GoLab } from "./lab.ts";
@@ -13,8 +13,18 @@ export interface Go {
 }
 
 /** Finds `go` and its version. It tries `hint` first, then PATH, GOROOT and the usual folders. */
-export async function findGo(hint?: string): Promise<Go | undefined> {
-  for (const path of new Set(candidates(hint))) {
+export function findGo(hint?: string): Promise<Go | undefined> {
+  return firstGoOf(candidates(hint));
+}
+
+/** The Go that is installed in this folder, and no other. The folder may also be Go's `bin`. */
+export function goIn(folder: string): Promise<Go | undefined> {
+  // A relative path would name another program in each folder in which we run it.
+  return firstGoOf(isAbsolute(folder) ? [join(folder, "bin", program), join(folder, program)] : []);
+}
+
+async function firstGoOf(paths: readonly string[]): Promise<Go | undefined> {
+  for (const path of new Set(paths)) {
     const version = await versionOf(path);
     if (version !== undefined) return { path, version };
   }

@@ -15,7 +15,8 @@ function heard(...news: readonly VirtualNews[]) {
   const messages: string[] = [];
   const progress = new VirtualProgress((message) => messages.push(message));
   for (const each of news) progress.hear(each);
-  return { messages, progress, notifications: calls.shown.map(({ text }) => text) };
+  const buttons = calls.shown.map(({ choices }) => choices[0]);
+  return { messages, progress, buttons, notifications: calls.shown.map(({ text }) => text) };
 }
 
 test("the progress shows the first build, then the count and the rate, then the seed", () => {
@@ -34,6 +35,15 @@ test("the progress shows the first build, then the count and the rate, then the 
     "recording seed 4711h",
   ]);
   assert.deepEqual([progress.count?.seeds, progress.seed], [340, seed]);
+});
+
+test("another Go is offered only if virtual time does not fit this one", () => {
+  const news = { kind: "notice", notice: { about: "realTime", text: "No." } } as const;
+  const { buttons } = heard({ ...news, needsOtherGo: true }, news);
+  assert.deepEqual(
+    buttons.map((label) => label === "Choose Go's Folder"),
+    [true, false],
+  );
 });
 
 test("real time and shared variables are told at once; other notices wait for the result", () => {

@@ -145,6 +145,7 @@ test("what is asked by name is always enabled, and other commands when they make
       "raftLab.debugSeed",
       "raftLab.debugMoment",
       "raftLab.showFinding",
+      "raftLab.chooseGoFolder",
       "raftLab.markClass",
       "raftLab.startOwnNodes",
     ].toSorted(),
@@ -259,6 +260,10 @@ test("where files are written is not taken from a workspace that is not trusted"
   assert.deepEqual(manifest.capabilities.untrustedWorkspaces.restrictedConfigurations, [
     "raftLab.folder",
   ]);
+});
+
+test("no workspace can choose the folder of Go", () => {
+  assert.equal(contributes.configuration.properties["raftLab.goFolder"]?.scope, "machine");
 });
 
 test("VS Code starts the extension only for a log, Go file or saved run, a panel from the last session, npm start, or a lab in the workspace", () => {

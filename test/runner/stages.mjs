@@ -24,8 +24,8 @@ const oneByOne = "--test-concurrency=1";
 const oneProcess = "--test-isolation=none";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
-const withDelve = ["test/recorder/debugging.test.ts"];
-const goJourney = "test/window/seed.test.ts";
+const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
+const goJourneys = ["test/window/go-folder.test.ts", "test/window/seed.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
 const goSuite = "recording a student's own Raft";
 
@@ -73,7 +73,7 @@ const forAll = [
     sharing: "besideWindow",
   },
   {
-    ...nodeTests("debugger", "timed", withDelve),
+    ...nodeTests("debugger", "timed", [oneByOne, ...withDelve]),
     needs: ["go", "delve"],
     sharing: "besideWindow",
   },
@@ -84,8 +84,8 @@ const forAll = [
   },
   inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
   inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
-  journey("journey", "newest", testsWithout("test/window", [goJourney, pythonJourney])),
-  journey("journey:go", "newest", [goJourney], ["go", "delve"]),
+  journey("journey", "newest", testsWithout("test/window", [...goJourneys, pythonJourney])),
+  journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
   inVsCode("vscode:1.100:smoke", "1.100", ["--smoke"]),
   journey("journey:1.100:seed", "1.100", [

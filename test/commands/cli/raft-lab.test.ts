@@ -376,7 +376,8 @@ test("the help fits on a screen, and each command in it has a help of its own", 
   assert.deepEqual(names.toSorted(), subcommands.map(({ name }) => name).toSorted());
   for (const name of names) {
     const help = await run(name, "--help");
-    const described = [...help.out.matchAll(/^(?:Usage:)? +raft-lab (\w+)/gm)].map(([, of]) => of);
+    const [usage = ""] = help.out.split("\n\n");
+    const described = [...usage.matchAll(/^(?:Usage:)? +raft-lab (\w+)/gm)].map(([, of]) => of);
     assert.deepEqual(new Set(described), new Set([name]));
     assert.match(help.out, /exit code|Exits with/, name);
   }

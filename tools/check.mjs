@@ -6,14 +6,13 @@
  */
 import { availableParallelism } from "node:os";
 import { changeSince } from "../test/runner/changed-files.mjs";
-import { stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
+import { lessCollecting, stepsFor, stepsForAll } from "../test/runner/check-steps.mjs";
 import { cleanEnvironment, compileCache, runQuietly } from "./npm.mjs";
 
 /** @typedef {import("../test/runner/check-steps.mjs").Step} Step */
 
-// test/support/drawn.ts reads RAFT_LAB_TESTS. The linter's type checker is written in Go, and takes a third
-// less time if it collects garbage less often.
-const env = { ...cleanEnvironment(), ...compileCache, RAFT_LAB_TESTS: "quick", GOGC: "400" };
+// test/support/drawn.ts reads RAFT_LAB_TESTS.
+const env = { ...cleanEnvironment(), ...compileCache, ...lessCollecting, RAFT_LAB_TESTS: "quick" };
 
 const start = performance.now();
 const checkSteps = await stepsAskedFor(process.argv[2]);

@@ -21,6 +21,9 @@ const projects = [
 /** After a change to one of these files, the results for all other files may change, too. */
 const settings = /^(?:\.oxlintrc\.json|\.oxfmtrc\.json|package-lock\.json)$|tsconfig\.json$/;
 
+/** The linter and the type checker are written in Go, and take a third less time with this variable. */
+export const lessCollecting = { GOGC: "400" };
+
 /** The command line of Windows holds about this many paths. */
 const mostPaths = 400;
 

@@ -1,6 +1,6 @@
 import { join } from "node:path";
 import { root } from "../../tools/npm.mjs";
-import { checksOfAllFiles } from "./check-steps.mjs";
+import { checksOfAllFiles, lessCollecting } from "./check-steps.mjs";
 import { testsBelow, testsWithSeries, unitTests } from "./test-files.mjs";
 
 /**
@@ -27,6 +27,8 @@ const oneProcess = "--test-isolation=none";
 const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
 const goJourneys = ["test/window/go-folder.test.ts", "test/window/seed.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
+/** This test packs the extension and the library, which takes too long for `npm test`. */
+const shipped = "test/commands/package/shipped.test.ts";
 const goSuite = "recording a student's own Raft";
 
 /**
@@ -43,9 +45,13 @@ const build = { name: "build", kind: "timed", parameters: ["build.ts", "--tests"
  * @type {readonly Stage[]}
  */
 const forTest = [
-  ...checksOfAllFiles().map(({ name, parameters }) => computing(name, parameters)),
+  // The longest comes first, so that the others fill the second core meanwhile.
   nodeTests("unit:pure", "computing", [oneProcess, ...unit.pure]),
-  nodeTests("commands", "computing", [oneByOne, ...testsBelow("test/commands")]),
+  nodeTests("commands", "computing", [oneProcess, ...testsWithout("test/commands", [shipped])]),
+  ...checksOfAllFiles().map(({ name, parameters }) => ({
+    ...computing(name, parameters),
+    environment: lessCollecting,
+  })),
   // This comes last, because it can use every core that is left.
   seeds("seeds", 150),
 
@@ -67,6 +73,7 @@ const forAll = [
     ...nodeTests("page", "computing", [oneByOne, ...testsBelow("test/panel")]),
     needs: ["chromium"],
   },
+  nodeTests("shipped", "computing", [shipped]),
   {
     ...nodeTests("recorder", "timed", [oneByOne, ...testsWithout("test/recorder", withDelve)]),
     needs: ["go"],
@@ -150,7 +157,7 @@ const sets = { test: forTest, all: forAll, release: [...forTest, ...forAll, ...f
  */
 export const notCovered = {
   test: [
-    "Not covered: a real VS Code, the pages in a browser, Go, own nodes in Python, and Wine.",
+    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, Wine and packaging.",
     "Run them with: npm run test:all",
   ],
   all: [

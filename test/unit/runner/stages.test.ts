@@ -27,7 +27,9 @@ test("npm test needs no program but Node, and has all unit tests and commands", 
   );
   assert.deepEqual(
     filesIn(chosenStages("test")),
-    ["test/commands", "test/unit"].flatMap(testsBelow),
+    ["test/commands", "test/unit"]
+      .flatMap(testsBelow)
+      .filter((file) => !file.includes("/package/")),
   );
 });
 

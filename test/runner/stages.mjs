@@ -23,12 +23,25 @@ const unit = unitTests();
 const oneByOne = "--test-concurrency=1";
 const oneProcess = "--test-isolation=none";
 
+/**
+ * Packing, long random series, and inputs at the limits. These files need only Node, but together they take two
+ * minutes of a core, which `npm test` cannot spare.
+ */
+export const longest = [
+  "test/commands/package/shipped.test.ts",
+  "test/unit/hunt/rules.test.ts",
+  "test/unit/sources/logs/leaders/disguises.test.ts",
+  "test/unit/teaching/marking/limits.test.ts",
+  "test/unit/teaching/marking/mark-apart.test.ts",
+  "test/unit/teaching/questions/thousand-seeds.test.ts",
+  "test/unit/teaching/report/sittings.test.ts",
+  "test/unit/views/presenter/panel/long-run.test.ts",
+];
+
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
 const goJourneys = ["test/window/go-folder.test.ts", "test/window/seed.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
-/** This test packs the extension and the library, which takes too long for `npm test`. */
-const shipped = "test/commands/package/shipped.test.ts";
 const goSuite = "recording a student's own Raft";
 
 /**
@@ -46,8 +59,11 @@ const build = { name: "build", kind: "timed", parameters: ["build.ts", "--tests"
  */
 const forTest = [
   // The longest comes first, so that the others fill the second core meanwhile.
-  nodeTests("unit:pure", "computing", [oneProcess, ...unit.pure]),
-  nodeTests("commands", "computing", [oneProcess, ...testsWithout("test/commands", [shipped])]),
+  nodeTests("unit:pure", "computing", [oneProcess, ...without(unit.pure, longest)]),
+  nodeTests("commands", "computing", [
+    oneProcess,
+    ...without(testsBelow("test/commands"), longest),
+  ]),
   ...checksOfAllFiles().map(({ name, parameters }) => ({
     ...computing(name, parameters),
     environment: lessCollecting,
@@ -73,9 +89,12 @@ const forAll = [
     ...nodeTests("page", "computing", [oneByOne, ...testsBelow("test/panel")]),
     needs: ["chromium"],
   },
-  nodeTests("shipped", "computing", [shipped]),
+  nodeTests("longest", "computing", [oneByOne, ...longest]),
   {
-    ...nodeTests("recorder", "timed", [oneByOne, ...testsWithout("test/recorder", withDelve)]),
+    ...nodeTests("recorder", "timed", [
+      oneByOne,
+      ...without(testsBelow("test/recorder"), withDelve),
+    ]),
     needs: ["go"],
     sharing: "besideWindow",
   },
@@ -91,7 +110,7 @@ const forAll = [
   },
   inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
   inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
-  journey("journey", "newest", testsWithout("test/window", [...goJourneys, pythonJourney])),
+  journey("journey", "newest", without(testsBelow("test/window"), [...goJourneys, pythonJourney])),
   journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
   inVsCode("vscode:1.100:smoke", "1.100", ["--smoke"]),
@@ -157,11 +176,12 @@ const sets = { test: forTest, all: forAll, release: [...forTest, ...forAll, ...f
  */
 export const notCovered = {
   test: [
-    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, Wine and packaging.",
+    "Not covered: a real VS Code, the pages in a browser, Go, own nodes and Wine,",
+    `and the ${longest.length} longest files of unit tests and commands.`,
     "Run them with: npm run test:all",
   ],
   all: [
-    "Not covered: the stages of npm test, long series, and the promises of earlier releases.",
+    "Not covered: the stages of npm test, whole series, and the promises of earlier releases.",
     "Run everything with: npm run test:release",
   ],
   release: [],
@@ -196,11 +216,11 @@ export function chosenStages(choice) {
 }
 
 /**
- * @param {string} folder
- * @param {readonly string[]} files that another stage runs
+ * @param {readonly string[]} files
+ * @param {readonly string[]} others that another stage runs
  */
-function testsWithout(folder, files) {
-  return testsBelow(folder).filter((file) => !files.includes(file));
+function without(files, others) {
+  return files.filter((file) => !others.includes(file));
 }
 
 /** @param {readonly Stage[]} stages */

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stepsForAll } from "../../runner/check-steps.mjs";
 import type { Need } from "../../runner/needs.mjs";
-import { chosenStages } from "../../runner/stages.mjs";
+import { chosenStages, longest } from "../../runner/stages.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 
 /** The test files that the commands name, in order and as often as they are named. */
@@ -20,16 +20,14 @@ test("npm test and test:all together run every test file", () => {
   assert.deepEqual([...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))], tests);
 });
 
-test("npm test needs no program but Node, and has all unit tests and commands", () => {
+test("npm test needs no program but Node, and has all unit tests and commands but the longest", () => {
   assert.deepEqual(
     chosenStages("test").flatMap(({ needs = [] }) => needs),
     [],
   );
   assert.deepEqual(
     filesIn(chosenStages("test")),
-    ["test/commands", "test/unit"]
-      .flatMap(testsBelow)
-      .filter((file) => !file.includes("/package/")),
+    ["test/commands", "test/unit"].flatMap(testsBelow).filter((file) => !longest.includes(file)),
   );
 });
 

@@ -33,7 +33,7 @@ if (failed.length > 0) process.exitCode = 1;
 
 /** @param {string | undefined} word a commit, or `--all` */
 async function stepsAskedFor(word) {
-  const leftOut = "long tests are left to npm test";
+  const leftOut = "long tests are left out";
   if (word === "--all") {
     console.log(`check: all files; ${leftOut}`);
     return stepsForAll();

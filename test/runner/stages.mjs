@@ -23,25 +23,12 @@ const unit = unitTests();
 const oneByOne = "--test-concurrency=1";
 const oneProcess = "--test-isolation=none";
 
-/**
- * Packing, long random series, and inputs at the limits. These files need only Node, but together they take two
- * minutes of a core, which `npm test` cannot spare.
- */
-export const longest = [
-  "test/commands/package/shipped.test.ts",
-  "test/unit/hunt/rules.test.ts",
-  "test/unit/sources/logs/leaders/disguises.test.ts",
-  "test/unit/teaching/marking/limits.test.ts",
-  "test/unit/teaching/marking/mark-apart.test.ts",
-  "test/unit/teaching/questions/thousand-seeds.test.ts",
-  "test/unit/teaching/report/sittings.test.ts",
-  "test/unit/views/presenter/panel/long-run.test.ts",
-];
-
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
 const goJourneys = ["test/window/go-folder.test.ts", "test/window/seed.test.ts"];
 const pythonJourney = "test/window/own-nodes.test.ts";
+/** This test packs the extension and the library, which takes too long for `npm test`. */
+const shipped = "test/commands/package/shipped.test.ts";
 const goSuite = "recording a student's own Raft";
 
 /**
@@ -59,11 +46,8 @@ const build = { name: "build", kind: "timed", parameters: ["build.ts", "--tests"
  */
 const forTest = [
   // The longest comes first, so that the others fill the second core meanwhile.
-  nodeTests("unit:pure", "computing", [oneProcess, ...without(unit.pure, longest)]),
-  nodeTests("commands", "computing", [
-    oneProcess,
-    ...without(testsBelow("test/commands"), longest),
-  ]),
+  pureTests("unit:pure", "none"),
+  nodeTests("commands", "computing", [oneProcess, ...testsWithout("test/commands", [shipped])]),
   ...checksOfAllFiles().map(({ name, parameters }) => ({
     ...computing(name, parameters),
     environment: lessCollecting,
@@ -89,12 +73,10 @@ const forAll = [
     ...nodeTests("page", "computing", [oneByOne, ...testsBelow("test/panel")]),
     needs: ["chromium"],
   },
-  nodeTests("longest", "computing", [oneByOne, ...longest]),
+  pureTests("unit:long", "only"),
+  nodeTests("shipped", "computing", [shipped]),
   {
-    ...nodeTests("recorder", "timed", [
-      oneByOne,
-      ...without(testsBelow("test/recorder"), withDelve),
-    ]),
+    ...nodeTests("recorder", "timed", [oneByOne, ...testsWithout("test/recorder", withDelve)]),
     needs: ["go"],
     sharing: "besideWindow",
   },
@@ -110,7 +92,7 @@ const forAll = [
   },
   inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
   inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
-  journey("journey", "newest", without(testsBelow("test/window"), [...goJourneys, pythonJourney])),
+  journey("journey", "newest", testsWithout("test/window", [...goJourneys, pythonJourney])),
   journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
   inVsCode("vscode:1.100:smoke", "1.100", ["--smoke"]),
@@ -176,8 +158,8 @@ const sets = { test: forTest, all: forAll, release: [...forTest, ...forAll, ...f
  */
 export const notCovered = {
   test: [
-    "Not covered: a real VS Code, the pages in a browser, Go, own nodes and Wine,",
-    `and the ${longest.length} longest files of unit tests and commands.`,
+    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, Wine,",
+    "packaging, and the unit tests that compute for long.",
     "Run them with: npm run test:all",
   ],
   all: [
@@ -216,11 +198,11 @@ export function chosenStages(choice) {
 }
 
 /**
- * @param {readonly string[]} files
- * @param {readonly string[]} others that another stage runs
+ * @param {string} folder
+ * @param {readonly string[]} files that another stage runs
  */
-function without(files, others) {
-  return files.filter((file) => !others.includes(file));
+function testsWithout(folder, files) {
+  return testsBelow(folder).filter((file) => !files.includes(file));
 }
 
 /** @param {readonly Stage[]} stages */
@@ -252,6 +234,17 @@ function nodeTests(name, kind, parameters) {
   // test/support/drawn.ts reads this variable.
   const environment = { RAFT_LAB_TESTS: "fewer" };
   return { name, kind, parameters: ["--test", ...reporters, ...parameters], report, environment };
+}
+
+/**
+ * @param {string} name
+ * @param {"none" | "only"} longTests test/support/long-test.ts reads this
+ * @returns {Stage}
+ */
+function pureTests(name, longTests) {
+  const flags = longTests === "only" ? ["--test-only"] : [];
+  const tests = nodeTests(name, "computing", [oneProcess, ...flags, ...unit.pure]);
+  return { ...tests, environment: { ...tests.environment, RAFT_LAB_LONG_TESTS: longTests } };
 }
 
 /**

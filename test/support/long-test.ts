@@ -1,11 +1,15 @@
 import { test, type TestContext } from "node:test";
 import { isQuick } from "./drawn.ts";
 
+/** Two stages share the unit tests that only compute: one gets `none` of the long ones, the other `only` them. */
+const share = process.env["RAFT_LAB_LONG_TESTS"];
+
 /**
- * A test that `npm test` runs and `npm run check` leaves out. This is for tests that compute for a fifth
- * of a second or more, or wait for seconds. Their subject must change rarely, or a shorter test must cover
- * it, too.
+ * A test that `npm run check` leaves out. This is for tests that compute for a fifth of a second or more, or
+ * wait for seconds. Their subject must change rarely, or a shorter test must cover it, too. In a folder whose
+ * tests only compute, `npm test` leaves it to `npm run test:all`.
  */
 export function longTest(name: string, run: (context: TestContext) => void | Promise<void>): void {
-  void test(name, { skip: isQuick && "it takes long; npm test runs it" }, run);
+  const skip = (isQuick || share === "none") && "it takes long";
+  void test(name, { skip, only: share === "only" }, run);
 }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { stepsForAll } from "../../runner/check-steps.mjs";
 import type { Need } from "../../runner/needs.mjs";
-import { chosenStages, longest } from "../../runner/stages.mjs";
+import { chosenStages } from "../../runner/stages.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
 
 /** The test files that the commands name, in order and as often as they are named. */
@@ -20,14 +20,16 @@ test("npm test and test:all together run every test file", () => {
   assert.deepEqual([...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))], tests);
 });
 
-test("npm test needs no program but Node, and has all unit tests and commands but the longest", () => {
+test("npm test needs no program but Node, and has all unit tests and commands", () => {
   assert.deepEqual(
     chosenStages("test").flatMap(({ needs = [] }) => needs),
     [],
   );
   assert.deepEqual(
     filesIn(chosenStages("test")),
-    ["test/commands", "test/unit"].flatMap(testsBelow).filter((file) => !longest.includes(file)),
+    ["test/commands", "test/unit"]
+      .flatMap(testsBelow)
+      .filter((file) => !file.includes("/package/")),
   );
 });
 
@@ -86,4 +88,13 @@ test("the stages that use dist/ never run at the same time", () => {
   for (const { name, kind } of [...chosenStages(["build"]), ...users]) {
     assert.equal(kind, "timed", name);
   }
+});
+
+test("the long tests that npm test leaves out are those that test:all runs", () => {
+  const filesWith = (set: "test" | "all", share: string) =>
+    filesIn(
+      chosenStages(set).filter((each) => each.environment?.["RAFT_LAB_LONG_TESTS"] === share),
+    );
+  assert(filesWith("test", "none").length > 0);
+  assert.deepEqual(filesWith("all", "only"), filesWith("test", "none"));
 });

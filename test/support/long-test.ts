@@ -11,5 +11,6 @@ const share = process.env["RAFT_LAB_LONG_TESTS"];
  */
 export function longTest(name: string, run: (context: TestContext) => void | Promise<void>): void {
   const skip = (isQuick || share === "none") && "it takes long";
-  void test(name, { skip, only: share === "only" }, run);
+  // With `only: false`, Node drops the test without a word if several files share a process.
+  void test(name, share === "only" ? { only: true } : { skip }, run);
 }

@@ -70,6 +70,7 @@ suite("lab reports", () => {
       return undefined;
     });
     assert.equal(file, path("lab.html"));
-    assert.deepEqual(await texts("main h1"), ["Raft lab report"]);
+    // The list in the side bar may be open, and has a heading, too.
+    assert.deepEqual(await texts("main > header > h1"), ["Raft lab report"]);
   });
 });

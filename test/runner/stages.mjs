@@ -147,7 +147,16 @@ const forRelease = [
   { name: "soak", kind: "timed", parameters: ["bench/soak.ts", "--minutes", "2"] },
 ];
 
-const sets = { test: forTest, all: forAll, release: [...forTest, ...forAll, ...forRelease] };
+const everyStage = [...forTest, ...forAll, ...forRelease];
+
+/** Each of these runs a part of a stage that the release runs whole. */
+const parts = ["seeds", "regexes", "vscode:1.100:smoke", "journey:1.100:seed", "windows:short"];
+
+const sets = {
+  test: forTest,
+  all: forAll,
+  release: everyStage.filter(({ name }) => !parts.includes(name)),
+};
 
 /** @typedef {keyof typeof sets} SetName */
 
@@ -185,16 +194,17 @@ export function setNamed(name) {
  * @returns {readonly Stage[]}
  */
 export function chosenStages(choice) {
-  const all = sets.release;
   /** @type {(name: string) => readonly Stage[]} */
   const withEarlier = (name) => {
-    const stage = all.find((each) => each.name === name);
+    const stage = everyStage.find((each) => each.name === name);
     if (stage !== undefined) return [stage, ...(stage.after ?? []).flatMap(withEarlier)];
-    throw new Error(`There is no stage ${name}. The stages are: ${namesOf(all).join(", ")}.`);
+    throw new Error(
+      `There is no stage ${name}. The stages are: ${namesOf(everyStage).join(", ")}.`,
+    );
   };
   const names = typeof choice === "string" ? namesOf(sets[choice]) : choice;
   const chosen = new Set(names.flatMap(withEarlier));
-  return all.filter((stage) => chosen.has(stage));
+  return everyStage.filter((stage) => chosen.has(stage));
 }
 
 /**

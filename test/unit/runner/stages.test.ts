@@ -46,7 +46,7 @@ test("npm run check:all runs every file of unit tests, once", () => {
   assert.deepEqual(filesIn(stepsForAll()), testsBelow("test/unit"));
 });
 
-test("a release runs the stages of npm test, those of test:all, and eight more", () => {
+test("a release runs the stages of npm test, those of test:all, and eight more in place of their parts", () => {
   const added = [
     "series",
     "seeds:1000",
@@ -57,8 +57,12 @@ test("a release runs the stages of npm test, those of test:all, and eight more",
     "windows",
     "soak",
   ];
+  const parts = ["seeds", "regexes", "vscode:1.100:smoke", "journey:1.100:seed", "windows:short"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
-  assert.deepEqual(namesOf("release"), [...earlier, ...added]);
+  assert.deepEqual(
+    namesOf("release"),
+    [...earlier, ...added].filter((name) => !parts.includes(name)),
+  );
 });
 
 test("a series that other runs cut short runs whole in a release", () => {

@@ -57,10 +57,8 @@ suite(`the folder of Go in VS Code ${version}`, () => {
 
   async function choose(folder: string): Promise<void> {
     const input = workbench.page.locator(".quick-input-widget input");
-    // The dialog fills in a path once it has read the folder.
-    await until("a path in the dialog", async () =>
-      (await input.isVisible()) && (await input.inputValue()).startsWith("/") ? true : undefined,
-    );
+    // The dialog shows a path at once. When it has listed that folder, it overwrites what was typed.
+    await workbench.page.locator(".quick-input-list").getByText("..", { exact: true }).waitFor();
     await input.fill(`${folder}/`);
     await until("the dialog to close", async () => {
       const button = workbench.page.getByRole("button", { name: "Use This Go" });

@@ -39,8 +39,15 @@ export interface FeatureState extends LogState {
 
 export function allCommands(state: FeatureState): AllCommands {
   const ofRecordings = recordingCommands(state.recordings);
+  const shared = sharedCommands(state.guide);
   return {
-    ...sharedCommands(state.guide),
+    ...shared,
+    "raftLab.stopCluster": async (raw, parts, isByHand) => {
+      const result = await shared["raftLab.stopCluster"](raw, parts, isByHand);
+      // The end of the run goes into the cluster's folder, too. A caller may copy or delete it next.
+      await parts.lastRun.settled();
+      return result;
+    },
     ...liveClusterCommands,
     ...savedCommands,
     "raftLab.playScenario": (raw, parts) =>

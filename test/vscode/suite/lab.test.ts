@@ -4,7 +4,6 @@ import { connect } from "node:net";
 import { basename, join } from "node:path";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
-import { storyFolderName } from "../../../src/cluster/index.ts";
 import type {
   Checked,
   NodeChanged,
@@ -258,11 +257,8 @@ suite("the lab", () => {
       for (const { address } of members) {
         assert.equal(await listens(Number(address.split(":")[1])), false, `${address} listens`);
       }
-      // The nodes have closed their files. But after the stop, the lab's list reads these files again, and
-      // the end of the run is added to the story.
-      const written = (await openFiles(folder)).filter(
-        ({ isWritable, path }) => isWritable && !path.startsWith(join(folder, storyFolderName)),
-      );
+      // The nodes have closed their files. But the lab's list reads these files again after the stop.
+      const written = (await openFiles(folder)).filter(({ isWritable }) => isWritable);
       assert.deepEqual(written, []);
       await until("the files to be closed", async () =>
         (await openFiles(folder)).length === 0 ? true : undefined,

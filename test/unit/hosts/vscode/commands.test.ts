@@ -1,10 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
+import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
 
 standInForVscode();
-const { runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
+const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
 
 /** What happens in which order, if VS Code calls a command with these arguments while the page lacks the focus. */
 async function order(...given: readonly unknown[]): Promise<readonly string[]> {
@@ -22,4 +23,13 @@ test("a command from the palette or from a menu of the panel begins when the pag
 test("a command from a button of the panel or from a program begins at once", async () => {
   assert.deepEqual(await order({ webviewSection: "button", node: "n1" }), ["command"]);
   assert.deepEqual(await order("n1"), ["command"]);
+});
+
+test("Stop Raft Cluster ends only after the end of the run was saved", async () => {
+  const happened: string[] = [];
+  const lab = { running: {}, stop: () => setImmediate().then(() => happened.push("stopped")) };
+  const lastRun = { settled: () => setImmediate().then(() => happened.push("saved")) };
+  const all: AllCommands = Reflect.apply(allCommands, undefined, [{}]);
+  await Reflect.apply(all["raftLab.stopCluster"], undefined, [undefined, { lab, lastRun }, false]);
+  assert.deepEqual(happened, ["stopped", "saved"]);
 });

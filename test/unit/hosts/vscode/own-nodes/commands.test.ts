@@ -187,10 +187,12 @@ longTest(
     assert(calls.shown.slice(asked).every(({ kind }) => kind === "message"));
 
     await run("raftLab.disturbNetwork", { delay: 600_000, loss: 0 });
-    const { history } = running;
-    const [message] = await until("a delayed message", () =>
+    const { history, cluster } = running;
+    const leader = cluster.members[0]?.id;
+    // The first delayed message may be the reply to a request that was still delivered.
+    const [message] = await until("a delayed request", () =>
       [...history.moment(history.count).inFlight].find(
-        ([, { arrival }]) => Number(arrival) > 600_000,
+        ([, flight]) => flight.message.from === leader && Number(flight.arrival) > 600_000,
       ),
     );
     assert.deepEqual(await run("raftLab.dropMessage", { message }), { message });

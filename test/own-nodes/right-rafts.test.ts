@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
 import { suite, test } from "node:test";
+import type { Message, NodeId, Term } from "../../src/raft/index.ts";
 import { loadSetup } from "../../src/sources/own-nodes/setup/index.ts";
 import { setupOf, type Ended } from "./running-nodes.ts";
 import { smallRaft, testedWires } from "./small-rafts.ts";
@@ -31,14 +32,25 @@ function assertReadAndRight({ events, findings, messages, warnings }: Ended): vo
   const leaders = events.flatMap((event) =>
     event.kind === "roleChanged" && event.role === "leader" ? [`${event.node} ${event.term}`] : [],
   );
-  assert.deepEqual(
-    new Set(leaders),
-    new Set(printed("is the leader of term ").map(({ node, number }) => `${node} ${number}`)),
+  const winners = printed("is the leader of term ");
+  const shown = winners.filter(
+    ({ node, number }) => node === null || showsLeader(sent, node, number),
   );
+  assert.deepEqual(new Set(leaders), new Set(shown.map(({ node, number }) => `${node} ${number}`)));
   const committed = events.flatMap((event) => (event.kind === "committed" ? [event.index] : []));
   const applied = printed("applies entry ").map(({ number }) => number);
   // The last read may be applied too late for a message to tell of it, and Maelstrom has its placeholder.
   assert.ok(Math.abs(Math.max(...committed) - Math.max(...applied)) <= 1);
+}
+
+/**
+ * A node sends each request in a new thread. On a busy machine, a winner may crash or reply in a later term
+ * before its first AppendEntries has left. The messages then cannot show it as a leader.
+ */
+function showsLeader(sent: readonly Message[], node: NodeId, term: Term): boolean {
+  const own = sent.filter(({ from }) => from === node);
+  const leads = own.findIndex((each) => each.kind === "AppendEntries" && each.term === term);
+  return leads >= 0 && own.slice(0, leads).every((earlier) => earlier.term <= term);
 }
 
 suite("a right Raft gets no finding in the standard series", { concurrency: true }, () => {

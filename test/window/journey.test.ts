@@ -43,13 +43,25 @@ async function committed(panel: Frame, count: number): Promise<void> {
 async function backBeforeCrash(panel: Frame, goBack: () => Promise<void>): Promise<void> {
   const event = async () =>
     /event (\d+)/.exec((await panel.locator(".clock").textContent()) ?? "")?.[1];
-  await goBack();
-  await panel.locator(".chip.past").waitFor();
+  // After an input box has closed, VS Code learns a moment later that the panel has the focus again. A key
+  // that comes earlier does nothing.
+  await until("the past", async () => {
+    await goBack();
+    return isShownSoon(panel.locator(".chip.past"));
+  });
   while ((await panel.locator(".ring .node.is-down").count()) > 0) {
     const here = await event();
     await goBack();
     await until("an earlier event", async () => ((await event()) === here ? undefined : true));
   }
+}
+
+/** Answers undefined if the element does not appear within two seconds. */
+function isShownSoon(element: Locator): Promise<true | undefined> {
+  return element.waitFor({ timeout: 2000 }).then(
+    () => true,
+    () => undefined,
+  );
 }
 
 /** The number of the event that the panel shows, and the number of all events. */
@@ -136,10 +148,7 @@ suite(`a journey in VS Code ${version}`, () => {
       // The line moves on, so the mouse may miss it. Then we try again.
       await until("the past", async () => {
         await dragToTheLeft(workbench, line);
-        return isPast.waitFor({ timeout: 2000 }).then(
-          () => true,
-          () => undefined,
-        );
+        return isShownSoon(isPast);
       });
       await workbench.picture("journey-dragged");
       const { event, of } = await eventShown(panel);

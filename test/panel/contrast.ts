@@ -33,12 +33,17 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
   const canvas = document.createElement("canvas").getContext("2d", { willReadFrequently: true });
   if (canvas === null) throw new Error("there is no canvas to read colours with");
   canvas.canvas.width = canvas.canvas.height = 1;
+  const colours = new Map<string, Colour>();
   const read = (css: string): Colour => {
+    const known = colours.get(css);
+    if (known !== undefined) return known;
     canvas.clearRect(0, 0, 1, 1);
     canvas.fillStyle = css;
     canvas.fillRect(0, 0, 1, 1);
     const [red = 0, green = 0, blue = 0, alpha = 0] = canvas.getImageData(0, 0, 1, 1).data;
-    return { rgb: [red, green, blue], alpha: alpha / 255 };
+    const colour = { rgb: [red, green, blue], alpha: alpha / 255 };
+    colours.set(css, colour);
+    return colour;
   };
   const over = (top: Colour, bottom: readonly number[]) =>
     top.rgb.map((part, at) => part * top.alpha + (bottom[at] ?? 0) * (1 - top.alpha));
@@ -50,11 +55,10 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
     return 0.2126 * red + 0.7152 * green + 0.0722 * blue;
   };
   const page = read(getComputedStyle(document.body).backgroundColor).rgb;
-  /** The colour that is painted under an element at this place. */
-  const under = (element: Element, x: number, y: number): readonly number[] => {
+  /** The colour that is painted under an element. `stack` has the elements at its middle, the top one first. */
+  const under = (element: Element, stack: readonly Element[]): readonly number[] => {
     const paints: Colour[] = [];
     // A line that has scrolled under a sticky head has that head above it, not behind it.
-    const stack = document.elementsFromPoint(x, y);
     for (const other of stack.slice(Math.max(0, stack.indexOf(element)))) {
       // Texts in a picture have no background of their own, but elements of the page have one.
       if (other.tagName === "text" || (other !== element && element.contains(other))) continue;
@@ -73,12 +77,10 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
     paintOrder.startsWith("stroke") && stroke !== "none" && Number.parseFloat(strokeWidth) >= 3;
   /**
    * True if another part of the page covers a text of a picture, as the inspector does on a small page. A
-   * text ignores the pointer, so `elementFromPoint` may find another element of its picture instead.
+   * text ignores the pointer, so the top element may be another one of its picture.
    */
-  const isCovered = (text: SVGTextElement, x: number, y: number) => {
-    const top = document.elementFromPoint(x, y);
-    return top !== null && !top.contains(text) && text.ownerSVGElement?.contains(top) !== true;
-  };
+  const isCovered = (text: SVGTextElement, top: Element | undefined) =>
+    top !== undefined && !top.contains(text) && text.ownerSVGElement?.contains(top) !== true;
   const faint: FaintText[] = [];
   let [measured, lowest] = [0, Number.POSITIVE_INFINITY];
   for (const element of document.querySelectorAll("body *")) {
@@ -92,11 +94,11 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
     if (box.width === 0 || box.height === 0 || style.visibility === "hidden") continue;
     const [x, y] = [box.left + box.width / 2, box.top + box.height / 2];
     if (x < 0 || y < 0 || x >= innerWidth || y >= innerHeight) continue;
-    if (!document.elementsFromPoint(x, y).some((found) => found === element) && !isText) continue;
-    if (isText && isCovered(element, x, y)) continue;
     // Faded texts belong to lost messages. Nobody needs to read them.
     if (element.closest("[data-faded]") !== null) continue;
-    const background = isText && hasHalo(style) ? read(style.stroke).rgb : under(element, x, y);
+    const stack = document.elementsFromPoint(x, y);
+    if (isText ? isCovered(element, stack[0]) : !stack.includes(element)) continue;
+    const background = isText && hasHalo(style) ? read(style.stroke).rgb : under(element, stack);
     const ink = over(read(isText ? style.fill : style.color), background);
     const [one, other] = [light(ink), light(background)];
     const ratio = (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);

@@ -5,7 +5,7 @@
 import { spawn } from "node:child_process";
 import { createHash, randomBytes } from "node:crypto";
 import { existsSync } from "node:fs";
-import { copyFile, mkdir, readFile, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { createInterface } from "node:readline";
 import { nodeForTools } from "./bootstrap.mjs";
@@ -84,18 +84,11 @@ const quietSettings = {
 };
 
 /**
- * Built-in extensions that start with every window, and that no test needs. They take seconds of processor
- * time. VS Code 1.100 does not know the variable that leaves them out, and starts them all the same.
+ * The built-in extensions that tests need. The others would cost each window seconds of processor time.
+ * VS Code 1.100 does not know the variable that leaves them out, so it has them all.
  */
-const notForTests = [
-  "GitHub.copilot-chat",
-  "vscode.debug-auto-launch",
-  "vscode.emmet",
-  "vscode.git",
-  "vscode.git-base",
-  "vscode.github",
-  "vscode.merge-conflict",
-];
+const forTests =
+  /^(?:go|html|javascript|json|log|markdown|python|theme-(?:defaults|seti|modern-icons))(?:-basics|-language-features)?$/;
 
 /**
  * Fetches a server and its Node, if they are not there yet.
@@ -213,7 +206,7 @@ export async function startServer(options) {
   parameters.push("--server-base-path", path);
   if (development && releases[version].takesDriver) parameters.push("--enable-smoke-test-driver");
   const guard = join(import.meta.dirname, "guard.mjs");
-  const skipped = development ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: notForTests.join(",") } : {};
+  const skipped = development ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main) } : {};
   const child = spawn(process.execPath, [guard, node, main, ...parameters], {
     detached: true,
     // Without a gallery of extensions, the server connects to nothing outside this machine.
@@ -236,6 +229,24 @@ export async function startServer(options) {
     await stop();
     throw error;
   }
+}
+
+/**
+ * The ids of the built-in extensions that tests do not need, with commas between them.
+ *
+ * @param {string} main the program of the server
+ */
+async function notForTests(main) {
+  const home = join(main, "..", "..", "extensions");
+  const manifests = (await readdir(home))
+    .filter((folder) => !forTests.test(folder))
+    .map((folder) => join(home, folder, "package.json"))
+    .filter((file) => existsSync(file));
+  const ids = manifests.map(async (file) => {
+    const { publisher, name } = JSON.parse(await readFile(file, "utf8"));
+    return `${publisher}.${name}`;
+  });
+  return (await Promise.all(ids)).join(",");
 }
 
 /**

@@ -81,13 +81,13 @@ test("a damaged link leaves a usable page, and an edited address opens a lesson,
 
 test("without a secure context, the page runs, and shows the link to copy by hand", async (context) => {
   const open = await visitor(context);
-  const { page, panel } = await open(addressOf("server"));
+  // A later `goto` would end when the page writes its own address, and the reload would then cancel it.
+  const { page, panel } = await open(`${addressOf("server")}#lesson=split-vote&at=24`);
   // Loopback counts as secure, so the test takes away what plain http lacks.
   await page.addInitScript(() => {
     Reflect.deleteProperty(Navigator.prototype, "clipboard");
     Reflect.deleteProperty(Crypto.prototype, "randomUUID");
   });
-  await page.goto(`${addressOf("server")}#lesson=split-vote&at=24`);
   await page.reload();
   await panel.locator('[data-node="n4"]').first().waitFor();
   await page.getByRole("button", { name: "More", exact: true }).click();

@@ -81,7 +81,7 @@ test("a damaged link leaves a usable page, and an edited address opens a lesson,
 
 test("without a secure context, the page runs, and shows the link to copy by hand", async (context) => {
   const open = await visitor(context);
-  // A later `goto` would end when the page writes its own address, and the reload would then cancel it.
+  // The tab opens with the lesson. A `goto` to it could return too early, and the reload would cancel it.
   const { page, panel } = await open(`${addressOf("server")}#lesson=split-vote&at=24`);
   // Loopback counts as secure, so the test takes away what plain http lacks.
   await page.addInitScript(() => {

@@ -14,7 +14,7 @@ export interface SimulationChoice {
 }
 
 /** The greatest seed. */
-const mostSeed = 2 ** 32 - 1;
+export const mostSeed = 2 ** 32 - 1;
 /** An unreliable network loses this share of the messages. */
 const loss = 0.1;
 

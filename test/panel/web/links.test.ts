@@ -66,7 +66,7 @@ test("a damaged link leaves a usable page, and an edited address opens a lesson,
   const open = await visitor(context, clipboard);
   const tab = await open(`${addressOf("server")}#v=1&seed=7&do=<b>bold`);
   const { page, panel, practice } = tab;
-  await page.getByText("This link is damaged").waitFor();
+  await page.getByText("In this link, “do” must be a list of actions").waitFor();
   await panel.getByText("Live", { exact: true }).waitFor();
 
   await page.goto(`${addressOf("server")}#puzzle=forgotten-vote`);

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { isRule, mostSeed, sizes, timingNames } from "../../../commands/index.ts";
 import {
   amountWord,
   countWord,
@@ -23,6 +24,8 @@ export const linkLimits = {
 
 /** The number of nodes of a simulation whose link does not say. */
 export const usualNodes = 5;
+/** The seed of a link that has only settings, such as `#nodes=3`. */
+const usualSeed = 1;
 
 const flag = v.pipe(
   v.picklist(["", "0", "1"]),
@@ -37,19 +40,19 @@ const pastMoment = v.pipe(
 const fields = v.partial(
   v.object({
     lesson: nameWord,
-    /** The first stop is 1. */
-    tour: countWord,
+    /** The first stop is 1. Only the tour knows its last stop, so it also refuses a text that is no number. */
+    tour: v.fallback(countWord, 0),
     puzzle: exerciseId,
     questions: exerciseId,
     /** The fingerprint of the moment. */
     check: nameWord,
     /** The simulation begins after so many events of the lesson, the tour or the page's own run. */
     branch: countWord,
-    seed: v.pipe(countWord, v.maxValue(2 ** 32 - 1)),
-    nodes: countWord,
-    timing: nameWord,
+    seed: v.pipe(countWord, v.maxValue(mostSeed)),
+    nodes: v.pipe(countWord, v.values(sizes)),
+    timing: v.pipe(v.string(), v.values(timingNames)),
     lossy: flag,
-    without: splitAt(",", v.array(nameWord)),
+    without: splitAt(",", v.array(v.pipe(v.string(), v.check(isRule)))),
     do: splitAt(",", v.array(timedActionWords)),
     select: selectionWords,
     slide: flag,
@@ -62,7 +65,8 @@ const fields = v.partial(
 /** What the address holds after `#`. With no lesson, tour, exercise or seed, it is about the page's own run. */
 export type Link = Readonly<v.InferOutput<typeof fields>>;
 
-export type LinkProblem = "damaged" | "cut" | "newer" | "tooLarge";
+/** A key stands for a wrong value of that key. */
+export type LinkProblem = "damaged" | "cut" | "newer" | "tooLarge" | keyof Link;
 
 /** `check` comes early and `at` last. So a link that was cut anywhere between them is known to be cut. */
 export function linkText(link: Link): string {
@@ -102,8 +106,10 @@ export function readLink(text: string): Link | LinkProblem {
   if (Number(given.get("v")) > version) return "newer";
   if (plain.length > linkLimits.characters) return "tooLarge";
   if (given.has("check") && !given.has("at")) return "cut";
-  const { success, output: link } = v.safeParse(fields, Object.fromEntries(given));
-  if (!success || (given.get("v") ?? "1") !== "1" || !isOnePlace(link)) return "damaged";
+  const read = v.safeParse(fields, Object.fromEntries(given));
+  if (!read.success) return v.parse(v.keyof(fields), read.issues[0].path?.[0].key);
+  const link = hasOnlySettings(read.output) ? { ...read.output, seed: usualSeed } : read.output;
+  if ((given.get("v") ?? "1") !== "1" || !isOnePlace(link)) return "damaged";
   const actions = link.do ?? [];
   const isLate = actions.some(({ time }) => time > linkLimits.millis);
   return actions.length > linkLimits.actions || isLate ? "tooLarge" : link;
@@ -112,6 +118,12 @@ export function readLink(text: string): Link | LinkProblem {
 /** True for a link that leaves it to the page what it shows, such as `#slide`. */
 export function namesNoRun({ lesson, tour, puzzle, questions, seed, at }: Link): boolean {
   return (lesson ?? tour ?? puzzle ?? questions ?? seed ?? at) === undefined;
+}
+
+function hasOnlySettings(link: Link): boolean {
+  const { branch, nodes, timing, lossy, without } = link;
+  const hasSetting = (nodes ?? timing ?? lossy ?? without) !== undefined;
+  return hasSetting && branch === undefined && namesNoRun({ ...link, at: undefined });
 }
 
 function isOnePlace(link: Link): boolean {

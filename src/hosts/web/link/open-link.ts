@@ -1,5 +1,12 @@
-import { repeatSimulation, type Repetition, type ShownRun } from "../../../commands/index.ts";
-import { unreachable } from "../../../raft/index.ts";
+import {
+  mostSeed,
+  repeatSimulation,
+  sizes,
+  timingNames,
+  type Repetition,
+  type ShownRun,
+} from "../../../commands/index.ts";
+import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
@@ -55,8 +62,39 @@ export function linkProblemText(problem: LinkProblem, say: Say): string {
     case "tooLarge":
       return say("The run in this link is too large to open.");
     default:
-      return unreachable(problem);
+      return wrongValueText(problem, allowedValues(say)[problem], say);
   }
+}
+
+function wrongValueText(key: keyof Link, allowed: string, say: Say): string {
+  return say("In this link, “{0}” must be {1}.", key, allowed);
+}
+
+function rangeText(least: number, most: number, say: Say): string {
+  return say("a whole number from {0} to {1}", least, most);
+}
+
+function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
+  const flag = say("0 or 1");
+  const ruleIds = rules.map(({ id }) => id).join(", ");
+  return {
+    lesson: say("the name of a lesson, such as {0}", "split-vote"),
+    tour: say("the number of a stop"),
+    puzzle: say("the name of a puzzle, such as {0}", "forgotten-vote"),
+    questions: say("a kind of question, such as {0}", "election"),
+    check: say("the letters and digits that Copy Link wrote"),
+    branch: say("the number of an event in a run that can be continued"),
+    seed: rangeText(0, mostSeed, say),
+    nodes: rangeText(Math.min(...sizes), Math.max(...sizes), say),
+    timing: say("one of these: {0}", timingNames.join(", ")),
+    lossy: flag,
+    without: say("one or more of these, with commas between them: {0}", ruleIds),
+    do: say("a list of actions, such as {0}", "8000:crash:n1,9000:pause"),
+    select: say("a part of the picture, such as {0}", "node:n2"),
+    slide: flag,
+    play: flag,
+    at: say("“end” or the number of an event"),
+  };
 }
 
 /** `kept` means that the run was still open. It may have gone on since. */
@@ -71,8 +109,8 @@ async function showWatched({ lesson, tour }: Link, parts: LinkParts): Promise<Sh
   }
   if (tour !== undefined) {
     await guide.start(host);
-    if (guide.tour?.visit(tour - 1) !== true)
-      host.refuse(host.say("The tour has no stop {0}.", tour));
+    const stops = rangeText(1, guide.tour?.picture()?.count ?? 1, host.say);
+    if (guide.tour?.visit(tour - 1) !== true) host.refuse(wrongValueText("tour", stops, host.say));
     return "made";
   }
   if (await parts.showPacked()) return "made";
@@ -111,7 +149,7 @@ async function showSimulation(
   });
   if (problem === undefined) return "made";
   if (problem !== "cancelled") {
-    host.refuse(linkProblemText(problem === "badStart" ? "damaged" : problem, host.say));
+    host.refuse(linkProblemText(problem === "badStart" ? "branch" : problem, host.say));
   }
   return "failed";
 }

@@ -36,22 +36,41 @@ test("a text that is no link is damaged", () => {
     "top",
     "%E0%A4%A",
     "v=0&seed=1",
-    "lesson=../secret",
     "lesson=terms&seed=1",
     "lesson=terms&puzzle=a",
     "lesson=terms&branch=4",
     "do=1:pause",
-    "seed=-1",
-    "seed=4294967296",
-    "seed=1&at=1e3",
-    "seed=1&do=1:explode",
-    "seed=1&do=1:crash",
-    "seed=1&do=Infinity:pause",
-    "seed=1&do=1:submit::*",
-    "seed=1&select=node:<b",
+    "nodes=3&branch=4",
   ]) {
     assert.equal(written(text), "damaged", text);
   }
+});
+
+test("a wrong value is known by its key", () => {
+  for (const pair of [
+    "lesson=../secret",
+    "seed=-1",
+    "seed=4294967296",
+    "nodes=0",
+    "without=no-op-first,everything",
+    "at=1e3",
+    "do=1:explode",
+    "do=1:crash",
+    "do=Infinity:pause",
+    "do=1:submit::*",
+    "select=node:<b",
+  ]) {
+    assert.equal(written(`seed=1&${pair}`), pair.split("=")[0], pair);
+  }
+});
+
+test("settings without a seed are a simulation, unless the link has another place", () => {
+  for (const setting of ["nodes=3", "timing=paper", "lossy=1", "without=no-op-first"]) {
+    assert.equal(written(setting), `v=1&seed=1&${setting}`);
+  }
+  assert.equal(written("nodes=3&at=9"), "v=1&seed=1&nodes=3&at=9");
+  assert.equal(written("seed=7&nodes=3"), "v=1&seed=7&nodes=3");
+  assert.equal(written("lesson=terms&nodes=3"), "v=1&lesson=terms&nodes=3");
 });
 
 test("a link beyond a limit is too large, and one at the limit is not", () => {

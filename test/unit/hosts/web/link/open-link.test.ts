@@ -183,19 +183,26 @@ test("a link whose run has become another one opens, and says that its picture d
 test("a link beyond a limit, or with a start that does not exist, gets a sentence and the usual page", async (context) => {
   const cases = [
     ["seed=1&do=0:disturb:::3600000:3600000:0,3000000:pause", /too large/],
-    ["seed=1&nodes=10", /damaged/],
-    ["seed=1&timing=fast", /damaged/],
-    ["seed=1&without=everything", /damaged/],
+    ["nodes=10", /^In this link, “nodes” must be a whole number from 1 to 9\.$/],
+    ["seed=x", /“seed” must be a whole number from 0 to 4294967295/],
+    ["timing=fast", /“timing” must be one of these: watch, raftos, paper/],
+    ["seed=1&without=everything", /“without” must be .*no-op-first/],
     ["v=2&anything", /newer Raft Lab/],
     ["at=5", /this page holds none/],
-    ["lesson=commit&branch=999999&seed=1", /damaged/],
-    ["tour=99", /no stop 99/],
+    ["lesson=commit&branch=999999&seed=1", /“branch” must be/],
+    ["tour=99", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ["tour=abc", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
   ] as const;
   for (const [link, sentence] of cases) {
     const page = await scriptedPage(context, link);
     assert.match(page.said().join(), sentence, link);
     assert(page.panel.run !== undefined, link);
   }
+});
+
+test("#nodes=3 opens a simulation of three nodes", async (context) => {
+  const page = await scriptedPage(context, "nodes=3");
+  assert.deepEqual([page.running().cluster.members.length, page.said()], [3, []]);
 });
 
 test("the user can cancel a long link, and so does a newer address", async (context) => {

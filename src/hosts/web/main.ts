@@ -45,6 +45,7 @@ followLinks(parts, {
   lessonOf: (run) => scenarios.nameOf(run),
   exercise: () => course.guide.session.place?.exercise,
   onDidPractise: course.onDidChange,
+  showTask: () => course.showTask(),
   showOwnRun: () => showOwnRun(parts),
 });
 offerLicences(parts);

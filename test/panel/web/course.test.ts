@@ -30,9 +30,9 @@ async function publish(name: string, puzzle: string): Promise<string> {
 
 const task = await publish("lab", ownPuzzle);
 
+/** A page with a task opens on it by itself. */
 async function practising(opening: Tab | Promise<Tab>): Promise<Tab> {
   const tab = await opening;
-  await tab.page.getByRole("button", { name: "Practice", exact: true }).click();
   await tab.practice.locator("h1").waitFor();
   return tab;
 }
@@ -167,7 +167,6 @@ test("a reload keeps the moves of a puzzle, and a page that has just opened remo
   const open = await visitor(context);
   const tab = await practising(open(addressOf("disk", "lab.html")));
   await tab.practice.locator('button.move[data-name*="wake n1"]').click();
-  await tab.page.waitForURL(/puzzle=/);
   await tab.practice.getByText("1 move", { exact: true }).waitFor();
   await tab.page.reload();
   await tab.practice.getByText("1 move", { exact: true }).waitFor();
@@ -175,7 +174,7 @@ test("a reload keeps the moves of a puzzle, and a page that has just opened remo
   await win(tab);
   await hasPoints(tab, 3);
 
-  const { page } = await open(addressOf("disk", "lab.html"));
+  const { page } = await open(`${addressOf("disk", "lab.html")}#seed=7`);
   const plainKey = "raftLab.practice.answers";
   await page.evaluate((key) => localStorage.setItem(key, "of the plain page"), plainKey);
   await chooseInMenu(page, "Remove My Answers…");
@@ -211,9 +210,9 @@ for (const [origin, how] of [
   ["server", "full"],
 ] as const) {
   test(`from a ${origin} with ${how} storage, the page warns at once, and asks until the answers are downloaded`, async (context) => {
-    const tab = await (await visitor(context))(addressOf(origin, "lab.html"));
+    const tab = await (await visitor(context))(`${addressOf(origin, "lab.html")}#seed=7`);
     await tab.page.evaluate(refusals[how]);
-    await practising(tab);
+    await tab.page.getByRole("button", { name: "Practice", exact: true }).click();
     await tab.page.getByText("This browser cannot store your answers").waitFor();
     assert.equal(await asksBeforeLeaving(tab), false);
     await win(tab);
@@ -232,7 +231,7 @@ test("in a sandbox, which has neither storage nor our frames, the page says so b
   const { page } = await (await visitor(context))(addressOf("server", "sandbox.html"));
   const sandboxed = page.frameLocator("iframe");
   // The sentence also stands there before the script has run.
-  await sandboxed.locator("iframe").waitFor({ state: "attached" });
+  await sandboxed.locator("iframe").first().waitFor({ state: "attached" });
   await sandboxed.getByText("open it in a tab of its own").waitFor();
 });
 
@@ -255,7 +254,7 @@ test("a lesson and the tour count at their ends, and a dropped scenario plays, o
         card.querySelector<HTMLElement>(":scope:not(.is-end) .tour-next")?.click(),
       );
   }
-  await practising(tab);
+  await page.getByRole("button", { name: "Practice", exact: true }).click();
   await page.getByRole("button", { name: "The guided tour, lesson, watched" }).waitFor();
 
   await drop(

@@ -27,7 +27,7 @@ export class WebCourse {
   readonly #answers = new BrowserAnswers();
   readonly #changed = new Emitter<void>();
   readonly #outline: OutlineList;
-  /** Until the user practises or ends a lesson, nothing is unpacked or stored. */
+  /** Until the practice is shown or a lesson ends, nothing is stored. */
   #setting: Promise<Setting> | undefined;
   #frame: PageFrame | undefined;
   #screen: PracticeScreen | null = null;
@@ -73,6 +73,15 @@ export class WebCourse {
     ] as const) {
       shell.add({ place: "menu", label, icon, press });
     }
+  }
+
+  /** Shows the teacher's task. Answers false if the page has none that can be read. */
+  async showTask(): Promise<boolean> {
+    if (typeof (await this.#packedTask()) !== "object") return false;
+    // The outline must be there while a question asks for the name, and if the student gives none.
+    this.#parts.shell.toFront("practice");
+    await this.#parts.host.execute("raftLab.practise");
+    return true;
   }
 
   async #open(): Promise<Setting> {

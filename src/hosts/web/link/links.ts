@@ -5,7 +5,7 @@ import { PageAddress, type AddressParts, type BrowserHistory } from "./page-addr
 import { linkText } from "./link.ts";
 
 /** What links need of the other features. */
-export interface LinkedFeatures extends Pick<AddressParts, "guide" | "lessonOf"> {
+export interface LinkedFeatures extends Pick<AddressParts, "guide" | "lessonOf" | "showTask"> {
   /** The exercise of the practice page, unless it comes from a file. */
   readonly exercise: () =>
     | { readonly kind: "puzzle" | "questions"; readonly id: string }

@@ -9,6 +9,8 @@ import { openLink, linkProblemText } from "./open-link.ts";
 export interface AddressParts extends LinkParts {
   /** The link of the exercise, while the practice is in front. */
   readonly exercise: () => Link | NoLink | undefined;
+  /** Shows the teacher's task. Answers false if the page has none. */
+  readonly showTask: () => Promise<boolean>;
   /** Starts the simulation with which a page without a run opens. */
   readonly startSimulation: () => Promise<unknown>;
   readonly isSlide: () => boolean;
@@ -116,7 +118,11 @@ export class PageAddress {
   }
 
   async #showFirst(): Promise<void> {
-    if (!(await this.#parts.showPacked())) await this.#parts.startSimulation();
+    const { showPacked, showTask, isSlide, startSimulation } = this.#parts;
+    // If the page has both, the run stays open behind the task.
+    const hasRun = await showPacked();
+    const hasTask = !isSlide() && (await showTask());
+    if (!hasRun && !hasTask) await startSimulation();
   }
 
   #compare(): void {

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setTimeout as after } from "node:timers/promises";
 import { until } from "../../../../support/until.ts";
-import { scriptedPage, type ScriptedPage } from "./scripted-page.ts";
+import { lessonRun, scriptedPage, type ScriptedPage } from "./scripted-page.ts";
 
 const never = new AbortController().signal;
 
@@ -67,4 +67,18 @@ test("a slow lesson does not take the place of the address that came after it", 
   await page.edit("lesson=terms");
   await later;
   assert.equal(page.lab.runs.of(page.panel.run)?.name, "Simulation 8");
+});
+
+test("a page with a task opens on it, also in front of a packed run, unless the address has a link", async (context) => {
+  const { run } = await lessonRun("commit");
+  for (const [link, packed, tasksShown, runs] of [
+    ["", undefined, 1, "no run"],
+    ["", run, 1, "a run"],
+    ["nodes=99", undefined, 1, "no run"],
+    ["seed=7", undefined, 0, "a run"],
+    ["slide", undefined, 0, "a run"],
+  ] as const) {
+    const { state, panel } = await scriptedPage(context, link, packed, true);
+    assert.deepEqual([state.tasksShown, panel.run ? "a run" : "no run"], [tasksShown, runs], link);
+  }
 });

@@ -22,11 +22,16 @@ export async function lessonRun(name: string) {
 }
 
 /** The web page without a browser, opened at an address. `entries` is its history. */
-export async function scriptedPage(context: TestContext, first: string, packed?: Run) {
+export async function scriptedPage(
+  context: TestContext,
+  first: string,
+  packed?: Run,
+  hasTask = false,
+) {
   const parts = scriptedParts(context);
   const { host, panel } = parts;
   const lessons = new WeakMap<Run, string>();
-  const state = { at: 0, writes: 0, isSlide: false, toursEnded: 0 };
+  const state = { at: 0, writes: 0, isSlide: false, toursEnded: 0, tasksShown: 0 };
   const entries = [{ text: first, runName: undefined as string | undefined }];
   const guide = new TourGuide(panel, () => state.toursEnded++);
   host.playScenario = async (name) => {
@@ -45,6 +50,7 @@ export async function scriptedPage(context: TestContext, first: string, packed?:
         if (packed !== undefined) panel.explore(packed);
         return Promise.resolve(packed !== undefined);
       },
+      showTask: () => Promise.resolve(hasTask && ++state.tasksShown > 0),
       exercise: () => undefined,
       startSimulation: () => parts.run("raftLab.startSimulation", { size: 5 }),
       isSlide: () => state.isSlide,

@@ -2,15 +2,20 @@ import { answerLimits, nameKey } from "../../teaching/answers/index.ts";
 import type { Host } from "../host/host.ts";
 import type { TextJudgement } from "../host/questions.ts";
 
-/** Asks for the name. `known` is the one that the student wants to correct, or empty. */
-export async function askStudentName(known: string, host: Host): Promise<string | undefined> {
+/** Asks for the name. `known` is the one that the student wants to correct, or empty. `why` replaces the prompt. */
+export async function askStudentName(
+  known: string,
+  host: Host,
+  why?: string,
+): Promise<string | undefined> {
   const { say } = host;
   const answer = await host.askText({
     title: say("Your Name"),
     prompt:
-      known === ""
+      why ??
+      (known === ""
         ? say("Your questions are made from your name. Use the same name as on your other work.")
-        : say("Use the same name as on your other work. Your answers so far are kept."),
+        : say("Use the same name as on your other work. Your answers so far are kept.")),
     placeholder: say("First name and last name"),
     value: known,
     judge: (name) => judgeName(name, host),

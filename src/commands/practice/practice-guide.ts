@@ -1,4 +1,4 @@
-import { withLesson, withStudentName } from "../../teaching/answers/index.ts";
+import { withLesson, withStudentName, type PracticeAnswers } from "../../teaching/answers/index.ts";
 import {
   courseOutlineOf,
   isLessonId,
@@ -84,6 +84,17 @@ export class PracticeGuide {
   async perform(action: PracticeAction, turn: number): Promise<void> {
     const onward = await this.session.perform(action, turn);
     if (onward !== undefined) await this.#go(onward, await this.session.refresh());
+  }
+
+  /** The answers for a file. Those to a task need a name; undefined if the student does not give it. */
+  async answersToHandIn(): Promise<PracticeAnswers | undefined> {
+    const { answers, asked } = await this.session.refresh();
+    if (asked.length === 0 || answers.name !== "") return answers;
+    const why = this.#host.say(
+      "Your name goes into the file that you hand in. Use the same name as on your other work.",
+    );
+    if (!(await this.#storeName(await askStudentName("", this.#host, why)))) return undefined;
+    return (await this.session.refresh()).answers;
   }
 
   /** Counts the tour, or a scenario that comes with Raft Lab if it is a lesson, however the user came to play it. */

@@ -57,11 +57,15 @@ async function chooseInMenu(page: Page, name: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name }).click();
 }
 
+async function giveName(page: Page): Promise<void> {
+  await page.getByRole("dialog").getByRole("textbox").fill("Anna Berg");
+  await page.keyboard.press("Enter");
+}
+
+/** Downloads the answers of a student who has given no name yet. */
 async function downloaded({ page }: Tab, folder: string): Promise<string> {
-  const [file] = await Promise.all([
-    page.waitForEvent("download"),
-    chooseInMenu(page, "Download My Answers"),
-  ]);
+  await chooseInMenu(page, "Download My Answers");
+  const [file] = await Promise.all([page.waitForEvent("download"), giveName(page)]);
   const path = join(siteFolder, folder, "Anna Berg", file.suggestedFilename());
   await file.saveAs(path);
   return path;
@@ -94,6 +98,7 @@ for (const origin of origins) {
     await tab.page.reload();
     await hasPoints(await practising(tab), 3);
     const file = await downloaded(tab, origin);
+    assert.match(await readFile(file, "utf8"), /"name": "Anna Berg"/);
     assert.match(
       await raftLab("mark", join(siteFolder, origin), "--task", task),
       /Anna Berg .* 3\/8/,
@@ -117,8 +122,7 @@ test("two tabs add to each other's answers, a loaded file adds to both, and a wr
     .getByRole("button", { name: /elected.*questions/ })
     .first()
     .click();
-  await other.page.getByRole("dialog").getByRole("textbox").fill("Anna Berg");
-  await other.page.keyboard.press("Enter");
+  await giveName(other.page);
   await other.practice.getByText("3 right answers to go").waitFor();
   await win(one);
   await hasPoints(other, 3);

@@ -1,3 +1,4 @@
+import type { PracticeGuide } from "../../../commands/index.ts";
 import {
   answerLimits,
   answersFileName,
@@ -9,11 +10,7 @@ import {
   readAnswers,
   type PracticeAnswers,
 } from "../../../teaching/answers/index.ts";
-import {
-  areOfTwoStudents,
-  withLoaded,
-  type PracticeSession,
-} from "../../../teaching/practice/index.ts";
+import { areOfTwoStudents, withLoaded } from "../../../teaching/practice/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
 import type { WebHost } from "../ui/host.ts";
@@ -23,14 +20,14 @@ import { keepMoves } from "./kept-moves.ts";
 /** Carries the answers out of the browser and back into it, as the file that `raft-lab mark` marks. */
 export class AnswersFile {
   readonly #host: WebHost;
-  readonly #session: PracticeSession;
+  readonly #guide: PracticeGuide;
   readonly #browser: BrowserAnswers;
   /** What the student has in a file. */
   #inFile = noAnswers;
 
-  constructor(host: WebHost, session: PracticeSession, browser: BrowserAnswers) {
+  constructor(host: WebHost, guide: PracticeGuide, browser: BrowserAnswers) {
     this.#host = host;
-    this.#session = session;
+    this.#guide = guide;
     this.#browser = browser;
     onDroppedFile(async (file) => {
       const isOurs =
@@ -46,7 +43,8 @@ export class AnswersFile {
   }
 
   async download(): Promise<void> {
-    const { answers } = await this.#session.refresh();
+    const answers = await this.#guide.answersToHandIn();
+    if (answers === undefined) return;
     download(answersFileName, "application/json", answersText(answers));
     this.#inFile = answers;
   }
@@ -68,10 +66,10 @@ export class AnswersFile {
     });
     if (!isSure) return;
     // On a page that has just opened, this finds out which task the answers belong to.
-    await this.#session.refresh();
+    await this.#guide.session.refresh();
     this.#browser.remove();
     keepMoves(null);
-    await this.#session.startAnew();
+    await this.#guide.session.startAnew();
   }
 
   async #load(file: File): Promise<void> {
@@ -79,11 +77,11 @@ export class AnswersFile {
     const read = readAnswers(await bytesOf(file));
     if (read.kind === "unreadable")
       return void host.refuse(host.say("Nothing was loaded. {0}", read.problem));
-    const standing = await this.#session.refresh();
+    const standing = await this.#guide.session.refresh();
     if (areOfTwoStudents(standing.answers, read.answers))
       return this.#refuseOther(standing.answers, read.answers);
     const isWon = (id: string) => standing.isDone({ kind: "puzzle", id });
-    await this.#session.store((answers) => withLoaded(answers, read.answers, isWon));
+    await this.#guide.session.store((answers) => withLoaded(answers, read.answers, isWon));
     this.#inFile = withLoaded(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;
     if (damage === undefined) host.sayDone(host.say("The answers in {0} are loaded.", file.name));

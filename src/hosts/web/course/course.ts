@@ -53,7 +53,7 @@ export class WebCourse {
       select: (row) => this.#outline.select(row),
       lastPlace: () => (this.#screen === null ? keptMoves() : undefined),
     });
-    const file = new AnswersFile(host, this.guide.session, this.#answers);
+    const file = new AnswersFile(host, this.guide, this.#answers);
     this.#outline = new OutlineList(shell.places.outline, {
       choose: (argument) => host.execute("raftLab.practise", argument),
       download: () => file.download(),

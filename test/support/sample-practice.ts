@@ -228,6 +228,7 @@ export function sampleScreen(
     place: "Elections · Puzzle 2 of 12",
     lesson: "Split Vote",
     next: "A Stale Log",
+    offersDownload: false,
     warning: null,
     exercise,
     film,

@@ -29,6 +29,8 @@ export interface PracticeSurface extends Pick<PracticeOptions, "ownKeeper" | "lo
   select(row: OutlineRow, opens: boolean): void;
   /** The student's name, if the host knows it without asking. */
   knownName?(): Promise<string | undefined>;
+  /** Hands the student the file with their answers, if the host keeps it in no folder. */
+  download?(): Promise<void>;
   /** Opens the task at its mistake. */
   showMistake?(): Promise<void>;
   /** What the page showed before a reload, if it has shown nothing since. */
@@ -51,6 +53,7 @@ export class PracticeGuide {
     this.session = new PracticeSession({
       say,
       ownKeeper: surface.ownKeeper,
+      hasDownload: surface.download !== undefined,
       look: surface.look,
       changed: (standing, screen) => surface.show(courseOutlineOf(standing, say), screen),
     });
@@ -82,6 +85,7 @@ export class PracticeGuide {
 
   /** Does what the user asks for on the page. */
   async perform(action: PracticeAction, turn: number): Promise<void> {
+    if (action.kind === "download") return await this.#surface.download?.();
     const onward = await this.session.perform(action, turn);
     if (onward !== undefined) await this.#go(onward, await this.session.refresh());
   }

@@ -95,13 +95,12 @@ function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
     ...asked.map((item) => itemRow(taskKey, item, standing, say)),
     ...(answers.name === "" ? [] : [nameRow(answers.name, say)]),
   ];
-  const isDone = asked.every((item) => standing.isDone(item));
   const description =
     most === 1 ? say("{0} of 1 point", points) : say("{0} of {1} points", points, most);
   const title = say("Your Task");
   return [
     {
-      ...groupRow(taskKey, title, isDone, children),
+      ...groupRow(taskKey, title, standing.isTaskDone, children),
       description,
       ...tooltipOf(`${title}: ${description}`),
       isOpen: true,

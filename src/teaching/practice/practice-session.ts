@@ -18,6 +18,8 @@ export interface PracticeOptions {
   readonly say: Say;
   /** The answers of a user who follows no course. */
   readonly ownKeeper: AnswerKeeper;
+  /** True if students hand in a download. A finished task then leads to that, and not on through the course. */
+  readonly hasDownload?: boolean;
   /** Looks at the workspace. `keeper` is null unless the answers belong there. */
   readonly look: () => Promise<PracticeSetting & { readonly keeper: AnswerKeeper | null }>;
   /** Called after each step. The screen is the same object as before unless the page needs it. */
@@ -72,10 +74,16 @@ export class PracticeSession {
     return { exercise: exerciseOf(shown), moves };
   }
 
-  /** The first exercise that is not done. But from a lesson, the user returns to the one that led there. */
+  /**
+   * The first exercise that is not done, or the first of a task that waits for its download. But from a lesson,
+   * the user returns to the exercise that led there.
+   */
   get upNext(): CourseExercise {
     const left = this.#left;
-    return left === undefined || this.#standing.isDone(left) ? this.#standing.firstOpen : left;
+    if (left !== undefined && !this.#standing.isDone(left)) return left;
+    return (
+      this.#standing.asked.find((each) => this.#leadsToDownload(each)) ?? this.#standing.firstOpen
+    );
   }
 
   /** Reads the task and the answers again. Looking writes no new file. */
@@ -164,6 +172,11 @@ export class PracticeSession {
   get #standing(): CourseStanding {
     invariant(this.#latest !== undefined, "each first step looks at the workspace");
     return this.#latest;
+  }
+
+  #leadsToDownload(exercise: CourseExercise): boolean {
+    const standing = this.#standing;
+    return this.#options.hasDownload === true && standing.isTaskDone && standing.isAsked(exercise);
   }
 
   #inTurn<Result>(step: () => Promise<Result>): Promise<Result> {
@@ -271,6 +284,7 @@ export class PracticeSession {
       case "another":
       case "closeFilm":
       case "next":
+      case "download":
       case "lesson":
         return;
       default:
@@ -325,12 +339,14 @@ export class PracticeSession {
     const standing = this.#standing;
     const exercise = shown.kind === "file" ? undefined : exerciseOf(shown);
     const lesson = exercise && lessonFor(exercise);
-    const next = exercise && standing.after(exercise);
+    const offersDownload = exercise !== undefined && this.#leadsToDownload(exercise);
+    const next = exercise && !offersDownload ? standing.after(exercise) : undefined;
     return {
       turn: this.#turn,
       place: shown.kind === "file" ? shown.name : placeText(exerciseOf(shown), say),
       lesson: lesson === undefined ? null : lessonTitle(lesson, say),
       next: next === undefined ? null : itemTitle(next, standing, say),
+      offersDownload,
       warning: this.#keeper.warning ?? standing.setting.mistake,
       exercise:
         shown.kind === "questions" ? shown.asked.screen(standing, say) : shown.attempt.screen,

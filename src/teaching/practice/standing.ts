@@ -75,6 +75,11 @@ export class CourseStanding {
     return open[0] ?? exercises[exercises.findIndex((each) => isSameItem(each, exercise)) + 1];
   }
 
+  /** True if there is a task, and the answers get all its points. */
+  get isTaskDone(): boolean {
+    return this.asked.length > 0 && this.asked.every((each) => this.isDone(each));
+  }
+
   isAsked(item: CourseItem): boolean {
     return this.asked.some((each) => isSameItem(each, item));
   }

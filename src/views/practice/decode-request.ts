@@ -11,7 +11,7 @@ const request = v.variant("kind", [
   v.object({ kind: v.literal("answer"), turn, picked: v.pipe(v.array(text), v.maxLength(1_000)) }),
   v.object({ kind: v.literal("another"), turn }),
   v.object({ kind: v.literal("play"), turn, film: v.picklist(["ruleBack", "solution", "proof"]) }),
-  v.object({ kind: v.picklist(["closeFilm", "next", "lesson"]), turn }),
+  v.object({ kind: v.picklist(["closeFilm", "next", "download", "lesson"]), turn }),
 ]);
 
 /** Reads a request of the page; undefined if it is not one that we know. */

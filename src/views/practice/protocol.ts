@@ -18,6 +18,8 @@ export interface PracticeScreen {
   readonly lesson: string | null;
   /** The title of the next exercise; null after the last one. */
   readonly next: string | null;
+  /** The exercise belongs to a task that has all its points. The download then takes the place of `next`. */
+  readonly offersDownload: boolean;
   /** Something that went wrong beside the exercise, such as that the answers could not be saved. */
   readonly warning: string | null;
   readonly exercise: PuzzleScreen | QuestionScreen;
@@ -128,4 +130,4 @@ export type PracticeAction =
   /** Another question of the same kind. */
   | { readonly kind: "another" }
   | { readonly kind: "play"; readonly film: "ruleBack" | "solution" | "proof" }
-  | { readonly kind: "closeFilm" | "next" | "lesson" };
+  | { readonly kind: "closeFilm" | "next" | "download" | "lesson" };

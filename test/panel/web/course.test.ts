@@ -111,6 +111,18 @@ for (const origin of origins) {
     ]);
     await chooser.setFiles(file);
     await hasPoints(fresh, 3);
+    if (!isPhone) return;
+
+    // At full points, the outline comes to the front with the download, and a won puzzle offers that too.
+    await drop(tab, "all.json", fileOf("Anna Berg"));
+    await tab.page.getByText("Hand in that file.").waitFor();
+    await tab.page.getByRole("button", { name: /A first leader/ }).tap();
+    await win(tab, "tap");
+    assert.equal(await tab.practice.getByRole("button", { name: "Next" }).count(), 0);
+    await Promise.all([
+      tab.page.waitForEvent("download"),
+      tab.practice.getByRole("button", { name: "Download My Answers" }).tap(),
+    ]);
   });
 }
 

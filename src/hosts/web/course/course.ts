@@ -50,10 +50,11 @@ export class WebCourse {
       }),
       show: (outline, screen) => this.#show(outline, screen),
       reveal: () => this.#reveal(),
-      select: (row) => this.#outline.select(row),
+      select: (row, opens) => this.#outline.select(row, opens),
+      download: () => file.download(),
       lastPlace: () => (this.#screen === null ? keptMoves() : undefined),
     });
-    const file = new AnswersFile(host, this.guide, this.#answers);
+    const file: AnswersFile = new AnswersFile(host, this.guide, this.#answers);
     this.#outline = new OutlineList(shell.places.outline, {
       choose: (argument) => host.execute("raftLab.practise", argument),
       download: () => file.download(),

@@ -34,12 +34,12 @@ export class OutlineList {
     this.#draw();
   }
 
-  /** Marks the row of the exercise that is shown. */
-  select(row: OutlineRow): void {
+  /** Marks the row of the exercise that is shown. If `opens` and the task is done, the download comes to the front. */
+  select(row: OutlineRow, opens: boolean): void {
     this.#current = row;
     const group = this.#rows.find(({ children }) => children.some(({ key }) => key === row.key));
     if (group !== undefined) this.#isOpen.set(group.key, true);
-    this.#toFront(false);
+    this.#toFront(opens && group?.key === "task" && group.icon?.id === "pass-filled");
   }
 
   #toFront(isInFront: boolean): void {

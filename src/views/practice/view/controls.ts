@@ -40,10 +40,17 @@ export function pageButton(look: ButtonLook, press: () => void): TemplateResult 
 }
 
 export function nextButton(
-  { next }: PracticeScreen,
+  { next, offersDownload }: PracticeScreen,
   isPrimary: boolean,
   { say, send }: Desk,
 ): TemplateResult | typeof nothing {
+  if (offersDownload) {
+    const label = say("Download My Answers");
+    const download = { name: "download", label, icon: "desktop-download", isPrimary: true };
+    return html`<p class="hand-in">
+      <b>${say("Your task is done.")}</b>${pageButton(download, () => send({ kind: "download" }))}
+    </p>`;
+  }
   if (next === null) return nothing;
   const look = {
     name: "next",

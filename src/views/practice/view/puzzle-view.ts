@@ -108,7 +108,7 @@ function winView(
     name: "ruleBack",
     label: say("Replay with the Rule Back In"),
     icon: "play",
-    isPrimary: true,
+    isPrimary: !screen.offersDownload,
   };
   const solution = { name: "solution", label: say("Our Solution"), icon: "play" };
   return html`<section class="ending is-win" aria-labelledby="win">

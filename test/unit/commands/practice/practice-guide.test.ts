@@ -35,3 +35,31 @@ test("without a task, the answers need no name", async () => {
   const { host, guide } = studentWith(null);
   assert.deepEqual([(await guide.answersToHandIn())?.name, host.shown], ["", []]);
 });
+
+async function winTask({ guide, screen }: ReturnType<typeof studentWith>): Promise<void> {
+  await guide.practise(undefined);
+  for (const line of ["wake n3", "deliver n3 to n2", "deliver n2 to n3"]) {
+    assert.equal(screen().offersDownload, false);
+    await guide.perform({ kind: "move", line }, screen().turn);
+  }
+}
+
+test("at full points, a task leads only to its download, and other exercises lead on", async () => {
+  let downloads = 0;
+  const student = studentWith(onePuzzle, { download: () => Promise.resolve(void downloads++) });
+  const { guide, screen } = student;
+  await winTask(student);
+  assert.deepEqual([screen().offersDownload, screen().next], [true, null]);
+  await guide.perform({ kind: "download" }, screen().turn);
+  assert.equal(downloads, 1);
+  await guide.practise("two-leaders");
+  assert.deepEqual([screen().offersDownload, typeof screen().next], [false, "string"]);
+  assert.deepEqual(await guide.practise(undefined), { kind: "puzzle", id: "second-vote" });
+});
+
+test("in a host without a download, a finished task leads on through the course", async () => {
+  const student = studentWith(onePuzzle);
+  await winTask(student);
+  const { offersDownload, next } = student.screen();
+  assert.deepEqual([offersDownload, typeof next], [false, "string"]);
+});

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
-import type { Page } from "playwright-core";
+import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { fileOf, ownPuzzle } from "../../marking/practice-class.ts";
 import { faultsOf } from "../axe.ts";
@@ -57,9 +57,10 @@ async function chooseInMenu(page: Page, name: string): Promise<void> {
   await page.getByRole("banner").getByRole("button", { name }).click();
 }
 
-async function giveName(page: Page): Promise<void> {
-  await page.getByRole("dialog").getByRole("textbox").fill("Anna Berg");
-  await page.keyboard.press("Enter");
+async function giveName(page: Page | FrameLocator): Promise<void> {
+  const field = page.getByRole("dialog").getByRole("textbox");
+  await field.fill("Anna Berg");
+  await field.press("Enter");
 }
 
 /** Downloads the answers of a student who has given no name yet. */
@@ -239,16 +240,39 @@ for (const [origin, how] of [
   });
 }
 
-test("in a sandbox, which has neither storage nor our frames, the page says so before any work", async (context) => {
+test("in a sandbox, the page says before any work that it cannot run, or later that it cannot download", async (context) => {
   const inner = await readFile(join(siteFolder, "lab.html"), "utf8");
   const srcdoc = inner.replaceAll("&", "&amp;").replaceAll('"', "&quot;");
   const outer = `<meta charset="utf-8"><link rel="icon" href="data:,"><iframe sandbox="allow-scripts" srcdoc="${srcdoc}"></iframe>`;
   await writeFile(join(siteFolder, "sandbox.html"), outer);
-  const { page } = await (await visitor(context))(addressOf("server", "sandbox.html"));
+  const open = await visitor(context, { permissions: ["clipboard-read", "clipboard-write"] });
+  await (await open(addressOf("server", "lab.html"))).page.close();
+  const { page } = await open(addressOf("server", "sandbox.html"));
   const sandboxed = page.frameLocator("iframe");
   // The sentence also stands there before the script has run.
   await sandboxed.locator("iframe").first().waitFor({ state: "attached" });
   await sandboxed.getByText("open it in a tab of its own").waitFor();
+
+  const frameWith = (flags: string) =>
+    page.setContent(
+      `<iframe src="lab.html" width="1100" height="700" sandbox="allow-scripts allow-same-origin ${flags}"></iframe>`,
+    );
+  const download = () =>
+    sandboxed.getByRole("navigation", { name: "Course" }).getByText("Download My Answers").click();
+  await frameWith("");
+  await download();
+  await giveName(sandboxed);
+  await sandboxed.getByText("raft-practice.json was not downloaded, because").waitFor();
+  await sandboxed.getByRole("button", { name: "Copy My Answers" }).click();
+  await sandboxed.getByText("Copied.").waitFor();
+  assert.match(await page.evaluate(() => navigator.clipboard.readText()), /"name": "Anna Berg"/);
+
+  await frameWith("allow-downloads");
+  await Promise.all([page.waitForEvent("download"), download()]);
+  assert.equal(await sandboxed.locator(".notice").count(), 0);
+  await sandboxed.locator("body").evaluate(() => Reflect.deleteProperty(window, "navigation"));
+  await download();
+  await sandboxed.getByText("If raft-practice.json was not downloaded").waitFor();
 });
 
 test("a lesson and the tour count at their ends, and a dropped scenario plays, opens as a puzzle, or gets a sentence", async (context) => {

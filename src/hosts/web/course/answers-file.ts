@@ -45,8 +45,13 @@ export class AnswersFile {
   async download(): Promise<void> {
     const answers = await this.#guide.answersToHandIn();
     if (answers === undefined) return;
-    download(answersFileName, "application/json", answersText(answers));
-    this.#inFile = answers;
+    const text = answersText(answers);
+    // A tab of its own may not have the answers that were stored in another site's frame.
+    const copy = {
+      label: this.#host.say("Copy My Answers"),
+      press: () => void this.#copy(text),
+    };
+    if (download(answersFileName, "application/json", text, copy)) this.#inFile = answers;
   }
 
   async chooseAndLoad(): Promise<void> {
@@ -70,6 +75,12 @@ export class AnswersFile {
     this.#browser.remove();
     keepMoves(null);
     await this.#guide.session.startAnew();
+  }
+
+  async #copy(text: string): Promise<void> {
+    const host = this.#host;
+    if (!(await host.copied(text))) return await host.copy(text);
+    host.sayDone(host.say("Copied. Paste the text into a file named {0}.", answersFileName));
   }
 
   async #load(file: File): Promise<void> {

@@ -27,7 +27,7 @@ export async function downloadPicture(raw: unknown, { host, panel }: WebParts): 
   if (format === undefined) return;
   const name = pictureName(kind, format);
   const { svg } = await drawnInThread(request);
-  if (format === "svg") return download(name, "image/svg+xml", svg);
+  if (format === "svg") return void download(name, "image/svg+xml", svg);
   const url = await panel.ask({ kind: "paint", ticket: 0, svg, scale: pngScale });
   invariant(typeof url === "string", "the panel has painted the picture");
   const data = atob(url.slice(url.indexOf(",") + 1));

@@ -68,6 +68,18 @@ test("a run, a report and a page are dropped or chosen, and a run is downloaded"
   await drop(tab, "renamed", `${await readFile(report, "utf8")}<img src="picture.png">`);
   await titled(tab, "renamed");
 
+  const sittings = await readFile(join(released, "bc53a7f/2-sittings/lab-report.html"), "utf8");
+  await drop(tab, "two.html", sittings);
+  const ends = new Set<string | null>();
+  for (const run of ["Run 2", "Run 1"]) {
+    await page.getByRole("dialog").getByRole("button", { name: run }).click();
+    await titled(tab, `${run} of two.html`);
+    ends.add(await panel.getByRole("slider").first().getAttribute("aria-valuemax"));
+    await page.getByRole("button", { name: "Open Another One…" }).click();
+  }
+  assert.equal(ends.size, 2);
+  await page.keyboard.press("Escape");
+
   const chooser = page.waitForEvent("filechooser");
   await page.getByRole("button", { name: "More" }).click();
   await page.getByRole("button", { name: "Open Run…" }).click();

@@ -12,11 +12,14 @@ import {
   mayHoldRun,
   openPackedRun,
   openRunFile,
+  runsOfReport,
+  type ReportedRun,
 } from "../../../sources/saved/packed/index.ts";
 import type { RunFile } from "../../../sources/saved/reading/index.ts";
 import { aboutOf, watchedText, wholeRun } from "../../../sources/saved/writing/index.ts";
 import { onDroppedFile } from "../ui/dropped-files.ts";
 import { chooseFile, download } from "../ui/files.ts";
+import { showNotice } from "../ui/notices.ts";
 import { ownData } from "../ui/own-data.ts";
 import type { WebParts } from "../window/parts.ts";
 
@@ -54,8 +57,46 @@ async function openChosen(parts: WebParts): Promise<void> {
   if (file !== undefined) await openFile(file, parts);
 }
 
-function openFile(file: File, parts: WebParts): Promise<boolean> {
-  return show(file.name, (options) => openRunFile(runFileOf(file), options), parts);
+async function openFile(file: File, parts: WebParts): Promise<void> {
+  const runs = await runsOfReport(runFileOf(file));
+  if (runs.length > 1) await chooseRun(file.name, runs, parts);
+  else await show(file.name, (options) => openRunFile(runFileOf(file), options), parts);
+}
+
+/** Opens one run of a report, and leaves a notice that leads to the others. */
+async function chooseRun(
+  report: string,
+  runs: readonly ReportedRun[],
+  parts: WebParts,
+): Promise<void> {
+  const { host } = parts;
+  const items = runs.map((run) => ({ run, label: labelOf(run, runs, parts) }));
+  const text = host.say("{0} has {1} saved runs.", report, runs.length);
+  const chosen = await host.pickOne({
+    title: host.say("Open Run"),
+    placeholder: text,
+    items: items.toSorted((one, other) =>
+      one.label.localeCompare(other.label, "en", { numeric: true }),
+    ),
+    active: items[0],
+  });
+  if (chosen === undefined) return;
+  const name = host.say("{0} of {1}", chosen.label, report);
+  await show(name, (options) => openPackedRun({ ...chosen.run, name }, options), parts);
+  const press = () => void chooseRun(report, runs, parts);
+  showNotice("information", text, [{ label: host.say("Open Another One…"), press }]);
+}
+
+function labelOf(
+  { name, place }: ReportedRun,
+  runs: readonly ReportedRun[],
+  { host }: WebParts,
+): string {
+  if (place === undefined) return name;
+  const isWhole = runs.every((each) => each.place?.run !== place.run || each.place.part === 1);
+  return isWhole
+    ? host.say("Run {0}", place.run)
+    : host.say("Run {0}, part {1}", place.run, place.part);
 }
 
 async function show(
@@ -65,13 +106,9 @@ async function show(
 ): Promise<boolean> {
   const opened = await whileOpening(host, name, open);
   if (opened === undefined || "refused" in opened) return false;
-  const { run, otherRuns = 0 } = opened;
+  const { run } = opened;
   keepOpen(name, run, lab.runs);
   showOpenedRun(run, panel);
-  if (otherRuns > 0) {
-    const text = host.say("{0} carries {1} saved runs. This is the first.", name, otherRuns + 1);
-    host.notify("information", text, []);
-  }
   return true;
 }
 

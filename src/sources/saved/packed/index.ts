@@ -1,4 +1,10 @@
 // Reads what a report or a web page carries. This part needs no Node, so a web page can import it.
-export { mayHoldRun, openPackedRun, openRunFile } from "./open-file.ts";
+export {
+  mayHoldRun,
+  openPackedRun,
+  openRunFile,
+  runsOfReport,
+  type ReportedRun,
+} from "./open-file.ts";
 export { pageDataId, pageDataOf, type CourseTexts, type PageData } from "./page-data.ts";
 export { CannotUnpack } from "./unpack.ts";

@@ -6,12 +6,14 @@ import {
   type OpenRunOptions,
 } from "../reading/read-run.ts";
 import type { RunFile, RunProblem } from "../reading/saved-source.ts";
+import { partNamed, type PartName } from "../story/story-files.ts";
 import {
   carriedFiles,
   carryLimits,
   htmlOfReport,
   isCarriedRun,
   reportTooLarge,
+  type CarriedFile,
 } from "./carried-files.ts";
 import { pageDataIn, type PageData } from "./page-data.ts";
 import { CannotUnpack } from "./unpack.ts";
@@ -40,7 +42,20 @@ export async function openRunFile(file: RunFile, given: OpenRunOptions = {}): Pr
   });
 }
 
-/** Opens the run of the page that is shown. */
+/** A saved run in a report. `place` is undefined unless it is a part of a cluster's story. */
+export interface ReportedRun extends CarriedFile {
+  readonly place: PartName | undefined;
+}
+
+/** The saved runs that a lab report carries; empty for any other file. `openRunFile` opens the first of them. */
+export async function runsOfReport(file: RunFile): Promise<readonly ReportedRun[]> {
+  const isReport = reportFormOf(await firstBytes(file, bytesLookedAt)) !== null;
+  if (!isReport || file.size > carryLimits.fileBytes) return [];
+  const runs = carriedFiles(await firstBytes(file, file.size)).filter(isCarriedRun);
+  return runs.map((run) => ({ ...run, place: partNamed(run.name) }));
+}
+
+/** Opens the run of the page that is shown, or one run of a report. */
 export function openPackedRun(
   { name, unpack }: NonNullable<PageData["run"]>,
   options: OpenRunOptions,

@@ -33,6 +33,12 @@ const large = { width: 1090, height: 810 };
 /** In a window of 1024×700. */
 const laptop = { width: 668, height: 598 };
 
+/** Below the two bars of the web page, on a phone of 390×844 and on its side. */
+const phones = [
+  { width: 390, height: 754 },
+  { width: 844, height: 300 },
+];
+
 const crowded = sampleScreen(samplePuzzle(sampleBoard(5, 12)));
 const won = sampleScreen(samplePuzzle(sampleBoard(3, 2), { win: sampleWin }));
 const film = { ...won, film: sampleFilm() };
@@ -172,7 +178,33 @@ function flawsOfBoard(): readonly string[] {
   ];
 }
 
-test("each puzzle fits a laptop, a large window and a narrow one at every move of its solution", async () => {
+/** Runs in the page: whether the logs or the caption are out of sight, while a node or the button of a message is in sight. */
+function flawsOfSight(): readonly string[] {
+  const main = document.querySelector("main") ?? document.body;
+  const isInSight = (element: Element) => {
+    const { top, bottom } = element.getBoundingClientRect();
+    return top > -1 && bottom < innerHeight + 1;
+  };
+  const flaws = new Set<string>();
+  if ((main.querySelector(".ring-room")?.clientHeight ?? 0) < 190) flaws.add("the ring is too low");
+  if (main.querySelector(".move") === null) return [...flaws];
+  for (let top = 0; top < main.scrollHeight; top += 20) {
+    main.scrollTop = top;
+    if (![...main.querySelectorAll(".letter .move, .ring-room .node-outline")].some(isInSight))
+      continue;
+    for (const part of main.querySelectorAll(".logs, .last-move"))
+      if (!isInSight(part)) flaws.add(`out of sight: ${part.className}`);
+  }
+  return [...flaws];
+}
+
+function captionLength({
+  frame: { move: made, effects },
+}: ReturnType<typeof samplePuzzle>): number {
+  return [made, ...effects.map(({ text }) => text)].join("").length;
+}
+
+test("each puzzle fits a laptop, a large window and a narrow one at every move of its solution, and also a phone", async (context) => {
   const titles = puzzleIds.map((id) => levelOf(id).title);
   const next = titles.reduce((one, other) => (other.length > one.length ? other : one));
   const screens = puzzleIds.flatMap((id) => {
@@ -183,15 +215,28 @@ test("each puzzle fits a laptop, a large window and a narrow one at every move o
       .map((each) => ({ ...each, hints: levelOf(id).puzzle.hints }));
     return [...puzzles, ...hinted].map((puzzle) => ({ ...sampleScreen(puzzle), next }));
   });
+  // A phone gets each puzzle at its two longest captions.
+  const wordiest = puzzleIds.flatMap((id) =>
+    screensOfSolution(id)
+      .toSorted((one, other) => captionLength(other) - captionLength(one))
+      .slice(0, 2)
+      .map((puzzle) => sampleScreen(puzzle)),
+  );
   const wrong: unknown[] = [];
-  for (const size of [laptop, large, { width: 400, height: 680 }]) {
+  const device = await preview.page.context().newCDPSession(preview.page);
+  const setTouch = (enabled: boolean) =>
+    device.send("Emulation.setTouchEmulationEnabled", { enabled });
+  context.after(() => setTouch(false));
+  for (const size of [laptop, large, { width: 400, height: 680 }, ...phones]) {
+    const isPhone = phones.includes(size);
+    await setTouch(isPhone);
     await preview.page.setViewportSize(size);
     // One call for all screens, so that the browser paints none of them.
     const flaws: readonly string[] = await preview.page
-      .evaluate(`${JSON.stringify(screens)}.flatMap((screen) => {
+      .evaluate(`${JSON.stringify(isPhone ? [...wordiest, filmAtEnd] : screens)}.flatMap((screen) => {
       raftLabPost({ screen, strings: {} });
       const { title, made } = screen.exercise;
-      return [...(${String(flawsOfLayout)})(${size.width < 600}), ...(${String(flawsOfBoard)})()].map(
+      return [...(${String(flawsOfLayout)})(${size.width < 600 || isPhone}), ...(${String(isPhone ? flawsOfSight : flawsOfBoard)})()].map(
         (flaw) => title + ", move " + made.length + ", ${size.width} px: " + flaw,
       );
     })`);

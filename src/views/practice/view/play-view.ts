@@ -23,7 +23,7 @@ export function playView(play: Play, desk: Desk): TemplateResult {
   const logs = {
     board,
     marked: marked.filter(({ kind }) => kind !== "node"),
-    width: layout === "tall" ? desk.ring.width - 108 : page.width - others,
+    width: layout === "tall" || layout === "phone" ? desk.ring.width - 108 : page.width - others,
     height: entryHeight(board.nodes.length, isRoomy, play.isFilm),
     indexes: [],
     tellsState: !isRoomy,
@@ -53,8 +53,14 @@ function entryHeight(nodes: number, isRoomy: boolean, isFilm: boolean): number {
 /**
  * On a roomy page, the messages and the caption have a column of their own. On a tight one, the messages stand
  * beside the ring. More than three nodes send so many that their list is tall, and also stands beside the logs.
+ * On a phone, the logs and the caption stand above all buttons, so they are in sight at each move.
  */
-const layoutClasses = { roomy: "is-roomy", tight: "is-tight", tall: "is-tight is-tall" };
+const layoutClasses = {
+  roomy: "is-roomy",
+  tight: "is-tight",
+  tall: "is-tight is-tall",
+  phone: "is-tight is-phone",
+};
 
 /** The nodes have as much beside them as the ring has room for, given the moves of each node. */
 function arrangementOf(
@@ -67,13 +73,19 @@ function arrangementOf(
   const canAct = offers.length > 0;
   if (page.width >= 1000 && page.height >= 720 && nodes.length <= 5 && most <= 3)
     return { layout: "roomy", beside: "stateAndMoves" };
-  if (nodes.length <= 3)
-    return { layout: "tight", beside: canAct && most <= 3 ? "moves" : "nothing" };
-  const fitsRing = nodes.length <= 5 && most <= 2 && hasWideMoves !== true;
+  const fitsRing =
+    nodes.length <= 3 ? most <= 3 : nodes.length <= 5 && most <= 2 && hasWideMoves !== true;
+  const beside = canAct && fitsRing ? "moves" : "nothing";
+  if (fitsRing && isPhone(page)) return { layout: "phone", beside };
+  if (nodes.length <= 3) return { layout: "tight", beside };
   const hasShortLogs = nodes.every(({ log }) => log.length <= 7);
   return page.width >= 660 && fitsRing && hasShortLogs
-    ? { layout: "tall", beside: canAct ? "moves" : "nothing" }
+    ? { layout: "tall", beside }
     : { layout: "tight", beside: "nothing" };
+}
+
+function isPhone({ width, height }: Desk["page"]): boolean {
+  return (width < 600 || height < 400) && matchMedia("(pointer: coarse)").matches;
 }
 
 function captionView(play: Play, say: Say): TemplateResult {

@@ -94,6 +94,7 @@ async function visit(subject: Subject, isLong: boolean): Promise<void> {
   page.on("pageerror", (error) => faults.push(error.message));
   page.on("requestfailed", (request) => faults.push(`${request.url()} did not load`));
   await page.addInitScript(countFrames);
+  await page.addInitScript(skipFrontDoor);
   const hasLeader = [1, subject.leader] as const;
   const note = (name: string, value: number) => {
     const key = `${subject.name}.${name}`;
@@ -164,6 +165,11 @@ async function processorSeconds(): Promise<number> {
 function shows([count, selector]: readonly [number, string]): boolean {
   const shown = document.querySelector("iframe")?.contentDocument ?? document;
   return shown.querySelectorAll(selector).length === count;
+}
+
+/** Runs before the page's script. Our page shows its five nodes at once only to a visitor who was there before. */
+function skipFrontDoor(): void {
+  if (location.protocol === "file:") localStorage.setItem("raftLab.place", "");
 }
 
 /** Runs in the page and in each of its frames, before their own scripts. */

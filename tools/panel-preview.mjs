@@ -13,7 +13,7 @@ import { dirname, join } from "node:path";
 import { parseArgs } from "node:util";
 import { PreviewServer, showSample } from "../test/panel/preview.ts";
 import { measureFrames } from "../test/panel/frames.ts";
-import { openSample } from "../test/support/sample-pictures.ts";
+import { loadSample } from "../test/support/sample-pictures.ts";
 import { root } from "./npm.mjs";
 
 /** @typedef {import("../test/panel/themes.ts").PreviewTheme} Theme */
@@ -58,7 +58,7 @@ const { values } = parseArgs({
 async function take(server, { sample, theme, width, height, out }) {
   const reducesMotion = values.reduced;
   const preview = await server.open({ theme, width, height, reducesMotion });
-  await showSample(preview, openSample(sample, JSON.parse(values.select)));
+  await showSample(preview, await loadSample(sample, JSON.parse(values.select)));
   await mkdir(dirname(out), { recursive: true });
   await preview.page.screenshot({ path: out });
   for (const error of preview.errors) console.error(`page: ${error}`);

@@ -10,6 +10,9 @@ import { contributedToPanel } from "./web-menus.ts";
 
 const root = join(import.meta.dirname, "..");
 
+const description =
+  "Learn the Raft consensus algorithm in seven minutes. A real Raft runs in your browser: crash its leader, split its network, and see what survives.";
+
 export async function webPage(): Promise<string> {
   const { texts, metafile } = await bundled();
   const textOf = (name: string) => texts.get(name) ?? "";
@@ -50,7 +53,13 @@ export async function webPage(): Promise<string> {
 <meta http-equiv="Content-Security-Policy" content="${policy}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<link rel="icon" href="data:,">
+<meta name="description" content="${description}">
+<meta property="og:type" content="website">
+<meta property="og:site_name" content="Raft Lab">
+<meta property="og:title" content="Raft: how servers agree, even when some fail">
+<meta property="og:description" content="${description}">
+<meta name="twitter:card" content="summary">
+<link rel="icon" href="${await iconAddress()}">
 <title>Raft Lab</title>
 <style>${textOf("unready.css")}</style>
 </head>
@@ -90,6 +99,12 @@ async function bundled(): Promise<{ texts: ReadonlyMap<string, string>; metafile
     logLevel: "warning",
   });
   return { texts: new Map(outputFiles.map(({ path, text }) => [basename(path), text])), metafile };
+}
+
+/** The extension's icon, in a blue that light and dark tabs both show. */
+async function iconAddress(): Promise<string> {
+  const icon = await readFile(join(root, "media/icon.svg"), "utf8");
+  return `data:image/svg+xml;base64,${btoa(icon.replaceAll("#c5c5c5", "#2f7fe0"))}`;
 }
 
 /** The scenarios that come with Raft Lab, by their names. The script has the puzzles. */

@@ -67,7 +67,7 @@ export { keepOpen, runOfFile } from "./lab/keep-open.ts";
 export { Lab, type LabState } from "./lab/lab.ts";
 export { OpenRuns, type ShownRun } from "./lab/open-runs.ts";
 export { kindOfOtherRun, type OtherRunKind } from "./lab/other-run.ts";
-export { Panel } from "./lab/panel.ts";
+export { Panel, type Guide } from "./lab/panel.ts";
 export { runName } from "./lab/run-name.ts";
 export { runningCluster, type HostedCluster, type RunningCluster } from "./lab/running-cluster.ts";
 export { selectedNode } from "./lab/selected.ts";

@@ -1,6 +1,5 @@
 export { Outcomes, type ActionOutcome } from "./outcomes.ts";
-export type { Caption } from "./caption.ts";
-export type { Prediction } from "./prediction.ts";
+export { drawnParts, type Beat, type Commentary, type DrawnPart } from "./beat.ts";
 export { Run, type RunListener, type RunOptions } from "./run.ts";
 export { search } from "./search.ts";
 export {

@@ -3,9 +3,8 @@ import type { Millis } from "../raft/index.ts";
 import type { Diagnosis, Finding } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
 import type { About, LogStory, TraceEvent } from "../trace/index.ts";
-import type { Caption } from "./caption.ts";
+import type { Beat } from "./beat.ts";
 import type { Excerpt } from "./history/index.ts";
-import type { Prediction } from "./prediction.ts";
 
 /**
  * Makes the events of one run: a live cluster, a simulation, a scenario, a recorded test, logs or a saved
@@ -74,10 +73,8 @@ export interface Description {
     readonly total: number | null;
     readonly isByHand?: true;
   };
-  /** The texts that the panel shows while it plays the run, in order. They are not saved. */
-  readonly captions?: readonly Caption[];
-  /** The questions that the panel asks while it plays the run, in order. They are not saved. */
-  readonly predictions?: readonly Prediction[];
+  /** The places at which the panel stops while it plays the run, in order. They are not saved. */
+  readonly beats?: readonly Beat[];
   /** The result of a test, once it is known. `complaint` is the tester's reason for a failure. */
   readonly verdict?: { readonly outcome: "passed" | "failed" | null; readonly complaint?: string };
   /** In a recording of a sharded lab, the group whose nodes the run has. */

@@ -4,7 +4,7 @@ import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { drawsFewer } from "../support/drawn.ts";
-import { keptOf, openSample } from "../support/sample-pictures.ts";
+import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
 import { drawn, PreviewServer, showSample } from "./preview.ts";
@@ -45,7 +45,10 @@ const looks: readonly Look[] = [
       [640, 700],
     ],
   },
-  { sample: "tour", sizes: wide },
+  { sample: "tour", sizes: ends },
+  { sample: "tour-question", sizes: wide },
+  { sample: "tour-end", sizes: wide },
+  { sample: "paper-answer", sizes: wide },
   { sample: "branch", sizes: ends },
   { sample: "n25", sizes: wide },
   { sample: "n50", sizes: wide },
@@ -67,7 +70,7 @@ after(() => server.stop());
 for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
   const selected = isRefusal ? "a refused request" : (selection?.kind ?? "nothing");
   test(`${sample}, with ${selected} selected, can be read by all in every theme`, async () => {
-    const shown = openSample(sample, selection);
+    const shown = await loadSample(sample, selection);
     const state = keptOf(shown, selection);
     const preview = await server.open({ theme: "dark", width: 1600, height: 900, state });
     const { page, errors, wear } = preview;

@@ -9,7 +9,7 @@ import {
   type Source,
 } from "../../src/views/panel/index.ts";
 import { ofTheHost } from "../support/host-commands.ts";
-import { openSample, type Sample } from "../support/sample-pictures.ts";
+import { loadSample, openSample, type Sample } from "../support/sample-pictures.ts";
 import { answering, drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
 
 interface Scene {
@@ -27,7 +27,7 @@ const scenes: readonly Scene[] = [
   { sample: "fresh", source: { about: ownNodes, isObserved: true } },
   { sample: "fresh", source: { about: ownNodes, isObserved: true, state: "ended" } },
   { sample: "scenario" },
-  { sample: "tour" },
+  { sample: "tour-end" },
   { sample: "recorded", clicks: ["#tab-findings"] },
   { sample: "diagnosed", clicks: ["[data-fold=earlier]", ".variable.is-changed"] },
   { sample: "diagnosed", source: { diagnoses: [] } },
@@ -41,7 +41,11 @@ test("with every command, the page has a button for each of the host's own; with
   const askedWith = async (limits: HostLimits) => {
     const preview = await server.open({ theme: "dark", width: 1400, height: 900 });
     for (const [at, scene] of [...scenes, unexplained].entries()) {
-      await pressEverything(preview, sampleOf(scene, limits, `run ${at}`), scene.clicks ?? []);
+      await pressEverything(
+        preview,
+        await sampleOf(scene, limits, `run ${at}`),
+        scene.clicks ?? [],
+      );
     }
     assert.deepEqual(preview.errors, []);
     const requests = (await preview.requests()).map(decodePanelRequest);
@@ -68,14 +72,14 @@ async function pressEverything(preview: Preview, sample: Sample, clicks: readonl
   });
 }
 
-/** The sample as a host with these limits sends it. A tour is at its end. */
-function sampleOf(scene: Scene, limits: HostLimits, run: string): Sample {
-  const sample = openSample(scene.sample, null);
+/** The sample as a host with these limits sends it. */
+async function sampleOf(scene: Scene, limits: HostLimits, run: string): Promise<Sample> {
+  const sample = await loadSample(scene.sample, null);
   if (sample.opened.kind === "closed")
     return { ...sample, opened: { ...sample.opened, ...limits } };
   const whole = pictureOf(sample.opened);
   const source = { ...whole.source, ...scene.source, ...limits };
-  const picture = { ...whole, source, tour: whole.tour && { ...whole.tour, isEnd: true } };
+  const picture = { ...whole, source };
   return { ...sample, opened: { kind: "opened", run, picture, strings: {} } };
 }
 

@@ -1,6 +1,7 @@
 /** Tests the question of a lesson in Chromium. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import type { BeatPicture } from "../../src/views/panel/index.ts";
 import { lessonRun, lessonText } from "../support/lesson-run.ts";
 import type { Sample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
@@ -21,14 +22,19 @@ ask "Who <b>wins</b>?" n1 n2
 expect role leader on n2 within 1 s
 answer n2 because "It asked first."`;
 
-/** The page of a lesson that waits at its question. After a guess, it plays to its end at once. */
+/** The page of a lesson that waits at its question. After a guess, it plays to its next beat at once. */
 async function asked() {
   const { session, arrive } = await lessonRun(lesson);
   arrive();
   const sample: Sample = {
     opened: session.nextUpdate() ?? assert.fail(),
     answer: (requests) => {
-      for (const each of requests) if (session.request(each)?.kind === "run") session.playOrPause();
+      for (const each of requests) {
+        const asks = session.request(each);
+        if (asks?.kind !== "run") continue;
+        if (asks.command === "tourNext") session.nextBeat();
+        else session.playOrPause();
+      }
       arrive();
       return session.nextUpdate();
     },
@@ -36,69 +42,83 @@ async function asked() {
   const preview = await server.open({ theme: "dark", width: 1000, height: 700 });
   await showSample(preview, sample);
   const { page } = preview;
-  const head = async () => (await page.locator(".status-line").innerText()).replace(/\s+/g, " ");
-  return { ...preview, head, act: (act: () => Promise<void>) => answering(preview, sample, act) };
+  const text = async (selector: string) =>
+    (await page.locator(selector).innerText()).replace(/\s+/g, " ").trim();
+  const words = async () => `${await text(".status-line")} | ${await text(".beat-words")}`;
+  return { ...preview, words, act: (act: () => Promise<void>) => answering(preview, sample, act) };
 }
 
-test("the head asks and tells nothing else; a click on a node answers, and selects nothing", async () => {
-  const { page, head, act } = await asked();
+test("the page asks and tells nothing else; a click on a node answers, and selects nothing", async () => {
+  const { page, words, act } = await asked();
   assert.match(
-    await head(),
-    /^A test Who <b>wins<\/b>\? Click a node\. node1 node2 Skip the Question The run waits/,
+    await words(),
+    /^A test The run waits for your guess\.[^|]*\| Who <b>wins<\/b>\? node1 node2$/,
   );
+  assert.doesNotMatch(await words(), /second node|asked first/);
   assert.deepEqual(await faultsOf(page, "dark"), []);
   await act(() => page.locator('.ring [data-node="n1"]').click());
-  assert.match(
-    await head(),
-    /Not quite: you guessed “node1”\. The answer is “node2”\. It asked first\. The second node wins\./,
-  );
+  assert.match(await words(), /\| It asked first\. You guessed “node1”\. The answer is “node2”\.$/);
   assert.equal(await page.locator(".ring .is-selected").count(), 0);
+  await act(() => page.locator(".beat-next").click());
+  assert.match(await words(), /\| The second node wins\.$/);
   await page.close();
 });
 
-test("the keyboard reaches the choices from the question, and the end offers a way on to practise", async () => {
-  const { page, head, act, requests } = await asked();
-  assert.doesNotMatch(await head(), /Practise/);
-  assert.equal(await page.locator(".prediction:focus").count(), 1);
-  await page.keyboard.press("Tab");
-  await page.keyboard.press("Tab");
+test("the keyboard reaches the choices from Next, and the end offers a way on to practise", async () => {
+  const { page, words, act, requests } = await asked();
+  assert.doesNotMatch(await words(), /Practise/);
+  // A choice with the focus would look like the favoured one.
+  assert.equal(await page.locator(".beat-choices :focus").count(), 0);
+  await page.locator(".beat-next").focus();
+  await page.keyboard.press("Shift+Tab");
+  await page.keyboard.press("Shift+Tab");
   await act(() => page.keyboard.press("Enter"));
-  assert.match(await head(), /You were right: “node2”\./);
-  assert.equal(await page.locator("[aria-live] .prediction.is-right").count(), 1);
+  assert.match(await page.locator(".beat-guess.is-right").innerText(), /You were right: “node2”\./);
+  assert.equal(
+    await page.locator(".beat-foot").getByRole("status").textContent(),
+    "You were right: “node2”. It asked first.",
+  );
+  // The choice has gone, so the focus must have a new place.
+  assert.equal(await page.locator(".beat-foot:focus").count(), 1);
+  await act(() => page.locator(".beat-next").click());
   await page.locator(".scenario-practise").click();
   assert.deepEqual((await requests()).at(-1), { kind: "run", command: "practise" });
   await page.close();
 });
 
-test("the picture stays in place from the start of a lesson to its answer, and is not squeezed", async () => {
+test("the picture stays in place from the start of a lesson to its end, and is not squeezed", async () => {
   const { session, arrive } = await lessonRun(lessonText("figure-8"));
   const preview = await server.open({ theme: "light", width: 666, height: 666 });
   const { page, tell } = preview;
-  const look = async () => {
+  const lookAt = async (isWanted: (beat: BeatPicture) => boolean) => {
+    arrive();
+    while (!isWanted(session.beats.picture() ?? assert.fail())) {
+      assert(session.beats.play());
+      arrive();
+    }
     await tell(session.nextUpdate() ?? assert.fail());
     await drawn(page);
     const box = await page.locator(".ring-region").boundingBox();
-    return { box, words: await page.locator(".scenario-story").innerText() };
+    return { box, words: await page.locator(".beat-words").innerText() };
   };
-  const start = await look();
+  const start = await lookAt(({ at }) => at === 0);
   assert.match(start.words, /^\(a\) node1 /);
-  assert((start.box?.height ?? 0) > 300);
   assert.doesNotMatch((await page.locator(".ring-region").textContent()) ?? "", /left|\d ms/);
-  arrive();
-  const question = await look();
+  const question = await lookAt(({ choices }) => choices.length > 0);
   assert.match(question.words, /^Entry 2.*overwrite it$/s);
-  session.playOrPause();
-  arrive();
-  const end = await look();
-  assert.match(end.words, /The answer is.*Two leaders take turns/s);
-  assert.deepEqual([question.box, end.box], [start.box, start.box]);
+  const answer = await lookAt(({ guess }) => guess !== null);
+  assert.match(answer.words, /The answer is/);
+  const end = await lookAt(({ at, count }) => at === count - 1);
+  assert.match(end.words, /^Two leaders take turns/);
+  assert.deepEqual([question.box, answer.box, end.box], [start.box, start.box, start.box]);
+  assert((start.box?.height ?? 0) > 300, `the ring has ${start.box?.height} pixels`);
   await page.close();
 });
 
-test("Skip is no choice, and leads to the answer without a guess", async () => {
-  const { page, head, act } = await asked();
-  assert.equal(await page.locator(".prediction .prediction-skip").count(), 0);
-  await act(() => page.locator(".prediction-skip").click());
-  assert.match(await head(), /wins<\/b>\? The answer is “node2”\./);
+test("Next is no choice, and leads to the answer without a guess", async () => {
+  const { page, words, act } = await asked();
+  assert.equal(await page.locator(".beat-choices .beat-next").count(), 0);
+  await act(() => page.locator(".beat-next").click());
+  assert.match(await words(), /\| It asked first\. The answer is “node2”\.$/);
   await page.close();
 });

@@ -3,7 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import { keptOf, openSample } from "../support/sample-pictures.ts";
+import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
 import {
   answering,
@@ -26,7 +26,7 @@ async function withPage(
   width: number,
   look: (preview: Preview, act: (what: () => Promise<void>) => Promise<void>) => Promise<void>,
 ): Promise<void> {
-  const shown = openSample(sample, selection);
+  const shown = await loadSample(sample, selection);
   const state = keptOf(shown, selection);
   const preview = await server.open({ theme: "dark", width, height: 900, state });
   try {
@@ -147,7 +147,7 @@ test("keys lead to the menu and through it, and its last item comes into sight i
 
 test("the toolbar fits at every width, whatever the run and the moment", async () => {
   const cut: string[] = [];
-  for (const sample of ["normal-past", "apart-past", "apart", "scenario-past", "tour"]) {
+  for (const sample of ["normal-past", "apart-past", "apart", "scenario-past", "paper"]) {
     await withPage(sample, null, 1600, async ({ page }) => {
       // At each of these widths, the toolbar shows more.
       for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {

@@ -9,11 +9,11 @@ export const testsOfTree = [
   "documents",
   "hosts/vscode/l10n",
   "lab-steps",
-  "puzzle-texts",
   "readme-figures",
   "reference",
   "rules/checks-page",
   "sabotage",
+  "scenario-copies",
   "views/pictures/style-rules",
 ].map((name) => `test/unit/${name}.test.ts`);
 

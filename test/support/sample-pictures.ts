@@ -9,10 +9,10 @@ import { History } from "../../src/run/history/index.ts";
 import { LabFolder, runIn } from "../../src/sources/files/index.ts";
 import {
   isLive,
+  type BeatPicture,
   type PanelUpdate,
   type Selection,
   type Source,
-  type TourPicture,
 } from "../../src/views/panel/index.ts";
 import type { NodeId } from "../../src/raft/index.ts";
 import { fairWeather, Simulator } from "../../src/sources/simulator/index.ts";
@@ -21,14 +21,9 @@ import { leaderIn } from "../../src/trace/index.ts";
 import { diagnosis, undiagnosed } from "./diagnoses.ts";
 import { findingOf } from "./findings.ts";
 import { observedRun } from "./observed-run.ts";
+import { sampleTour } from "./sample-tour.ts";
 import { virtualRun, virtualSource } from "./virtual-run.ts";
-import {
-  guidedSource,
-  liveSource,
-  playedLogsSource,
-  recordedSource,
-  watchedSource,
-} from "./sources.ts";
+import { liveSource, playedLogsSource, recordedSource, watchedSource } from "./sources.ts";
 import { PanelSession } from "../../src/views/presenter/panel/panel-session.ts";
 
 /** The timing and the network of the preset `watch`. */
@@ -307,13 +302,6 @@ function many(size: number): SampleCluster {
   return cluster;
 }
 
-/** The cluster behind the card of the guided tour. */
-function tour(): SampleCluster {
-  const cluster = healthy(3, 9);
-  cluster.source = guidedSource(9);
-  return cluster;
-}
-
 /** A branch from the middle of another run. The leader crashes in the branch, but not in the other run. */
 function branch(): SampleCluster {
   const [origin, cluster] = [healthy(5), new SampleCluster(5, 7)];
@@ -326,19 +314,6 @@ function branch(): SampleCluster {
   cluster.runs = [of, { id: 2, name: "Branch 1", history, origin: { of, seq } }];
   return cluster;
 }
-
-const tourPicture: TourPicture = {
-  stop: 3,
-  count: 9,
-  title: "Votes come back",
-  text: [
-    "n2 asked both others for their vote. Each may vote once in a term, and only for a candidate whose log is at least as up to date as its own.",
-    "Look at the dots around n2: filled for a vote, crossed for a refusal.",
-  ],
-  section: "§5.2",
-  focus: "ring",
-  isEnd: false,
-};
 
 /** Two tests of a student's program. The second test has failed, or still runs if `outcome` is null. */
 function recorded(outcome: "failed" | null): SampleRun {
@@ -435,7 +410,6 @@ export const samples: Readonly<Record<string, () => SampleRun>> = {
   recording: () => recorded(null),
   virtual,
   diagnosed,
-  tour,
   branch,
   played,
   fresh,
@@ -479,13 +453,32 @@ export function openSample(name: string, selection: unknown): Sample {
   if (look !== "live" && isLive(cluster.source)) cluster.pause();
   if (look === "past") cluster.session.seek(Math.round(cluster.history.count * 0.7));
   if (selection !== null) cluster.session.request({ kind: "select", selection });
-  const update = cluster.update();
-  const isTour = base === "tour" && update.kind === "opened";
-  return {
-    opened: isTour ? { ...update, picture: { ...update.picture, tour: tourPicture } } : update,
-    answer: (requests) => {
-      for (const request of requests) cluster.session.request(request);
-      return cluster.session.nextUpdate();
-    },
+  return { opened: cluster.update(), answer: answersOf(cluster.session) };
+}
+
+/** Each sample of the tour, or of the lesson in the paper's words, is the last beat that passes its test. */
+const beatSamples: Readonly<Record<string, (beat: BeatPicture) => boolean>> = {
+  tour: ({ scene }) =>
+    scene !== null && scene.parts.includes("terms") && scene.messages.some(({ text }) => text),
+  "tour-question": ({ choices }) => choices.length > 0,
+  "tour-end": ({ end }) => end !== null,
+  paper: ({ focus }) => focus === null,
+  "paper-answer": ({ guess, focus }) => guess !== null && focus === "ring",
+};
+
+/** Opens any sample, also one of the tour, whose runs must be computed first. */
+export async function loadSample(name: string, selection: unknown): Promise<Sample> {
+  const isWanted = beatSamples[name];
+  if (isWanted === undefined) return openSample(name, selection);
+  const beats = await sampleTour(name.startsWith("tour") ? "tour" : "paper");
+  const { opened, visit } =
+    beats.findLast(({ beat }) => isWanted(beat)) ?? assert.fail(`no beat is like ${name}`);
+  return { opened, answer: answersOf(visit()) };
+}
+
+function answersOf(session: PanelSession): Sample["answer"] {
+  return (requests) => {
+    for (const request of requests) session.request(request);
+    return session.nextUpdate();
   };
 }

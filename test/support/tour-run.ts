@@ -1,12 +1,11 @@
 import { Run } from "../../src/run/index.ts";
-import { stopsOf, tourPredictions, tourSource } from "../../src/teaching/tour/index.ts";
+import { paperTourSource } from "../../src/teaching/tour/index.ts";
+import { stopsOf } from "../../src/teaching/tour/paper-stops.ts";
 import { inEnglish, namesOf } from "../../src/views/wording/sentences/index.ts";
 
-/** The run of the guided tour, and its stops and questions in English. */
+/** The run of the lesson in the paper's words, and its stops in English. */
 export async function tourRun() {
-  const run = new Run(tourSource);
+  const run = new Run(paperTourSource(inEnglish, true));
   const recorded = await run.start(new AbortController().signal);
-  const nameOf = namesOf(run.members);
-  const predictions = tourPredictions(recorded, nameOf, inEnglish);
-  return { run, stops: stopsOf(recorded, nameOf, inEnglish), predictions };
+  return { run, stops: stopsOf(recorded, namesOf(run.members), inEnglish) };
 }

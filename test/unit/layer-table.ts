@@ -183,7 +183,7 @@ export const layerTable: readonly Layer[] = [
   {
     folder: "teaching/tour",
     job: "the guided tour",
-    imports: [...core, "driver", "run", "sources/simulator", "views/wording"],
+    imports: [...core, "run", "sources/simulator", "sources/scenario", "views/wording"],
   },
   {
     folder: "teaching/board",
@@ -261,6 +261,7 @@ export const layerTable: readonly Layer[] = [
       "sources/logs",
       "sources/files",
       "sources/saved",
+      "sources/scenario",
       "views",
       "teaching/tour",
       "teaching/answers",

@@ -59,16 +59,15 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await workbench.picture("lab-first-screen");
     await goOn("Take the Guided Tour");
     const panel = await workbench.panel();
-    // A click plays to the next stop, and a second click goes there at once.
+    await panel.locator(".beat-next").click();
+    // A key plays to the next beat, and a second key goes there at once.
     await until(
       "the end of the tour",
       async () => {
-        if ((await panel.locator(".tour h2 .codicon-pass-filled").count()) > 0) return true;
-        await panel
-          .locator(".tour-next")
-          .click({ timeout: 2000 })
-          .catch(() => {});
-        return undefined;
+        for (const key of ["ArrowRight", "PageDown", "ArrowDown"]) {
+          for (let times = 0; times < 4; times++) await workbench.page.keyboard.press(key);
+        }
+        return (await panel.locator(".end-page").isVisible()) ? true : undefined;
       },
       120,
     );

@@ -383,17 +383,16 @@ async function tourScenes(): Promise<void> {
   await take("walkthrough");
   await workbench.palette("Raft Lab: Take the Guided Tour");
   const panel = await workbench.panel();
-  await panel.locator(".tour-next").waitFor({ timeout: 40_000 });
-  for (let stop = 0; stop < 7; stop++) {
-    await panel.locator(".tour-next").click();
-    await workbench.page.waitForTimeout(200);
-  }
+  const goOnTo = async (selector: string) => {
+    for (let click = 0; click < 300 && (await panel.locator(selector).count()) === 0; click++) {
+      await panel.locator(".beat-next").click({ timeout: 40_000 });
+      await workbench.page.waitForTimeout(200);
+    }
+  };
+  await goOnTo(".scene:has(.scene-entry):has(.scene-message)");
   await workbench.page.waitForTimeout(6000);
   await take("tour");
-  for (let stop = 0; stop < 30 && (await panel.locator(".tour.is-end").count()) === 0; stop++) {
-    await panel.locator(".tour-next").click();
-    await workbench.page.waitForTimeout(200);
-  }
+  await goOnTo(".end-page");
   await take("tour-end");
 }
 

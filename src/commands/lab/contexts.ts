@@ -17,6 +17,7 @@ export function contextsNow(lab: Lab, panel: Panel | undefined, hadRun: boolean)
     hasRun: session !== undefined,
     hadRun,
     hasBookmarks: (session?.bookmarks.items.length ?? 0) > 0,
+    hasBeats: panel?.hasBeats ?? false,
     isPast: session?.isPast ?? false,
     isNodeDown: node !== undefined && node.life.kind !== "running",
     otherRun: panel === undefined ? null : kindOfOtherRun(panel),
@@ -33,6 +34,7 @@ interface PanelContexts {
   /** True if the panel has ever had a run to show. A view that appeared with the first run stays. */
   readonly hadRun: boolean;
   readonly hasBookmarks: boolean;
+  readonly hasBeats: boolean;
   readonly isPast: boolean;
   readonly isNodeDown: boolean;
   /** The kind of run that the panel shows in place of the lab's cluster; null if it shows the cluster. */
@@ -52,6 +54,7 @@ export function contextsOf(
     hasRun: false,
     hadRun: false,
     hasBookmarks: false,
+    hasBeats: false,
     isPast: false,
     isNodeDown: false,
     otherRun: null,
@@ -73,6 +76,7 @@ export function contextsOf(
     "raftLab.panel.hasRun": panel.hasRun,
     "raftLab.panel.hadRun": panel.hadRun,
     "raftLab.panel.hasBookmarks": panel.hasBookmarks,
+    "raftLab.panel.hasBeats": panel.hasBeats,
     "raftLab.panel.past": panel.isPast,
     "raftLab.panel.nodeIsDown": panel.isNodeDown,
     "raftLab.tour": panel.otherRun === "tour",

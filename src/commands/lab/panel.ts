@@ -1,14 +1,14 @@
 import { momentWorthSeeing } from "../../run/history/index.ts";
-import type { Prediction, Run } from "../../run/index.ts";
+import type { Run } from "../../run/index.ts";
 import {
   panelCommands,
+  type BeatPicture,
   type ClosedBecause,
   type HostLimits,
   type PanelCommand,
   type PanelRequest,
   type PanelUpdate,
   type Target,
-  type TourPicture,
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
 import { outputOffer, type Host } from "../host/host.ts";
@@ -16,14 +16,14 @@ import { Emitter } from "./emitter.ts";
 import type { Lab } from "./lab.ts";
 import type { ShownRun } from "./open-runs.ts";
 
-/** Leads the user through a run, as the guided tour does. */
+/** Leads the user through one run or several, as the guided tour does. */
 export interface Guide {
-  /** The questions that the panel asks on the way. */
-  readonly predictions: readonly Prediction[];
-  /** The card that the panel shows. */
-  picture(): TourPicture | null;
-  /** Plays the run to the next stop. Answers false if there is none. */
-  play(): boolean;
+  /** What the panel shows. `own` is what the beats of the shown run alone would show. */
+  picture(own: BeatPicture | null): BeatPicture | null;
+  /** Jumps to a beat, from 0. False if there is no such beat. */
+  visit(beat: number): boolean;
+  /** Goes on to the next beat if it cannot be reached by playing the shown run. False if it can. */
+  leaveRun(): boolean;
 }
 
 /**
@@ -117,7 +117,17 @@ export abstract class Panel {
 
   /** The guide of the run that is shown, if it has one. */
   get guide(): Guide | undefined {
-    return this.#otherRun && this.#guides.get(this.#otherRun);
+    return this.guideOf(this.#otherRun);
+  }
+
+  guideOf(run: Run | undefined): Guide | undefined {
+    return run && this.#guides.get(run);
+  }
+
+  /** Gives a guide to the run of a cluster, on which the user can still act. */
+  lead(run: Run, guide: Guide): void {
+    this.#guides.set(run, guide);
+    this.refresh();
   }
 
   /** Shows another run in place of the lab's cluster; undefined returns to the cluster. A run keeps its guide. */
@@ -151,6 +161,11 @@ export abstract class Panel {
     return this.#otherRun ?? this.#lab.run;
   }
 
+  /** True if the panel shows the tour, or a lesson that stops. */
+  get hasBeats(): boolean {
+    return (this.run?.description.beats?.length ?? 0) > 0;
+  }
+
   /** Updates the page. Call this after a change of the session. */
   refresh(): void {
     this.#pump.ask();
@@ -171,6 +186,7 @@ export abstract class Panel {
     const answer = session.request(raw);
     if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
     else if (answer?.kind === "showRun") this.#showRunById(answer.id);
+    else if (answer?.kind === "visit") (this.guide ?? session.beats).visit(answer.beat);
     else if (answer !== undefined) await this.post(answer);
     // The page has loaded.
     else if (isRequest(raw, "ready")) this.#pump.reset();
@@ -203,14 +219,13 @@ export abstract class Panel {
     const known = this.#sessions.get(run);
     known?.reset();
     if (known !== undefined) return known;
-    const guide = this.#guides.get(run);
     const playedToEnd = this.#scenarioEnds.get(run);
-    const options = sessionOptionsOf(run, guide && (() => guide.picture()));
+    const options = sessionOptionsOf(run, this.#guides.has(run));
     const limits = limitsOf(this.#host);
     const session = new PanelSession({
       ...options,
       source: () => ({ ...options.source(), ...limits }),
-      ...(guide && { predictions: guide.predictions }),
+      guided: (own) => this.guideOf(run)?.picture(own) ?? own,
       say: this.#host.say,
       strings: this.strings(),
       runs: () => this.#lab.runs.all,

@@ -13,7 +13,7 @@ interface ScenarioItem<Listed> extends PickItem {
 
 /**
  * Lets the user choose one of their own scenarios, or one that Raft Lab has brought. Answers null if they
- * want to look for another file.
+ * want to look for another file. The lesson in the paper's words has no file, so it is started here.
  */
 export async function pickScenario<Listed extends OfferedScenario>(
   own: readonly Listed[],
@@ -21,9 +21,14 @@ export async function pickScenario<Listed extends OfferedScenario>(
   host: Host,
 ): Promise<Listed | null | undefined> {
   const { lessons, figures, rules, events, tests } = scenarioGroups(brought);
+  const paper = {
+    label: host.say("The same in the paper's words"),
+    detail: host.say("After the tour: the whole panel, the paper's terms and its sections."),
+    scenario: null,
+  };
   const items: readonly ScenarioItem<Listed>[] = [
     ...group(host.say("In the workspace"), own.toSorted(byTitle).map(withName)),
-    ...group(host.say("Lessons"), lessons.map(withSentence)),
+    ...group(host.say("Lessons"), [...lessons.map(withSentence), paper]),
     ...group(host.say("Figures from the paper"), figures.map(withSentence)),
     ...group(host.say("What happens without a rule"), rules.map(withName)),
     ...group(host.say("What can happen to a cluster"), events.map(withName)),
@@ -35,7 +40,9 @@ export async function pickScenario<Listed extends OfferedScenario>(
   const placeholder = host.say("Which lesson?");
   const active = items.find(({ isHeading }) => isHeading !== true);
   const chosen = await host.pickOne({ title, placeholder, items, active });
-  return chosen?.scenario;
+  if (chosen !== paper) return chosen?.scenario;
+  await host.execute("raftLab.startTour", { inPapersWords: true });
+  return undefined;
 }
 
 /** Reads the lines `title` and `shows` of a scenario. Either may be missing. */

@@ -16,12 +16,12 @@ export function showScenario({ run, scenario }: Ran, panel: Panel, playedToEnd: 
 }
 
 /**
- * Plays the run from the moment at which all nodes have started, up to its question or to the first thing
+ * Plays the run from the moment at which all nodes have started, up to its first beat or to the first thing
  * that goes wrong.
  */
 export function playFromStart({ size }: Scenario, session: PanelSession): void {
   session.seek(size);
-  if (!session.isAsking) session.playOrPause();
+  if (!session.beats.isThere) session.playOrPause();
 }
 
 export function playedAnswer({ scenario, outcome }: Ran): Played {

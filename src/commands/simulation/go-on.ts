@@ -62,7 +62,7 @@ export async function goOnFromHere(
     const text = host.say("Choose an event from {0} to {1} to branch from.", start.seq, count);
     return host.refuse(text);
   }
-  const origin = runs.of(run) ?? addOrigin(run, runs, host);
+  const origin = runs.of(run) ?? addOrigin(run, { host, lab, panel });
   const running = await host.withProgressIfLong(
     host.say("Branching from event {0}", seq),
     async (signal) => {
@@ -71,7 +71,7 @@ export async function goOnFromHere(
           {
             recipe: await recipeAt(origin, seq, seed),
             continues: { run, seq },
-            first: isPausedAt(history, seq) ? [] : [pause],
+            first: [...(isPausedAt(history, seq) ? [] : [pause]), ...lessonSpeed(run)],
             signal,
           },
           { host, lab },
@@ -141,6 +141,11 @@ function delayOf({ sent, end }: Journey): readonly number[] {
   return end?.how === "received" ? [end.time - sent] : [];
 }
 
+/** At the speed 1, the timers of a lesson would be too fast to follow. */
+function lessonSpeed({ description: { speed } }: Run): readonly Action[] {
+  return speed === undefined ? [] : [{ kind: "setSpeed", speed }];
+}
+
 function isPausedAt(history: History, seq: number): boolean {
   return history.moment(seq).view.paused;
 }
@@ -149,9 +154,11 @@ function isPausedAt(history: History, seq: number): boolean {
  * Adds the original run to the open runs, so that the user can return to it. It may be a scenario or a
  * saved run.
  */
-export function addOrigin(run: Run, runs: OpenRuns, { say }: Host): ShownRun {
-  const name = runName(run) ?? say("Original Run");
-  return runs.add({ name, run, running: null, origin: null });
+export function addOrigin(run: Run, { host: { say }, lab, panel }: CommandParts): ShownRun {
+  const shown = { run, running: null, origin: null };
+  return panel.guideOf(run) === undefined
+    ? lab.runs.add({ ...shown, name: runName(run) ?? say("Original Run") })
+    : lab.runs.add({ ...shown, name: say("the tour"), isOfTour: true });
 }
 
 export function nextBranchName(runs: OpenRuns, { say }: Host): string {

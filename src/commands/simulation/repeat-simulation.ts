@@ -67,7 +67,10 @@ export async function repeatSimulation(
       ? { name: host.say("Simulation {0}", options.seed), origin: null }
       : {
           name: nextBranchName(runs, host),
-          origin: { of: runs.of(start.of) ?? addOrigin(start.of, runs, host), seq: start.seq },
+          origin: {
+            of: runs.of(start.of) ?? addOrigin(start.of, { host, lab, panel }),
+            seq: start.seq,
+          },
         };
   const { name, origin } = replaces ?? own;
   const bookmarks = panel.run === replaces?.run ? (panel.session?.bookmarks.items ?? []) : [];

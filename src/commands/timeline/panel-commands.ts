@@ -14,9 +14,8 @@ export async function playOrPause(
   { host, panel, lab }: CommandParts,
 ): Promise<void> {
   const { session } = panel;
-  // A tour plays to its next stop, even if the user has stepped to another moment.
-  const isOnTour = session?.isPlaying === false && panel.guide?.play() === true;
-  if (isOnTour || session?.playOrPause() === true) return panel.refresh();
+  const hasLeftRun = session?.isPlaying === false && panel.guide?.leaveRun() === true;
+  if (hasLeftRun || session?.playOrPause() === true) return panel.refresh();
   // The clocks of a student's own nodes cannot be stopped.
   if (lab.running === undefined || lab.running.isOwnProgram || panel.otherRun !== undefined) return;
   const isPaused = lab.view?.paused === true;

@@ -1,27 +1,35 @@
 import type { TourStanding } from "../host/answers.ts";
+import { fieldsOf } from "../host/arguments.ts";
 import type { CommandTable } from "../lab/command.ts";
+import type { Panel } from "../lab/panel.ts";
 import type { TourGuide } from "./tour-guide.ts";
-import type { Tour } from "./tour.ts";
 
+/** Next and Back also move a lesson that has beats. */
 export function tourCommands(guide: TourGuide) {
-  const moving = (move: (tour: Tour) => void) => () => {
-    guide.go(move);
-    return standing(guide);
-  };
   return {
-    "raftLab.startTour": async (_raw, { host }) => {
-      await guide.start(host);
-      return standing(guide);
+    "raftLab.startTour": async (raw, { host, panel }) => {
+      await guide.start(host, fieldsOf(raw)["inPapersWords"] === true);
+      return standing(panel);
     },
-    "raftLab.tourNext": moving((tour) => tour.next()),
-    "raftLab.tourBack": moving((tour) => tour.back()),
+    "raftLab.tourNext": (_raw, { panel }) => {
+      if (guide.tour === undefined) panel.session?.nextBeat();
+      else guide.tour.next();
+      panel.refresh();
+      return standing(panel);
+    },
+    "raftLab.tourBack": (_raw, { panel }) => {
+      (guide.tour ?? panel.session?.beats)?.back();
+      panel.refresh();
+      return standing(panel);
+    },
     "raftLab.endTour": () => guide.end(),
   } satisfies CommandTable;
 }
 
-function standing({ tour }: TourGuide): TourStanding | undefined {
-  const picture = tour?.picture() ?? null;
+function standing({ guide, session }: Panel): TourStanding | undefined {
+  const picture = guide?.picture(session?.beats.picture() ?? null) ?? null;
   if (picture === null) return undefined;
-  const { stop, count, title, isEnd } = picture;
-  return { stop, count, title, isEnd };
+  const { at, count, isThere, text } = picture;
+  const stop = Math.min(isThere ? at : at + 1, count - 1);
+  return { stop, count, title: text.replaceAll("**", ""), isEnd: at === count - 1 };
 }

@@ -1,64 +1,48 @@
-import { Run } from "../../run/index.ts";
-import { stopsOf, tourPredictions, tourSource } from "../../teaching/tour/index.ts";
-import { namesOf } from "../../views/wording/sentences/index.ts";
+import { Run, type RunSource } from "../../run/index.ts";
+import { paperTourSource, tourPoints, tourSources } from "../../teaching/tour/index.ts";
+import type { ReaderGuess } from "../../views/panel/index.ts";
 import type { Host } from "../host/host.ts";
 import type { Panel } from "../lab/panel.ts";
 import { Tour } from "./tour.ts";
 
-/** Shows the guided tour on the panel. */
+/** Shows the guided tour, or the same in the paper's words, on the panel. */
 export class TourGuide {
   readonly #panel: Panel;
-  readonly #ended: () => void;
-  readonly #tours = new WeakMap<Run, Tour>();
-  #current: Tour | undefined;
+  readonly #ended: (guesses: readonly ReaderGuess[]) => void;
 
-  /** `ended` is called when the user reaches the end page of a tour. */
-  constructor(panel: Panel, ended: () => void) {
+  /** `ended` is called when the user reaches the end page of the tour. */
+  constructor(panel: Panel, ended: (guesses: readonly ReaderGuess[]) => void) {
     this.#panel = panel;
     this.#ended = ended;
   }
 
   /** The tour that the panel shows. */
   get tour(): Tour | undefined {
-    // If a cluster is started, the panel shows that cluster and no longer the tour.
-    return this.#current === this.#panel.guide ? this.#current : undefined;
+    return this.tourOf(this.#panel.otherRun);
   }
 
   /** The tour that has this run, also while the panel shows something else. */
-  tourOf(run: Run): Tour | undefined {
-    return this.#tours.get(run);
+  tourOf(run: Run | undefined): Tour | undefined {
+    const guide = this.#panel.guideOf(run);
+    return guide instanceof Tour ? guide : undefined;
   }
 
-  /** Begins a tour anew. */
-  async start(host: Host): Promise<void> {
+  /** Makes a new tour, and shows its first beat. */
+  async start(host: Host, isPaperLesson = false): Promise<Tour> {
     const { say } = host;
-    const run = new Run(tourSource);
-    const recorded = await run.start(new AbortController().signal);
-    const nameOf = namesOf(run.members);
-    const tour: Tour = new Tour({
-      stops: stopsOf(recorded, nameOf, say, host.has("raftLab.startCluster")),
-      predictions: tourPredictions(recorded, nameOf, say),
-      timeAt: (seq) => run.history.timeAt(seq),
-      session: () => (this.tour === tour ? this.#panel.session : undefined),
-      ended: this.#ended,
-    });
-    this.#current = tour;
-    this.#tours.set(run, tour);
-    this.#panel.explore(run, tour);
-    this.go((each) => each.start());
-  }
-
-  /** Moves the tour, if there is one, and updates the panel. */
-  go(move: (tour: Tour) => void): void {
-    const { tour } = this;
-    if (tour === undefined) return;
-    move(tour);
+    const sources: readonly RunSource<unknown>[] = isPaperLesson
+      ? [paperTourSource(say, host.has("raftLab.startCluster"))]
+      : tourSources(say);
+    const runs = sources.map((source) => new Run(source));
+    for (const run of runs) await run.start(new AbortController().signal);
+    const end = { points: tourPoints(say), reached: this.#ended };
+    const tour = new Tour({ runs, panel: this.#panel, ...(!isPaperLesson && { end }) });
+    tour.visit(0);
     this.#panel.refresh();
+    return tour;
   }
 
   end(): void {
-    if (this.tour === undefined) return;
-    this.#current = undefined;
-    this.#panel.explore(undefined);
+    if (this.tour !== undefined) this.#panel.explore(undefined);
   }
 }

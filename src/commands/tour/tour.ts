@@ -1,127 +1,98 @@
-import type { TourPicture } from "../../views/panel/index.ts";
-import type { Millis } from "../../raft/index.ts";
-import type { Prediction } from "../../run/index.ts";
-import type { TourStop } from "../../teaching/tour/index.ts";
-
-/** The part of the panel's session that the tour needs: it shows a moment, and plays the run. */
-export interface TourSession {
-  /** The moment that is shown. */
-  readonly seq: number;
-  readonly isPlaying: boolean;
-  seek(seq: number): void;
-  playTo(until: number, speed: number): void;
-  askAgain(): void;
-}
+import type { Run } from "../../run/index.ts";
+import type { BeatPicture, ReaderGuess } from "../../views/panel/index.ts";
+import { chaptersOf, type Beats } from "../../views/presenter/index.ts";
+import type { Guide, Panel } from "../lab/panel.ts";
 
 export interface TourOptions {
-  readonly stops: readonly TourStop[];
-  readonly predictions: readonly Prediction[];
-  /** The cluster's time at a moment of the run. */
-  readonly timeAt: (seq: number) => Millis;
-  /** Undefined once the panel shows something else. */
-  readonly session: () => TourSession | undefined;
-  /** Called when the end page is first reached. */
-  readonly ended: () => void;
+  readonly runs: readonly Run[];
+  readonly panel: Pick<Panel, "explore" | "run" | "session">;
+  /** Missing in the lesson with the paper's words, whose last beat is like the others. */
+  readonly end?: {
+    /** What the reader now knows. */
+    readonly points: readonly string[];
+    /** Called each time that the reader goes on to the end page. A jump there does not count. */
+    readonly reached: (guesses: readonly ReaderGuess[]) => void;
+  };
 }
 
-/** How long it takes to play from one stop to the next, in real time. */
-const playMillis = { min: 3000, max: 6000 };
-
-/** A guided tour. The panel shows one of its stops, or plays the run to the next one. */
-export class Tour {
+/** Joins the beats of several runs into one tour. Within a run, the player of its session does the work. */
+export class Tour implements Guide {
   readonly #options: TourOptions;
-  #at = 0;
-  #hasEnded = false;
+  /** Each beat of the tour: its run, and its place among that run's beats. */
+  readonly #stops: readonly { readonly run: Run; readonly at: number }[];
+  readonly #chapters: BeatPicture["chapters"];
+  readonly #players = new Map<Run, Beats>();
 
   constructor(options: TourOptions) {
     this.#options = options;
+    this.#stops = options.runs.flatMap((run) => beatsOf(run).map((_, at) => ({ run, at })));
+    this.#chapters = chaptersOf(options.runs.flatMap(beatsOf));
   }
 
-  /** The questions that are asked at some of the stops. */
-  get predictions(): readonly Prediction[] {
-    return this.#options.predictions;
+  get count(): number {
+    return this.#stops.length;
   }
 
-  /** The number of the stop that is shown, or to which the run is being played. */
-  get stop(): number {
-    return this.#at;
+  get isPaperLesson(): boolean {
+    return this.#options.end === undefined;
   }
 
-  /** Jumps to a stop. A jump to the end page does not complete the tour. Answers false if there is no such stop. */
+  /** The last beat that the reader has reached in this run, counted through the whole tour from 0. */
+  stopIn(run: Run | undefined): number {
+    const first = this.#stops.findIndex((stop) => stop.run === run);
+    return first + Math.max(0, (run && this.#players.get(run)?.at) ?? 0);
+  }
+
+  /** The first beat at this moment of the run, or after it. */
+  stopAt(run: Run, seq: number): number {
+    const at = beatsOf(run).findIndex((beat) => beat.seq >= seq);
+    return this.#stops.findIndex((stop) => stop.run === run) + Math.max(0, at);
+  }
+
   visit(stop: number): boolean {
-    const { isEnd } = this.#options.stops[stop] ?? {};
-    if (isEnd === true) this.#hasEnded = true;
-    this.#jump(stop);
-    return isEnd !== undefined;
+    const { panel } = this.#options;
+    const { run, at = 0 } = this.#stops[stop] ?? {};
+    if (run === undefined) return false;
+    if (panel.run !== run) panel.explore(run, this);
+    const beats = panel.session?.beats;
+    if (beats !== undefined) this.#players.set(run, beats);
+    return beats?.visit(at) === true;
   }
 
-  /** Goes to the first stop. */
-  start(): void {
-    this.#jump(0);
-  }
-
-  /**
-   * The card of the tour. The text of a stop is true only when the stop is reached. On the way there, the
-   * card tells what to watch.
-   *
-   * This is called for every update of the panel, so it also notices when the user reaches the end.
-   */
-  picture(): TourPicture | null {
-    const { stops, session: sessionNow } = this.#options;
-    const stop = stops[this.#at];
-    const session = sessionNow();
-    if (stop === undefined || session === undefined) return null;
-    const { section, focus, isEnd } = stop;
-    const common = { stop: this.#at, count: stops.length, section, focus };
-    if (session.seq < stop.seq) return { ...common, title: stop.watch, text: [], isEnd: false };
-    if (isEnd && !this.#hasEnded) {
-      this.#hasEnded = true;
-      this.#options.ended();
-    }
-    return { ...common, title: stop.title, text: stop.text, isEnd };
-  }
-
-  /** Plays the run to the next stop, and so skips a question. If it is being played already, jumps there. */
   next(): void {
-    const { stops, session: sessionNow } = this.#options;
-    const [here, next] = [stops[this.#at], stops[this.#at + 1]];
-    const session = sessionNow();
-    if (here === undefined || session === undefined) return;
-    if (session.seq < here.seq && session.isPlaying) return session.seek(here.seq);
-    // The user may have moved past the next stop on the timeline.
-    if (next !== undefined && session.seq >= next.seq) session.seek(here.seq);
-    this.play();
+    if (!this.leaveRun()) this.#options.panel.session?.nextBeat();
   }
 
-  /** Plays the run from the moment shown to the next stop. Answers false if there is none. */
-  play(): boolean {
-    const { stops, session: sessionNow, timeAt } = this.#options;
-    const session = sessionNow();
-    if (session === undefined) return false;
-    const to = stops.findIndex(({ seq }) => seq > session.seq);
-    const [from, stop] = [stops[to - 1], stops[to]];
-    if (stop === undefined) return false;
-    this.#at = to;
-    // The way from one stop to the next takes a few seconds. The speed is the same if the user begins in
-    // the middle.
-    const span = timeAt(stop.seq) - timeAt(from?.seq ?? 0);
-    const millis = Math.min(Math.max(span, playMillis.min), playMillis.max);
-    if (span > 0) session.playTo(stop.seq, span / millis);
-    else session.seek(stop.seq);
+  back(): void {
+    const { run, session } = this.#options.panel;
+    if (session?.beats.isThere === true) this.visit(this.stopIn(run) - 1);
+    else session?.beats.back();
+  }
+
+  leaveRun(): boolean {
+    const { panel, end } = this.#options;
+    const next = this.stopIn(panel.run) + 1;
+    const isEnd = end !== undefined && next === this.count - 1;
+    if (!isEnd && this.#stops[next]?.run === panel.run) return false;
+    if (!this.visit(next)) return end !== undefined;
+    if (isEnd) end.reached(this.#guesses);
     return true;
   }
 
-  /** Jumps to the stop before. If that has a question, the user can guess again. */
-  back(): void {
-    this.#jump(Math.max(this.#at - 1, 0));
+  picture(own: BeatPicture | null): BeatPicture | null {
+    if (own === null) return null;
+    const { panel, end } = this.#options;
+    const [at, { count }] = [this.stopIn(panel.run), this];
+    const page = end && at === count - 1 ? { points: end.points, guesses: this.#guesses } : null;
+    const of = end === undefined ? "paper" : "tour";
+    return { ...own, of, at, count, chapters: this.#chapters, end: page };
   }
 
-  #jump(to: number): void {
-    const { stops, session } = this.#options;
-    const stop = stops[to];
-    if (stop === undefined) return;
-    this.#at = to;
-    session()?.seek(stop.seq);
-    session()?.askAgain();
+  get #guesses(): readonly ReaderGuess[] {
+    return this.#options.runs.flatMap((run) => this.#players.get(run)?.guesses ?? []);
   }
+}
+
+function beatsOf({ description }: Run) {
+  return description.beats ?? [];
 }

@@ -64,8 +64,8 @@ export class Features {
       failedLines,
       reports: this.reports,
       practice: this.practice,
-      guide: new TourGuide(panel, () => {
-        rememberTour(extension);
+      guide: new TourGuide(panel, (guesses) => {
+        rememberTour(extension, guesses);
         walkthrough.tick(["tour"]);
         this.checklist.refresh();
         this.practice.refresh();

@@ -4,6 +4,7 @@
 
 import { announce, Lab, sharedCommands, TourGuide } from "../../commands/index.ts";
 import { WebCourse } from "./course/course.ts";
+import { FrontDoor } from "./door/front-door.ts";
 import { followLinks } from "./link/links.ts";
 import { offerMenusAndKeys } from "./menus/menus.ts";
 import { downloadPicture } from "./pictures/download-picture.ts";
@@ -35,6 +36,7 @@ const guide = new TourGuide(panel, () => void course.guide.playedToEnd("tour"));
 host.offer(neverEmpty(sharedCommands(guide)), parts);
 const scenarios = new WebScenarios(parts, course.guide);
 for (const item of [tourButton(parts, guide), scenarios.section, course.section]) shell.add(item);
+const door = new FrontDoor(parts);
 addSavedRuns(parts);
 offerMenusAndKeys(parts);
 host.offer({ "raftLab.exportPicture": downloadPicture }, parts);
@@ -46,6 +48,7 @@ followLinks(parts, {
   exercise: () => course.guide.session.place?.exercise,
   onDidPractise: course.onDidChange,
   showTask: () => course.showTask(),
+  showDoor: () => door.open(),
   showOwnRun: () => showOwnRun(parts),
 });
 offerLicences(parts);

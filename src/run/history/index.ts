@@ -4,7 +4,7 @@ export type { Coming } from "./coming.ts";
 export { Awaited, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
 export { firstIndexAfter } from "./growing.ts";
 export { History, type HistoryOptions } from "./history.ts";
-export type { Journey } from "./journeys.ts";
+export type { Journey, JourneyEnd } from "./journeys.ts";
 export type { Missing } from "./missing.ts";
 export type { Moment } from "../../trace/index.ts";
 export { outlookOfCluster, outlookOfEntry, outlookOfNode } from "./outlook.ts";

@@ -16,6 +16,8 @@ import { mostNodes } from "./read-nodes.ts";
 import { PuzzleReader } from "./read-puzzle.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import { readStep } from "./read-step.ts";
+import { drawProblems, tellingReaders } from "./read-telling.ts";
+import { readSome } from "./read-values.ts";
 import {
   readExtensions,
   readMessages,
@@ -160,7 +162,10 @@ class Parser {
     if (this.#problems.length === 0 && this.#block.steps.length === 0 && puzzle === undefined) {
       this.#wrong(this.#lines, 1, "the scenario has no steps");
     }
-    if (this.#problems.length === 0) this.#problems.push(...askProblems(this.#block.steps));
+    if (this.#problems.length === 0) {
+      const { steps } = this.#block;
+      this.#problems.push(...askProblems(steps), ...drawProblems(steps, this.#size + this.#added));
+    }
     if (this.#problems.length > 0) {
       const problems = this.#problems.toSorted((a, b) => a.line - b.line || a.column - b.column);
       return { kind: "problems", problems };
@@ -283,8 +288,8 @@ class Parser {
   }
 
   #add(body: StepBody, line: Line, column: number): void {
-    if (body.kind === "caption" && this.#outer.length > 0)
-      line.wrong("caption cannot be inside a block", column);
+    if (body.kind in tellingReaders && this.#outer.length > 0)
+      line.wrong(`${body.kind} cannot be inside a block`, column);
     if (body.kind === "let") this.#block.names.add(body.name);
     // The new node has a name, too, which later lines may use.
     if (body.kind === "add") this.#block.names.add(`n${this.#size + ++this.#added}`);
@@ -320,17 +325,6 @@ class Parser {
 
 const ruleIds = rules.map(({ id }) => id);
 const checkIds = checks.map(({ id }) => id);
-
-/** Reads one or more of these words. */
-function readSome<T extends string>(line: Line, words: readonly T[]): readonly T[] {
-  const chosen: T[] = [];
-  do {
-    const word = line.oneOf(words);
-    if (word === undefined) return chosen;
-    chosen.push(word);
-  } while (!line.isAtEnd);
-  return chosen;
-}
 
 const nothingRepeated: StepBody = { kind: "repeat", times: 1, steps: [] };
 

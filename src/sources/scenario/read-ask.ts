@@ -3,7 +3,7 @@ import { mostNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted } from "./read-values.ts";
 import type { AskStep, Offered, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
-/** The greatest lengths in characters. The question stands above the picture, which needs the room. */
+/** The greatest lengths in characters. The question stands beside the picture, which needs the room. */
 const longest = { question: 200, choice: 80, why: 300 };
 
 /** Read the two lines of a question. */
@@ -40,20 +40,34 @@ function readOffered(line: Line, names: KnownNodeNames): Offered | undefined {
   return text === undefined ? undefined : { text, node: null };
 }
 
-/** What is wrong with the question of a scenario, if each of its lines can be read. */
+/** What is wrong with the first faulty question of a scenario, if each of its lines can be read. */
 export function askProblems(steps: readonly ScenarioStep[]): readonly ScenarioProblem[] {
-  const [ask, answer, third] = askStepsIn(steps);
-  if (ask === undefined) return [];
-  const nested = [ask, answer].find((step) => step !== undefined && !steps.includes(step));
+  const asking = askStepsIn(steps);
+  const before = new Map(steps.map((step, at) => [step, steps[at - 1]]));
+  for (const [at, ask] of asking.entries()) {
+    const problems = at % 2 === 0 ? problemsOf(ask, asking[at + 1], before) : [];
+    if (problems.length > 0) return problems;
+  }
+  return [];
+}
+
+type AskingStep = Extract<ScenarioStep, AskStep>;
+
+/** `stepBefore` has the steps that are not inside a block. */
+function problemsOf(
+  ask: AskingStep,
+  answer: AskingStep | undefined,
+  stepBefore: ReadonlyMap<ScenarioStep, ScenarioStep | undefined>,
+): readonly ScenarioProblem[] {
+  const nested = [ask, answer].find((step) => step !== undefined && !stepBefore.has(step));
   if (nested !== undefined) return problemAt(nested, `${nested.kind} cannot be inside a block`);
   if (ask.kind !== "ask") return problemAt(ask, "there is no ask before this answer");
   if (answer?.kind !== "answer") return problemAt(ask, "this ask has no answer");
-  if (third !== undefined) return problemAt(third, "a scenario has at most one question");
   const { text, node } = answer.right;
   if (!ask.choices.some((choice) => choice.text === text && choice.node === node)) {
     return problemAt(answer, `this is not one of the choices in line ${ask.line}`);
   }
-  const before = steps[steps.indexOf(answer) - 1];
+  const before = stepBefore.get(answer);
   if (before?.kind !== "expect") {
     return problemAt(answer, "the line before an answer must be an expect that shows it");
   }
@@ -62,7 +76,7 @@ export function askProblems(steps: readonly ScenarioStep[]): readonly ScenarioPr
     : problemAt(answer, `the expect before this answer must be about ${node} alone: … on ${node}`);
 }
 
-function askStepsIn(steps: readonly ScenarioStep[]): readonly Extract<ScenarioStep, AskStep>[] {
+function askStepsIn(steps: readonly ScenarioStep[]): readonly AskingStep[] {
   return steps.flatMap((step) => {
     if (step.kind === "ask" || step.kind === "answer") return [step];
     return step.kind === "repeat" || step.kind === "when" ? askStepsIn(step.steps) : [];

@@ -4,14 +4,8 @@ import { askReaders } from "./read-ask.ts";
 import { readExpectation } from "./read-expectation.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { readNodes, type KnownNodeNames } from "./read-nodes.ts";
-import {
-  readCommands,
-  readCount,
-  readDuration,
-  readDurations,
-  readQuoted,
-  readTime,
-} from "./read-values.ts";
+import { tellingReaders } from "./read-telling.ts";
+import { readCommands, readCount, readDuration, readDurations, readTime } from "./read-values.ts";
 import { nodeSets, weatherNames, type ScenarioCondition, type StepBody } from "./scenario.ts";
 
 /** Reads the step in a line. For a block, it reads only the first line, without the steps in the block. */
@@ -46,9 +40,6 @@ const taken = new Set<string>([
   "once",
   "number",
 ]);
-
-/** In characters. A caption stands above the picture, which needs the room. */
-const longestCaption = 200;
 
 const readers = {
   run(line) {
@@ -137,10 +128,7 @@ const readers = {
     const condition = readCondition(line);
     return condition && { kind: "when", condition, steps: [] };
   },
-  caption(line) {
-    const text = readQuoted(line, "a caption", longestCaption);
-    return text === undefined ? undefined : { kind: "caption", text };
-  },
+  ...tellingReaders,
   ...handReaders,
   ...askReaders,
 } as const satisfies Record<string, Read>;
@@ -176,6 +164,10 @@ const firstWords = [
   "talk",
   "elect",
   "caption",
+  "invite",
+  "chapter",
+  "draw",
+  "mark",
   "ask",
   "answer",
 ] as const satisfies readonly FirstWord[];

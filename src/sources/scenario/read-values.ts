@@ -114,3 +114,18 @@ export function readQuoted(line: Line, what: string, longest: number): string | 
   if (text.length > 0 && text.length <= longest) return text;
   return line.wrong(`this text must have 1 to ${longest} characters`, column);
 }
+
+/** Reads one or more of these words. */
+export function readSome<T extends string>(
+  line: Line,
+  words: readonly T[],
+  isAtEnd = () => line.isAtEnd,
+): readonly T[] {
+  const chosen: T[] = [];
+  do {
+    const word = line.oneOf(words);
+    if (word === undefined) return chosen;
+    chosen.push(word);
+  } while (!isAtEnd());
+  return chosen;
+}

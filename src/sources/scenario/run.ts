@@ -153,6 +153,10 @@ export class ScenarioRun {
         yield* this.#expect(step);
         return true;
       case "caption":
+      case "invite":
+      case "chapter":
+      case "draw":
+      case "mark":
       case "ask":
       case "answer":
         return true;

@@ -1,7 +1,8 @@
 import { cite, type Finding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
-import { takeAll, type Caption, type Prediction, type RunSource } from "../../run/index.ts";
+import { takeAll, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
+import { beatsOf, beatsWithin } from "./beats-of.ts";
 import { firstMembers } from "./first-members.ts";
 import { parseInSteps } from "./parse.ts";
 import { runScenarioInSteps, type StepStart } from "./run-scenario.ts";
@@ -48,8 +49,7 @@ export function scenarioSource({ text, keep }: ScenarioTask): RunSource<PlayedSc
           total: events.length === outcome.events ? null : outcome.events,
           ...(scenario.isByHand && { isByHand: true }),
         },
-        captions: captionsOf(starts, outcome),
-        predictions: predictionsOf(starts, outcome, { from: events[0]?.seq ?? 0, to: end }),
+        beats: beatsWithin(beatsOf(starts, outcome, scenario.shows), events[0]?.seq ?? 0, end),
       });
       into.begin(beginning);
       await takeAll(events, into, signal);
@@ -108,42 +108,4 @@ function findingsOf(
 
 function seqOf({ at }: Finding<TraceEvent | number>): number {
   return typeof at === "number" ? at : at.seq;
-}
-
-/**
- * The captions among the steps that a run has reached. An answer and the end of the run each end a caption,
- * because the panel then says what the scenario shows.
- */
-function captionsOf(
-  starts: readonly StepStart[],
-  { events, millis }: ScenarioOutcome,
-): readonly Caption[] {
-  if (starts.every(({ step }) => step.kind !== "caption")) return [];
-  const captions = starts.flatMap(({ step, seq, time }): readonly Caption[] => {
-    if (step.kind === "answer") return [{ seq, time, text: null }];
-    return step.kind === "caption" ? [{ seq, time, text: step.text }] : [];
-  });
-  if (captions.at(-1)?.seq === events) return captions;
-  return [...captions, { seq: events, time: millis, text: null }];
-}
-
-/**
- * The question of a scenario, if it has one and its run is kept between the moments `from` and `to`. A
- * scenario that fails asks nothing: its answer may be wrong.
- */
-function predictionsOf(
-  starts: readonly StepStart[],
-  { failures, findings }: ScenarioOutcome,
-  kept: { readonly from: number; readonly to: number },
-): readonly Prediction[] {
-  const steps = starts.map(({ step }) => step);
-  const ask = steps.find((step) => step.kind === "ask");
-  const answer = steps.find((step) => step.kind === "answer");
-  if (ask === undefined || answer === undefined || failures.length + findings.length > 0) return [];
-  const momentOf = (step: typeof ask | typeof answer) => starts[steps.indexOf(step)]?.seq ?? 0;
-  const [seq, shownAt] = [momentOf(ask), momentOf(answer)];
-  if (seq < kept.from || shownAt > kept.to) return [];
-  const { question, choices } = ask;
-  const right = choices.findIndex(({ text }) => text === answer.right.text);
-  return [{ seq, shownAt, until: null, question, choices, right, why: answer.why }];
 }

@@ -7,6 +7,7 @@ import type {
   Term,
   Timing,
 } from "../../raft/index.ts";
+import type { DrawnPart } from "../../run/index.ts";
 import type { DriverSettings, TimeRange } from "../simulator/index.ts";
 
 /**
@@ -171,6 +172,17 @@ export type AskStep =
   | { readonly kind: "ask"; readonly question: string; readonly choices: readonly Offered[] }
   | { readonly kind: "answer"; readonly right: Offered; readonly why: string };
 
+/** What a reader of the lesson sees. None of these changes the run. */
+export type TellingStep =
+  /** The run stops and shows the text. An invitation asks the reader to cause the next action. */
+  | { readonly kind: "caption" | "invite"; readonly text: string }
+  /** A chapter begins at the next stop. */
+  | { readonly kind: "chapter"; readonly title: string }
+  /** From here on, the simple picture with these parts takes the place of the panel. */
+  | { readonly kind: "draw"; readonly parts: readonly DrawnPart[] }
+  /** At the next stop, that picture points these nodes out as a group. */
+  | { readonly kind: "mark"; readonly nodes: readonly NodeId[]; readonly label: string };
+
 /** A choice of a question: a node, or a text. */
 export interface Offered {
   readonly text: string;
@@ -183,8 +195,7 @@ export type ScenarioStep = StepBody & { readonly line: number };
 export type StepBody =
   | HandStep
   | AskStep
-  /** Explains the run from here on. It changes nothing in the run. */
-  | { readonly kind: "caption"; readonly text: string }
+  | TellingStep
   /** Lets time pass. */
   | { readonly kind: "run"; readonly millis: TimeRange }
   /** Gives a name to the nodes that are chosen at this moment. */

@@ -58,7 +58,7 @@ export interface StepGuide {
 /** A guide for each step of the usual lab. */
 export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
   tour: {
-    text: "**Take the Guided Tour** if Raft is new to you. In about five minutes, five simulated nodes elect a leader, commit an entry, lose their leader and recover.",
+    text: "**Take the Guided Tour** if Raft is new to you. In about seven minutes, you see what Raft is for, elect a leader, crash it, and split the network.",
     buttons: [{ command: "raftLab.startTour" }],
   },
   leader: {

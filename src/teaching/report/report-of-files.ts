@@ -29,7 +29,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     draw,
   });
   const sections: readonly Section[] = [
-    ...(showsTour ? [tourSection(figures, say)] : []),
+    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     {
       heading: say("The nodes"),
       blocks: [paragraph(limitsText(view, words)), ...nodesTable(view, words)],

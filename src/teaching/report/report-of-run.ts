@@ -27,6 +27,7 @@ import { storyOf, type Story } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
 import { QuotedOutput } from "./quoted-output.ts";
+import type { ReaderGuess } from "../../views/panel/index.ts";
 import { tourSection } from "./tour-section.ts";
 
 /** A run, and the other data that its report needs. */
@@ -58,6 +59,7 @@ export interface ReportOptions {
   /** The teacher's questions. If there are any, they replace ours. */
   readonly questions?: readonly string[];
   readonly showsTour?: boolean;
+  readonly tourGuesses?: readonly ReaderGuess[];
   /** The section with the student's puzzles and practice questions. */
   readonly practice?: Section;
   /** Sentences about files that the report should carry, but cannot. */
@@ -79,7 +81,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
-    ...(showsTour ? [tourSection(figures, say)] : []),
+    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
     successionSection(telling),

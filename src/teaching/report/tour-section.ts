@@ -1,36 +1,55 @@
-import { resultOf } from "../../cluster/index.ts";
+import { invariant } from "../../raft/index.ts";
 import { clusterCommit, History } from "../../run/history/index.ts";
+import { firstMembers, parseScenario, runScenario } from "../../sources/scenario/index.ts";
+import type { ReaderGuess } from "../../views/panel/index.ts";
 import { namesOf } from "../../views/wording/sentences/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { recordTour } from "../tour/index.ts";
+import { tourPoints, tourTexts } from "../tour/index.ts";
 import { clusterCaption, logsCaption } from "./captions.ts";
-import type { Section } from "./model.ts";
+import type { Block, Section } from "./model.ts";
 import type { Figures } from "./pictures.ts";
 import { paragraph } from "./run-sections.ts";
 
-/** Shows the last stop of the guided tour. The tour is the same for everybody, so it is recorded again here. */
-export function tourSection(figures: Figures, say: Say): Section {
-  const tour = resultOf(recordTour());
-  const { members, events, seqs } = tour;
-  const history = new History();
-  for (const event of events) history.take(event);
-  const words = { say, nameOf: namesOf(members) };
-  const summary = say(
-    "The tour shows a simulated cluster of {0} nodes. They elect a leader and replicate an entry. Then the leader crashes, another node takes over, and the old leader returns. The rest of this report is about a different run.",
-    members.length,
-  );
-  const [seq, moment] = [seqs.end, history.moment(seqs.end)];
-  const caption = [
-    say("The last step of the tour."),
-    clusterCaption(moment, words),
-    logsCaption(moment, { index: clusterCommit(moment), known: "wholly" }, words),
-  ].join(" ");
+/** The last page of the guided tour, and a picture of its last correct cluster. */
+export function tourSection(figures: Figures, guesses: readonly ReaderGuess[], say: Say): Section {
   return {
     heading: say("The end of the guided tour"),
     isTour: true,
     blocks: [
-      paragraph(summary),
-      figures.of({ history, members }).draw({ kind: "cluster", seq, caption }),
+      paragraph(
+        say(
+          "The tour shows simulated clusters: an election, a write, a crash and a split network. The rest of this report is about a different run.",
+        ),
+      ),
+      { kind: "list", items: tourPoints(say) },
+      ...(guesses.length === 0 ? [] : [guessTable(guesses, say)]),
+      splitFigure(figures, say),
     ],
   };
+}
+
+function guessTable(guesses: readonly ReaderGuess[], say: Say): Block {
+  return {
+    kind: "table",
+    caption: say("The guesses on the way."),
+    columns: [say("Question"), say("Guess"), say("Answer")].map((title) => ({ title })),
+    rows: guesses.map(({ question, chosen, answer }) => [question, chosen ?? "", answer ?? ""]),
+  };
+}
+
+/** The tour is the same for everybody, so its scenario runs again here. */
+function splitFigure(figures: Figures, say: Say): Block {
+  const parsed = parseScenario(tourTexts["4-split"]);
+  invariant(parsed.kind === "scenario", "the scenarios of the tour can be read");
+  const history = new History();
+  runScenario(parsed.scenario, (event) => history.take(event));
+  const members = firstMembers(parsed.scenario);
+  const words = { say, nameOf: namesOf(members) };
+  const [seq, moment] = [history.count, history.moment(history.count)];
+  const caption = [
+    say("The tour's five nodes, after the network was repaired."),
+    clusterCaption(moment, words),
+    logsCaption(moment, { index: clusterCommit(moment), known: "wholly" }, words),
+  ].join(" ");
+  return figures.of({ history, members }).draw({ kind: "cluster", seq, caption });
 }

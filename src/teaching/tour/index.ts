@@ -1,4 +1,4 @@
-export { tourPredictions } from "./predictions.ts";
-export { recordTour, stopIds, type RecordedTour, type StopId } from "./record-tour.ts";
-export { stopsOf, type TourStop } from "./stops.ts";
-export { tourSource } from "./tour-source.ts";
+export { paperTourSource } from "./paper-tour-source.ts";
+export { tourPoints } from "./tour-points.ts";
+export { tourSources } from "./tour-source.ts";
+export { tourTexts } from "./tour-texts.ts";

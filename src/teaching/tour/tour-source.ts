@@ -1,15 +1,38 @@
-import { inSteps, takeAll, type RunSource } from "../../run/index.ts";
-import { recordTour, type RecordedTour } from "./record-tour.ts";
+import { invariant } from "../../raft/index.ts";
+import type { Beat, RunSource } from "../../run/index.ts";
+import { scenarioSource } from "../../sources/scenario/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { tourTexts } from "./tour-texts.ts";
 
-/** The simulated run that the guided tour plays. The result has the moments at which the tour stops. */
-export const tourSource: RunSource<RecordedTour> = {
-  description: { about: null, recorded: "everything" },
-  async feed(into, signal) {
-    const recorded = await inSteps(recordTour(), into, signal);
-    const { events, members, seed } = recorded;
-    into.describe({ about: { kind: "simulation", recipe: { seed } } });
-    into.begin({ members });
-    await takeAll(events, into, signal);
-    return recorded;
-  },
-};
+/**
+ * The runs of the guided tour, in order: the files in scenarios/tour. They lack the last beat of a lesson,
+ * except for the last run, whose last beat is the tour's end page.
+ */
+export function tourSources(say: Say): readonly RunSource[] {
+  return Object.values(tourTexts).map((text, at, all) => {
+    const source = scenarioSource({ text, keep: Infinity });
+    const told = (beats: readonly Beat[]) =>
+      (at === all.length - 1 ? beats : beats.slice(0, -1)).map((beat) => translated(beat, say));
+    return {
+      ...source,
+      async feed(into, signal) {
+        const describe: typeof into.describe = (change) =>
+          into.describe({ ...change, ...(change.beats && { beats: told(change.beats) }) });
+        const { kind } = await source.feed({ ...into, describe }, signal);
+        invariant(kind === "played", "the scenarios of the tour can be read");
+      },
+    };
+  });
+}
+
+/** l10n.test.ts puts these texts into the file for translators. */
+function translated(beat: Beat, translate: Say): Beat {
+  const { text, chapter, question } = beat;
+  const choices = question?.choices.map((choice) => ({ ...choice, text: translate(choice.text) }));
+  return {
+    ...beat,
+    text: translate(text),
+    ...(chapter !== undefined && { chapter: translate(chapter) }),
+    ...(question && choices && { question: { ...question, choices } }),
+  };
+}

@@ -1,5 +1,6 @@
 import { connectToHost } from "../frame/view/index.ts";
 import { Attention } from "./attention.ts";
+import { BeatView } from "./beats/view/beat-view.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
@@ -31,6 +32,7 @@ class Page {
   readonly #surroundings: ViewContext;
   #clock = new DisplayClock();
   #stage: StageView;
+  readonly #beats = new BeatView(this.#host.send, () => this.#drawNext());
   readonly #closed: ClosedView;
   readonly #failed = new FailedView();
   readonly #attention = new Attention();
@@ -65,7 +67,15 @@ class Page {
     offerTextMenu(document.body);
     this.#stage.element.hidden = true;
     this.#closed.element.hidden = true;
-    document.body.append(this.#stage.element, this.#closed.element, this.#failed.element);
+    const { head, main, foot } = this.#beats;
+    document.body.append(
+      head,
+      this.#stage.element,
+      main,
+      foot,
+      this.#closed.element,
+      this.#failed.element,
+    );
     // An event without an error only reports that the page reacts to a new size one frame late.
     window.addEventListener("error", ({ error }) => {
       if (error instanceof Error) this.#fail(error);
@@ -156,22 +166,23 @@ class Page {
   /** While something moves on a lively page, each frame asks for another one. */
   #draw(): void {
     const { picture, phase } = this.#model;
-    this.#stage.element.hidden = phase !== "open";
-    this.#closed.element.hidden = phase !== "closed";
-    if (phase === "closed") this.#closed.draw(this.#model);
-    if (picture === null) return;
-    const isReduced = isMotionReduced() && picture.clock.runs;
+    const isReduced = isMotionReduced() && picture?.clock.runs === true;
     const now = performance.now();
     const time = this.#clock.at(isReduced ? Math.floor(now / hopMillis) * hopMillis : now);
     const isAtRest = this.#attention.isAtRest(now);
     this.#frames.leastPauseMillis = isAtRest ? rest.pauseMillis : 0;
     if (isAtRest && now - this.#drawnWhole < rest.wholeMillis) {
-      this.#stage.drawMessages(this.#model, time);
+      (this.#beats.hasPicture ? this.#beats : this.#stage).drawMessages(this.#model, time);
     } else {
       this.#drawnWhole = now;
-      this.#stage.draw(this.#model, time);
+      this.#beats.draw(this.#model, time);
+      const hasStage = phase === "open" && !this.#beats.hasPicture;
+      this.#stage.element.hidden = !hasStage;
+      this.#closed.element.hidden = phase !== "closed";
+      if (phase === "closed") this.#closed.draw(this.#model);
+      if (hasStage) this.#stage.draw(this.#model, time);
     }
-    if (!picture.clock.runs) return;
+    if (picture?.clock.runs !== true) return;
     if (isReduced) setTimeout(() => this.#drawNext(), hopMillis - (now % hopMillis));
     else if (this.#attention.levelAt(now) === "lively") this.#frames.drawSoon();
   }

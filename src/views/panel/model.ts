@@ -109,16 +109,15 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
 
 /** The choice of the question that a click on this selection makes; undefined if it makes none. */
 export function choiceBy(selection: Selection | null, { picture }: PanelModel): number | undefined {
-  const prediction = picture?.prediction;
-  if (prediction?.kind !== "asked" || selection?.kind !== "node") return undefined;
-  const choice = prediction.choices.findIndex(({ node }) => node === selection.node);
+  if (selection?.kind !== "node") return undefined;
+  const choice = picture?.beat?.choices.findIndex(({ node }) => node === selection.node) ?? -1;
   return choice === -1 ? undefined : choice;
 }
 
 /** The picture with its changed parts in place of the old ones. */
 export function pictureAfter(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
-  const { events, event, reason, findings, detail, tour, prediction, runs } = change;
+  const { events, event, reason, findings, detail, beat, runs } = change;
   const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;
   return {
     ...picture,
@@ -137,8 +136,7 @@ export function pictureAfter(picture: Picture, change: PictureChange): Picture {
     ...(printMarks === undefined ? {} : { printMarks }),
     ...(findings === undefined ? {} : { findings }),
     ...(detail === undefined ? {} : { detail }),
-    ...(tour === undefined ? {} : { tour }),
-    ...(prediction === undefined ? {} : { prediction }),
+    ...(beat === undefined ? {} : { beat }),
     ...(runs === undefined ? {} : { runs }),
     ...(members === undefined ? {} : { members }),
     ...(nodes === undefined && members === undefined

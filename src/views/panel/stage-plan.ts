@@ -14,7 +14,6 @@ export interface StagePlan {
   /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
   readonly inspector: InspectorPlace;
-  readonly tour: "rail" | "top" | "none";
   /** The height of the ring and the log table, if the plan sets it. In a column, that of the ring. */
   readonly pictureHeight?: number;
 }
@@ -40,6 +39,8 @@ export interface StageRoom {
   readonly hasSelection: boolean;
   /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
   readonly isLesson?: boolean;
+  /** Back and Next move the run, so a slide or a phone needs no timeline. */
+  readonly hasBeats?: boolean;
   /** The user reads the prints and the variables of a program, so both must be in sight. */
   readonly isBugHunt?: boolean;
   /** A log of another program is played. It says most about who led when, so the lanes come before the ring. */
@@ -48,13 +49,13 @@ export interface StageRoom {
   readonly canScroll?: boolean;
   /** The page is a slide, which has only the pictures. */
   readonly isSlide?: boolean;
-  /** The part of the panel that the guided tour explains; undefined without a tour. */
-  readonly tourFocus: "ring" | "logTable" | "timeline" | null | undefined;
+  /** The part of the panel that a beat explains; null shows all. */
+  readonly focus: "ring" | "logTable" | "timeline" | null;
   /** The height of the timeline with a lane for each node, and without these lanes. */
   readonly timeline: { readonly lanes: number; readonly run: number };
 }
 
-/** The width of the right column, which holds the inspector or the tour's card. */
+/** The width of the right column, which holds the inspector. */
 export const railWidth = 312;
 
 /**
@@ -62,8 +63,6 @@ export const railWidth = 312;
  * has one only while something is selected.
  */
 const [widthForRail, leastForRail] = [1280, 720];
-/** A step of the tour shows only one part, so its card has a column in a narrower page too. */
-const leastForTourRail = 620;
 /** Below this width there is no ring, and the log table is drawn small. */
 export const narrowBelow = 520;
 /**
@@ -90,7 +89,7 @@ const savings = [
   { hasTimeline: true, hasLanes: false, isLow: true },
 ] as const;
 const withoutTimeline = { hasTimeline: false, hasLanes: false, isLow: true } as const;
-type Saving = (typeof savings)[number] | typeof withoutTimeline;
+type Saving = Pick<StagePlan, "hasTimeline" | "hasLanes" | "isLow">;
 
 /** The timeline is left out if it would hide a node. A large cluster keeps it, and the log table scrolls. */
 function lowest(nodes: number): Saving {
@@ -98,52 +97,40 @@ function lowest(nodes: number): Saving {
 }
 
 export function stagePlan(room: StageRoom): StagePlan {
-  const { width, nodes, hasSelection, tourFocus } = room;
-  const isGuided = tourFocus != null && !hasSelection;
-  if (room.isSlide === true && tourFocus === undefined) return { tour: "none", ...slide(room) };
-  if (room.canScroll === true && width < narrowBelow && nodes <= mostFullRows && !isGuided) {
-    return { tour: tourFocus === undefined ? "none" : "top", ...column(room) };
-  }
-  if (room.isBugHunt === true && width < widthForRail) return { tour: "none", ...split(room) };
-  const hasTour = tourFocus !== undefined;
-  const tour = hasTour ? (width >= leastForTourRail ? "rail" : "top") : "none";
-  const besideTour = width - (tour === "rail" ? railWidth : 0);
-  const isWide = besideTour >= leastForWide;
+  const { width, nodes, hasSelection, focus } = room;
+  if (focus !== null && !hasSelection) return spokenOf(focus, room);
+  if (room.isSlide === true) return slide(room);
+  if (room.canScroll === true && width < narrowBelow && nodes <= mostFullRows) return column(room);
+  if (room.isBugHunt === true && width < widthForRail) return split(room);
+  const isWide = width >= leastForWide;
   // In a wide page, the inspector takes the place of the events. A still wider page has a column
   // for it.
-  const hasRail =
-    !hasTour && (width >= widthForRail || (hasSelection && !isWide && width >= leastForRail));
+  const hasRail = width >= widthForRail || (hasSelection && !isWide && width >= leastForRail);
   const parts: Parts = {
     ...room,
-    width: hasRail ? width - railWidth : besideTour,
+    width: hasRail ? width - railWidth : width,
     inspector: hasRail ? "rail" : hasSelection ? "events" : "none",
   };
-  if (isGuided) return { tour, ...spokenOf(tourFocus, parts) };
-  if (width < narrowBelow || tour === "top" || nodes > mostInRing) {
-    return { tour, ...withoutRing(parts) };
-  }
+  if (width < narrowBelow || nodes > mostInRing) return withoutRing(parts);
   if (room.isLog === true) {
     const withRing = beside(parts);
-    return { tour, ...(withRing?.hasLanes === true ? withRing : withoutRing(parts)) };
+    return withRing?.hasLanes === true ? withRing : withoutRing(parts);
   }
   const ofLesson = room.isLesson === true && !isWide ? forLesson(parts) : undefined;
-  if (ofLesson !== undefined) return { tour, ...ofLesson };
   const stacked = isWide || parts.inspector === "events" ? undefined : above(parts);
-  return { tour, ...(stacked ?? beside(parts) ?? withoutRing(parts)) };
+  return ofLesson ?? stacked ?? beside(parts) ?? withoutRing(parts);
 }
 
 interface Parts extends StageRoom {
   readonly inspector: "rail" | "events" | "none";
 }
 
-type Arrangement = Omit<StagePlan, "tour">;
-
 /** A text above the picture leaves the first screen to a low ring and low rows. Else the ring has its full size. */
-function column({ isLesson, isBugHunt, isLog }: StageRoom): Arrangement {
+function column({ isLesson, hasBeats, isBugHunt, isLog }: StageRoom): StagePlan {
   const isLow = isLesson === true || isBugHunt === true || isLog === true;
   return {
     ring: "column",
-    ...savings[isLow ? 3 : 2],
+    ...(hasBeats === true ? withoutTimeline : savings[isLow ? 3 : 2]),
     hasLegend: false,
     hasEvents: true,
     inspector: "below",
@@ -152,7 +139,7 @@ function column({ isLesson, isBugHunt, isLog }: StageRoom): Arrangement {
 }
 
 /** The ring gets its room before the lanes do, because it is seen from afar. */
-function slide(room: StageRoom): Arrangement {
+function slide(room: StageRoom): StagePlan {
   const parts: Parts = { ...room, inspector: "none" };
   const hasLanes = room.isLog === true || heightWithout(parts, savings[0]) >= ringHeight.full;
   const saving = hasLanes ? savings[0] : savings[2];
@@ -160,11 +147,14 @@ function slide(room: StageRoom): Arrangement {
   const plan = (isBeside ? beside(parts) : above(parts)) ?? withoutRing(parts);
   const fits =
     plan.ring === "beside" && heightWithout(parts, saving) >= heightOfLogTable(parts, false);
-  return { ...plan, ...(fits && saving), hasLegend: false, hasEvents: false, inspector: "none" };
+  const bare = { hasLegend: false, hasEvents: false, inspector: "none" } as const;
+  if (room.hasBeats !== true) return { ...plan, ...(fits && saving), ...bare };
+  const isLow = room.height < heightOfLogTable(parts, false) || plan.ring !== "beside";
+  return { ...plan, ...withoutTimeline, isLow, ...bare };
 }
 
-/** A step of the tour shows only the part that it speaks of. */
-function spokenOf(focus: NonNullable<StageRoom["tourFocus"]>, parts: Parts): Arrangement {
+/** A beat with a focus shows only the part that it speaks of. */
+function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): StagePlan {
   const nothing = {
     ...withoutTimeline,
     hasLegend: false,
@@ -206,7 +196,7 @@ function heightOfRing(nodes: number): { readonly least: number; readonly good: n
   return nodes <= 5 ? { least: 190, good: 250 } : { least: 230, good: 300 };
 }
 
-function above(parts: Parts): Arrangement | undefined {
+function above(parts: Parts): StagePlan | undefined {
   const { least, good } = heightOfRing(parts.nodes);
   const left = (saving: Saving) =>
     heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow);
@@ -217,7 +207,7 @@ function above(parts: Parts): Arrangement | undefined {
   return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: parts.inspector };
 }
 
-function beside(parts: Parts): Arrangement | undefined {
+function beside(parts: Parts): StagePlan | undefined {
   const { nodes, width, inspector } = parts;
   if (width < leastForBoth) return undefined;
   const { least, good } = heightOfRing(nodes);
@@ -241,7 +231,7 @@ function beside(parts: Parts): Arrangement | undefined {
 }
 
 /** In a narrow page, a lesson gives its room to the ring and the logs, and not to the lanes and the events. */
-function forLesson(parts: Parts): Arrangement | undefined {
+function forLesson(parts: Parts): StagePlan | undefined {
   const usual = beside(parts);
   if (usual === undefined || parts.inspector !== "none") return usual;
   const below = heightWithout(parts, savings[2]) - heightOfLogTable(parts, false);
@@ -250,7 +240,7 @@ function forLesson(parts: Parts): Arrangement | undefined {
 }
 
 /** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */
-function split(room: StageRoom): Arrangement {
+function split(room: StageRoom): StagePlan {
   const { nodes, width } = room;
   const { least, good } = heightOfRing(nodes);
   const tableIn = (part: number, isLow: boolean) =>
@@ -276,11 +266,11 @@ function split(room: StageRoom): Arrangement {
 }
 
 /** There is no ring, and the inspector stands below the log table. */
-function withoutRing(parts: Parts): Arrangement {
-  const { width, inspector, tourFocus } = parts;
+function withoutRing(parts: Parts): StagePlan {
+  const { width, inspector } = parts;
   const isLog = parts.isLog === true;
   const isNarrow = width < narrowBelow && !isLog;
-  const isRead = inspector === "events" || (isNarrow && tourFocus === undefined);
+  const isRead = inspector === "events" || isNarrow;
   const possible = isNarrow ? savings.filter(({ hasLanes }) => !hasLanes) : savings;
   const fits = (saving: Saving) =>
     heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow) >=

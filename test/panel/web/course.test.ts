@@ -6,6 +6,7 @@ import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { fileOf, ownPuzzle } from "../../marking/practice-class.ts";
 import { faultsOf } from "../axe.ts";
+import { pressUntil } from "./reader.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
 async function raftLab(...words: readonly string[]): Promise<string> {
@@ -281,19 +282,12 @@ test("a lesson and the tour count at their ends, and a dropped scenario plays, o
   await page.getByRole("button", { name: "Lessons" }).click();
   await page.getByRole("dialog").getByText("While followers hear from the leader").click();
   await panel.getByRole("heading", { name: "Heartbeats" }).waitFor();
-  await panel.getByRole("button", { name: /Set Speed/ }).click();
-  await page.getByRole("dialog").getByText("normal speed").click();
+  await pressUntil(tab, "ArrowRight", '.beat-next[aria-disabled="true"]');
   await panel.getByRole("button", { name: "Practise with Questions and Puzzles" }).click();
   await page.getByRole("button", { name: "Replication 1 of 7" }).waitFor();
   await page.getByRole("button", { name: "The guided tour, lesson, not watched" }).click();
-  await panel.locator(".tour-next").waitFor();
-  while (!(await panel.locator(".tour.is-end").isVisible())) {
-    await panel
-      .locator(".tour")
-      .evaluate((card) =>
-        card.querySelector<HTMLElement>(":scope:not(.is-end) .tour-next")?.click(),
-      );
-  }
+  await panel.locator(".scene").waitFor();
+  await pressUntil(tab, "ArrowRight", ".end-page");
   await page.getByRole("button", { name: "Practice", exact: true }).click();
   await page.getByRole("button", { name: "The guided tour, lesson, watched" }).waitFor();
 

@@ -72,7 +72,7 @@ test("a damaged link leaves a usable page, and an edited address opens a lesson,
   await page.goto(`${addressOf("server")}#puzzle=forgotten-vote`);
   await practice.getByRole("heading").first().waitFor();
   assert.equal(await copiedLink(tab), `${addressOf("server")}#v=1&puzzle=forgotten-vote`);
-  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), []);
+  assert.deepEqual(await page.evaluate(() => Object.keys(localStorage)), ["raftLab.place"]);
 
   await page.goto(`${addressOf("server")}#lesson=split-vote&at=24&slide`);
   await page.getByRole("banner").waitFor({ state: "hidden" });

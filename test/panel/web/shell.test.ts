@@ -131,22 +131,45 @@ test("a phone shows the ring, scrolls to every part, and lets a finger drag the 
   }
 });
 
-test("a projector gets larger type, and a slide the picture alone in still larger type", async (context) => {
+test("a projector gets larger type, and a slide the picture alone in still larger type, with a way out", async (context) => {
   const open = await visitor(context, { ...calm, viewport: { width: 1920, height: 1080 } });
   const { page, panel } = await open(`${addressOf("disk")}#lesson=split-vote&at=24`);
   const lineHeight = async () => (await panel.locator(".say").boundingBox())?.height;
   assert(((await lineHeight()) ?? 0) > 26);
-  await page.goto(`${addressOf("disk")}#lesson=split-vote&at=24&slide`);
-  for (const part of [
-    page.locator(".bar"),
-    panel.locator(".toolbar .more"),
-    panel.locator(".inspector"),
-  ]) {
-    await part.waitFor({ state: "hidden" });
-  }
+  const showSlide = async (link: string) => {
+    await page.goto(`${addressOf("disk")}#${link}&slide`);
+    for (const part of [
+      page.locator(".bar"),
+      panel.locator(".toolbar .more"),
+      panel.locator(".inspector"),
+    ]) {
+      await part.waitFor({ state: "hidden" });
+    }
+  };
+  const hasLeftSlide = async () => {
+    await page.locator(".bar").waitFor();
+    await panel.locator(".toolbar .more").waitFor();
+    await page.waitForURL(({ hash }) => !hash.includes("slide"));
+  };
+
+  await showSlide("lesson=split-vote&at=24");
+  assert(((await panel.locator(".beat-text").boundingBox())?.height ?? 0) > 50);
+  const labels = await panel.locator("button:visible").allInnerTexts();
+  assert.deepEqual(
+    labels.map((label) => label.trim()),
+    ["Back", "Next"],
+  );
+  await page.keyboard.press("Escape");
+  await hasLeftSlide();
+
+  // This lesson has no beats.
+  await showSlide("lesson=without-majority-commits&at=24");
+  await panel.locator(".beat-foot").waitFor({ state: "hidden" });
   assert(((await lineHeight()) ?? 0) > 50);
   const button = panel.locator(".toolbar button:visible");
   assert.equal(await button.getAttribute("data-command"), "playOrPause");
+  await page.getByRole("button", { name: "Leave the Slide" }).click();
+  await hasLeftSlide();
 });
 
 test("axe finds nothing in the page, its menu and its dialogs, light and dark", async (context) => {

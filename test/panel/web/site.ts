@@ -48,16 +48,17 @@ export function addressOf(origin: Origin, file = "raft-lab.html"): string {
 
 /**
  * A visitor with a browser profile of their own; each call of the result opens a tab. The test fails if a page
- * has an error, or asks for anything but itself.
+ * has an error, or asks for anything but itself. Only a visitor who `isNew` gets the front door.
  */
 export async function visitor(
   test: TestContext,
-  options: BrowserContextOptions = {},
+  { isNew = false, ...options }: BrowserContextOptions & { readonly isNew?: boolean } = {},
   expectedError?: RegExp,
 ): Promise<(address: string) => Promise<Tab>> {
   const profile = await browser.newContext({ viewport: { width: 1200, height: 800 }, ...options });
   // A busy machine is slow. No test waits for this time unless it fails.
   profile.setDefaultTimeout(120_000);
+  if (!isNew) await profile.addInitScript(rememberVisit);
   const faults: string[] = [];
   const opened = new Set<string>();
   profile.on("weberror", (error) => faults.push(error.error().message));
@@ -80,6 +81,12 @@ export async function visitor(
     const frame = (title: string) => page.frameLocator(`iframe[title="${title}"]`);
     return { page, panel: frame("Raft Cluster"), practice: frame("Raft Practice") };
   };
+}
+
+/** Runs before the page's script. With an empty place, the page opens on its simulation. */
+function rememberVisit(): void {
+  if (window !== top || location.protocol === "about:") return;
+  if (localStorage.getItem("raftLab.place") === null) localStorage.setItem("raftLab.place", "");
 }
 
 function withoutHash(address: string): string {

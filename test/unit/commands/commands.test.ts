@@ -98,11 +98,12 @@ test("a node's state is copied, and a node is removed only if the user confirms"
 });
 
 test("the tour takes the cluster's place, protects it, and gives the panel back", async (context) => {
-  const { host, panel, running, leader, press, lifeOf } = await simulated(context);
+  const { host, panel, running, leader, press, lifeOf, beat } = await simulated(context);
   await press("startTour");
-  assert.equal(panel.guide?.picture()?.stop, 0);
+  assert.equal(beat().at, 0);
   await press("tourNext");
-  assert.equal(panel.guide?.picture()?.stop, 1);
+  panel.session?.tick(600_000);
+  assert.equal(beat().at, 1);
 
   await press("crashNode", { node: leader });
   assert.deepEqual(host.shown.at(-1)?.choices, ["End the Tour"]);
@@ -118,7 +119,13 @@ test("a lesson that the host has read is chosen, played to its end and closed", 
   const lesson = { name, title: "", shows: "", ...scenarioHeadings(text) };
   host.press(1);
   assert.equal(await pickScenario([], [lesson], host), lesson);
-  assert.deepEqual(host.shown[0]?.choices, ["Lessons", "Heartbeats", "", "Another File…"]);
+  assert.deepEqual(host.shown[0]?.choices, [
+    "Lessons",
+    "Heartbeats",
+    "The same in the paper's words",
+    "",
+    "Another File…",
+  ]);
 
   const run = new Run(scenarioSource({ text, keep: 100_000 }));
   const played = await run.start(soon());
@@ -126,8 +133,8 @@ test("a lesson that the host has read is chosen, played to its end and closed", 
   let hasEnded = false;
   showScenario({ ...played, run }, panel, () => (hasEnded = true));
   const session = panel.session ?? assert.fail();
-  // The lesson stops at its question.
-  for (let plays = 0; plays < 3; plays++) {
+  // The lesson stops at each beat.
+  for (const _ of run.description.beats ?? []) {
     session.tick(600_000);
     if (!hasEnded) await call("raftLab.playOrPause");
   }
@@ -136,16 +143,23 @@ test("a lesson that the host has read is chosen, played to its end and closed", 
   assert.equal(panel.run, undefined);
 });
 
+test("the list of lessons starts the lesson in the paper's words, which has no file", async (context) => {
+  const { host, beat } = scriptedParts(context);
+  host.press(1);
+  assert.equal(await pickScenario([], [], host), undefined);
+  assert.deepEqual([beat().of, beat().at], ["paper", 0]);
+});
+
 test("without a run, the page can start the tour, and cannot call a command that it does not offer", async (context) => {
-  const { host, panel } = scriptedParts(context);
+  const { host, panel, beat } = scriptedParts(context);
   await panel.hear({ kind: "run", command: "crashNode" });
   assert.deepEqual(host.shown, []);
   await panel.hear({ kind: "run", command: "startTour" });
-  assert.equal(panel.guide?.picture()?.stop, 0);
+  assert.deepEqual([beat().of, beat().at], ["tour", 0]);
 });
 
 test("the page learns which commands its host lacks, and is offered a simulation in place of a cluster", async (context) => {
-  const { host, lab, panel, run } = scriptedParts(context);
+  const { host, lab, panel, run, beat } = scriptedParts(context);
   host.lacking.add("raftLab.startCluster");
   await panel.hear({ kind: "ready" });
   const closed = await until("the page", () =>
@@ -160,7 +174,7 @@ test("the page learns which commands its host lacks, and is offered a simulation
   assert(lab.running?.isSimulated);
   assert.deepEqual(panel.session?.opened().picture.source.lacking, ["startCluster"]);
 
-  await run("raftLab.startTour");
+  await run("raftLab.startTour", { inPapersWords: true });
   for (let steps = 0; steps < 50; steps++) await run("raftLab.tourNext");
-  assert.match(panel.guide?.picture()?.text.at(-1) ?? "", /^Next, start a simulation/);
+  assert.match(beat().paragraphs.at(-1) ?? "", /^Next, start a simulation/);
 });

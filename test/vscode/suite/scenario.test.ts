@@ -17,6 +17,17 @@ async function said(wanted: RegExp): Promise<void> {
   );
 }
 
+/** Clicks Next at each beat of a lesson, until it stands at one that has an element with this selector. */
+async function playTo(selector: string): Promise<void> {
+  const standing = ".beat-words:not(.is-passing)";
+  for (;;) {
+    const [count] = await texts(`.beat-foot:has(${standing}) .beat-count`);
+    if ((await texts(`.beat-count, ${selector}`)).length > 1) return;
+    await click(".beat-next");
+    await texts(`.beat-count:not(:text-is("${count}"))`);
+  }
+}
+
 suite("scenarios", () => {
   let folder = "";
 
@@ -95,10 +106,13 @@ suite("scenarios", () => {
     const file = join(extensionPath, "scenarios", "conflicting-logs.raft");
     await vscode.commands.executeCommand("raftLab.playScenario", file);
     await vscode.commands.executeCommand("raftLab.setSpeed", 0.25);
+    await playTo(".beat-choices > .button");
     await said(/^The run waits for your guess/);
     await screenshot("scenario-question");
-    await click('.prediction .choice:has-text("replaces")');
-    assert.match((await texts(".prediction.is-right")).join(), /You were right/);
+    await click('.beat-choices > .button:has-text("replaces")');
+    await texts(".beat-guess");
+    await playTo(".beat-guess.is-right");
+    assert.match((await texts(".beat-guess.is-right")).join(), /You were right/);
     await screenshot("scenario-answer");
   });
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { join, sep } from "node:path";
 import { suite, teardown, test } from "mocha";
 import * as vscode from "vscode";
+import type { TourStanding } from "../../../src/commands/host/answers.ts";
 import type {
   NodeChanged,
   Opened,
@@ -19,12 +20,9 @@ import {
   texts,
   type,
 } from "../../support/rig.ts";
+import { sampleTour } from "../../support/sample-tour.ts";
 import { picturesInThemes } from "../../support/themes.ts";
 import { until } from "../../support/until.ts";
-
-/** The stops of the tour; the last one is the end page. */
-const stopCount = 14;
-const endTitle = "That is the core of Raft";
 
 async function run<T extends object>(command: string, argument?: unknown): Promise<T> {
   const answer = await vscode.commands.executeCommand<T | { refused: string } | undefined>(
@@ -62,25 +60,20 @@ async function isDone(name: string): Promise<void> {
   await texts(`[data-done-step-id$="raftLab.start.${name}"][aria-checked="true"]`);
 }
 
-async function titleOfStop(): Promise<string> {
-  const [title = ""] = await texts(".tour h2");
-  return title.trim();
+/** Matches the player while it stands at a beat, from 0. */
+const atBeat = (at: number) =>
+  `.beat-foot:not(:has(.is-passing)):has(.beat-count:text-matches("^${at + 1} of"))`;
+
+/** Waits until the panel has reached a beat, and answers its sentence. */
+async function arrived(at: number): Promise<string> {
+  return (await texts(`${atBeat(at)} .beat-text`)).join();
 }
 
-async function numberOfStop(): Promise<number> {
-  const [text = ""] = await texts(".tour .tour-count");
-  return Number(/^Step (\d+) of/.exec(text)?.[1]);
-}
-
-/** Waits until the panel has reached a stop and shows its text. */
-async function arrived(number: number): Promise<void> {
-  await until(`stop ${number}`, async () => {
-    const [isThere, paragraphs] = [
-      (await numberOfStop()) === number,
-      await texts(".tour .tour-text > p"),
-    ];
-    return isThere && paragraphs.some((text) => text.trim() !== "") ? true : undefined;
-  });
+/** Goes to a later beat without playing the way. Back returns to it from the next beat, and from the way there. */
+async function skipTo(at: number): Promise<void> {
+  while ((await run<TourStanding>("tourNext")).stop <= at);
+  await run<TourStanding>("tourBack");
+  await arrived(at);
 }
 
 /** Watches the cluster from now on. */
@@ -116,38 +109,58 @@ suite("getting started", () => {
     await openWalkthrough();
     await openStep("tour");
     await click(`${step("tour")}.expanded .monaco-button`);
-    await arrived(1);
+    const beats = (await sampleTour("tour")).map(({ beat }) => beat);
+    const opening = await arrived(0);
     await screenshot("tour-start");
 
-    await click(".tour-next");
-    await new Promise((resolve) => setTimeout(resolve, 1200));
-    await screenshot("tour-on-the-way");
-    await arrived(2);
+    // Back goes to the last beat at once, and that has the same words as before.
+    const key = (name: string) => () => press(name);
+    for (const [on, back] of [
+      [() => click(".beat-next"), key("ArrowLeft")],
+      [key("Enter"), () => click(".beat-back")],
+      [key("ArrowRight"), key("PageUp")],
+      [key("PageDown"), key("ArrowUp")],
+      [key("ArrowDown"), key("b")],
+      [key("Space"), key("b")],
+    ] as const) {
+      await on();
+      await texts(`.beat-foot:not(${atBeat(0)})`);
+      await back();
+      assert.equal(await arrived(0), opening);
+    }
+
+    // A click in the picture answers a question.
+    const question = beats.findIndex(({ choices }) => choices.some(({ node }) => node !== null));
+    const answer = beats.findIndex(({ guess }, at) => at > question && guess?.answer != null);
+    const right = beats[question]?.choices.find(
+      ({ text }) => text === beats[answer]?.guess?.answer,
+    );
+    await skipTo(question);
     await picturesInThemes("tour-election");
-    const elected = await titleOfStop();
-    // Back goes to the previous stop at once. When the user returns, the stop has the same words.
-    await click(".tour .buttons .button:not(.tour-next)");
-    await arrived(1);
-    // The question was skipped the first time. Now a click in the picture answers it.
-    await click('.ring [data-node="n3"]');
-    await arrived(2);
-    assert.equal(await titleOfStop(), elected);
-    assert.match((await texts(".tour .prediction")).join(), /You were right: “node3”/);
+    await click(`.scene [data-node="${right?.node}"] [role="button"]`);
+    await texts(".beat-guess");
+    await screenshot("tour-on-the-way");
+    await skipTo(answer);
+    assert.match(
+      (await texts(".beat-guess")).join(),
+      new RegExp(`You were right: “${right?.text}”`),
+    );
     await screenshot("tour-guessed");
 
-    // The button has the focus. Enter plays to the next stop, and a second Enter goes there at once.
-    for (let stop = 3; stop <= stopCount; stop++) {
-      await press("Enter");
-      await until(`the way to stop ${stop}`, async () =>
-        (await numberOfStop()) === stop ? true : undefined,
-      );
-      if (stop < stopCount) await press("Enter");
-      await arrived(stop);
-      if (stop === 7) await screenshot("tour-committed");
-    }
-    assert.equal(await titleOfStop(), endTitle);
-    assert(!(await texts(".tour-next")).join("").includes("Next"));
+    // Next has the focus. A key plays to the next beat, and a second key goes there at once.
+    await click(".beat-next");
+    await until("the end page", async () => {
+      for (const name of ["Enter", "ArrowRight", "PageDown", "ArrowDown"]) {
+        await press(name);
+        await press(name);
+      }
+      return (await texts(".beat-count, .end-page")).length > 1 ? true : undefined;
+    });
+    await texts(`${atBeat(beats.length - 1)} .beat-next[aria-disabled="true"]`);
+    assert.match((await texts(".end-page")).join(), /Your guesses: 1 of 1 right/);
     await picturesInThemes("tour-end");
+    await click('.end-page .button:has-text("Paper")');
+    await texts(".beat-foot.of-paper");
 
     await openWalkthrough();
     await isDone("tour");

@@ -12,7 +12,7 @@ import { uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
-import { hasTakenTour } from "../window/tour-taken.ts";
+import { guessesOfTour, hasTakenTour } from "../window/tour-taken.ts";
 import { tellOfCopy } from "./hand-in.ts";
 import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
@@ -23,7 +23,7 @@ import { chooseSubject, sourceOf, type ReportSubject } from "./report-source.ts"
 /** The report that a user or a program wants. */
 interface Wanted extends Pick<
   ReportTask,
-  "replaces" | "title" | "name" | "hasTakenTour" | "answers" | "isOfLab"
+  "replaces" | "title" | "name" | "hasTakenTour" | "tourGuesses" | "answers" | "isOfLab"
 > {
   readonly subject: ReportSubject;
   readonly out: Uri;
@@ -103,9 +103,13 @@ async function writeByHand(parts: Writing): Promise<Answer> {
 }
 
 /** What a report shows beside its subject, if that is the user's own work. */
-function ownWork({ extension }: Parts): Pick<Wanted, "hasTakenTour" | "answers"> {
+function ownWork({ extension }: Parts): Pick<Wanted, "hasTakenTour" | "tourGuesses" | "answers"> {
   const answers = ownAnswers();
-  return { hasTakenTour: hasTakenTour(extension), ...(answers && { answers: answers.fsPath }) };
+  return {
+    hasTakenTour: hasTakenTour(extension),
+    tourGuesses: guessesOfTour(extension),
+    ...(answers && { answers: answers.fsPath }),
+  };
 }
 
 async function shown(answer: Answer, out: Uri, { editors }: Writing): Promise<Answer> {

@@ -149,6 +149,7 @@ export const contextKeys = [
   "raftLab.panel.hasRun",
   "raftLab.panel.hadRun",
   "raftLab.panel.hasBookmarks",
+  "raftLab.panel.hasBeats",
   "raftLab.panel.past",
   "raftLab.panel.nodeIsDown",
   "raftLab.tour",

@@ -1,6 +1,7 @@
 import { readAnswers, type PracticeAnswers } from "../../../teaching/answers/index.ts";
 import { AnswerKeeper } from "../../../teaching/practice/index.ts";
 import { inEnglish as say } from "../../../views/wording/sentences/index.ts";
+import { storedText, storeText } from "../ui/storage.ts";
 
 /** docs/formats.md lists the keys that begin with this. */
 const prefix = "raftLab.practice";
@@ -21,18 +22,18 @@ export class BrowserAnswers {
 
   constructor() {
     const place = {
-      read: () => Promise.resolve(stored(this.#key)),
+      read: () => Promise.resolve(storedText(this.#key)),
       write: (text: string) => this.#write(this.#key, text),
       keepCopy: async () => {
         const copy = `${this.#key}.bak ${Date.now()}`;
-        await this.#write(copy, stored(this.#key) ?? "");
+        await this.#write(copy, storedText(this.#key) ?? "");
         return copy;
       },
     };
     const spare = {
-      read: () => this.#inMemory ?? stored(`${this.#key}.unsaved`) ?? undefined,
+      read: () => this.#inMemory ?? storedText(`${this.#key}.unsaved`) ?? undefined,
       write: (text: string | undefined) => {
-        this.#canStore = store(`${this.#key}.unsaved`, text);
+        this.#canStore = storeText(`${this.#key}.unsaved`, text);
         this.#inMemory = this.#canStore ? undefined : text;
         return Promise.resolve();
       },
@@ -62,15 +63,15 @@ export class BrowserAnswers {
    * another task before, the teacher has changed it. Then the result is what was answered to that task.
    */
   open(taskId: string | null): PracticeAnswers | undefined {
-    this.#canStore = store(`${prefix}.probe`, " ".repeat(probeLength));
-    store(`${prefix}.probe`, undefined);
+    this.#canStore = storeText(`${prefix}.probe`, " ".repeat(probeLength));
+    storeText(`${prefix}.probe`, undefined);
     if (taskId === null) return undefined;
     this.#key = `${prefix}.answers ${taskId}`;
     const address = `${prefix}.at ${location.pathname}${location.search}`;
-    const before = stored(address);
-    store(address, taskId);
+    const before = storedText(address);
+    storeText(address, taskId);
     if (before === null || before === taskId) return undefined;
-    const read = readAnswers(stored(`${prefix}.answers ${before}`) ?? "");
+    const read = readAnswers(storedText(`${prefix}.answers ${before}`) ?? "");
     return read.kind === "answers" ? read.answers : undefined;
   }
 
@@ -84,21 +85,12 @@ export class BrowserAnswers {
   remove(): void {
     this.#inMemory = undefined;
     const copies = storedKeys().filter((key) => key.startsWith(`${this.#key}.`));
-    for (const key of [this.#key, ...copies]) store(key, undefined);
+    for (const key of [this.#key, ...copies]) storeText(key, undefined);
   }
 
   #write(key: string, text: string): Promise<void> {
-    this.#canStore = store(key, text);
+    this.#canStore = storeText(key, text);
     return this.#canStore ? Promise.resolve() : Promise.reject(new Error("the browser refuses"));
-  }
-}
-
-/** Where storage is blocked, even the name `localStorage` throws. */
-function stored(key: string): string | null {
-  try {
-    return localStorage.getItem(key);
-  } catch {
-    return null;
   }
 }
 
@@ -107,16 +99,5 @@ function storedKeys(): readonly string[] {
     return Object.keys(localStorage);
   } catch {
     return [];
-  }
-}
-
-/** Undefined removes the key. Answers false if the storage is blocked or full. */
-function store(key: string, text: string | undefined): boolean {
-  try {
-    if (text === undefined) localStorage.removeItem(key);
-    else localStorage.setItem(key, text);
-    return true;
-  } catch {
-    return false;
   }
 }

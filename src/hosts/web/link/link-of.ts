@@ -25,22 +25,32 @@ export type NoLink = "notInPage" | "tooLarge";
 export function linkOf(run: Run, session: PanelSession, parts: LinkParts): Link | NoLink {
   const { seq, selection } = session;
   const { history } = run;
-  if (seq === history.count) return linkAt({ run, at: "end", selection }, parts);
+  const start = watchedStartOf(run, parts);
+  // The number of a beat says all about the tour's picture.
+  if (start?.beat !== undefined) return start;
+  const isAtBeat = start?.lesson !== undefined && session.beats.isThere;
+  const beat = isAtBeat ? session.beats.at + 1 : undefined;
+  if (seq === history.count) return linkAt({ run, at: "end", selection, beat }, parts);
   // A tenth of a millisecond moves no message visibly.
   const time = Math.floor(session.time * 10) / 10;
   const at = { seq, time: time > history.timeAt(seq) ? time : 0 };
-  return linkAt({ run, at, selection }, parts);
+  return linkAt({ run, at, selection, beat }, parts);
 }
 
 interface Wanted {
   readonly run: Run;
   readonly at: NonNullable<Link["at"]>;
   readonly selection: PanelSession["selection"];
+  /** Tells the beats of a lesson at the same moment apart. */
+  readonly beat?: number | undefined;
   /** The run is cut just before the action with this index. */
   readonly before?: number;
 }
 
-export function linkAt({ run, at, selection, before }: Wanted, parts: LinkParts): Link | NoLink {
+export function linkAt(
+  { run, at, selection, beat, before }: Wanted,
+  parts: LinkParts,
+): Link | NoLink {
   const start = startLinkOf(run, parts);
   if (start === undefined) return "notInPage";
   const { history } = run;
@@ -49,7 +59,7 @@ export function linkAt({ run, at, selection, before }: Wanted, parts: LinkParts)
   const end = all[before ?? all.length] ?? cluster?.readPlace?.();
   const last = history.moment(end?.events ?? history.count);
   const pause = end === undefined || last.view.paused ? [] : [{ ...end, action: pauseAction }];
-  const link = { ...start, do: [...all.slice(0, before), ...pause], at };
+  const link = { beat, ...start, do: [...all.slice(0, before), ...pause], at };
   const isTooLarge = last.seq >= linkLimits.events || last.inFlight.size > linkLimits.flights;
   if (end !== undefined && isTooLarge) return "tooLarge";
   const check = fingerprint(link, at === "end" ? last : history.moment(at.seq));
@@ -66,6 +76,8 @@ export function startLinkOf(run: Run, parts: LinkParts): Link | undefined {
   const shown = parts.lab.runs.of(run);
   const options = shown?.running?.cluster.recipe?.options;
   if (shown === undefined || options === undefined) return watchedStartOf(run, parts);
+  // The cluster of the front door is no place of its own.
+  if (parts.panel.guideOf(run) !== undefined) return undefined;
   const { seed, past } = options;
   if (past === undefined) {
     const { size, timing, isUnreliable: lossy, without } = argumentFor(options);
@@ -77,15 +89,21 @@ export function startLinkOf(run: Run, parts: LinkParts): Link | undefined {
       without: [...without],
     };
   }
-  const start = watchedStartOf(rootOf(shown).run, parts);
-  return (
-    start && { ...start, ...(start.tour !== undefined && { tour: 1 }), branch: past.seq, seed }
-  );
+  const start = watchedStartOf(rootOf(shown).run, parts, past.seq);
+  return start && { ...start, branch: past.seq, seed };
 }
 
-function watchedStartOf(run: Run, { guide, lessonOf, isPacked }: LinkParts): Link | undefined {
+/** With `branch`, the link stays the same when the user goes on in the tour. */
+function watchedStartOf(
+  run: Run,
+  { guide, lessonOf, isPacked }: LinkParts,
+  branch?: number,
+): Link | undefined {
   const [tour, lesson] = [guide.tourOf(run), lessonOf(run)];
-  if (tour !== undefined) return { tour: tour.stop + 1 };
+  if (tour?.isPaperLesson === true)
+    return { tour: branch === undefined ? tour.stopIn(run) + 1 : 1 };
+  if (tour !== undefined)
+    return { beat: (branch === undefined ? tour.stopIn(run) : tour.stopAt(run, branch)) + 1 };
   if (lesson !== undefined) return { lesson };
   return isPacked(run) ? {} : undefined;
 }

@@ -40,8 +40,10 @@ const pastMoment = v.pipe(
 const fields = v.partial(
   v.object({
     lesson: nameWord,
-    /** The first stop is 1. Only the tour knows its last stop, so it also refuses a text that is no number. */
+    /** A stop of the lesson in the paper's words, from 1. Only the lesson knows its last stop, so it also refuses a text that is no number. */
     tour: v.fallback(countWord, 0),
+    /** A beat of the lesson, or else of the guided tour, from 1. */
+    beat: v.fallback(countWord, 0),
     puzzle: exerciseId,
     questions: exerciseId,
     /** The fingerprint of the moment. */
@@ -76,6 +78,7 @@ export function linkText(link: Link): string {
     v: version,
     lesson,
     tour,
+    beat: link.beat,
     puzzle,
     questions,
     check,
@@ -116,8 +119,8 @@ export function readLink(text: string): Link | LinkProblem {
 }
 
 /** True for a link that leaves it to the page what it shows, such as `#slide`. */
-export function namesNoRun({ lesson, tour, puzzle, questions, seed, at }: Link): boolean {
-  return (lesson ?? tour ?? puzzle ?? questions ?? seed ?? at) === undefined;
+export function namesNoRun({ lesson, tour, beat, puzzle, questions, seed, at }: Link): boolean {
+  return (lesson ?? tour ?? beat ?? puzzle ?? questions ?? seed ?? at) === undefined;
 }
 
 function hasOnlySettings(link: Link): boolean {
@@ -127,9 +130,11 @@ function hasOnlySettings(link: Link): boolean {
 }
 
 function isOnePlace(link: Link): boolean {
-  const { lesson, tour, puzzle, questions, branch, seed } = link;
+  const { lesson, tour, beat, puzzle, questions, branch, seed } = link;
   const simulation = branch === undefined ? seed : undefined;
-  const places = [lesson, tour, puzzle, questions, simulation].filter((each) => each !== undefined);
+  const places = [lesson ?? beat, tour, puzzle, questions, simulation].filter(
+    (each) => each !== undefined,
+  );
   const lacksSeed = seed === undefined && (branch ?? link.do) !== undefined;
   return places.length <= 1 && !lacksSeed && (!namesNoRun(link) || link.slide === true);
 }

@@ -1,11 +1,15 @@
 import type { Run } from "../../../run/index.ts";
 import type { WebParts } from "../window/parts.ts";
 import { startOpening } from "../window/simulation.ts";
+import { lastPlace, rememberPlace } from "./last-place.ts";
 import { PageAddress, type AddressParts, type BrowserHistory } from "./page-address.ts";
 import { linkText } from "./link.ts";
 
 /** What links need of the other features. */
-export interface LinkedFeatures extends Pick<AddressParts, "guide" | "lessonOf" | "showTask"> {
+export interface LinkedFeatures extends Pick<
+  AddressParts,
+  "guide" | "lessonOf" | "showTask" | "showDoor"
+> {
   /** The exercise of the practice page, unless it comes from a file. */
   readonly exercise: () =>
     | { readonly kind: "puzzle" | "questions"; readonly id: string }
@@ -35,6 +39,7 @@ export function followLinks(parts: WebParts, features: LinkedFeatures): void {
         return exercise === undefined ? "notInPage" : { [exercise.kind]: exercise.id };
       },
       startSimulation: () => startOpening(parts),
+      lastPlace: lastPlace(),
       isSlide: () => shell.isSlide,
       showAsSlide: (isSlide) => shell.showAsSlide(isSlide),
     },
@@ -104,6 +109,7 @@ const browserEntries: BrowserHistory = {
     return { text: location.hash.slice(1), runName: typeof state === "string" ? state : undefined };
   },
   write(how, text, runName) {
+    if (text !== "") rememberPlace(text);
     try {
       // In another site's frame, Back belongs to that site.
       const isNew = how === "push" && parent === window;

@@ -37,7 +37,7 @@ export async function openLink(
   const { at, check, select } = link;
   if (at === "end") session.goLive();
   else if (at !== undefined) session.seek(at.seq, at.time);
-  if (at !== undefined) session.askAgain();
+  if (at !== undefined && link.beat === undefined) session.beats.askAgain();
   if (select !== undefined) session.select(select);
   const isSame = check === fingerprint(link, run.history.moment(session.seq));
   if (how === "made" && check !== undefined && !isSame) {
@@ -80,6 +80,7 @@ function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
   return {
     lesson: say("the name of a lesson, such as {0}", "split-vote"),
     tour: say("the number of a stop"),
+    beat: say("the number of a beat"),
     puzzle: say("the name of a puzzle, such as {0}", "forgotten-vote"),
     questions: say("a kind of question, such as {0}", "election"),
     check: say("the letters and digits that Copy Link wrote"),
@@ -100,17 +101,26 @@ function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
 /** `kept` means that the run was still open. It may have gone on since. */
 type Shown = "made" | "kept" | "failed";
 
-async function showWatched({ lesson, tour }: Link, parts: LinkParts): Promise<Shown> {
+async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Promise<Shown> {
   const { host, panel, guide } = parts;
+  const refuse = (key: keyof Link, count: number) =>
+    host.refuse(wrongValueText(key, rangeText(1, count, host.say), host.say));
   if (lesson !== undefined) {
     const before = panel.run;
     await host.playScenario(lesson);
-    return panel.run === before ? "failed" : "made";
+    if (panel.run === before) return "failed";
+    const count = panel.run?.description.beats?.length ?? 0;
+    if (beat !== undefined && count > 0 && panel.session?.beats.visit(beat - 1) !== true)
+      refuse("beat", count);
+    return "made";
   }
-  if (tour !== undefined) {
-    await guide.start(host);
-    const stops = rangeText(1, guide.tour?.picture()?.count ?? 1, host.say);
-    if (guide.tour?.visit(tour - 1) !== true) host.refuse(wrongValueText("tour", stops, host.say));
+  const stop = tour ?? beat;
+  if (stop !== undefined) {
+    // An open tour keeps the reader's guesses.
+    const open = tour === undefined && guide.tour?.isPaperLesson === false ? guide.tour : undefined;
+    const shown = open ?? (await guide.start(host, tour !== undefined));
+    if (!shown.visit(stop - 1)) refuse(tour === undefined ? "beat" : "tour", shown.count);
+    panel.show();
     return "made";
   }
   if (await parts.showPacked()) return "made";
@@ -168,13 +178,13 @@ async function startFor(
   if ((await showWatched(link, parts)) === "failed") return undefined;
   const { run, session } = parts.panel;
   // The user finds the original run at the place where the branch begins.
-  session?.seek(seq);
+  if (session?.seq !== seq) session?.seek(seq);
   return run && { kind: "branch", of: run, seq, seed };
 }
 
 function beginsAs(run: Run, link: Link, parts: LinkParts): boolean {
-  const { lesson, tour, branch, seed, nodes, timing, lossy, without } = link;
-  const wanted = { lesson, tour, branch, seed, nodes, timing, lossy, without };
+  const { lesson, tour, beat, branch, seed, nodes, timing, lossy, without } = link;
+  const wanted = { lesson, tour, beat, branch, seed, nodes, timing, lossy, without };
   return linkText(startLinkOf(run, parts) ?? {}) === linkText(wanted);
 }
 

@@ -11,7 +11,10 @@ export interface AddressParts extends LinkParts {
   readonly exercise: () => Link | NoLink | undefined;
   /** Shows the teacher's task. Answers false if the page has none. */
   readonly showTask: () => Promise<boolean>;
-  /** Starts the simulation with which a page without a run opens. */
+  /** Where the visitor was before the page was loaded; undefined for a new visitor. */
+  readonly lastPlace: Link | undefined;
+  readonly showDoor: () => Promise<unknown>;
+  /** Starts the simulation that the page shows unless the visitor chooses another. */
   readonly startSimulation: () => Promise<unknown>;
   readonly isSlide: () => boolean;
   readonly showAsSlide: (isSlide: boolean) => void;
@@ -93,7 +96,7 @@ export class PageAddress {
       return false;
     });
     if (signal.aborted) return;
-    if (!isOpened && this.#isEmpty) await this.#showFirst();
+    if (!isOpened && this.#isEmpty) await this.#showFirst(signal);
     if (signal.aborted) return;
     this.#seen = this.#see();
     if (isOpened)
@@ -112,17 +115,21 @@ export class PageAddress {
     }
     if (!namesNoRun(link)) return await openLink(link, this.#parts, { signal, runName });
     const open = lab.runs.all.find(({ name }) => name === runName);
-    if (open === undefined) await this.#showFirst();
+    if (open === undefined) await this.#showFirst(signal);
     else panel.showRun(open);
     return true;
   }
 
-  async #showFirst(): Promise<void> {
-    const { showPacked, showTask, isSlide, startSimulation } = this.#parts;
+  async #showFirst(signal: AbortSignal): Promise<void> {
+    const { showPacked, showTask, showDoor, isSlide, lastPlace, startSimulation } = this.#parts;
     // If the page has both, the run stays open behind the task.
     const hasRun = await showPacked();
     const hasTask = !isSlide() && (await showTask());
-    if (!hasRun && !hasTask) await startSimulation();
+    if (hasRun || hasTask) return;
+    if (isSlide()) await startSimulation();
+    else if (lastPlace === undefined) await showDoor();
+    else if (namesNoRun(lastPlace) || !(await openLink(lastPlace, this.#parts, { signal })))
+      await startSimulation();
   }
 
   #compare(): void {
@@ -176,7 +183,7 @@ export class PageAddress {
   }
 
   #see(): Seen {
-    const { lab, panel, guide, exercise: exerciseNow } = this.#parts;
+    const { lab, panel, exercise: exerciseNow } = this.#parts;
     const [{ run, session }, exercise, isSlide] = [panel, exerciseNow(), this.#parts.isSlide()];
     if (exercise !== undefined || run === undefined || session === undefined) {
       return {
@@ -191,9 +198,9 @@ export class PageAddress {
     const moment = session.runs ? session.isPast : [session.seq, session.time];
     return {
       shown: { run, session },
-      place: String(guide.tourOf(run)?.stop),
+      place: "",
       actions: actions.map(({ action }) => action),
-      view: JSON.stringify([moment, session.selection]),
+      view: JSON.stringify([moment, session.beats.at, session.selection]),
       isSlide,
     };
   }

@@ -71,7 +71,7 @@ function nameOf({ key, code, shiftKey }: PressedKey): string {
   if (key !== " " && key.toLowerCase() === key.toUpperCase()) return key;
   // A keyboard of another alphabet has our letters in their usual places.
   const letter = key > "z" && code.startsWith("Key") ? code.slice("Key".length) : key;
-  return `${shiftKey ? "shift+" : ""}${key === " " ? "space" : letter.toLowerCase()}`;
+  return `${shiftKey ? "shift+" : ""}${key === " " ? "space" : letter.toLowerCase().replace("arrow", "")}`;
 }
 
 /** Each command with its keys, as the user reads them. */

@@ -68,6 +68,7 @@ function listenForKeys(page: Document, parts: WebParts): void {
     // The space bar presses a button.
     const taker = event.key === " " ? `${field}, button, summary` : field;
     if (event.defaultPrevented || isCovered || elementOf(event, page)?.closest(taker)) return;
+    if (event.key === "Escape") parts.shell.showAsSlide(false);
     const bound = boundTo(event, offered(parts), contextsOfPage(parts));
     if (bound === undefined) return;
     event.preventDefault();

@@ -8,7 +8,8 @@ export function tourButton({ host, panel, shell }: WebParts, guide: TourGuide): 
     place: "sections",
     label: host.say("Tour"),
     icon: "compass",
-    press: () => (guide.tour === undefined ? host.execute("raftLab.startTour") : panel.show()),
-    isCurrent: () => shell.front === "panel" && guide.tour !== undefined,
+    press: () =>
+      guide.tour?.isPaperLesson === false ? panel.show() : host.execute("raftLab.startTour"),
+    isCurrent: () => shell.front === "panel" && guide.tour?.isPaperLesson === false,
   };
 }

@@ -30,6 +30,9 @@ export class PanelInFrame extends Panel {
     document.addEventListener("visibilitychange", catchUp);
     shell.onDidChange(catchUp);
     this.onDidChange(() => shell.refresh());
+    const tellOfBeats = () => shell.showBeats(this.hasFocus && this.hasBeats);
+    this.onDidChange(tellOfBeats);
+    shell.onDidChange(tellOfBeats);
     void this.frame.loaded.then(({ body }) => {
       const follow = () => body.classList.toggle("is-slide", shell.isSlide);
       shell.onDidChange(follow);
@@ -63,7 +66,7 @@ export class PanelInFrame extends Panel {
   show(): void {
     this.#shell.toFront("panel");
     // Otherwise the space bar would press the bar's button again, and not play what the user has chosen.
-    if (document.activeElement?.closest(".bar") != null) this.frame.element.focus();
+    if (document.activeElement?.closest(".bar, .door-ways") != null) this.frame.element.focus();
   }
 
   protected post(update: PanelUpdate): Promise<void> {

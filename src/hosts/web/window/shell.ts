@@ -22,6 +22,11 @@ export class Shell {
     outline: place("outline"),
     practice: place("practice"),
   };
+  /** These stand above and below the panel at the front door, in place of the bar. */
+  readonly door = {
+    head: Object.assign(document.createElement("header"), { className: "door-head" }),
+    ways: Object.assign(document.createElement("nav"), { className: "door-ways" }),
+  };
   /** Fires when another frame comes to the front, and when a slide begins or ends. */
   readonly onDidChange = this.#changed.event;
 
@@ -32,7 +37,10 @@ export class Shell {
     const footer = Object.assign(document.createElement("footer"), {
       textContent: extensionLine(),
     });
-    document.getElementById("unready")?.after(this.#header, main, footer);
+    document
+      .getElementById("unready")
+      ?.after(this.#header, this.door.head, main, this.door.ways, footer);
+    render(this.#slideExit(), main);
     window.addEventListener("resize", () => this.#magnify());
     // The browser does not close the menu for a click in a frame.
     window.addEventListener("blur", hideMenu);
@@ -64,6 +72,15 @@ export class Shell {
     this.#changed.fire();
   }
 
+  showDoor(isDoor: boolean): void {
+    document.body.classList.toggle("is-door", isDoor);
+  }
+
+  /** The buttons of the tour or of a lesson must stay in sight, so a low window then loses the bar. */
+  showBeats(hasBeats: boolean): void {
+    document.body.classList.toggle("has-beats", hasBeats);
+  }
+
   /** Adds an item after the others of its place. */
   add(item: BarItem): void {
     this.#items.push(item);
@@ -92,6 +109,18 @@ export class Shell {
       return html`<p class="lasting" role="alert">${icon("warning")}${text}</p>`;
     });
     render([topBar(this.#items), warnings], this.#header);
+  }
+
+  #slideExit() {
+    const label = say("Leave the Slide (Esc)");
+    return html`<button
+      class="plain slide-exit"
+      title=${label}
+      aria-label=${label}
+      @click=${() => this.showAsSlide(false)}
+    >
+      ${icon("screen-normal")}
+    </button>`;
   }
 
   #magnify(): void {

@@ -5,14 +5,22 @@ import type { WebParts } from "./parts.ts";
  * With this seed, three candidates split the votes of term 1, and node1 wins term 2. So the visitor has found
  * the ring before the election is over. After these events, the first candidate has asked for votes.
  */
-const [seed, events] = [383, 12];
+const opening = { size: 5, seed: 383, events: 12 };
 
-/** Starts the simulation with which the page opens. */
-export async function startOpening(parts: WebParts): Promise<void> {
+/** Starts the simulation that the page shows unless the visitor chooses another. */
+export function startOpening(parts: WebParts): Promise<void> {
+  return startSeeded(opening, parts);
+}
+
+/** Starts a simulation that has had its first `events` already. */
+export async function startSeeded(
+  { size, seed, events }: typeof opening,
+  parts: WebParts,
+): Promise<void> {
   const usual = { speed: null, timing: null, isUnreliable: false, without: [] };
   await repeatSimulation(
     {
-      start: { kind: "new", size: 5, seed, ...usual },
+      start: { kind: "new", size, seed, ...usual },
       script: { actions: [], events },
       limits: { events: Infinity, millis: Infinity, flights: Infinity },
       pauses: false,

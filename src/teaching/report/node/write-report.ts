@@ -53,6 +53,7 @@ export interface ReportRequest {
   readonly answers?: string;
   /** Whether the student has followed the guided tour to its end. */
   readonly hasTakenTour?: boolean;
+  readonly tourGuesses?: ReportOptions["tourGuesses"];
   /** Whether an existing report may be replaced. What somebody has typed into it is kept. */
   readonly replaces: boolean;
   /** Translations of the texts in the report. */
@@ -181,6 +182,7 @@ async function make(
     showsTour:
       request.hasTakenTour === true ||
       [page, old && textOfUserFile(old)].some((each) => hasTour(each ?? "")),
+    tourGuesses: request.tourGuesses ?? [],
     ...(practice && { practice: practice.section }),
     leftOut: [...story.problems, ...carried.leftOut, ...found.remarks],
     say,

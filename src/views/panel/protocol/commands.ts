@@ -105,4 +105,6 @@ export interface Target {
   readonly isOneWay?: boolean;
   /** Starts the nodes that ran last, and does not ask which. */
   readonly isAgain?: boolean;
+  /** Starts the lesson in the paper's words, and not the tour. */
+  readonly inPapersWords?: boolean;
 }

@@ -37,9 +37,12 @@ const request = v.variant("kind", [
     line: v.exactOptional(count),
     isOneWay: v.exactOptional(v.boolean()),
     isAgain: v.exactOptional(v.boolean()),
+    inPapersWords: v.exactOptional(v.boolean()),
   }),
   // Answers the question with the choice at this place, from 0, and plays on. Null skips it.
   v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
+  // Jumps to a beat of the lesson or the tour, from 0.
+  v.object({ kind: v.literal("visit"), beat: count }),
   // Shows one of the runs.
   v.object({ kind: v.literal("showRun"), id: count }),
   v.object({ kind: v.literal("removeBookmark"), seq: count }),

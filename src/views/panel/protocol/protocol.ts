@@ -13,10 +13,12 @@ import type { Ballot, Chapter, MarkKind, Stretch, TermSpan } from "../../../run/
 import type { Member } from "../../../cluster/index.ts";
 import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
+import type { BeatPicture } from "./beat-picture.ts";
 import type { HostLimits } from "./commands.ts";
 import type { PrintMarks, PrintsPicture, ProgramDetail } from "./program-pictures.ts";
 import type { Source } from "./source.ts";
 
+export type * from "./beat-picture.ts";
 export * from "./commands.ts";
 export * from "./program-pictures.ts";
 export * from "./source.ts";
@@ -108,8 +110,8 @@ export interface Picture extends ReadingAids {
   readonly findings: readonly FindingLine[];
   /** Details of the selected thing; null if there is none, or if it does not exist at this moment. */
   readonly detail: Detail | null;
-  readonly tour: TourPicture | null;
-  readonly prediction: PredictionPicture | null;
+  /** Null unless the run has beats. */
+  readonly beat: BeatPicture | null;
   /** All runs that can be shown, including this one; empty if there is no other. */
   readonly runs: readonly RunPicture[];
 }
@@ -144,6 +146,8 @@ export interface RunPicture {
   readonly id: number;
   readonly name: string;
   readonly isShown: boolean;
+  /** The run is a part of the tour. It is listed only as the way back from its branch. */
+  readonly isOfTour?: true;
   /** The run and the moment from which this branch continues; null if this run is not a branch. */
   readonly from: { readonly id: number; readonly seq: number; readonly time: Millis } | null;
   /** Where the shown run first differs from this one. Null if it does not, or if they share no past. */
@@ -448,38 +452,3 @@ export interface OutlookPicture {
   readonly about: "cluster" | "node" | "entry";
   readonly lines: readonly Outlook[];
 }
-
-/** The current stop of the guided tour. */
-export interface TourPicture {
-  /** From 0 to `count - 1`; the last stop is the end page. */
-  readonly stop: number;
-  readonly count: number;
-  readonly title: string;
-  /** Paragraphs. */
-  readonly text: readonly string[];
-  readonly section: string;
-  /** The part of the panel to look at. */
-  readonly focus: "ring" | "logTable" | "timeline" | null;
-  readonly isEnd: boolean;
-}
-
-/** A question of the tour or of a lesson. `guess` is the text of the user's choice; null if it was skipped. */
-export type PredictionPicture =
-  /** The run has not reached the question yet. */
-  | { readonly kind: "coming" }
-  | {
-      readonly kind: "asked";
-      readonly question: string;
-      /** A click on the `node` of a choice makes that choice too. */
-      readonly choices: readonly { readonly text: string; readonly node: NodeId | null }[];
-    }
-  /** The run has not shown the answer yet. */
-  | { readonly kind: "waiting"; readonly question: string; readonly guess: string | null }
-  | {
-      readonly kind: "shown";
-      readonly question: string;
-      readonly guess: string | null;
-      readonly isRight: boolean;
-      readonly answer: string;
-      readonly why: string;
-    };

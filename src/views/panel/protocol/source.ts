@@ -82,8 +82,6 @@ export interface LessonPicture {
   /** The number of all events, if only some of them are kept; else null. */
   readonly total: number | null;
   readonly isByHand?: true;
-  /** The text that explains the shown moment; null if it has none. Missing if no moment has one. */
-  readonly caption?: string | null;
 }
 
 /** The result of a recorded test. */

@@ -25,7 +25,7 @@ const guessedWay = 500;
  * The network drops a message on a cut link only when it would arrive. Until then it waits at the cut.
  */
 export function flightPlace(
-  flight: FlightPicture,
+  flight: Pick<FlightPicture, "sent" | "arrival" | "end">,
   time: number,
   fadeMillis: Millis = lostShownMillis,
   cutAt: number | null = null,

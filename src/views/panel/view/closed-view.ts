@@ -63,7 +63,7 @@ export class ClosedView implements View {
         </div>
         <ul class="muted" ?hidden=${!isIdle}>
           <li><b>${start.title}</b> ${started}</li>
-          <li><b>${say("The guided tour")}</b> ${say("walks you through leader election and log replication.")}</li>
+          <li><b>${say("The guided tour")}</b> ${say("shows what Raft is for, and how it works.")}</li>
           <li ?hidden=${!hasLessons}><b>${say("A lesson")}</b> ${say("shows why a rule of the paper is needed, or what can go wrong in a cluster.")}</li>
           <li ?hidden=${!hasLastRun}><b>${say("The last run")}</b> ${say("of your cluster was saved, so you can replay it.")}</li>
         </ul>

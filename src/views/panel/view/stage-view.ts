@@ -15,7 +15,6 @@ import { TimelineLegend } from "../timeline/view/legend.ts";
 import { loadOf, timelineShape } from "../timeline/view/shape.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
-import { TourView } from "../heads/view/tour-view.ts";
 import type { ViewContext, View } from "../drawing/view/view.ts";
 
 /** The least height of the picture in pixels, however low the page is. */
@@ -51,7 +50,6 @@ export class StageView implements View {
     const events = new EventsView(surroundings);
     const status = new StatusView(surroundings);
     this.#toolbar = new ToolbarView(surroundings);
-    const tour = new TourView(surroundings);
     const group = new GroupView(surroundings, this.element);
     // The parts that measure sizes come first, because nothing has changed yet in this frame. The
     // ring, which moves, comes last.
@@ -64,7 +62,6 @@ export class StageView implements View {
       this.#timeline,
       this.#timelineLegend,
       this.#legend,
-      tour,
       this.#ring,
       group,
     ];
@@ -88,7 +85,7 @@ export class StageView implements View {
     }
     const inspectorRegion = html("aside", "region inspector-region", inspector.element);
     const eventsRegion = html("section", "region events-region", events.element);
-    this.#heads = [status.element, this.#toolbar.element, tour.element];
+    this.#heads = [status.element, this.#toolbar.element];
     this.element.append(this.#heading, ...this.#heads);
     const { ring, logTable, timeline } = this.#regions;
     this.element.append(ring, group.element, logTable, eventsRegion, inspectorRegion, timeline);
@@ -117,7 +114,7 @@ export class StageView implements View {
     if (model !== this.#model) {
       this.#model = model;
       setText(this.#heading, sayIn(model.strings)("Raft cluster"));
-      const focus = picture.tour?.focus ?? null;
+      const focus = picture.beat?.focus ?? null;
       for (const [name, region] of Object.entries(this.#regions)) {
         region.classList.toggle("is-pointed-at", name === focus);
       }
@@ -150,11 +147,12 @@ export class StageView implements View {
       nodes,
       hasSelection: this.#model?.selection != null,
       isLesson: picture.source.lesson !== undefined,
+      hasBeats: picture.beat !== null,
       isBugHunt: isBugHunt(picture.source),
       isLog: isPlayedLog(picture.source),
       canScroll: document.body.classList.contains("in-browser"),
       isSlide: isSlide(),
-      tourFocus: picture.tour?.focus,
+      focus: picture.beat?.focus ?? null,
       timeline: {
         lanes: timelineShape(load, width, false).height + 1 + this.#legendHeight,
         run: timelineShape(load, width, true).height + 1 + this.#legendHeight,
@@ -174,7 +172,6 @@ export class StageView implements View {
     style.setProperty("--picture-height", `${Math.round(height)}px`);
     dataset["ring"] = plan.ring;
     dataset["inspector"] = plan.inspector;
-    dataset["tour"] = plan.tour;
     classList.toggle("has-events", plan.hasEvents);
     classList.toggle("has-timeline", plan.hasTimeline);
     classList.toggle("has-legend", plan.hasLegend);
@@ -183,8 +180,7 @@ export class StageView implements View {
 
   #resize(): void {
     const { clientWidth: width, clientHeight: height } = this.element;
-    const heads = this.#heads.filter((head) => !head.matches("[data-tour='rail'] > .tour"));
-    const taken = heads.reduce((sum, head) => sum + head.offsetHeight, 0);
+    const taken = this.#heads.reduce((sum, head) => sum + head.offsetHeight, 0);
     const before = this.#headHeight;
     // The plan stays the same if the sentence above is one line shorter for a while.
     const isLineLess =
@@ -208,12 +204,12 @@ export class StageView implements View {
       ring.clientWidth,
       Math.max(0, ring.clientHeight - this.#legend.element.clientHeight),
     );
-    // The tour magnifies the log table, so its own pixels differ from those of its region.
+    // A beat may magnify the log table, so its own pixels differ from those of its region.
     const { clientWidth } = this.#logTable.element;
     const picture = this.#model?.picture;
-    // The logs of the tour and of a lesson are short, so they have their full form in little room too.
+    // The logs of a lesson are short, so they have their full form in little room too.
     const isShort =
-      picture?.tour?.focus === "logTable" ||
+      picture?.beat?.focus === "logTable" ||
       (picture?.source.lesson !== undefined && this.#plan.ring === "beside");
     const isFull = isShort || (isSlide() && this.#plan.ring === "beside");
     const isNarrow = clientWidth < narrowBelow && !isFull;

@@ -1,12 +1,7 @@
 import { html, nothing, svg, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
-import {
-  cutToFit,
-  nodeClasses,
-  roleShape,
-  roomForName,
-  textWidth,
-} from "../../panel/view/index.ts";
+import { figureRadius, nodeFigure } from "../../panel/drawing/view/index.ts";
+import { nodeClasses } from "../../panel/view/index.ts";
 import type { BoardMessage, BoardNode, Spot } from "../board.ts";
 import { roleWord, standingWords, votersWords, voteWords } from "../node-words.ts";
 import type { Xy } from "../plane.ts";
@@ -59,24 +54,14 @@ export function ringPicture(play: Play, beside: Beside, desk: Desk): TemplateRes
   </div>`;
 }
 
-/** The radius for which the panel has designed a node's shape and texts. */
-const designed = 29;
-
 function nodeView(node: BoardNode, { frame }: Play, plan: RingPlan): TemplateResult {
   const { x, y } = plan.nodes.get(node.id) ?? plan.centre;
   const look = lookOfNode(node);
-  const { outline, inner, mark } = roleShape(look, designed);
   const spot: Spot = { kind: "node", node: node.id };
-  const room = roomForName(designed);
-  const size = Math.max(10, Math.min(15, (15 * room) / textWidth(node.name, "600 15px")));
   return svg`<g class=${`${nodeClasses(look)}${hasSpot(frame.marked, spot) ? " is-marked" : ""}`} data-spot=${spotKey(spot)} .style=${termStyle(look.term)} transform=${`translate(${x} ${y})`}>
-    <g transform=${`scale(${plan.radius / designed})`}>
-      <circle class="halo" r=${designed * 1.3} />
-      <path class="node-outline" d=${outline} />
-      <path class="node-inner" d=${inner ?? ""} />
-      <path class="node-mark" d=${mark ?? ""} transform="translate(0 -15)" />
-      <text class="node-name" y=${mark === null ? 2 : 5} .style=${`font-size: ${size}px`}>${cutToFit(node.name, room + 1, `600 ${size}px`)}</text>
-      <text class="node-term mono" y=${mark === null ? 16 : 19}>${node.currentTerm === null ? "" : `t${node.currentTerm}`}</text>
+    <g transform=${`scale(${plan.radius / figureRadius})`}>
+      <circle class="halo" r=${figureRadius * 1.3} />
+      ${nodeFigure(look, node.name, node.currentTerm === null ? "" : `t${node.currentTerm}`)}
     </g>
   </g>`;
 }

@@ -6,10 +6,12 @@ import {
   isPlayedByHand,
   isPlayedLog,
   virtualSeedOf,
+  type BeatPicture,
   type DebuggingPicture,
   type MomentPicture,
   type NodePicture,
   type PanelCommand,
+  type PanelRequest,
   type PanelUpdate,
   type Picture,
   type PictureChange,
@@ -17,7 +19,6 @@ import {
   type Source,
   type Strings,
   type Target,
-  type TourPicture,
 } from "../../panel/index.ts";
 import {
   invariant,
@@ -29,8 +30,9 @@ import {
 } from "../../../raft/index.ts";
 import { cutLinksAmong } from "../../../trace/index.ts";
 import { Aids } from "./aids.ts";
+import { Beats } from "./beats.ts";
 import { Bookmarks } from "./bookmarks.ts";
-import type { Bookmark, Caption, Prediction } from "../../../run/index.ts";
+import type { Beat, Bookmark } from "../../../run/index.ts";
 import {
   inEnglish,
   inNames,
@@ -48,7 +50,6 @@ import { logTablePicture, type LogTableWindow } from "./log-table.ts";
 import { isDifferent, nodePicture } from "./nodes.ts";
 import { nodeText } from "./node-text.ts";
 import { Playhead } from "./playhead.ts";
-import { Predictions } from "./predictions.ts";
 import { PrintFeed } from "./print-feed.ts";
 import { RunList, type OpenRun } from "./run-list.ts";
 import { Remembered } from "./remembered.ts";
@@ -66,18 +67,17 @@ export interface SessionOptions {
   readonly say?: Words["say"];
   /** Translations of the panel's own texts. */
   readonly strings?: Strings;
-  readonly tour?: () => TourPicture | null;
+  /** Changes what the run's own beats show. The tour, for example, counts the beats of all its runs. */
+  readonly guided?: (own: BeatPicture | null) => BeatPicture | null;
   /** All runs that the panel can show, including this one. */
   readonly runs?: () => readonly OpenRun[];
   /** How fast a past is played, compared to real time. By default, as fast as the cluster ran. */
   readonly speed?: number;
   /** The bookmarks that a saved run contains. */
   readonly bookmarks?: readonly Bookmark[];
-  /** The questions that are asked on the way, in order. The run must have ended. */
-  readonly predictions?: readonly Prediction[];
-  /** The texts that explain parts of a lesson. */
-  readonly captions?: readonly Caption[];
-  /** Called when the run was played to its end. A jump to the end does not count. */
+  /** The places at which the run stops, in order. The run must have ended. */
+  readonly beats?: readonly Beat[];
+  /** Called when the run was played to its end. A jump on the timeline does not count. */
   readonly playedToEnd?: () => void;
 }
 
@@ -88,11 +88,8 @@ export interface RunCommand {
   readonly target: Target;
 }
 
-/** A request to show another run. */
-export interface ShowRun {
-  readonly kind: "showRun";
-  readonly id: number;
-}
+/** A request that may lead to another run. */
+export type ShowRun = Extract<PanelRequest, { readonly kind: "showRun" | "visit" }>;
 
 /** These parts are sent whole when they have changed. */
 type SmallParts = Omit<
@@ -109,6 +106,7 @@ const defaultColumns = 40;
 export class PanelSession {
   /** The moments of this run that the user has marked. */
   readonly bookmarks: Bookmarks;
+  readonly beats: Beats;
   /** The id of this run. No other run has the same id, even in another window. */
   readonly #run = crypto.getRandomValues(new Uint32Array(4)).join("-");
   readonly #options: SessionOptions;
@@ -120,7 +118,6 @@ export class PanelSession {
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
   readonly #aids: Aids;
-  readonly #predictions: Predictions;
   readonly #told = new Remembered<SmallParts>();
   #window: LogTableWindow = { first: null, columns: defaultColumns };
   #selection: Selection | null = null;
@@ -134,7 +131,7 @@ export class PanelSession {
   /** The last moment that the panel was told; undefined if the panel needs the whole picture. */
   #moment: Moment | undefined;
   /** The question whose future the panel was not told. */
-  #withheld: Prediction | undefined;
+  #withheld: Beat | undefined;
   #jumps = 0;
   #findingCount = 0;
 
@@ -148,7 +145,8 @@ export class PanelSession {
     this.#events = new EventList(history, this.#words);
     this.#prints = new PrintFeed(history, this.#words);
     this.#runs = new RunList(history, this.#words);
-    this.#predictions = new Predictions(options.predictions ?? [], this.#playhead, this.#words);
+    const { beats: all = [] } = options;
+    this.beats = new Beats({ all, history, playhead: this.#playhead, words: this.#words });
     this.bookmarks = new Bookmarks(options.bookmarks);
     this.#aids = new Aids({
       history,
@@ -169,12 +167,12 @@ export class PanelSession {
 
   /** True while the run waits for the user to answer a question. */
   get isAsking(): boolean {
-    return this.#predictions.asked() !== undefined;
+    return this.beats.isAsking;
   }
 
   /** The moment of the next question. No view may show what happens after it. */
   get horizon(): number | undefined {
-    return this.#predictions.next()?.seq;
+    return this.beats.horizon?.seq;
   }
 
   /** True while time goes on by itself, so there is news even if nothing happens. */
@@ -246,8 +244,9 @@ export class PanelSession {
         this.#seekTime(request.time);
         return undefined;
       case "predict":
-        if (!this.#predictions.guess(request.choice)) return undefined;
+        if (!this.beats.guess(request.choice)) return undefined;
         return { kind: "run", command: "playOrPause", target: {} };
+      case "visit":
       case "showRun":
         return request;
       case "run": {
@@ -310,14 +309,9 @@ export class PanelSession {
 
   /** The timeline ends at the next question. Its end must not lead past it, to later events of the same time. */
   #seekTime(time: Millis): void {
-    const next = this.#predictions.next();
-    if (next !== undefined && time >= this.timeAt(next.seq)) this.seek(next.seq);
+    const next = this.beats.horizon;
+    if (next !== undefined && time >= next.time) this.seek(next.seq, next.time);
     else this.#playhead.seekTime(time);
-  }
-
-  /** Asks the questions from the shown moment on once more. */
-  askAgain(): void {
-    this.#predictions.askAgain();
   }
 
   goLive(): void {
@@ -337,12 +331,25 @@ export class PanelSession {
   }
 
   /**
-   * Starts or stops playing the past, up to the next question. At a question, this skips it. Answers false
-   * if the panel is live and has no past to play.
+   * Starts or stops playing the past, up to the next beat. At a question, this skips it. Answers false if the
+   * panel is live and has no past to play.
    */
   playOrPause(): boolean {
-    this.#predictions.guess(null);
-    return this.#playhead.playOrPause(this.horizon);
+    if (this.isPlaying || !this.beats.play()) return this.#playhead.playOrPause(this.#firstBeat);
+    this.#tellOfEnd();
+    return true;
+  }
+
+  /** A lesson that starts again stops at its first beat. */
+  get #firstBeat(): Beat | null {
+    return this.seq === this.#options.history.count ? (this.#options.beats?.[0] ?? null) : null;
+  }
+
+  /** Plays to the next beat, or jumps there if the run is on its way. */
+  nextBeat(): void {
+    const before = this.beats.at;
+    this.beats.next();
+    if (this.beats.at !== before) this.#tellOfEnd();
   }
 
   /** How fast a past is played, compared to real time. */
@@ -356,19 +363,23 @@ export class PanelSession {
 
   /** Plays from the shown moment to the moment `until`, then stops. */
   playTo(until: number, speed: number): void {
-    this.#playhead.playTo(until, speed);
+    this.#playhead.playTo({ seq: until }, speed);
   }
 
   /** Moves a played past on by this much real time. */
   tick(realMillis: number): void {
     if (!this.isPlaying) return;
     this.#playhead.tick(realMillis);
+    this.#tellOfEnd();
+  }
+
+  #tellOfEnd(): void {
     if (this.seq === this.#options.history.count) this.#options.playedToEnd?.();
   }
 
   /** The first update for a new panel, at this moment or at another time. This session does not change. */
   opened(time?: Millis): Extract<PanelUpdate, { readonly kind: "opened" }> {
-    const other = new PanelSession({ ...this.#options, predictions: [] });
+    const other = new PanelSession({ ...this.#options, beats: [] });
     other.#window = this.#window;
     if (time !== undefined) other.#playhead.seekTime(time);
     else if (this.isPast) other.seek(this.seq);
@@ -379,12 +390,12 @@ export class PanelSession {
 
   /** The next update for the panel; undefined if nothing has changed. */
   nextUpdate(): PanelUpdate | undefined {
-    const next = this.#predictions.next();
+    const next = this.beats.horizon;
     if (next !== this.#withheld) this.reset();
     this.#withheld = next;
     const update = this.#update();
     if (update === undefined || next === undefined) return update;
-    return withoutFuture(update, { seq: next.seq, time: this.timeAt(next.seq) });
+    return withoutFuture(update, next);
   }
 
   #update(): PanelUpdate | undefined {
@@ -418,19 +429,6 @@ export class PanelSession {
 
   #node(id: NodeId, moment: Moment): NodePicture {
     return nodePicture(id, moment, this.#words, !isPlayedByHand(this.#options.source()));
-  }
-
-  /** The source. A lesson with captions has the one of the shown moment. */
-  #source(): Source {
-    const { history, source, captions = [] } = this.#options;
-    const { lesson } = source();
-    if (lesson === undefined || captions.length === 0) return source();
-    const { seq, time } = this.#playhead;
-    // After the last event, the time stands still.
-    const now = seq === history.count ? Infinity : time;
-    const text = captions.findLast((each) => each.seq <= seq && each.time <= now)?.text ?? null;
-    const caption = text === null ? null : inNames(text, this.#words);
-    return { ...source(), lesson: { ...lesson, caption } };
   }
 
   #momentPicture(moment: Moment): MomentPicture {
@@ -473,14 +471,14 @@ export class PanelSession {
   }
 
   #smallParts(moment: Moment): SmallParts {
-    const { source, tour, runs } = this.#options;
+    const { source, guided = (own) => own, runs } = this.#options;
     const members = this.#members(moment);
     const hasPrints = virtualSeedOf(source().about) !== undefined || isOfOwnNodes(source());
     const aids = this.#aids.at(moment, this.#selection);
     return {
       ...aids,
       outlook: this.#outlook(aids.outlook),
-      source: { ...this.#source(), ...(this.#debugging && { debugging: this.#debugging }) },
+      source: { ...source(), ...(this.#debugging && { debugging: this.#debugging }) },
       members,
       clock: this.#playhead.clock(moment),
       cutLinks: cutLinksAmong(members, moment.view),
@@ -491,8 +489,7 @@ export class PanelSession {
       prints: hasPrints ? this.#prints.picture(moment.seq, this.#events.listed) : null,
       printMarks: this.#prints.marks(),
       detail: this.#detail(moment),
-      tour: tour?.() ?? null,
-      prediction: this.#predictions.picture(),
+      beat: guided(this.beats.picture()),
       runs: this.#runs.pictures(runs?.() ?? []),
     };
   }

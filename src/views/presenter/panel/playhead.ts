@@ -24,8 +24,14 @@ type Position =
 interface Play {
   /** How fast the past is played, compared to real time. */
   readonly speed: number;
-  /** The moment at which it stops; null if it plays to the end. */
-  readonly until: number | null;
+  /** Where it stops; null if it plays to the end. */
+  readonly until: PlayGoal | null;
+}
+
+/** A moment, and a time before the next event. Without that, it is the time of the moment's last event. */
+export interface PlayGoal {
+  readonly seq: number;
+  readonly time?: Millis;
 }
 
 /** A student's messages arrive within milliseconds. At this speed, the user can follow them. */
@@ -155,7 +161,7 @@ export class Playhead {
    * scenario or a saved run starts again if it is at its end. Answers false if there was nothing to play
    * or to pause.
    */
-  playOrPause(latest: number | null = null): boolean {
+  playOrPause(latest: PlayGoal | null = null): boolean {
     const { count, start } = this.#history;
     const source = this.#source();
     if (isOnlyWatched(source) && this.seq === count) {
@@ -171,13 +177,14 @@ export class Playhead {
     if (position.kind === "live") return false;
     const { speed } = this;
     const next = this.#history.findings.find(({ at: { seq } }) => seq >= position.seq);
-    const until = next === undefined ? latest : Math.min(next.at.seq + 1, latest ?? Infinity);
+    const isFindingFirst = next !== undefined && next.at.seq + 1 < (latest?.seq ?? Infinity);
+    const until = isFindingFirst ? { seq: next.at.seq + 1 } : latest;
     this.#position = { ...position, play: position.play === null ? { speed, until } : null };
     return true;
   }
 
-  /** Plays from the shown moment to the moment `until`, then stops. */
-  playTo(until: number, speed: number): void {
+  /** Plays from the shown moment to `until`, then stops. */
+  playTo(until: PlayGoal, speed: number): void {
     const { seq, time } = this;
     this.#position = { kind: "past", seq, time, play: { speed, until } };
   }
@@ -193,8 +200,9 @@ export class Playhead {
       ? this.#steppedOn(position.time, played)
       : position.time + played;
     const seq = this.#history.seqAt(time);
-    if (play.until !== null && play.until < count && seq >= play.until) {
-      this.#position = this.#at(play.until);
+    const { until } = play;
+    if (until !== null && until.seq < count && seq >= until.seq && time >= (until.time ?? 0)) {
+      this.#position = this.#at(until.seq, until.time);
     } else if (seq < count) {
       this.#position = { kind: "past", seq, time, play };
     } else if (isGoingOn(this.#source())) {

@@ -12,6 +12,7 @@ export interface OpenRun {
   readonly id: number;
   readonly name: string;
   readonly history: History;
+  readonly isOfTour?: true;
   /** The run and the moment from which a branch continues; null if the run is not a branch. */
   readonly origin: { readonly of: OpenRun; readonly seq: number } | null;
 }
@@ -32,13 +33,14 @@ export class RunList {
     const shown = runs.find(({ history }) => history === this.#shown);
     if (shown === undefined || runs.length < 2) return [];
     return runs.map((run) => {
-      const { id, name, origin } = run;
+      const { id, name, origin, isOfTour } = run;
       const from = origin && {
         id: origin.of.id,
         seq: origin.seq,
         time: origin.of.history.timeAt(origin.seq),
       };
-      return { id, name, isShown: run === shown, from, difference: this.#difference(shown, run) };
+      const difference = this.#difference(shown, run);
+      return { id, name, isShown: run === shown, from, difference, ...(isOfTour && { isOfTour }) };
     });
   }
 

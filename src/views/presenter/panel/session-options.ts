@@ -1,22 +1,20 @@
 import { rules } from "../../../raft/index.ts";
 import type { Run } from "../../../run/index.ts";
-import type { Source, TourPicture } from "../../panel/index.ts";
+import type { Source } from "../../panel/index.ts";
 import type { SessionOptions } from "./panel-session.ts";
 
-/** What a session of the panel needs to show a run. `tour` is given if the guided tour plays the run. */
-export function sessionOptionsOf(run: Run, tour?: () => TourPicture | null): SessionOptions {
+/** What a session of the panel needs to show a run. `isGuided` tells whether the tour plays the run. */
+export function sessionOptionsOf(run: Run, isGuided = false): SessionOptions {
   const { history, members, control } = run;
-  const { speed, bookmarks, predictions, captions } = run.description;
+  const { speed, bookmarks, beats } = run.description;
   return {
     history,
     members,
-    source: () => sourceOf(run, tour !== undefined),
+    source: () => sourceOf(run, isGuided),
     ...(control && { now: () => control.readTime() }),
-    ...(tour && { tour }),
     ...(speed !== undefined && { speed }),
     ...(bookmarks && { bookmarks }),
-    ...(captions && { captions }),
-    ...(predictions && { predictions }),
+    ...(beats && { beats }),
   };
 }
 

@@ -79,6 +79,8 @@ export function labShowing(shows: Shows, isVisible = true) {
     timeAt: () => 0,
     goLive: () => void (session.isPast = false),
     playOrPause: () => true,
+    nextBeat: nothing,
+    beats: { back: nothing, picture: () => null },
     step: nothing,
     jump: nothing,
     textOf: () => "",
@@ -91,7 +93,7 @@ export function labShowing(shows: Shows, isVisible = true) {
   const panel = {
     isVisible,
     otherRun,
-    guide: shows === "tour" ? { play: () => false } : undefined,
+    guide: shows === "tour" ? { picture: () => null, leaveRun: () => false } : undefined,
     session,
     isOpen: true,
     hasFocus: true,

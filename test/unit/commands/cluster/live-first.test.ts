@@ -7,7 +7,7 @@ import { ScriptedHost } from "../scripted-host.ts";
 import { byHand, follower, labShowing, members, type Shows } from "./lab-showing.ts";
 
 const nothing = () => {};
-const guide = { start: nothing, go: nothing, end: nothing };
+const guide = { start: nothing, end: nothing };
 const commands: ReturnType<typeof sharedCommands> = Reflect.apply(sharedCommands, undefined, [
   guide,
 ]);

@@ -211,7 +211,7 @@ for (const [name, close] of Object.entries(closers)) {
 
 test("a branch of a lesson can branch again at a moment before its own beginning", async (context) => {
   const { lab, panel, parts } = newLab(context);
-  await parts.run("raftLab.startTour");
+  await parts.run("raftLab.startTour", { inPapersWords: true });
   const tour = panel.run ?? assert.fail("no tour");
   await goOnFromHere({ event: 90, seed: 1 }, parts);
   await goOnFromHere({ event: 30, seed: 1 }, parts);

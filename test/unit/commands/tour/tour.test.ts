@@ -1,239 +1,139 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
-import { playOrPause } from "../../../../src/commands/timeline/panel-commands.ts";
-import { Tour } from "../../../../src/commands/tour/tour.ts";
-import { PanelSession, sessionOptionsOf } from "../../../../src/views/presenter/index.ts";
-import { tourRun } from "../../../support/tour-run.ts";
+import { test, type TestContext } from "node:test";
+import { scriptedParts } from "../scripted-host.ts";
 
-const { run, stops, predictions } = await tourRun();
-const { history } = run;
+// No test here depends on the tour's sentences, its seeds or the number of its beats.
 
-/** A tour at its first stop, with its own session. */
-function started() {
-  let ends = 0;
-  const session: PanelSession = new PanelSession({
-    ...sessionOptionsOf(run, () => tour.picture()),
-    predictions,
-  });
-  const tour = new Tour({
-    stops,
-    predictions,
-    timeAt: (seq) => history.timeAt(seq),
-    session: () => session,
-    ended: () => ends++,
-  });
-  tour.start();
-  /** Plays until the session stops by itself. Answers how long that took, in real milliseconds. */
-  const arrive = (): number => {
-    let millis = 0;
-    for (; session.isPlaying && millis < 30_000; millis += 33) session.tick(33);
-    assert.equal(session.isPlaying, false);
-    return millis;
+const [next, back, space] = ["raftLab.tourNext", "raftLab.tourBack", "raftLab.playOrPause"];
+
+/** The tour at its first beat. `press` calls a command, lets the run arrive, and answers the beat there. */
+async function started(context: TestContext) {
+  const parts = scriptedParts(context);
+  const { panel, run, beat } = parts;
+  await run("raftLab.startTour");
+  const session = () => panel.session ?? assert.fail();
+  const arrive = () => {
+    while (session().isPlaying) session().tick(100);
+    assert(beat().isThere, `the run stands still after beat ${beat().at}`);
+    return beat().at;
   };
-  /** Presses the space bar. The stand-ins have only what its command uses. */
-  const space = () => {
-    const panel = { session, guide: tour, refresh: () => undefined };
-    Reflect.apply(playOrPause, undefined, [undefined, { panel }]);
-  };
-  return { session, tour, arrive, space, ends: () => ends };
+  const press = (command: string) => run(command).then(arrive);
+  const visit = (at: number) => panel.hear({ kind: "visit", beat: at });
+  const all = Array.from({ length: beat().count }, (_, at) => at);
+  return { ...parts, session, arrive, press, visit, all, last: all.length - 1 };
 }
 
-/** What the panel now shows of the tour. */
-function told(running: ReturnType<typeof started>) {
-  return pictureOf(running).tour;
+for (const [name, command] of [
+  ["Next", next],
+  ["the space bar", space],
+] as const) {
+  test(`${name} leads through every beat of all runs, and the end is told when its page is reached`, async (context) => {
+    const { panel, beat, press, all, last, tourEnds } = await started(context);
+    const runs = new Set([panel.run]);
+    for (const at of all.slice(1)) {
+      assert.deepEqual([beat().end, tourEnds], [null, []]);
+      assert.equal(await press(command), at);
+      runs.add(panel.run);
+    }
+    assert(runs.size > 1);
+    assert.notEqual(beat().end, null);
+    assert.equal(await press(command), last);
+    assert.deepEqual(tourEnds, [[]]);
+  });
 }
 
-function pictureOf({ session }: ReturnType<typeof started>) {
-  session.reset();
-  const update = session.nextUpdate();
-  assert(update?.kind === "opened");
-  return update.picture;
-}
-
-test("a tour begins at its first stop, which stands still in the past", () => {
-  const { session, tour } = started();
-  assert.equal(session.seq, stops[0]?.seq);
-  assert.equal(session.isPast, true);
-  assert.equal(session.isPlaying, false);
-  assert.equal(tour.picture()?.title, stops[0]?.title);
+test("Back leads from the end through every beat of all runs, and from the first beat nowhere", async (context) => {
+  const { press, visit, all, last } = await started(context);
+  await visit(last);
+  for (const at of all.toReversed()) assert.equal(await press(back), Math.max(0, at - 1));
 });
 
-test("Next plays to each stop, in three to six seconds, and stands still there until the end", () => {
-  const { session, tour, arrive, ends } = started();
-  for (const stop of stops.slice(1)) {
-    assert.equal(ends(), 0);
-    tour.next();
-    assert.equal(session.isPlaying, true);
-    const millis = arrive();
-    assert(millis >= 2900 && millis <= 6200, `${stop.id} took ${millis} ms`);
-    assert.equal(session.seq, stop.seq);
-    const picture = tour.picture();
-    assert.deepEqual([picture?.title, picture?.text], [stop.title, stop.text]);
+test("a chapter's button jumps to its first beat, and a beat that does not exist changes nothing", async (context) => {
+  const { beat, session, arrive, visit, last } = await started(context);
+  const { chapters } = beat();
+  assert(chapters.length > 1);
+  for (const { title, first } of chapters) {
+    await visit(first);
+    assert.equal(arrive(), first);
+    assert(
+      session()
+        .beats.picture()
+        ?.chapters.some((own) => own.title === title && own.first === session().beats.at),
+    );
   }
-  assert.equal(tour.picture()?.isEnd, true);
-  tour.next();
-  assert.equal(session.seq, stops.at(-1)?.seq);
-  assert.equal(ends(), 1);
+  await visit(last + 1);
+  assert.equal(arrive(), chapters.at(-1)?.first);
 });
 
-test("on the way to a stop the card says what to watch, and nothing of what is not so yet", () => {
-  const { session, tour } = started();
-  tour.next();
-  session.tick(500);
-  const picture = tour.picture();
-  assert.deepEqual([picture?.stop, picture?.title, picture?.text], [1, stops[1]?.watch, []]);
-  assert.equal(picture?.focus, stops[1]?.focus);
-});
-
-test("Next on the way to a stop jumps there", () => {
-  const { session, tour } = started();
-  tour.next();
-  session.tick(500);
-  tour.next();
-  assert.equal(session.seq, stops[1]?.seq);
-  assert.equal(session.isPlaying, false);
-});
-
-test("Back jumps, also on the way to a stop, and from the first stop nowhere", () => {
-  const { session, tour, arrive } = started();
-  tour.next();
-  arrive();
-  tour.next();
-  session.tick(500);
-  tour.back();
-  assert.equal(session.seq, stops[1]?.seq);
-  assert.equal(session.isPlaying, false);
-  tour.back();
-  tour.back();
-  assert.equal(session.seq, stops[0]?.seq);
-});
-
-test("after a pause on the way, Next goes on to the stop", () => {
-  const { session, tour, arrive } = started();
-  tour.next();
-  session.tick(500);
-  session.playOrPause();
-  assert.equal(session.isPlaying, false);
-  tour.next();
-  assert.equal(session.isPlaying, true);
-  arrive();
-  assert.equal(session.seq, stops[1]?.seq);
-});
-
-test("the space bar pauses on the way to a stop, and then plays to that stop", () => {
-  const { session, tour, arrive, space } = started();
-  tour.next();
-  session.tick(500);
-  space();
-  assert.equal(session.isPlaying, false);
-  space();
-  arrive();
-  assert.equal(session.seq, stops[1]?.seq);
-});
-
-test("after a step on the way, the space bar still plays to the next stop only", () => {
-  const { session, tour, arrive, space } = started();
-  tour.next();
-  session.tick(500);
-  space();
-  session.step(1);
-  space();
-  arrive();
-  assert.equal(session.seq, stops[1]?.seq);
-});
-
-test("at a stop the space bar plays to the next one, and its text is told there", () => {
-  const { session, tour, arrive, space } = started();
-  space();
-  arrive();
-  assert.equal(session.seq, stops[1]?.seq);
-  assert.equal(tour.picture()?.title, stops[1]?.title);
-});
-
-test("who went elsewhere by the timeline is played from the stop where the tour stands", () => {
-  const { session, tour, arrive } = started();
-  session.seek(400);
-  tour.next();
-  assert.equal(session.isPlaying, true);
-  assert(session.seq < (stops[1]?.seq ?? 0));
-  arrive();
-  assert.equal(session.seq, stops[1]?.seq);
-});
-
-test("the end is told once, when its page is shown", () => {
-  const { session, tour, arrive, ends } = started();
-  for (let stop = 1; stop < stops.length; stop++) {
-    tour.next();
-    if (stop < stops.length - 1) tour.next();
-    session.nextUpdate();
+test("a jump to the end page does not complete the tour, and each Next to it does", async (context) => {
+  const { session, beat, press, visit, last, tourEnds } = await started(context);
+  await visit(last);
+  session().nextUpdate();
+  assert.notEqual(beat().end, null);
+  for (const ends of [0, 1]) {
+    await press(back);
+    assert.equal(tourEnds.length, ends);
+    await press(next);
+    session().nextUpdate();
   }
-  assert.equal(ends(), 0);
-  arrive();
-  session.nextUpdate();
-  assert.equal(ends(), 1);
-  tour.back();
-  tour.next();
-  arrive();
-  session.nextUpdate();
-  assert.equal(ends(), 1);
+  assert.equal(tourEnds.length, 2);
 });
 
-test("the panel is told of the tour, and that the run is simulated", () => {
-  const running = started();
-  assert.equal(told(running)?.title, stops[0]?.title);
-  running.tour.next();
-  running.tour.next();
-  const update = running.session.nextUpdate();
-  const change = update?.kind === "changed" ? update.change : undefined;
-  const picture = update !== undefined && "picture" in update ? update.picture : undefined;
-  assert.equal((change?.tour ?? picture?.tour)?.title, stops[1]?.title);
+test("the end has the newest guess on each question that was not skipped, also after Back through all runs", async (context) => {
+  const { panel, session, beat, arrive, press, visit, all, last, tourEnds } =
+    await started(context);
+  const guesses = [];
+  let hasSkipped = false;
+  for (const at of all) {
+    await visit(at);
+    if (!session().isAsking) continue;
+    const { text: question, choices } = beat();
+    for (const choice of hasSkipped ? [0, 1] : [null]) {
+      await visit(at);
+      await panel.hear({ kind: "predict", choice });
+      assert.equal(arrive(), at + 1);
+    }
+    while (beat().at < last && beat().guess?.answer == null) await press(next);
+    if (hasSkipped)
+      guesses.push({ question, chosen: choices[1]?.text, answer: beat().guess?.answer });
+    hasSkipped = true;
+  }
+  assert(guesses.length > 0);
+  for (const _ of all) await press(back);
+  for (const _ of all) await press(next);
+  assert.deepEqual([tourEnds, beat().end?.guesses], [[guesses], guesses]);
 });
 
-test("three stops ask, and Next skips each question without a call of its own", () => {
-  const running = started();
-  const asking = stops.filter(() => {
-    const { isAsking } = running.session;
-    running.tour.next();
-    running.arrive();
-    return isAsking;
-  });
-  assert.deepEqual(
-    asking.map(({ id }) => id),
-    ["start", "copies", "goesOn"],
-  );
-  assert.equal(told(running)?.isEnd, true);
-});
-
-test("a guess plays to the next stop, which alone tells the verdict; after Back one can guess again", () => {
-  const running = started();
-  const { session, tour, arrive, space } = running;
-  const verdictOn = (choice: number) => {
-    const answer = session.request({ kind: "predict", choice });
-    assert.deepEqual(answer, { kind: "run", command: "playOrPause", target: {} });
-    space();
-    arrive();
-    assert.equal(session.seq, stops[1]?.seq);
-    const { prediction } = pictureOf(running);
-    return prediction?.kind === "shown" && [prediction.guess, prediction.isRight];
+test("at every beat, Try it yourself gives a paused branch with the same nodes, and its origin is that beat", async (context) => {
+  const { host, lab, panel, run, session, beat, visit, all } = await started(context);
+  const nodes = () => {
+    const { view } = panel.run?.history.moment(session().seq) ?? assert.fail();
+    return [...view.nodes.values()].map(({ id, life, role, currentTerm, log, commitIndex }) => {
+      return [id, life.kind, role, currentTerm, log.length, commitIndex];
+    });
   };
-  assert.deepEqual(verdictOn(0), ["node1", false]);
-  tour.back();
-  assert.deepEqual(verdictOn(2), ["node3", true]);
-  tour.next();
-  arrive();
-  assert.equal(pictureOf(running).prediction?.kind, "coming");
+  for (const at of all) {
+    await visit(at);
+    const before = { beat: beat(), nodes: nodes() };
+    await run("raftLab.goOnFromHere");
+    const branch = lab.runs.of(panel.run) ?? assert.fail();
+    assert.equal(branch.running?.watch.view.paused, true, `beat ${at}`);
+    assert.deepEqual(nodes(), before.nodes, `beat ${at}`);
+    const origin = branch.origin?.of ?? assert.fail();
+    assert.equal(origin.isOfTour, true);
+    await panel.hear({ kind: "showRun", id: origin.id });
+    assert.deepEqual(beat(), before.beat);
+    // Only so many branches may be open.
+    panel.showRun(branch);
+    await run("raftLab.closeSimulation");
+    assert.deepEqual(beat(), before.beat);
+  }
+  assert.deepEqual(host.shown, []);
 });
 
-test("a tour whose panel is gone does nothing", () => {
-  const tour = new Tour({
-    stops,
-    predictions,
-    timeAt: (seq) => history.timeAt(seq),
-    session: () => undefined,
-    ended: () => assert.fail(),
-  });
-  tour.start();
-  tour.next();
-  tour.back();
-  assert.equal(tour.picture(), null);
+test("after the tour has ended, Next and Back do nothing", async (context) => {
+  const { panel, run, tourEnds } = await started(context);
+  await run("raftLab.endTour");
+  assert.deepEqual([await run(next), await run(back)], [undefined, undefined]);
+  assert.deepEqual([panel.run, tourEnds], [undefined, []]);
 });

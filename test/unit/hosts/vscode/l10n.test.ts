@@ -3,6 +3,10 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
+import { Run } from "../../../../src/run/index.ts";
+import { parseScenario } from "../../../../src/sources/scenario/index.ts";
+import type { ScenarioStep } from "../../../../src/sources/scenario/scenario.ts";
+import { tourSources, tourTexts } from "../../../../src/teaching/tour/index.ts";
 
 // Tests the files for translators: package.nls.json for package.json, and l10n/bundle.l10n.json for
 // the source. UPDATE=1 writes the second one again.
@@ -57,6 +61,22 @@ const messages = files.flatMap(({ name, call, source }) =>
   }),
 );
 
+/** These texts stand in scenarios, and tour-source.ts translates them when the tour starts. */
+const textsOfTour = Object.values(tourTexts).flatMap((text, at, all) => {
+  const parsed = parseScenario(text);
+  assert(parsed.kind === "scenario");
+  const { steps, shows } = parsed.scenario;
+  return steps.flatMap(textsOfStep).concat(at === all.length - 1 ? shows : []);
+});
+
+function textsOfStep(step: ScenarioStep): readonly string[] {
+  if (step.kind === "caption" || step.kind === "invite") return [step.text];
+  if (step.kind === "chapter") return [step.title];
+  if (step.kind === "answer") return [step.why];
+  if (step.kind !== "ask") return [];
+  return [step.question, ...step.choices.flatMap(({ text, node }) => (node === null ? text : []))];
+}
+
 test("every text is one literal", () => {
   for (const { folder } of speakers) {
     const { length } = messages.filter(({ name }) => name.startsWith(folder));
@@ -85,15 +105,26 @@ test("no text is shown that is not translated", () => {
   }
 });
 
-test("l10n/bundle.l10n.json holds the texts of the source and no others", () => {
-  const expected = Object.fromEntries(
-    [...new Set(messages.map(({ text }) => text))].toSorted().map((text) => [text, text]),
-  );
+test("l10n/bundle.l10n.json holds the texts of the source and of the tour, and no others", () => {
+  const all = new Set([...messages.map(({ text }) => text), ...textsOfTour]);
+  const expected = Object.fromEntries([...all].toSorted().map((text) => [text, text]));
   if (process.env["UPDATE"] === "1") {
     writeFileSync(bundleFile, `${JSON.stringify(expected, undefined, 2)}\n`);
   }
   const bundle = v.parse(texts, JSON.parse(readFileSync(bundleFile, "utf8")));
   assert.deepEqual(bundle, expected);
+});
+
+test("the tour asks for the translation of each of these texts, and shows it", async () => {
+  const runs = tourSources((text) => `«${text}»`).map((source) => new Run(source));
+  await Promise.all(runs.map((run) => run.start(new AbortController().signal)));
+  const shown = runs
+    .flatMap(({ description }) => description.beats ?? [])
+    .flatMap(({ chapter, text, question }) => {
+      const choices = question?.choices.filter(({ node }) => node === null) ?? [];
+      return [chapter ?? [], text, choices.map((choice) => choice.text)].flat();
+    });
+  assert.deepEqual(new Set(shown), new Set(textsOfTour.map((text) => `«${text}»`)));
 });
 
 test("package.nls.json holds the texts of package.json and no others", () => {

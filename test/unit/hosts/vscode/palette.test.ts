@@ -94,7 +94,7 @@ const states: Readonly<Record<string, ContextValues>> = {
   stopped,
   nextDay: on("hasStoredCluster", "hasLastRun"),
   simulation: { ...onPanel, ...on("running", "hasRunning", "hasFiles", "simulation") },
-  tour: { ...onPanel, ...on("tour") },
+  tour: { ...onPanel, ...on("tour", "panel.hasBeats") },
   scenario: { ...onPanel, ...on("scenario") },
   savedRun: { ...onPanel, ...on("savedRun", "panel.hasBookmarks") },
   ownNodes: { ...running, ...on("ownNodes") },

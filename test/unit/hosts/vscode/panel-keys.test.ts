@@ -74,7 +74,12 @@ test("a key that also works in the node output does the same there", () => {
 });
 
 test("every keyboard has the keys that are told", () => {
-  for (const { key } of panelKeys) assert.match(key, /^(?:shift\+)?(?:[a-z]|space|[.,])$/);
+  // A presenter's remote sends the page keys. Next and Back also have a letter each.
+  for (const { command, key } of panelKeys) {
+    if (/\.tour\w+$/.test(command))
+      assert.match(key, /^(?:[a-z]|left|right|(?:page)?(?:up|down))$/);
+    else assert.match(key, /^(?:shift\+)?(?:[a-z]|space|[.,])$/);
+  }
 });
 
 test("a former key does what the new one does, in the same place", () => {

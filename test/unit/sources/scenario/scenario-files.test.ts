@@ -9,14 +9,14 @@ import { problemsIn } from "./texts.ts";
 
 const root = join(import.meta.dirname, "../../../..");
 const files = readdirSync(join(root, "scenarios"), { recursive: true, encoding: "utf8" })
-  .filter((name) => name !== "puzzles")
+  .filter((name) => name !== "puzzles" && name !== "tour")
   .map((name) => name.replace("\\", "/"))
   .map((name) => ({ name, text: readFileSync(join(root, "scenarios", name), "utf8") }));
 
 test("there are scenarios, and nothing else beside them", () => {
   assert(files.length > 30, `only ${files.length} files`);
   for (const { name } of files)
-    assert.match(name, /^(?:puzzles\/)?[a-z0-9]+(?:-[a-z0-9]+)*\.raft$/);
+    assert.match(name, /^(?:puzzles\/|tour\/)?[a-z0-9]+(?:-[a-z0-9]+)*\.raft$/);
 });
 
 test("no two scenarios have the same title, or show the same", () => {

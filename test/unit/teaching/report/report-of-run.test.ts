@@ -4,6 +4,9 @@ import { observedRun } from "../../../support/observed-run.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
+import { tourPoints } from "../../../../src/teaching/tour/index.ts";
+import type { ReaderGuess } from "../../../../src/views/panel/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { blocksOf, textOf, ToldRun, usualLab } from "./told-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -258,12 +261,36 @@ test("the end of the tour comes first, if it was taken", () => {
   const report = usual.report({}, [], { showsTour: true });
   const figures = blocksOf(report, "figure");
   assert.equal(report.sections[0]?.heading, "The end of the guided tour");
-  assert.match(figures[0]?.caption ?? "", /^The last step of the tour\. .* All logs are the same/);
+  assert.match(
+    figures[0]?.caption ?? "",
+    /^The tour's five nodes, after the network was repaired\. .* All logs are the same/,
+  );
   assert.deepEqual(
     figures.map(({ number }) => number),
     [1, 2, 3, 4, 5, 6, 7],
   );
   assert.doesNotMatch(textOf(usual.report()), /guided tour/);
+});
+
+test("the tour's section lists what the reader now knows, and their guesses if they made any", () => {
+  const blocksWith = (tourGuesses: readonly ReaderGuess[]) =>
+    usual.report({}, [], { showsTour: true, tourGuesses }).sections[0]?.blocks ?? [];
+  assert.deepEqual(
+    blocksWith([]).map(({ kind }) => kind),
+    ["paragraph", "list", "figure"],
+  );
+  const [, list, table] = blocksWith([
+    { question: "Who leads?", chosen: "node1", answer: "node2" },
+  ]);
+  assert.deepEqual(list, { kind: "list", items: tourPoints(inEnglish) });
+  assert(table?.kind === "table");
+  assert.deepEqual(
+    [table.columns.map(({ title }) => title), ...table.rows],
+    [
+      ["Question", "Guess", "Answer"],
+      ["Who leads?", "node1", "node2"],
+    ],
+  );
 });
 
 test("the teacher's questions replace ours", () => {

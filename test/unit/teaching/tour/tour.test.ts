@@ -1,315 +1,311 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Checker, checks } from "../../../../src/rules/checks/index.ts";
-import { ballotsOf, History, type Moment } from "../../../../src/run/history/index.ts";
-import { slice, termAt } from "../../../../src/raft/index.ts";
-import {
-  recordTour,
-  stopIds,
-  stopsOf,
-  tourPredictions,
-  type RecordedTour,
-  type StopId,
-  type TourStop,
-} from "../../../../src/teaching/tour/index.ts";
-import type { Say } from "../../../../src/views/wording/index.ts";
+import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
+import { tourPoints, tourSources, tourTexts } from "../../../../src/teaching/tour/index.ts";
+import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { beatFacts, type BeatFacts } from "../../../support/beat-facts.ts";
 
-function recorded(): RecordedTour {
-  const steps = recordTour();
-  for (;;) {
-    const step = steps.next();
-    if (step.done === true) return step.value;
-  }
-}
+const beats = (await Promise.all(tourSources(inEnglish).map(beatFacts))).flat();
 
-const tour = recorded();
-const { seqs, cast, members, events } = tour;
-const history = new History();
-for (const event of events) history.take(event);
+const [led, crashed] = ["leader follower follower", "down follower follower"];
+const twoLeaders = "leader follower follower leader follower";
+const upTo130 = "100 130, 100 130, 100 130";
+const lacking150 = "100 130 150, 100 130 150, 100 130";
+const upTo150 = "100 130 150, 100 130 150, 100 130 150";
+const tied = { roles: "down candidate candidate", terms: "1 2 2" };
+const overlap = "n2 n3: 2 of 3 votes, n1 n2: 2 of 3 copies";
+const heartbeats = "n1>n2 heartbeat, n1>n3 heartbeat";
+const copies = "n1>n2 set 130, n1>n3 set 130";
 
-/** Fills in values as VS Code does. Checks that every place has a value and every value a place. */
-const say: Say = (text, ...values) => {
-  const places = new Set([...text.matchAll(/\{(\d+)\}/g)].map(([, index]) => Number(index)));
-  assert.equal(places.size, new Set(values.keys()).size, text);
-  return text.replace(/\{(\d+)\}/g, (_, index: string) => String(values[Number(index)]));
-};
-const stops = stopsOf(tour, (id) => id, say);
+/**
+ * Each sentence of the tour, and what the picture must show for it to be true. A message, a mark or a pointer
+ * that is not named here must not be in the picture.
+ */
+const claims: readonly (readonly [string, Partial<BeatFacts>])[] = [
+  [
+    "A bank keeps your balance, 100, on one server. Your phone is its **client**.",
+    { values: "100", clients: "idle at n1" },
+  ],
+  ["Servers fail. Click the server to crash it.", { values: "100", invited: "n1" }],
+  ["Now you cannot use your money.", { roles: "down", values: "-" }],
+  [
+    "So the bank keeps copies of your balance on three servers.",
+    { values: "100 100 100", labels: "server, server, server" },
+  ],
+  ["Click the client to set your balance to 130.", { values: "100 100 100", invited: "client" }],
+  [
+    "The network loses one message. Now the copies disagree: which one is right?",
+    { values: "130 130 100", messages: "n1>n3 set 130 lost" },
+  ],
+  [
+    "The servers must agree, even when something fails. This is called **consensus**.",
+    { values: "130 130 130" },
+  ],
+  ["**Raft** is a set of rules for reaching consensus.", { values: "130 130 130" }],
+  ["From now on, we call each server a **node**.", { parts: "roles" }],
+  [
+    "One node, the **leader**, will manage all changes. We have no leader yet.",
+    { roles: "follower follower follower" },
+  ],
+  [
+    "Each node starts a **timer** of random length. The thick ring shows the time left.",
+    { timers: "n1:5 n2:7 n3:9" },
+  ],
+  ["Whose timer runs out first?", { timers: "n1:5 n2:7 n3:9" }],
+  [
+    "node1's timer ends first. So node1 becomes a **candidate** for leader, and starts a new timer.",
+    { roles: "candidate follower follower", answer: "node1" },
+  ],
+  [
+    "It starts an **election**: it votes for itself, and asks the others.",
+    { labels: "candidate · 1 vote, , ", messages: "n1>n2 vote?, n1>n3 vote?" },
+  ],
+  [
+    "Both say yes. Each node has one vote per election.",
+    { labels: "candidate · 1 vote, , ", messages: "n2>n1 yes, n3>n1 yes" },
+  ],
+  [
+    "Two of three is more than half: a **majority**. So node1 becomes the leader.",
+    { roles: led, marks: "n1 n2: 2 of 3 votes", messages: "n3>n1 yes" },
+  ],
+  [
+    "Each election has a number, called its **term**. node1 has won term 1.",
+    { roles: led, terms: "1 1 1", messages: "n3>n1 yes" },
+  ],
+  [
+    "It keeps sending **heartbeats**, these dots, to tell its followers that it is alive.",
+    { labels: "leader, follower, follower", messages: heartbeats },
+  ],
+  [
+    "Each heartbeat restarts the follower's timer, so no new election starts.",
+    { roles: led, terms: "1 1 1", messages: heartbeats },
+  ],
+  [
+    "Back to the bank, with 100 on each node. We hide timers and heartbeats for now.",
+    { values: "100 100 100", timers: "" },
+  ],
+  ["Each node also keeps a **log**: a list of all changes, in order.", { logs: "100, 100, 100" }],
+  [
+    "A change is called a **write**. Click the client to set the balance to 130.",
+    { invited: "client", clients: "idle at n1" },
+  ],
+  [
+    "The leader adds an **entry** to its log. A dashed border means: not final yet.",
+    { roles: led, logs: "100 (130), 100, 100", clients: "waiting at n1" },
+  ],
+  [
+    "It sends a copy of the entry to each follower.",
+    { logs: "100 (130), 100, 100", messages: copies },
+  ],
+  [
+    "How many nodes, including the leader, must store the entry before the client gets “OK”?",
+    { clients: "waiting at n1", messages: copies },
+  ],
+  [
+    "node2 stores the entry and replies. The message to node3 is slow.",
+    { logs: "100 (130), 100 (130), 100", messages: "n1>n3 set 130, n2>n1 stored" },
+  ],
+  [
+    "A majority stores the entry. So the leader makes it final: it is **committed**.",
+    {
+      logs: "100 130, 100 (130), 100",
+      marks: "n1 n2: 2 of 3 copies",
+      messages: "n1>n3 set 130",
+      answer: "Two",
+    },
+  ],
+  [
+    "The client gets “OK”: a promise that this write will never be lost.",
+    { logs: "100 130, 100 (130), 100", clients: "confirmed at n1", messages: "n1>n3 set 130" },
+  ],
+  [
+    "Then the followers learn that it is committed, and change their balances too.",
+    { logs: upTo130, values: "130 130 130" },
+  ],
+  [
+    "Can a crash break the promise of “OK”? Click the client to write 150.",
+    { logs: upTo130, invited: "client" },
+  ],
+  [
+    "The message to node3 is lost. But two nodes have the entry, so it is committed.",
+    {
+      logs: lacking150,
+      clients: "confirmed at n1",
+      marks: "n1 n2: 2 of 3 copies",
+      messages: "n1>n3 set 150 lost",
+    },
+  ],
+  ["Click the leader to crash it.", { roles: led, invited: "n1" }],
+  [
+    "No heartbeats arrive, so nothing restarts the followers' timers.",
+    { roles: crashed, timers: "n3:4 n2:4" },
+  ],
+  ["Both timers end together, so both nodes start term 2. Each term has its own colour.", tied],
+  [
+    "Each candidate votes for itself, so nobody wins: a **split vote**.",
+    { ...tied, labels: "node1 · crashed, node2 · 1 vote, node3 · 1 vote" },
+  ],
+  ["Each has a new random timer, so that rarely happens twice.", { ...tied, timers: "n3:2 n2:6" }],
+  [
+    "node3 will try first, but it does not have “set 150”. Can it win?",
+    { ...tied, logs: lacking150 },
+  ],
+  [
+    "No: node2 refuses its vote, because node3 lacks that entry.",
+    { roles: "down follower candidate", logs: lacking150, messages: "n2>n3 no", answer: "No" },
+  ],
+  [
+    "Then node2 starts term 4, and wins. It has your write.",
+    {
+      roles: "down leader follower",
+      terms: "1 4 4",
+      logs: lacking150,
+      marks: "n2 n3: 2 of 3 votes",
+    },
+  ],
+  [
+    "A majority stored your write, and a majority voted. Two majorities always share a node: here, node2.",
+    { logs: lacking150, terms: "1 4 4", marks: overlap },
+  ],
+  [
+    "Such a node votes only for candidates that have your write. So every new leader has it.",
+    { logs: lacking150, roles: "down leader follower", marks: overlap },
+  ],
+  [
+    "The new leader sends node3 the missing entry. Nothing is lost.",
+    { logs: upTo150, values: "- 150 150" },
+  ],
+  ["Click node1 to restart it.", { roles: "down leader follower", invited: "n1" }],
+  [
+    "node1 sees a higher term, so it follows node2. All three agree again.",
+    { roles: "follower leader follower", terms: "4 4 4", values: "150 150 150", logs: upTo150 },
+  ],
+  [
+    "Here is a larger bank. With five nodes, a majority is three.",
+    { values: "100 100 100 100 100" },
+  ],
+  [
+    "Networks fail too. Click the dotted line to cut the network into two parts.",
+    { cut: "", invited: "cut" },
+  ],
+  [
+    "Heartbeats cannot cross the red line, so three followers hear nothing.",
+    { cut: "n1 n2", messages: "n1>n3 heartbeat lost, n1>n4 heartbeat lost, n1>n5 heartbeat lost" },
+  ],
+  [
+    "These three are a majority. They elect node4 in term 2.",
+    { roles: twoLeaders, terms: "1 1 2 2 2", marks: "n3 n4 n5: 3 of 5 votes" },
+  ],
+  [
+    "node1 does not know this. Now there are two leaders.",
+    { roles: twoLeaders, terms: "1 1 2 2 2" },
+  ],
+  [
+    "Each leader gets a write from a client. Who will get “OK”?",
+    { logs: "100 (110), 100, 100, 100 (120), 100", clients: "waiting at n1, waiting at n4" },
+  ],
+  [
+    "Three of five nodes store B's entry. Only two store A's, so A waits.",
+    {
+      logs: "100 (110), 100 (110), 100 120, 100 120, 100 120",
+      clients: "waiting at n1, confirmed at n4",
+      marks: "n3 n4 n5: 3 of 5 copies",
+      answer: "Client B",
+    },
+  ],
+  ["Click the red line to repair the network.", { cut: "n1 n2", invited: "cut" }],
+  [
+    "node1 sees a higher term, so it becomes a follower.",
+    { cut: "", roles: "follower follower follower leader follower", terms: "2 1 2 2 2" },
+  ],
+  [
+    "“set 110” was never committed, so “set 120” replaces it. Client A must try again.",
+    {
+      logs: "100 120, 100 120, 100 120, 100 120, 100 120",
+      clients: "failed at n1, confirmed at n4",
+    },
+  ],
+  [
+    "We remove one rule. This leader does not wait for a majority. Click the client.",
+    { roles: led, invited: "client" },
+  ],
+  [
+    "Both messages are lost, but the client gets “OK”.",
+    {
+      logs: "100 130, 100, 100",
+      clients: "confirmed at n1",
+      messages: "n1>n2 set 130 lost, n1>n3 set 130 lost",
+    },
+  ],
+  ["Click the leader to crash it.", { roles: led, invited: "n1" }],
+  ["Without that rule, what is your balance after the next election?", { roles: crashed }],
+  [
+    "The new leader never got your write. That is why Raft waits for a majority.",
+    {
+      roles: "down follower leader",
+      logs: "100 130, 100, 100",
+      values: "- 100 100",
+      answer: "100",
+    },
+  ],
+  ["That is Raft.", {}],
+];
 
-function at(id: StopId): Moment {
-  return history.moment(seqs[id]);
-}
-
-function stop(id: StopId): TourStop {
-  const found = stops.find((each) => each.id === id);
-  assert(found, id);
-  return found;
-}
-
-function node(id: StopId, name: string) {
-  const found = at(id).view.nodes.get(name);
-  assert(found, name);
-  return found;
-}
-
-function running(id: StopId) {
-  return [...at(id).view.nodes.values()].filter(({ life }) => life.kind === "running");
-}
-
-/** Checks that a text of the stop has these words. */
-function says(id: StopId, words: string): void {
-  const { title, text } = stop(id);
-  assert([title, ...text].join("\n").includes(words), `${id} does not say "${words}"`);
-}
-
-/** The messages of one kind that are in flight at a stop. */
-function flying(id: StopId, kind: string) {
-  return [...at(id).inFlight.values()].map(({ message }) => message).filter((m) => m.kind === kind);
-}
-
-/** How many logs have an entry at this index. */
-function copies(id: StopId, index: number): number {
-  return [...at(id).view.nodes.values()].filter(({ log }) => log.length >= index).length;
-}
-
-test("the tour is the same every time", () => {
-  assert.deepEqual(recorded(), tour);
-});
-
-test("the tour keeps every rule of Raft", () => {
-  const checker = new Checker(checks, (finding) => assert.fail(finding.text));
-  for (const event of events) checker.take(event);
-});
-
-test("there are 10 to 14 stops, one after another, and the last one alone is the end", () => {
-  assert(stops.length >= 10 && stops.length <= 14);
+test("each sentence of the tour is true of the picture at its beat", () => {
   assert.deepEqual(
-    stops.map(({ id }) => id),
-    stopIds,
+    beats.map(({ text }) => text),
+    claims.map(([text]) => text),
   );
-  stops.forEach(({ seq }, i) => assert(seq > (stops[i - 1]?.seq ?? 0)));
-  assert.deepEqual(
-    stops.filter(({ isEnd }) => isEnd).map(({ id }) => id),
-    ["end"],
-  );
-  assert(stop("end").seq < events.length, "time goes on after the end");
-});
-
-test("every stop has something to read and names a section, but for the end", () => {
-  for (const { id, title, watch, text, section } of stops) {
-    assert(title.length > 0 && title.length <= 60, title);
-    assert(watch.length > 0 && watch.length <= 70, watch);
-    assert(text.length > 0);
-    for (const paragraph of text) {
-      assert(paragraph.split(" ").length <= 48, `too long to read in passing: ${paragraph}`);
-    }
-    if (id === "end") assert.equal(section, "");
-    else assert.match(section, /^§\d\.\d(\.\d)?$/);
+  for (const [at, [text, claimed]] of claims.entries()) {
+    const nothingElse = { messages: "", marks: "", invited: "", answer: "" };
+    assert.deepEqual(beats[at], { ...beats[at], ...nothingElse, ...claimed }, text);
   }
 });
 
-test("time between two stops is neither none nor too long to watch", () => {
-  const times = stops.map(({ seq }) => history.timeAt(seq));
-  times.slice(1).forEach((time, i) => {
-    const span = time - (times[i] ?? 0);
-    assert(span >= 150 && span <= 5000, `${span} ms after ${stops[i]?.id}`);
+test("every expectation of the tour's scenarios holds, and only the last one breaks a rule", () => {
+  const results = Object.values(tourTexts).map((text) => {
+    const parsed = parseScenario(text);
+    assert(parsed.kind === "scenario");
+    const { failures, findings, expected } = runScenario(parsed.scenario);
+    assert.deepEqual([...failures, ...findings], []);
+    return expected.length > 0;
   });
+  assert.deepEqual(results, [false, false, false, false, true]);
 });
 
-test("at the start all are followers of term 0 with empty logs and timeouts of their own", () => {
-  const deadlines = new Set([...at("start").states.values()].map((s) => s.electionDeadline));
-  assert.equal(deadlines.size, members.length);
-  for (const { role, currentTerm, log } of running("start")) {
-    assert.deepEqual([role, currentTerm, log.length], ["follower", 0, 0]);
-  }
-  says("start", `${members.length} nodes`);
+test("the tour has at most 60 beats and 750 words, 14 a beat by the median and never over 22", () => {
+  const lengths = beats.map(({ text }) => wordsIn(text)).toSorted((one, other) => one - other);
+  const all = [...beats.map(({ text }) => text), ...tourPoints(inEnglish)].join(" ");
+  assert(35 <= lengths.length && lengths.length <= 60, `${lengths.length} beats`);
+  assert(wordsIn(all) <= 750, `${wordsIn(all)} words`);
+  assert((lengths[Math.floor(lengths.length / 2)] ?? Infinity) <= 14);
+  assert(Math.max(...lengths) <= 22);
 });
 
-test("the candidate alone stands; its request has arrived at one node, which votes for it", () => {
-  assert.equal(node("candidate", cast.first).role, "candidate");
-  assert.equal(node("candidate", cast.first).currentTerm, cast.firstTerm);
-  const voters = running("candidate").filter(({ votedFor }) => votedFor === cast.first);
-  assert.deepEqual(voters.map(({ id }) => id).toSorted(), [cast.first, cast.firstAsked].toSorted());
-  assert.equal(flying("candidate", "RequestVote").length, members.length - 2);
-  says("candidate", `starts term ${cast.firstTerm}`);
-  says("candidate", `reached ${cast.firstAsked}, which votes for ${cast.first}`);
-});
-
-test("at the stop that says so, the candidate has 2 of the 3 votes it needs", () => {
-  const ballots = ballotsOf(at("votes"), cast.first);
-  const granted = [...(ballots ?? [])].filter(([, ballot]) => ballot === "granted");
-  assert.deepEqual(granted.map(([id]) => id).toSorted(), [cast.first, cast.firstVoter].toSorted());
-  says("votes", `${cast.first} has 2 of the 3 votes it needs`);
-  says("votes", `vote from ${cast.firstVoter}`);
-  says("votes", "a majority of all 5 nodes");
-});
-
-test("the leader leads as soon as it has 3 of 5 votes, while others are on their way", () => {
-  assert.equal(node("leader", cast.first).role, "leader");
-  const heard = history
-    .events(0, seqs.leader)
-    .filter(({ kind, node: by }) => kind === "received" && by === cast.first);
-  assert.equal(heard.length, 2);
-  assert.equal(flying("leader", "RequestVoteReply").length > 0, true);
-  says("leader", `${cast.first} is the leader of term ${cast.firstTerm}`);
-  says("leader", `${cast.first} has 3 of 5 votes`);
-});
-
-test("heartbeats fly from the leader, and all know it", () => {
-  const beats = flying("heartbeats", "AppendEntries").filter(
-    (message) => message.kind === "AppendEntries" && message.entries.length === 0,
-  );
-  assert(beats.length > 0 && beats.every(({ from }) => from === cast.first));
-  for (const { leaderId } of running("heartbeats")) assert.equal(leaderId, cast.first);
-  says("heartbeats", `heartbeats from ${cast.first}`);
-});
-
-test("the first entry has 2 copies and is committed nowhere at the stop that says so", () => {
-  assert.equal(copies("copies", cast.entry), 2);
-  assert.equal(node("copies", cast.firstCopy).log.length, cast.entry);
-  for (const { commitIndex } of running("copies")) assert(commitIndex < cast.entry);
-  const [entry] = slice(node("copies", cast.first).log, cast.entry);
-  assert(entry?.kind === "command" && entry.command === '{"x": 1}');
-  says("copies", `as entry ${cast.entry}`);
-  says("copies", `${cast.firstCopy} has received it, so 2 of 5 nodes have it`);
-});
-
-test("it is committed when the leader knows of 3 copies; all have it and only the leader knows", () => {
-  const state = at("committed").states.get(cast.first);
-  assert(state?.role.kind === "leader");
-  const others = state.role.progress.filter(({ matchIndex }) => matchIndex >= cast.entry);
-  assert.equal(others.length + 1, 3);
-  assert(state.savedIndex >= cast.entry);
-  assert.equal(copies("committed", cast.entry), members.length);
-  for (const { id, commitIndex } of running("committed")) {
-    assert.equal(commitIndex >= cast.entry, id === cast.first, id);
-  }
-  assert.equal(node("committed", cast.first).lastApplied, cast.entry);
-  assert.equal(history.stateMachine(cast.first, at("committed")).get("x"), "1");
-  const turn = history.events(0, seqs.committed);
-  assert(turn.some(({ kind, node: by }) => kind === "answered" && by === cast.first));
-  says("committed", `${cast.first} now knows that 3 of 5 nodes have stored the entry`);
-  assert.equal(termAt(state.log, cast.entry), state.currentTerm);
-  says("committed", "the entry is from the leader's own term");
-  says("committed", `past entry ${cast.entry}`);
-});
-
-test("then all know, and all come to the same state", () => {
-  for (const { id, lastApplied } of running("known")) {
-    assert.equal(lastApplied, cast.entry);
-    assert.deepEqual([...history.stateMachine(id, at("known"))], [["x", "1"]]);
-  }
-  says("known", `past entry ${cast.entry}`);
-});
-
-test("the crash is the leader's, and what it had sent is still on its way", () => {
-  assert.equal(node("crash", cast.first).life.kind, "crashed");
-  assert.equal(node("known", cast.first).life.kind, "running");
-  assert(flying("crash", "AppendEntries").some(({ from }) => from === cast.first));
-  says("crash", `${cast.first} crashes`);
-});
-
-test("the second candidate stands in a higher term, and its request to the crashed node is lost", () => {
-  assert(cast.secondTerm > cast.firstTerm);
-  assert.equal(node("secondCandidate", cast.second).role, "candidate");
-  assert.equal(node("secondCandidate", cast.second).currentTerm, cast.secondTerm);
-  const lost = events.flatMap((event) => {
-    if (event.kind !== "dropped" || event.seq >= seqs.returns) return [];
-    return history.journey(event.id)?.message ?? [];
-  });
-  assert(lost.some(({ kind, to }) => kind === "RequestVote" && to === cast.first));
-  says("secondCandidate", `${cast.second} starts term ${cast.secondTerm}`);
-  says("secondCandidate", `request to ${cast.first} goes unanswered`);
-});
-
-test("the second leader leads with one node down and has the committed entry", () => {
-  assert.equal(node("secondLeader", cast.second).role, "leader");
-  assert.equal(running("secondLeader").length, 4);
-  assert(node("secondLeader", cast.second).log.length >= cast.entry);
-  assert.match(stop("secondLeader").watch, /^4 nodes are left/);
-  says("secondLeader", "3 votes are a majority of 5");
-  says("secondLeader", "With 3 of 5 nodes down");
-  says("secondLeader", `Entry ${cast.entry} was committed, so it is in ${cast.second}'s log`);
-});
-
-test("the second entry is committed with 4 of 5 copies, after an empty one of the new term", () => {
-  assert.equal(copies("goesOn", cast.secondEntry), 4);
-  assert(node("goesOn", cast.first).log.length < cast.secondEntry);
-  for (const { commitIndex } of running("goesOn")) assert(commitIndex >= cast.secondEntry);
-  const [empty, entry] = slice(node("goesOn", cast.second).log, cast.secondEntry - 1);
-  assert(empty?.kind === "noOp" && empty.term === cast.secondTerm);
-  assert(entry?.kind === "command" && entry.command === '{"x": 2}');
-  says("goesOn", `Entry ${cast.secondEntry}, x=2, is committed, and 4 of 5 nodes have it`);
-  says("goesOn", `${cast.first} is still down`);
-});
-
-test("the old leader returns as a follower of the old term, with what was on its disk", () => {
-  const { life, role, currentTerm, log } = node("returns", cast.first);
-  assert.deepEqual(
-    [life.kind, role, currentTerm, log.length],
-    ["running", "follower", cast.firstTerm, cast.entry],
-  );
-  says("returns", `${cast.first} comes back`);
-  says("returns", `follower in term ${cast.firstTerm}`);
-  says("returns", `term ${cast.secondTerm} has begun`);
-});
-
-test("at the end all logs and all states are alike, and all follow the second leader", () => {
-  const { log } = node("end", cast.second);
-  assert.equal(running("end").length, members.length);
-  for (const each of running("end")) {
-    assert.deepEqual(slice(each.log, 1), slice(log, 1));
-    assert.equal(each.lastApplied, cast.secondEntry);
-    assert.equal(each.leaderId, cast.second);
-    assert.deepEqual([...history.stateMachine(each.id, at("end"))], [["x", "2"]]);
+test("a beat names at most one new notion, and no earlier beat uses that word", () => {
+  const notions = beats.map(({ text }) => [...text.matchAll(/\*\*([\w ]+?)s?\*\*/g)]);
+  assert(notions.flat().length > 10);
+  for (const [at, [notion, second]] of notions.entries()) {
+    assert.equal(second, undefined);
+    const word = new RegExp(`\\b${notion?.[1] ?? "$^"}s?\\b`, "i");
+    assert.equal(beats.slice(0, at).find(({ text }) => word.test(text))?.text, undefined);
   }
 });
 
-test("the end says that a majority commits only an entry of the leader's own term (Figure 8)", () => {
-  says("end", "An entry from the leader's own term is committed once a majority has stored it");
-  says("end", "For an older entry, a majority alone is not enough (Figure 8)");
+test("no part of the picture is drawn before the beat that names it", () => {
+  const names = {
+    roles: "node",
+    timers: "timer",
+    terms: "term",
+    heartbeats: "heartbeats",
+    logs: "log",
+  };
+  for (const [part, name] of Object.entries(names)) {
+    const first = beats.find(({ parts }) => parts.includes(part));
+    assert(first?.text.includes(`**${name}**`), part);
+  }
 });
 
-test("no stop says that a majority makes an entry safe without naming the entry's term", () => {
-  const sentences = stops.flatMap(({ text }) => text.flatMap((each) => each.split(/(?<=\.) /)));
-  const claims = sentences.filter(
-    (each) => /majority/.test(each) && /\b(is|are) (committed|final|safe|permanent)/.test(each),
-  );
-  assert(claims.length > 0);
-  for (const claim of claims) assert.match(claim, /own term/);
-});
-
-test("there are two elections, each with one candidate", () => {
-  const stood = events.filter(({ kind }) => kind === "roleChanged");
-  const candidates = stood.flatMap((event) =>
-    event.kind === "roleChanged" && event.role === "candidate" ? [event.node] : [],
-  );
-  assert.deepEqual(candidates, [cast.first, cast.second]);
-});
-
-/** The right choice of the question at a stop. The next stop must show it. */
-function answerAt(id: StopId): string | undefined {
-  const asked = tourPredictions(tour, (name) => name, say).find(({ seq }) => seq === seqs[id]);
-  assert(asked, id);
-  assert.equal(asked.shownAt, stops[stopIds.indexOf(id) + 1]?.seq);
-  assert.equal(new Set(asked.choices.map(({ text }) => text)).size, asked.choices.length);
-  return asked.choices[asked.right]?.text;
+function wordsIn(text: string): number {
+  return text.split(" ").length;
 }
-
-test("the node that times out first has a ring less than half as long as any other", () => {
-  const [first, second] = [...at("start").states.values()].toSorted(
-    (one, other) => one.electionDeadline - other.electionDeadline,
-  );
-  assert(first && second && 2 * first.electionDeadline < second.electionDeadline);
-  assert.equal(answerAt("start"), first.id);
-  assert.equal(node("candidate", first.id).role, "candidate");
-});
-
-test("the answer about the commit is the number of nodes whose commit index has reached the entry", () => {
-  const knowing = running("committed").filter(({ commitIndex }) => commitIndex >= cast.entry);
-  assert.equal(answerAt("copies"), `${knowing.length} of 5`);
-});
-
-test("the answer about the restart is the role and the term that the node then has", () => {
-  const { role, currentTerm } = node("returns", cast.first);
-  assert.equal(answerAt("goesOn")?.toLowerCase(), `${role} in term ${currentTerm}`);
-});

@@ -23,7 +23,7 @@ function room(
     lanes: timelineShape({ nodes }, width, false).height,
     run: timelineShape({ nodes }, width, true).height,
   };
-  return { nodes, width, height, timeline, hasSelection: false, tourFocus: undefined, ...more };
+  return { nodes, width, height, timeline, hasSelection: false, focus: null, ...more };
 }
 
 /**
@@ -31,7 +31,7 @@ function room(
  * place.
  */
 function left({ nodes, width, height, timeline }: StageRoom, plan: StagePlan): number {
-  const main = width - (plan.inspector === "rail" || plan.tour === "rail" ? railWidth : 0);
+  const main = width - (plan.inspector === "rail" ? railWidth : 0);
   const isNarrow = main < narrowBelow;
   const shape = logTableShape(nodes, { isNarrow, isLow: plan.isLow });
   return height - (plan.hasLanes ? timeline.lanes : timeline.run) - logTableHeight(shape, nodes);
@@ -68,7 +68,6 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
     hasLanes: true,
     hasEvents: true,
     isLow: false,
-    tour: "none",
   });
   assert.equal(inspector, "rail");
 });
@@ -97,16 +96,20 @@ test("where there is no room below the log table, what is selected covers the ri
   assert.deepEqual([plan.ring, plan.inspector], ["beside", "ring"]);
 });
 
-test("the tour's card has a column where there is room, and stands above the ring else", () => {
-  assert.equal(stagePlan(room(3, 800, 800, { tourFocus: "ring" })).tour, "rail");
-  const narrow = stagePlan(room(3, 400, 500, { tourFocus: "ring" }));
-  assert.deepEqual([narrow.tour, narrow.ring], ["top", "alone"]);
-  assert.equal(stagePlan(room(3, 400, 500, { tourFocus: "logTable" })).ring, "none");
+test("a beat with a focus has its part alone at every width, and no column beside it", () => {
+  for (const [width, height] of [
+    [800, 800],
+    [400, 500],
+  ] as const) {
+    const { ring, inspector } = stagePlan(room(3, width, height, { focus: "ring" }));
+    assert.deepEqual([ring, inspector], ["alone", "none"]);
+  }
+  assert.equal(stagePlan(room(3, 400, 500, { focus: "logTable" })).ring, "none");
 });
 
-test("a step of the tour shows only the part that it speaks of, and the last step shows all", () => {
-  const shown = (tourFocus: StageRoom["tourFocus"]) => {
-    const { ring, hasTimeline, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { tourFocus }));
+test("a beat shows only the part that it speaks of, and a beat without a focus shows all", () => {
+  const shown = (focus: StageRoom["focus"]) => {
+    const { ring, hasTimeline, hasLanes, hasEvents } = stagePlan(room(5, 1400, 800, { focus }));
     return [ring, hasTimeline, hasLanes, hasEvents];
   };
   assert.deepEqual(shown("ring"), ["alone", false, false, false]);
@@ -151,7 +154,7 @@ test("a narrow page that can scroll has a column of all parts, whatever is selec
     );
     assert.deepEqual([ring, inspector, hasEvents], ["column", "below", true]);
   }
-  assert.equal(stagePlan(room(3, 390, 400, { canScroll: true, tourFocus: "ring" })).ring, "alone");
+  assert.equal(stagePlan(room(3, 390, 400, { canScroll: true, focus: "ring" })).ring, "alone");
 });
 
 test("a slide has the ring and the logs, and neither events nor an inspector", () => {

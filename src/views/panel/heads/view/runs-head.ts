@@ -9,12 +9,25 @@ export function runsHead(
   say: Say,
   surroundings: ViewContext,
 ): TemplateResult | null {
-  if (runs.length < 2) return null;
+  const origin = runs.find(({ isShown }) => isShown)?.from?.id;
+  const listed = runs.filter(({ id, isOfTour }) => isOfTour !== true || id === origin);
+  if (listed.length < 2) return null;
   const { send } = surroundings;
   const isBranch = runs.some(({ isShown, from }) => isShown && from !== null);
   const item = (run: RunPicture): TemplateResult => {
-    const { id, name, isShown, from } = run;
-    const origin = from === null ? "" : say("from {0}", timeText(from.time, 100));
+    const { id, name, isShown, from, isOfTour } = run;
+    if (isOfTour === true) {
+      return html`<li class="run-back">
+        <button
+          class="button primary"
+          title=${say("Closes this branch")}
+          @click=${() => send({ kind: "run", command: "closeSimulation" })}
+        >
+          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${say("Back to the Tour")}
+        </button>
+      </li>`;
+    }
+    const since = from === null ? "" : say("from {0}", timeText(from.time, 100));
     const icon = from === null ? "pulse" : "git-branch";
     return html`<li>
       <button
@@ -23,13 +36,13 @@ export function runsHead(
         @click=${() => send({ kind: "showRun", id })}
       >
         <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i><b>${name}</b
-        ><span class="muted">${origin}</span>
+        ><span class="muted">${since}</span>
       </button>
     </li>`;
   };
   return html`<nav class="runs" aria-label=${say("Runs")}>
     <ul>
-      ${runs.map(item)}
+      ${listed.map(item)}
     </ul>
     ${isBranch ? null : differenceLine(runs, say, surroundings)}
   </nav>`;

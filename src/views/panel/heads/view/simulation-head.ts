@@ -44,7 +44,13 @@ export function simulationHead(
 
 /** Says from which run a branch continues. The name of the branch is on the tab above. */
 function branchText({ from }: RunPicture, runs: Picture["runs"], say: Say): string {
-  const origin = runs.find(({ id }) => id === from?.id)?.name ?? say("another run");
+  const { name: origin = say("another run"), isOfTour } =
+    runs.find(({ id }) => id === from?.id) ?? {};
+  if (isOfTour === true) {
+    return say(
+      "This moment of the tour is now yours. Crash a node or submit an entry, and let it run.",
+    );
+  }
   return say(
     "A simulation that branched from {0} at {1}. Nothing you do here changes that run.",
     origin,

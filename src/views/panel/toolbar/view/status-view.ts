@@ -47,7 +47,6 @@ export class StatusView implements View {
   #drawn = "";
   #told = "";
   #isWaiting = false;
-  #wasAsking = false;
   #openFold: string | null = null;
   #last: PanelModel | null = null;
 
@@ -91,9 +90,9 @@ export class StatusView implements View {
   }
 
   #drawStatus(picture: Picture, refusal: string | null, say: Say): void {
-    const { source, clock, findings, reason, runs, prediction } = picture;
+    const { source, clock, findings, reason, runs, beat } = picture;
     // The sentence about the cluster may answer a lesson's question.
-    const isAsking = prediction?.kind === "asked" && source.lesson !== undefined;
+    const isAsking = beat !== null && beat.choices.length > 0 && source.lesson !== undefined;
     const pieces: readonly SentencePiece[] = isAsking
       ? [{ kind: "muted", text: say("The run waits for your guess.") }]
       : sentenceOf(picture, say);
@@ -101,7 +100,7 @@ export class StatusView implements View {
     const why = reason?.why.map(({ text }) => text) ?? [];
     const faults = faultsText(picture, say);
     const parts = [source, clock.position, findings.length, refusal, event, why, runs, faults];
-    const seen = [pieces, ...parts, prediction, clock.seq === clock.count];
+    const seen = [pieces, ...parts, clock.seq === clock.count];
     const key = JSON.stringify(seen);
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -113,16 +112,8 @@ export class StatusView implements View {
         ${refusalLine(refusal)}`,
       this.#shown,
     );
-    if (isAsking && !this.#wasAsking) this.#focusQuestion();
-    this.#wasAsking = isAsking;
     const happened = event ? [`${event}.`] : [];
     this.#speak([...happened, sentenceText(pieces, say), ...why].join(" "));
-  }
-
-  /** No button gets the focus: it would look like the favoured one, and a key might press it by accident. */
-  #focusQuestion(): void {
-    if (!document.hasFocus()) return;
-    this.#shown.querySelector<HTMLElement>(".prediction")?.focus({ preventScroll: true });
   }
 
   /** Describes the run, unless it is the user's own cluster. */

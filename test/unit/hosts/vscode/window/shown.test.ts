@@ -143,6 +143,7 @@ test("the files of a cluster that was stopped can still be opened", () => {
     hasRun: true,
     hadRun: true,
     hasBookmarks: false,
+    hasBeats: false,
     isPast: false,
     isNodeDown: false,
     otherRun: null,

@@ -39,6 +39,9 @@ test("a text that is no link is damaged", () => {
     "lesson=terms&seed=1",
     "lesson=terms&puzzle=a",
     "lesson=terms&branch=4",
+    "beat=2&tour=2",
+    "beat=2&seed=1",
+    "beat=2&puzzle=a",
     "do=1:pause",
     "nodes=3&branch=4",
   ]) {

@@ -192,6 +192,10 @@ test("a link beyond a limit, or with a start that does not exist, gets a sentenc
     ["lesson=commit&branch=999999&seed=1", /“branch” must be/],
     ["tour=99", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
     ["tour=abc", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ["beat=999", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ["beat=0", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ["beat=abc", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
+    ["lesson=commit&beat=99", /“beat” must be a whole number from 1 to ([2-9]|\d\d)\./],
   ] as const;
   for (const [link, sentence] of cases) {
     const page = await scriptedPage(context, link);
@@ -224,11 +228,11 @@ test("the user can cancel a long link, and so does a newer address", async (cont
 
 test("the link of a packed run holds only the moment and the selection, and a run from a file has none", async (context) => {
   const [{ run }, { run: dropped }] = [await lessonRun("commit"), await lessonRun("commit")];
-  const page = await scriptedPage(context, "", run);
+  const page = await scriptedPage(context, "", { packed: run });
   page.session().seek(20);
   await page.panel.hear({ kind: "select", selection: { node: "n2", kind: "node" } });
   assert.match(page.copy(), /^v=1&check=\w{6}&select=node:n2&at=20$/);
-  const other = await scriptedPage(context, page.copy(), run);
+  const other = await scriptedPage(context, page.copy(), { packed: run });
   const update = other.session().nextUpdate();
   assert(update?.kind === "opened");
   assert.deepEqual(
@@ -243,10 +247,78 @@ test("the link of a packed run holds only the moment and the selection, and a ru
 });
 
 test("a link to the last stop of the tour does not complete the tour", async (context) => {
-  const page = await scriptedPage(context, "tour=1");
-  await page.edit(`tour=${page.guide.tour?.picture()?.count}`);
-  assert.equal(page.guide.tour?.picture()?.isEnd, true);
-  assert.equal(page.state.toursEnded, 0);
+  const page = await scriptedPage(context, "beat=1");
+  await page.edit(`beat=${page.beat().count}`);
+  assert.notEqual(page.beat().end, null);
+  await page.edit("tour=14");
+  assert.deepEqual([page.beat().of, page.beat().at, page.beat().count], ["paper", 13, 14]);
+  assert.deepEqual(page.tourEnds, []);
+});
+
+test("each beat of the tour has the link #beat=N, which opens it", async (context) => {
+  const page = await scriptedPage(context, "beat=1");
+  const other = await scriptedPage(context, "beat=2");
+  for (let at = 0; at < page.beat().count; at++) {
+    await page.panel.hear({ kind: "visit", beat: at });
+    assert.equal(page.copy(), `v=1&beat=${at + 1}`);
+    await other.edit(page.copy());
+    assert.deepEqual([other.beat(), pictureText(other)], [page.beat(), pictureText(page)]);
+    assert.deepEqual([other.beat().of, other.beat().at, other.beat().isThere], ["tour", at, true]);
+  }
+  assert.deepEqual(other.said(), []);
+});
+
+test("a link within the open tour keeps the reader's guesses", async (context) => {
+  const page = await scriptedPage(context, "beat=1");
+  const { count } = page.beat();
+  for (let at = 1; at < count && !page.session().isAsking; at++) await page.edit(`beat=${at}`);
+  const { text, choices } = page.beat();
+  await page.panel.hear({ kind: "predict", choice: 1 });
+  await page.edit(`beat=${count}`);
+  assert.deepEqual(
+    page.beat().end?.guesses.map(({ question, chosen }) => [question, chosen]),
+    [[text, choices[1]?.text]],
+  );
+});
+
+test("the link of a branch of the tour gives the same run, and a way back to the same moment", async (context) => {
+  const page = await scriptedPage(context, "beat=1");
+  await page.edit(`beat=${page.beat().count - 2}`);
+  const origin = [page.session().seq, page.panel.run?.history.count];
+  await page.run("raftLab.goOnFromHere", { seed: 5 });
+  await page.running().perform({ kind: "timeOut", node: "n2" }, never);
+  const link = page.copy();
+  assert.match(link, /^v=1&beat=\d+&check=\w+&branch=\d+&seed=5&do=.*timeOut:n2/);
+
+  const other = await scriptedPage(context, link);
+  assert.deepEqual([other.said(), other.copy(), drawnParts(other)], [[], link, drawnParts(page)]);
+  other.panel.showRun(other.lab.runs.of(other.panel.run)?.origin?.of ?? assert.fail());
+  assert.deepEqual([other.session().seq, other.panel.run?.history.count], origin);
+  assert.deepEqual([other.beat().of, other.beat().isThere], ["tour", true]);
+});
+
+test("the link to a beat of a lesson opens that beat, also if another one has the same moment", async (context) => {
+  const page = await scriptedPage(context, "lesson=split-vote");
+  const other = await scriptedPage(context, "lesson=split-vote&beat=2");
+  assert.deepEqual([other.beat().at, other.beat().isThere], [1, true]);
+  const beats = page.panel.run?.description.beats ?? [];
+  assert(new Set(beats.map(({ seq }) => seq)).size < beats.length);
+  for (const at of beats.keys()) {
+    await page.panel.hear({ kind: "visit", beat: at });
+    assert.match(page.copy(), new RegExp(`^v=1&lesson=split-vote&beat=${at + 1}&check=`));
+    await other.edit(page.copy());
+    assert.deepEqual([other.beat(), other.copy()], [page.beat(), page.copy()]);
+  }
+  assert.deepEqual(other.said(), []);
+});
+
+test("a link without a beat, made at the question of a lesson, opens at the question and hides the answer", async (context) => {
+  for (const name of ["split-vote", "majority", "figure-8"]) {
+    const { beats = [] } = (await lessonRun(name)).run.description;
+    const { seq } = beats.find(({ question }) => question) ?? assert.fail(name);
+    const { session } = await scriptedPage(context, `lesson=${name}&at=${seq}`);
+    assert.deepEqual([session().isAsking, session().horizon], [true, seq], name);
+  }
 });
 
 test("a slide stands still unless its link says that it plays", async (context) => {

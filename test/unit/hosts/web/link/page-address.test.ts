@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { setTimeout as after } from "node:timers/promises";
 import { until } from "../../../../support/until.ts";
-import { lessonRun, scriptedPage, type ScriptedPage } from "./scripted-page.ts";
+import { lessonRun, scriptedPage, type ScriptedPage, type Visit } from "./scripted-page.ts";
 
 const never = new AbortController().signal;
 
@@ -40,7 +40,7 @@ test("an action adds an entry; Back takes the action back, and Forward repeats i
 });
 
 test("a new place adds an entry, another moment does not, and Back returns to the open simulation", async (context) => {
-  const page = await scriptedPage(context, "");
+  const page = await scriptedPage(context, "", { lastPlace: {} });
   const { run } = page.panel;
   assert.equal(page.entries[0]?.text, "");
   await page.host.playScenario("split-vote");
@@ -78,7 +78,46 @@ test("a page with a task opens on it, also in front of a packed run, unless the 
     ["seed=7", undefined, 0, "a run"],
     ["slide", undefined, 0, "a run"],
   ] as const) {
-    const { state, panel } = await scriptedPage(context, link, packed, true);
+    const { state, panel } = await scriptedPage(context, link, { packed, hasTask: true });
     assert.deepEqual([state.tasksShown, panel.run ? "a run" : "no run"], [tasksShown, runs], link);
+  }
+});
+
+/** What the page shows first: the door, the task, or the first words of the link to its run. */
+async function firstScreen(context: TestContext, link: string, visit: Visit): Promise<string> {
+  const page = await scriptedPage(context, link, visit);
+  const { state, panel, lab } = page;
+  const run = () => {
+    if (panel.run === visit.packed) return "packed run";
+    return lab.running === undefined ? page.copy().split("&")[1] : "simulation";
+  };
+  const task = state.tasksShown > 0 && "task";
+  return [state.doorsShown > 0 ? "door" : panel.run && run(), task].filter(Boolean).join(", ");
+}
+
+test("a new visitor sees the door, and a returning one the last place, or a simulation if that is gone", async (context) => {
+  for (const [lastPlace, screen] of [
+    [undefined, "door"],
+    [{}, "simulation"],
+    [{ beat: 2 }, "beat=2"],
+    [{ lesson: "terms" }, "lesson=terms"],
+    [{ lesson: "gone" }, "simulation"],
+  ] as const) {
+    assert.equal(await firstScreen(context, "", { lastPlace }), screen);
+  }
+});
+
+test("a link, a task, a packed run or a slide comes before the door and the last place", async (context) => {
+  const { run: packed } = await lessonRun("commit");
+  for (const lastPlace of [undefined, { beat: 2 }]) {
+    for (const [link, visit, screen] of [
+      ["lesson=terms", {}, "lesson=terms"],
+      ["seed=7", {}, "simulation"],
+      ["", { hasTask: true }, "task"],
+      ["", { packed }, "packed run"],
+      ["slide", {}, "simulation"],
+    ] as const) {
+      assert.equal(await firstScreen(context, link, { ...visit, lastPlace }), screen);
+    }
   }
 });

@@ -1,40 +1,47 @@
 import assert from "node:assert/strict";
+import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { TestContext } from "node:test";
 import { showScenario } from "../../../../../src/commands/scenarios/show-scenario.ts";
-import { TourGuide } from "../../../../../src/commands/tour/tour-guide.ts";
 import { PageAddress } from "../../../../../src/hosts/web/link/page-address.ts";
-import { linkText } from "../../../../../src/hosts/web/link/link.ts";
+import { linkText, type Link } from "../../../../../src/hosts/web/link/link.ts";
 import { Run } from "../../../../../src/run/index.ts";
 import { scenarioSource } from "../../../../../src/sources/scenario/index.ts";
 import { scriptedParts } from "../../../commands/scripted-host.ts";
 
+function lessonFile(name: string): string {
+  return join(import.meta.dirname, `../../../../../scenarios/${name}.raft`);
+}
+
 export async function lessonRun(name: string) {
-  const text = await readFile(
-    join(import.meta.dirname, `../../../../../scenarios/${name}.raft`),
-    "utf8",
-  );
+  const text = await readFile(lessonFile(name), "utf8");
   const run = new Run(scenarioSource({ text, keep: 100_000 }));
   const played = await run.start(new AbortController().signal);
   assert(played.kind === "played");
   return { ...played, run };
 }
 
+export interface Visit {
+  readonly packed?: Run | undefined;
+  readonly hasTask?: boolean;
+  /** Missing for a new visitor. */
+  readonly lastPlace?: Link | undefined;
+}
+
 /** The web page without a browser, opened at an address. `entries` is its history. */
 export async function scriptedPage(
   context: TestContext,
   first: string,
-  packed?: Run,
-  hasTask = false,
+  { packed, hasTask = false, lastPlace }: Visit = {},
 ) {
   const parts = scriptedParts(context);
   const { host, panel } = parts;
   const lessons = new WeakMap<Run, string>();
-  const state = { at: 0, writes: 0, isSlide: false, toursEnded: 0, tasksShown: 0 };
+  const state = { at: 0, writes: 0, isSlide: false, doorsShown: 0, tasksShown: 0 };
   const entries = [{ text: first, runName: undefined as string | undefined }];
-  const guide = new TourGuide(panel, () => state.toursEnded++);
   host.playScenario = async (name) => {
+    if (!existsSync(lessonFile(name))) return host.refuse(`There is no lesson ${name}.`);
     const played = await lessonRun(name);
     lessons.set(played.run, name);
     showScenario(played, panel, () => {});
@@ -43,7 +50,6 @@ export async function scriptedPage(
   const address = new PageAddress(
     {
       ...parts,
-      guide,
       lessonOf: (run) => lessons.get(run),
       isPacked: (run) => run === packed,
       showPacked: () => {
@@ -52,6 +58,11 @@ export async function scriptedPage(
       },
       showTask: () => Promise.resolve(hasTask && ++state.tasksShown > 0),
       exercise: () => undefined,
+      lastPlace,
+      showDoor: () => {
+        state.doorsShown++;
+        return parts.run("raftLab.startSimulation", { size: 3 });
+      },
       startSimulation: () => parts.run("raftLab.startSimulation", { size: 5 }),
       isSlide: () => state.isSlide,
       showAsSlide: (isSlide) => (state.isSlide = isSlide),
@@ -70,7 +81,6 @@ export async function scriptedPage(
   await address.open();
   return {
     ...parts,
-    guide,
     address,
     entries,
     state,

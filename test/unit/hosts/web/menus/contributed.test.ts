@@ -60,6 +60,18 @@ test("a key runs the command whose clause holds", () => {
   assert.equal(commandOf({ key: "E", shiftKey: true }), "previousEvent");
 });
 
+test("the arrow keys and a presenter's page keys go from beat to beat, but only in a run with beats", () => {
+  for (const [command, keys] of [
+    ["tourNext", ["ArrowRight", "ArrowDown", "PageDown", "n"]],
+    ["tourBack", ["ArrowLeft", "ArrowUp", "PageUp", "b"]],
+  ] as const) {
+    for (const key of keys) {
+      assert.equal(commandOf({ key }, { "raftLab.panel.hasBeats": true }), command, key);
+      assert.notEqual(commandOf({ key }), command, key);
+    }
+  }
+});
+
 test("keys work with Caps Lock, and on a German or a Russian keyboard", () => {
   assert.equal(commandOf({ key: "X", code: "KeyX" }), "crashNode");
   assert.equal(commandOf({ key: "ч", code: "KeyX" }), "crashNode");

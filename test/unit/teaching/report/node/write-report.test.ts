@@ -144,6 +144,12 @@ test("an answer stays under its question, or else is kept with it at the end", a
   assert.deepEqual([answersIn(third.text), third.earlierAnswers], [["A? a", "B? b"], 0]);
 });
 
+test("a report has the guesses that the student made in the tour", async () => {
+  const tourGuesses = [{ question: "Who is next?", chosen: "Client A", answer: "Client B" }];
+  const { text } = await write("guesses.html", { hasTakenTour: true, tourGuesses });
+  assert.match(text, /Who is next\?<[^]*?>Client A<[^]*?>Client B</);
+});
+
 test("a report of release 0.2.0, and one that was changed by hand, lose nothing", async () => {
   const old = releasedReport.replace("</div></li>", "Müller wins</div></li>");
   await writeFile(join(folder, "old.html"), old, "latin1");

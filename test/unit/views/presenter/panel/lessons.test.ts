@@ -22,16 +22,19 @@ async function picturesOf(text: string) {
   });
 }
 
-/** The captions in the order in which they are shown; null for a stretch without one. */
+/** The texts at which a lesson stops, from the first to the last. */
 async function captionsIn(text: string) {
-  const all = (await picturesOf(text)).map(({ source }) => source.lesson?.caption);
-  return all.filter((caption, at) => at === 0 || caption !== all[at - 1]);
+  const { run, session, arrive } = await lessonRun(text);
+  return (run.description.beats ?? []).map(() => {
+    arrive();
+    const picture = session.beats.picture();
+    session.nextBeat();
+    return picture?.isThere === true && picture.text;
+  });
 }
 
-longTest(
-  "a caption lasts until the next one, an answer or the end, and names the nodes",
-  async () => {
-    const steps = `by hand
+test("a lesson stops at each caption, question and answer and at its end, and names the nodes", async () => {
+  const steps = `by hand
 caption "n1 times out."
 wake n1
 caption "n2 too."
@@ -42,17 +45,28 @@ answer "Nobody" because "No request has arrived."
 wake n3
 caption "Again."
 wake n1`;
-    const expected = [null, "node1 times out.", "node2 too.", null, "Again.", null];
-    assert.deepEqual(await captionsIn(scenario(steps)), expected);
-    assert.deepEqual(await captionsIn(scenario('run 1 ms\ncaption "Last."')), [null, "Last."]);
-    assert.deepEqual(await captionsIn(scenario("run 1 ms")), [undefined]);
-  },
-);
+  assert.deepEqual(await captionsIn(scenario(steps)), [
+    "node1 times out.",
+    "node2 too.",
+    "Who leads?",
+    "No request has arrived.",
+    "Again.",
+    "It works.",
+  ]);
+  assert.deepEqual(await captionsIn(scenario('run 1 ms\ncaption "Last."')), ["Last.", "It works."]);
+  assert.deepEqual(
+    (await picturesOf(scenario("run 1 ms"))).filter(({ beat }) => beat),
+    [],
+  );
+});
 
 test("a pause before a caption belongs to the caption before it", async () => {
-  const steps = 'by hand\ncaption "One."\nrun 20 ms\ncaption "Two."\nwake n1';
+  const steps = 'by hand\ncaption "One."\nrun 20 ms\ncaption "Two."\nrun 5 ms\nwake n1';
   const { session } = await lessonRun(scenario(steps));
-  const captionAt = (time: number) => session.opened(time).picture.source.lesson?.caption;
+  const captionAt = (time: number) => {
+    session.request({ kind: "seekTime", time });
+    return session.beats.picture()?.text;
+  };
   assert.deepEqual([captionAt(19), captionAt(21)], ["One.", "Two."]);
 });
 
@@ -103,8 +117,8 @@ longTest(
 longTest("the Figure 8 lessons name (a) to (e)", async () => {
   const parts = new Set<string>();
   for (const name of ["figure-8", "figure-8-committed"]) {
-    const { captions = [] } = (await lessonRun(lessonText(name))).run.description;
-    for (const { text } of captions) if (text?.startsWith("(") === true) parts.add(text.charAt(1));
+    const { beats = [] } = (await lessonRun(lessonText(name))).run.description;
+    for (const { text } of beats) if (text.startsWith("(")) parts.add(text.charAt(1));
   }
   assert.equal([...parts].join(""), "abcde");
 });

@@ -8,7 +8,7 @@ import type {
   PanelUpdate,
   Picture,
   Source,
-  TourPicture,
+  BeatPicture,
 } from "../../../../../src/views/panel/index.ts";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { entryAt, paperTiming } from "../../../../../src/raft/index.ts";
@@ -39,9 +39,9 @@ function sessionOf(
   history: History,
   members: readonly Member[],
   source: () => Source = () => live,
-  tour: () => TourPicture | null = () => null,
+  guided: () => BeatPicture | null = () => null,
 ): Session {
-  return new PanelSession({ history, members, source, tour });
+  return new PanelSession({ history, members, source, guided });
 }
 
 /** A session on a whole run. */
@@ -583,7 +583,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
 
 test("the stop of a tour is told when it changes", () => {
   const { events, simulator } = runOf(1);
-  let stop: TourPicture | null = null;
+  let stop: BeatPicture | null = null;
   const source: Source = guidedSource(1);
   const session = sessionOf(
     historyOf(events),
@@ -591,9 +591,23 @@ test("the stop of a tour is told when it changes", () => {
     () => source,
     () => stop,
   );
-  assert.equal(opened(session.nextUpdate()).tour, null);
-  stop = { stop: 0, count: 2, title: "A", text: [], section: "", focus: null, isEnd: false };
-  assert.deepEqual(changeOf(session), { tour: stop });
+  assert.equal(opened(session.nextUpdate()).beat, null);
+  stop = {
+    of: "tour",
+    at: 0,
+    count: 2,
+    isThere: true,
+    text: "A",
+    paragraphs: [],
+    section: "",
+    focus: null,
+    choices: [],
+    guess: null,
+    chapters: [],
+    scene: null,
+    end: null,
+  };
+  assert.deepEqual(changeOf(session), { beat: stop });
   assert.equal(session.nextUpdate(), undefined);
 });
 

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Beat, Run } from "../../../../../src/run/index.ts";
 import { loading, modelAfter } from "../../../../../src/views/panel/model.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/index.ts";
 import { lessonRun, lessonText } from "../../../../support/lesson-run.ts";
@@ -17,7 +18,12 @@ answer "Yes, by n1 or n3" because "n2 sends no heartbeats."
 run 100 ms`;
 
 const question = "Is node2 replaced?";
-const told = { question, answer: "Yes, by node1 or node3", why: "node2 sends no heartbeats." };
+const told = { answer: "Yes, by node1 or node3", why: "node2 sends no heartbeats." };
+
+/** The questions and the answers among the beats of a run. */
+function askingIn({ description: { beats = [] } }: Run): readonly Beat[] {
+  return beats.filter((beat) => beat.question !== undefined || beat.isAnswer);
+}
 
 /** A lesson on its way to the question. `page` answers what the page knows after the next update. */
 async function begun(text = lesson) {
@@ -32,64 +38,71 @@ async function begun(text = lesson) {
     const next = session.request({ kind: "predict", choice });
     if (next?.kind === "run" && next.command === "playOrPause") session.playOrPause();
   };
-  const { seq = 0, shownAt = 0 } = run.description.predictions?.[0] ?? {};
-  return { run, session, arrive, page, predict, seq, shownAt };
+  const beat = () => page().beat ?? assert.fail();
+  const [seq = 0, shownAt = 0] = askingIn(run).map((each) => each.seq);
+  return { run, session, arrive, page, beat, predict, seq, shownAt };
 }
 
 test("a lesson stops at its question, and calls the nodes by their names", async () => {
-  const { run, session, arrive, page } = await begun();
-  assert.deepEqual(page().prediction, { kind: "coming" });
+  const { run, session, arrive, beat } = await begun();
+  assert.deepEqual([beat().at, beat().text, beat().choices], [-1, "", []]);
   arrive();
   assert.equal(run.history.eventBefore(session.seq)?.kind, "crashed");
   const choices = ["No", told.answer].map((text) => ({ text, node: null }));
-  assert.deepEqual(page().prediction, { kind: "asked", question, choices });
+  assert.deepEqual([beat().text, beat().choices, beat().guess], [question, choices, null]);
 });
 
-for (const [choice, guess, isRight] of [
-  [0, "No", false],
-  [1, told.answer, true],
-  [null, null, false],
+for (const [choice, chosen] of [
+  [0, "No"],
+  [1, told.answer],
+  [null, null],
 ] as const) {
-  test(`after the guess ${guess} the run plays on, and the verdict waits until it is shown`, async () => {
-    const { run, session, arrive, page, predict, shownAt } = await begun();
+  test(`after the guess ${chosen} the run plays on, and the verdict waits until it is shown`, async () => {
+    const { run, session, arrive, beat, predict, shownAt } = await begun();
     arrive();
     predict(choice);
     assert(session.isPlaying);
-    while (session.seq < shownAt) {
-      assert.deepEqual(page().prediction, { kind: "waiting", question, guess });
+    while (session.isPlaying) {
+      const waiting = chosen && { question, chosen, answer: null };
+      assert.deepEqual([beat().text, beat().choices, beat().guess], [question, [], waiting]);
       session.tick(500);
     }
+    assert.equal(session.seq, shownAt);
+    assert.deepEqual(
+      [beat().text, beat().guess],
+      [told.why, { question, chosen, answer: told.answer }],
+    );
+    session.playOrPause();
     arrive();
-    assert.equal(session.seq, run.history.count);
-    assert.deepEqual(page().prediction, { kind: "shown", ...told, guess, isRight });
+    assert.deepEqual([session.seq, beat().guess], [run.history.count, null]);
   });
 }
 
-test("Play, a step and a jump to the end each skip the question, and it is not asked again", async () => {
+test("Play, a step and a jump to the end each skip the question; it stays a stop, but hides nothing again", async () => {
   for (const way of ["play", "step", "end"]) {
-    const { run, session, arrive, page } = await begun();
+    const { run, session, arrive, page, beat, seq } = await begun();
     arrive();
     if (way === "play") session.playOrPause();
     else if (way === "step") session.step(1);
     else session.goLive();
-    assert.deepEqual(page().prediction?.kind, way === "end" ? "shown" : "waiting");
+    assert.deepEqual([beat().at, beat().choices], [way === "end" ? 2 : 0, []], way);
     session.seek(3);
     session.playOrPause();
     arrive();
-    assert.equal(session.seq, run.history.count, way);
+    assert.deepEqual([session.seq, page().timeline.end], [seq, run.history.end], way);
   }
 });
 
 test("a guess counts only at the question, once, and only if it is one of the choices", async () => {
-  const { session, arrive, page, predict } = await begun();
+  const { session, arrive, beat, predict } = await begun();
   predict(0);
   arrive();
   predict(2);
-  assert.equal(page().prediction?.kind, "asked");
+  assert.deepEqual([session.isAsking, session.beats.guesses], [true, []]);
   predict(1);
   predict(0);
   assert(session.isPlaying);
-  assert.deepEqual(page().prediction, { kind: "waiting", question, guess: told.answer });
+  assert.deepEqual(beat().guess, { question, chosen: told.answer, answer: null });
 });
 
 test("until the guess, the page knows nothing of what follows the question; then it knows all", async () => {
@@ -148,24 +161,24 @@ test("until the guess, the node output ends at the question, and no entry is exp
 test("an exported picture has the whole run, and does not skip the question", async () => {
   const { run, session, arrive } = await begun();
   arrive();
-  const { timeline, prediction } = session.opened().picture;
-  assert.deepEqual([timeline.end, prediction, session.isAsking], [run.history.end, null, true]);
+  const { timeline, beat } = session.opened().picture;
+  assert.deepEqual([timeline.end, beat, session.isAsking], [run.history.end, null, true]);
 });
 
 test("a question in the first line is asked before anything plays", async () => {
   const first =
     'ask "Who leads?" n1 n2\nexpect role leader on n2 within 1 s\nanswer n2 because "So."';
-  const { session, page } = await begun(lesson.replace(/^expect[^]*/m, first));
+  const { session, beat } = await begun(lesson.replace(/^expect[^]*/m, first));
   assert.equal(session.isPlaying, false);
   const choices = [1, 2].map((at) => ({ text: `node${at}`, node: `n${at}` }));
-  assert.deepEqual(page().prediction, { kind: "asked", question: "Who leads?", choices });
+  assert.deepEqual([beat().text, beat().choices], ["Who leads?", choices]);
 });
 
 test("a scenario asks nothing if it fails, or if the answer is not among the kept events", async () => {
   const failing = await lessonRun(lesson.replace("expect leader within 1 s", "expect leader"));
-  assert.deepEqual(failing.run.description.predictions, []);
+  assert.deepEqual(askingIn(failing.run), []);
   const { shownAt } = await begun();
-  assert.deepEqual((await lessonRun(lesson, shownAt - 1)).run.description.predictions, []);
+  assert.deepEqual(askingIn((await lessonRun(lesson, shownAt - 1)).run), []);
 });
 
 longTest("six lessons ask, and each takes a moment to show its answer", async () => {
@@ -179,11 +192,15 @@ longTest("six lessons ask, and each takes a moment to show its answer", async ()
     "figure-8",
   ]) {
     const { run, session, arrive } = await lessonRun(lessonText(name));
-    arrive();
+    for (const _ of run.description.beats ?? []) {
+      arrive();
+      if (!session.isAsking) session.nextBeat();
+    }
     assert(session.isAsking, name);
-    const { seq, shownAt, right } = run.description.predictions?.[0] ?? assert.fail(name);
-    assert(run.history.timeAt(shownAt) > run.history.timeAt(seq), name);
-    rights.add(right);
+    const [asked, answer] = askingIn(run);
+    assert(asked?.question && answer, name);
+    assert(run.history.timeAt(answer.seq) > run.history.timeAt(asked.seq), name);
+    rights.add(asked.question.right);
   }
   assert.equal(rights.size, 3, "the place of a choice does not tell that it is right");
 });

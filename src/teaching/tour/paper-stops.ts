@@ -1,8 +1,8 @@
 import { majorityOf, type NodeId } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { stopIds, type Cast, type RecordedTour, type StopId } from "./record-tour.ts";
+import { stopIds, type Cast, type RecordedTour, type StopId } from "./record-paper-tour.ts";
 
-/** One stop of the guided tour, with its texts. */
+/** One stop of the lesson in the paper's words, with its texts. */
 export interface TourStop {
   readonly id: StopId;
   /** The number of events before this stop. */
@@ -16,10 +16,9 @@ export interface TourStop {
   readonly section: string;
   /** The part of the panel to look at during the stop. */
   readonly focus: "ring" | "logTable" | "timeline" | null;
-  readonly isEnd: boolean;
 }
 
-/** The stops of a recorded run, in order. The last one is the end page. */
+/** The stops of a recorded run, in order. */
 export function stopsOf(
   { seqs, cast, members }: RecordedTour,
   nameOf: (id: NodeId) => string,
@@ -42,7 +41,6 @@ export function stopsOf(
     id,
     seq: seqs[id],
     ...pages[id](people, say),
-    isEnd: id === "end",
   }));
 }
 
@@ -54,7 +52,7 @@ type People = Cast & {
   readonly hasRealCluster: boolean;
 };
 
-type Page = (people: People, say: Say) => Omit<TourStop, "id" | "seq" | "isEnd">;
+type Page = (people: People, say: Say) => Omit<TourStop, "id" | "seq">;
 
 /** The texts of each stop. Every sentence must be true in the recorded run: see test/unit/teaching/tour. */
 const pages: Readonly<Record<StopId, Page>> = {

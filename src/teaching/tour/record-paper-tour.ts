@@ -10,7 +10,7 @@ import {
   type TraceEvent,
 } from "../../trace/index.ts";
 
-/** A recorded run for the guided tour, and the places in it at which the tour stops. */
+/** The run of the lesson in the paper's words, and the places in it at which the lesson stops. */
 export interface RecordedTour {
   readonly seed: number;
   readonly members: readonly Member[];

@@ -1,0 +1,61 @@
+import { html, render } from "lit";
+import type { ShownRun } from "../../../commands/index.ts";
+import type { WebParts } from "../window/parts.ts";
+import { startOpening, startSeeded } from "../window/simulation.ts";
+import { doorPicture } from "./door-picture.ts";
+
+/** With this seed, node1 is the only candidate. After these events, it has asked for votes. */
+const doorCluster = { size: 3, seed: 7, events: 11 };
+
+/** What a new visitor sees first: a running cluster in the simple picture, and three ways on. */
+export class FrontDoor {
+  readonly #parts: WebParts;
+  #shown: ShownRun | undefined;
+
+  constructor(parts: WebParts) {
+    const { host, panel, shell } = parts;
+    this.#parts = parts;
+    const way = (label: string, press: () => unknown, look = "") =>
+      html`<button class="button ${look}" @click=${() => press()}>${label}</button>`;
+    render(html`<h1>${host.say("How servers agree, even when some fail")}</h1>`, shell.door.head);
+    render(
+      [
+        way(host.say("Take the tour · 7 min"), () => host.execute("raftLab.startTour"), "primary"),
+        way(host.say("Play with a cluster"), () => startOpening(parts)),
+        way(host.say("Solve a puzzle"), () => host.execute("raftLab.practise")),
+      ],
+      shell.door.ways,
+    );
+    shell.add({
+      place: "menu",
+      label: host.say("Front Page"),
+      icon: "home",
+      press: () => this.open(),
+    });
+    panel.onDidChange(() => this.#closeIfLeft());
+    shell.onDidChange(() => this.#closeIfLeft());
+  }
+
+  async open(): Promise<void> {
+    const { host, lab, panel, shell } = this.#parts;
+    await startSeeded(doorCluster, this.#parts);
+    const shown = lab.runs.of(panel.run);
+    if (shown === undefined) return;
+    this.#shown = shown;
+    const picture = () => doorPicture(shown.run, host.say);
+    panel.lead(shown.run, { picture, visit: () => false, leaveRun: () => false });
+    shell.showDoor(true);
+  }
+
+  /** The cluster ends with the door. Otherwise it would stay in the list of runs. */
+  #closeIfLeft(): void {
+    const { lab, panel, shell } = this.#parts;
+    const shown = this.#shown;
+    if (shown === undefined || (panel.run === shown.run && shell.front === "panel")) return;
+    this.#shown = undefined;
+    shell.showDoor(false);
+    if (lab.front === shown.running) return lab.closeFront();
+    void shown.running?.stop();
+    lab.runs.remove(shown);
+  }
+}

@@ -1,0 +1,51 @@
+import { drawnParts } from "../../run/index.ts";
+import type { Line } from "./line.ts";
+import type { KnownNodeNames } from "./read-nodes.ts";
+import { readQuoted, readSome } from "./read-values.ts";
+import type { ScenarioProblem, ScenarioStep, TellingStep } from "./scenario.ts";
+
+type Read = (line: Line, names: KnownNodeNames) => TellingStep | undefined;
+
+/** The greatest lengths in characters. These texts stand beside the picture, which needs the room. */
+const longest = { caption: 200, chapter: 30, label: 16 };
+/** The simple picture has places for so many nodes. */
+const mostDrawnNodes = 5;
+
+/** Read the lines that say what a reader sees. Each key is the first word of the line. */
+export const tellingReaders = {
+  caption: withText("caption"),
+  invite: withText("invite"),
+  chapter(line) {
+    const title = readQuoted(line, "a title", longest.chapter);
+    return title === undefined ? undefined : { kind: "chapter", title };
+  },
+  draw: (line) => ({ kind: "draw", parts: readSome(line, drawnParts) }),
+  // A set such as `any followers` would draw from the seed, and so change the run.
+  mark(line, names) {
+    const nodes = readSome(line, [...names].filter(isNodeId), () => line.peek() === undefined);
+    const label = line.isAtEnd ? "" : readQuoted(line, "a label", longest.label);
+    return label === undefined ? undefined : { kind: "mark", nodes, label };
+  },
+} as const satisfies Record<string, Read>;
+
+function withText(kind: "caption" | "invite"): Read {
+  return (line) => {
+    const text = readQuoted(line, "a caption", longest.caption);
+    return text === undefined ? undefined : { kind, text };
+  };
+}
+
+function isNodeId(name: string): boolean {
+  return /^n\d+$/.test(name);
+}
+
+/** `nodes` counts the first members and those that a step adds. */
+export function drawProblems(
+  steps: readonly ScenarioStep[],
+  nodes: number,
+): readonly ScenarioProblem[] {
+  const draw = steps.find(({ kind }) => kind === "draw");
+  if (draw === undefined || nodes <= mostDrawnNodes) return [];
+  const text = `draw has room for ${mostDrawnNodes} nodes, and this scenario has ${nodes}`;
+  return [{ line: draw.line, column: 1, text }];
+}

@@ -1,0 +1,88 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { Say } from "../../wording/index.ts";
+import { ballotTallies, nameIn } from "../cluster/node-look.ts";
+import { sidesOf } from "../cluster/partition.ts";
+import type { NodePicture, Picture, SceneClient, ScenePicture } from "../protocol/protocol.ts";
+
+type Cluster = Pick<Picture, "members" | "nodes" | "cutLinks">;
+
+/** The texts of a node in the simple picture. They use no word before the picture draws its part. */
+export interface SceneNodeWords {
+  readonly inside: string;
+  readonly term: string;
+  readonly label: string;
+  /** All that the picture shows of the node, for a screen reader. */
+  readonly spoken: string;
+}
+
+export function sceneNodeWords(
+  node: NodePicture,
+  scene: ScenePicture,
+  cluster: Cluster,
+  say: Say,
+): SceneNodeWords {
+  const { parts, values, logs } = scene;
+  const [hasRoles, isUp] = [parts.includes("roles"), node.life === "running"];
+  const name = hasRoles ? nameIn(cluster)(node.id) : say("server");
+  // A candidate counts its own vote only when it has saved it. The picture shows no disks.
+  const { counted } = ballotTallies(node, cluster)[0];
+  const votes = counted <= 1 ? say("1 vote") : say("{0} votes", counted);
+  const role = isUp ? (hasRoles ? roleWord(node, say) : "") : say("crashed");
+  const tally = isUp && hasRoles && node.role === "candidate" ? votes : "";
+  const term = isUp && parts.includes("terms") ? say("term {0}", node.currentTerm) : "";
+  const value = values[node.id];
+  const entries = (logs[node.id] ?? []).map(({ text, isCommitted }) =>
+    isCommitted ? text : say("{0} (not final)", text),
+  );
+  const log = entries.length === 0 ? "" : say("log: {0}", entries.join(", "));
+  const holds = value === undefined || value === "" ? "" : say("holds {0}", value);
+  const number =
+    hasRoles || cluster.nodes.length === 1 ? "" : ` ${cluster.nodes.indexOf(node) + 1}`;
+  return {
+    inside: value ?? name,
+    term,
+    label: joined(value === undefined ? [role, tally] : [name, isUp ? tally : role], " · "),
+    spoken: joined([name + number, role, tally, term, holds, log], ", "),
+  };
+}
+
+/** A node is called a follower only once it has a leader to follow. */
+function roleWord({ role, leaderId }: NodePicture, say: Say): string {
+  if (role === "follower") return leaderId === null ? "" : say("follower");
+  return role === "leader" ? say("leader") : say("candidate");
+}
+
+/** What the screen of a client shows. */
+export function clientWord({ state }: SceneClient, say: Say): string {
+  switch (state) {
+    case "idle":
+      return "";
+    case "waiting":
+      return say("waits");
+    case "confirmed":
+      return say("OK");
+    case "failed":
+      return say("failed");
+    default:
+      return unreachable(state);
+  }
+}
+
+/** One line for each node, client and cut. A screen reader gets the lines that have changed since the last beat. */
+export function sceneLines(scene: ScenePicture, cluster: Cluster, say: Say): readonly string[] {
+  const nameOf = nameIn(cluster);
+  const [side] = sidesOf(cluster);
+  return [
+    ...cluster.nodes.map((node) => sceneNodeWords(node, scene, cluster, say).spoken),
+    ...scene.clients.flatMap((client) =>
+      client.state === "idle" ? [] : `${client.name}: ${clientWord(client, say)}`,
+    ),
+    ...(side === undefined
+      ? []
+      : [say("Cut off from the others: {0}", side.nodes.map(nameOf).join(", "))]),
+  ];
+}
+
+function joined(texts: readonly string[], between: string): string {
+  return texts.filter((text) => text !== "").join(between);
+}

@@ -1,0 +1,195 @@
+import { html, nothing, render, type TemplateResult } from "lit";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { closeButton } from "../../drawing/view/close-button.ts";
+import { html as element } from "../../drawing/view/html.ts";
+import { keepForButton, used } from "../../drawing/view/rove.ts";
+import type { Send } from "../../drawing/view/view.ts";
+import type { PanelModel } from "../../model.ts";
+import type { BeatPicture, PanelCommand, Picture } from "../../protocol/protocol.ts";
+import { sceneLines } from "../scene-words.ts";
+import { beatWords, guessText } from "./beat-words.ts";
+import { endPage } from "./end-page.ts";
+import { SceneView } from "./scene-view.ts";
+
+/**
+ * The player of the tour and of lessons: the chapters, the large sentence, and the buttons. The picture between
+ * them is its own simple one, or the whole panel. It stays on the page from run to run, and so does the focus.
+ */
+export class BeatView {
+  readonly head = element("header", "beat-head");
+  /** Takes the place of the panel. */
+  readonly main = element("main", "beat-main");
+  readonly foot = element("section", "beat-foot");
+  readonly #scene: SceneView;
+  readonly #end = element("div", "beat-end");
+  readonly #heading = element("h1", "visually-hidden");
+  readonly #shown = element("div", "beat-shown");
+  readonly #spoken = element("div", "visually-hidden");
+  readonly #send: Send;
+  #drawn = "";
+  #lines: readonly string[] = [];
+
+  constructor(send: Send, changed: () => void) {
+    this.#send = send;
+    this.#scene = new SceneView(send, changed);
+    this.#spoken.role = "status";
+    this.main.append(this.#heading, this.#scene.element, this.#end);
+    this.foot.append(this.#shown, this.#spoken);
+    this.foot.tabIndex = -1;
+    for (const part of [this.head, this.main, this.foot]) part.hidden = true;
+    for (const part of [this.head, this.#end, this.#shown])
+      part.addEventListener("keydown", keepOwnKeys);
+  }
+
+  /** True if the page shows the simple picture or the end page, and not the panel. */
+  get hasPicture(): boolean {
+    return this.main.hidden === false;
+  }
+
+  draw(model: PanelModel, time: number): void {
+    const { picture, strings } = model;
+    const beat = picture?.beat ?? null;
+    const { scene = null, end = null } = beat ?? {};
+    const hadFocus = [this.main, this.foot].some((part) => part.contains(document.activeElement));
+    setHidden(this.main, scene === null && end === null);
+    setHidden(this.#scene.element, end !== null);
+    setHidden(this.#end, end === null);
+    setHidden(this.foot, beat === null);
+    setHidden(this.head, beat === null || !hasHead(beat));
+    if (picture === null || beat === null) return;
+    if (end === null) this.#scene.draw(model, time);
+    this.#drawWords(beat, picture, sayIn(strings));
+    // A choice or a part of the picture has gone with its beat. The keys must still reach the page.
+    if (hadFocus && document.activeElement === document.body)
+      this.foot.focus({ preventScroll: true });
+  }
+
+  drawMessages(model: PanelModel, time: number): void {
+    this.#scene.drawMessages(model, time);
+  }
+
+  #drawWords(beat: BeatPicture, picture: Picture, say: Say): void {
+    const key = JSON.stringify({ ...beat, scene: beat.scene !== null });
+    if (key === this.#drawn) return;
+    this.#drawn = key;
+    const { about } = picture.source;
+    const title = about?.kind === "scenario" ? about.name : say("The same in the paper's words");
+    this.#heading.textContent = beat.of === "door" ? say("Raft cluster") : title;
+    this.foot.ariaLabel = beat.of === "tour" ? say("Guided tour") : say("Explanation");
+    this.foot.className = `beat-foot of-${beat.of}${this.hasPicture ? " under-picture" : ""}`;
+    const send = this.#send;
+    render(this.#chapters(beat, title, say), this.head);
+    render(beat.end && endPage(beat.text, beat.end, picture.source, say, send), this.#end);
+    render(
+      [beatWords(beat, say, send), beat.of === "door" ? nothing : this.#buttons(beat, say)],
+      this.#shown,
+    );
+    if (beat.isThere) this.#speak(beat, picture, say);
+  }
+
+  /** A screen reader gets the sentence, and what has changed in the picture since the last beat. */
+  #speak(beat: BeatPicture, picture: Picture, say: Say): void {
+    const lines =
+      beat.scene === null || beat.end !== null ? [] : sceneLines(beat.scene, picture, say);
+    const news = lines.filter((line) => !this.#lines.includes(line)).map((line) => `${line}.`);
+    this.#lines = lines;
+    const choices = beat.choices.map(({ text }) => text).join(", ");
+    const told = [
+      guessText(beat, say),
+      beat.text.replaceAll("**", ""),
+      choices,
+      ...beat.paragraphs,
+      ...news,
+    ];
+    this.#spoken.textContent = told.filter((text) => text !== "").join(" ");
+  }
+
+  #chapters({ chapters, at, count, of }: BeatPicture, title: string, say: Say): TemplateResult {
+    const items = chapters.map(({ title: name, first }, place) => {
+      const next = chapters[place + 1]?.first ?? count;
+      const done = Math.max(0, Math.min(1, (at + 1 - first) / (next - first)));
+      return html`<button
+        aria-current=${first <= at && at < next ? "step" : nothing}
+        .style=${`--done: ${100 * done}%`}
+        @click=${() => this.#visit(first)}
+      >
+        <span>${name}</span>
+      </button>`;
+    });
+    const close = of === "tour" ? say("Close the Tour") : say("Close the Lesson");
+    return html`${items.length === 0 ? html`<b>${title}</b>` : html`<nav aria-label=${say("Chapters")}>${items}</nav>`}
+    ${this.hasPicture || of === "paper" ? closeButton(close, this.#run(of === "lesson" ? "closeScenario" : "endTour")) : nothing}`;
+  }
+
+  #visit(beat: number): void {
+    this.#send({ kind: "visit", beat });
+    // Otherwise the space bar would open the chapter again.
+    this.foot.focus({ preventScroll: true });
+  }
+
+  #buttons({ at, count, isThere, end, choices }: BeatPicture, say: Say): TemplateResult {
+    // After a click on Next or Back, the space bar must still go on or pause.
+    const space = (event: KeyboardEvent) => {
+      if (event.key !== " ") return;
+      used(event);
+      if (event.type === "keydown") this.#run("playOrPause")();
+    };
+    const isLast = at === count - 1;
+    return html`<div class="beat-buttons">
+      <div>
+        ${
+          this.hasPicture && end === null
+            ? html`<button
+                class="link-button beat-try"
+                title=${say("Opens this moment on the whole panel (H)")}
+                @click=${this.#run("goOnFromHere")}
+              >
+                ${say("Try it yourself")}
+              </button>`
+            : nothing
+        }
+      </div>
+      <div @keydown=${space} @keyup=${space}>
+        <button
+          class="button beat-back"
+          aria-disabled=${at < (isThere ? 1 : 0)}
+          @click=${this.#run("tourBack")}
+        >
+          <i class="codicon codicon-arrow-left" aria-hidden="true"></i>${say("Back")}
+        </button>
+        <button
+          class="button beat-next ${choices.length > 0 || isLast ? "" : "primary"}"
+          aria-disabled=${isLast}
+          @click=${this.#run("tourNext")}
+        >
+          ${say("Next")}<i class="codicon codicon-arrow-right" aria-hidden="true"></i>
+        </button>
+      </div>
+      <div>
+        <span class="beat-count">${at < 0 ? "" : say("{0} of {1}", at + 1, count)}</span>
+      </div>
+    </div>`;
+  }
+
+  #run(command: PanelCommand): () => void {
+    return () => this.#send({ kind: "run", command });
+  }
+}
+
+/** A lesson on the panel has its title and its way out in the panel's own head. */
+function hasHead({ of, scene, chapters }: BeatPicture): boolean {
+  return of === "lesson" ? scene !== null || chapters.length > 0 : of !== "door";
+}
+
+/** A button keeps the keys that press it, and a text that is too long keeps those that scroll it. */
+function keepOwnKeys(event: KeyboardEvent): void {
+  const { target, key } = event;
+  if (target instanceof HTMLButtonElement) return keepForButton(event);
+  const scrolls = target instanceof HTMLElement && target.scrollHeight > target.clientHeight;
+  if (scrolls && (key === "ArrowDown" || key === "ArrowUp")) event.stopPropagation();
+}
+
+/** Each change of the attribute costs a new layout, even one to the same value. */
+function setHidden(part: HTMLElement, isHidden: boolean): void {
+  if (part.hidden !== isHidden) part.hidden = isHidden;
+}

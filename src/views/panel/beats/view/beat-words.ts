@@ -1,0 +1,50 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { Say } from "../../../wording/index.ts";
+import { sectionMark } from "../../drawing/view/section-mark.ts";
+import type { Send } from "../../drawing/view/view.ts";
+import type { BeatPicture } from "../../protocol/protocol.ts";
+
+/** A longer text gets smaller type. */
+const longText = 112;
+
+/** The large sentence, with the choices of a question or the verdict on a guess. */
+export function beatWords(
+  beat: BeatPicture,
+  say: Say,
+  send: Send,
+): TemplateResult | typeof nothing {
+  const { text, isThere, paragraphs, section, choices, guess, end } = beat;
+  if (end !== null) return nothing;
+  const words = text === "" ? say("Watch closely.") : text;
+  const pieces = words
+    .split("**")
+    .map((piece, place) => (place % 2 === 1 ? html`<b>${piece}</b>` : piece));
+  const isRight = guess?.answer != null && guess.chosen === guess.answer;
+  const predict = (choice: number) => () => send({ kind: "predict", choice });
+  return html`<div
+    class="beat-words ${isThere ? "" : "is-passing"}"
+    tabindex=${paragraphs.length > 0 ? 0 : nothing}
+  >
+    <p class="beat-text ${words.length > longText ? "is-long" : ""}">${pieces}</p>
+    <div class="beat-choices">
+      ${choices.map(({ text: choice }, place) => html`<button class="button" @click=${predict(place)}>${choice}</button>`)}
+      ${
+        guess === null
+          ? nothing
+          : html`<p class="beat-guess ${isRight ? "is-right" : ""}">
+              ${isRight ? html`<i class="codicon codicon-pass-filled" aria-hidden="true"></i>` : nothing}${guessText(beat, say)}
+            </p>`
+      }
+    </div>
+    ${paragraphs.map((paragraph, place) => html`<p class="beat-more">${paragraph} ${place === paragraphs.length - 1 ? sectionMark(section) : nothing}</p>`)}
+  </div>`;
+}
+
+export function guessText({ guess }: BeatPicture, say: Say): string {
+  if (guess === null) return "";
+  const { chosen, answer } = guess;
+  if (answer === null) return say("You guessed “{0}”. Let us see.", chosen ?? "");
+  if (chosen === answer) return say("You were right: “{0}”.", answer);
+  const told = say("The answer is “{0}”.", answer);
+  return chosen === null ? told : `${say("You guessed “{0}”.", chosen)} ${told}`;
+}

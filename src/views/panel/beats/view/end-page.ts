@@ -1,0 +1,69 @@
+import { html, type TemplateResult } from "lit";
+import type { Say } from "../../../wording/index.ts";
+import { wayToStart } from "../../cluster/offered.ts";
+import type { Send } from "../../drawing/view/view.ts";
+import {
+  hostHas,
+  type EndPicture,
+  type HostLimits,
+  type PanelCommand,
+  type ReaderGuess,
+} from "../../protocol/protocol.ts";
+
+/** The last page of the tour. Courses ask for a picture of it, so it fits on one screen. */
+export function endPage(
+  title: string,
+  { points, guesses }: EndPicture,
+  limits: HostLimits,
+  say: Say,
+  send: Send,
+): TemplateResult {
+  const start = wayToStart(limits, say);
+  const way = (label: string, command: PanelCommand, more = {}) =>
+    hostHas(limits, command)
+      ? html`<button
+          class="button ${command === start.command ? "primary" : ""}"
+          @click=${() => send({ kind: "run", command, ...more })}
+        >
+          ${label}
+        </button>`
+      : null;
+  const right = guesses.filter(({ chosen, answer }) => chosen === answer).length;
+  return html`<div class="end-page" tabindex="0" role="group" aria-label=${title}>
+    <h2><i class="codicon codicon-pass-filled" aria-hidden="true"></i>${title}</h2>
+    <div class="end-columns">
+      <section>
+        <h3>${say("You now know")}</h3>
+        <ul>
+          ${points.map((point) => html`<li>${point}</li>`)}
+        </ul>
+      </section>
+      ${
+        guesses.length === 0
+          ? null
+          : html`<section>
+              <h3>${say("Your guesses: {0} of {1} right", right, guesses.length)}</h3>
+              <ul class="end-guesses">
+                ${guesses.map((guess) => guessItem(guess, say))}
+              </ul>
+            </section>`
+      }
+    </div>
+    <div class="buttons">
+      ${way(start.title, start.command)} ${way(say("Solve a Puzzle"), "practise")}
+      ${way(say("See the Details"), "startTour", { inPapersWords: true })}
+    </div>
+  </div>`;
+}
+
+function guessItem({ question, chosen, answer }: ReaderGuess, say: Say): TemplateResult {
+  const isRight = chosen === answer;
+  return html`<li class=${isRight ? "is-right" : ""}>
+    <i
+      class="codicon codicon-${isRight ? "check" : "close"}"
+      role="img"
+      aria-label=${isRight ? say("right") : say("wrong")}
+    ></i>
+    <span>${question} ${isRight ? null : html`<s>${chosen}</s>`} <b>${answer}</b></span>
+  </li>`;
+}

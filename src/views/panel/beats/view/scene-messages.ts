@@ -1,0 +1,85 @@
+import { nothing, svg, type TemplateResult } from "lit";
+import { termColour } from "../../drawing/view/svg.ts";
+import { cross } from "../../drawing/view/shapes.ts";
+import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
+import type { SceneMessage } from "../../protocol/protocol.ts";
+import { flightPlace } from "../../ring/flight-place.ts";
+import type { Point } from "../../ring/ring-layout.ts";
+import { sceneSizes, type wallBetween } from "../scene-layout.ts";
+
+export interface MessageScene {
+  readonly places: ReadonlyMap<string, Point>;
+  readonly wall: ReturnType<typeof wallBetween>;
+  /** The term whose colour stands for this one. */
+  readonly colourOf: (term: number) => number;
+}
+
+const font = "19px";
+/** A lost heartbeat fades within this time of the cluster. A lost message with a text stays until the next beat. */
+const fadeMillis = 4;
+
+/** The messages of the simple picture: a dot for a heartbeat, and a pill with its text for any other. */
+export function sceneMessagesView(
+  messages: readonly SceneMessage[],
+  time: number,
+  scene: MessageScene,
+) {
+  const placed = messages.flatMap((message) => {
+    const way = wayOf(message, scene);
+    const place =
+      way && flightPlace(message, time, message.text === "" ? fadeMillis : Infinity, way.cutAt);
+    return way && place ? [{ message, way, place }] : [];
+  });
+  // A leader repeats an entry until it is confirmed. The first copy stands for all.
+  const keyOf = ({ from, to, text, key }: SceneMessage) =>
+    text === "" ? key : `${from} ${to} ${text}`;
+  return placed
+    .filter(
+      ({ message }, at) =>
+        placed.findIndex((each) => keyOf(each.message) === keyOf(message)) === at,
+    )
+    .map(({ message, way, place: { part, isLost, strength } }) => {
+      const meets = placed.some(
+        ({ message: { from, to } }) => from === message.to && to === message.from,
+      );
+      const { start, length, along } = way;
+      const [ahead, aside] = [part * length, meets ? 20 : 0];
+      const x = start.x + along.x * ahead - along.y * aside;
+      const y = start.y + along.y * ahead + along.x * aside;
+      const colour = message.term === 0 ? "var(--fg)" : termColour(scene.colourOf(message.term));
+      return svg`<g class="scene-message ${isLost ? "is-lost" : ""}" .style=${`--term: ${colour}`}
+        transform=${`translate(${x.toFixed(1)} ${y.toFixed(1)})`} opacity=${strength.toFixed(1)}>
+        ${message.text === "" ? svg`<circle r="8" />` : pill(way, isLost)}
+      </g>`;
+    });
+}
+
+function pill({ text, half, reach, along }: Way, isLost: boolean): TemplateResult {
+  const degrees = Math.round((Math.atan2(along.y, along.x) * 180) / Math.PI);
+  const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)})`;
+  return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
+    <text y="6.5">${text}</text>
+    ${isLost ? svg`<path class="scene-loss" d=${cross(9)} transform=${ahead} />` : nothing}
+    ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${`${ahead} rotate(${degrees})`} />`}`;
+}
+
+type Way = NonNullable<ReturnType<typeof wayOf>>;
+
+/** The part of the link on which the message covers neither of its ends, and where a wall stops it. */
+function wayOf(message: SceneMessage, { places, wall }: MessageScene) {
+  const [from, to] = [places.get(message.from), places.get(message.to)];
+  if (from === undefined || to === undefined) return undefined;
+  const text = cutToFit(message.text, 100, font);
+  const half = text === "" ? 8 : Math.max(24, textWidth(text, font) / 2 + 13);
+  const distance = Math.hypot(to.x - from.x, to.y - from.y);
+  const along = { x: (to.x - from.x) / distance, y: (to.y - from.y) / distance };
+  const reach =
+    text === "" ? half : Math.min(half / Math.abs(along.x), 19 / Math.abs(along.y), half);
+  const skipped = sceneSizes.radius + reach + (text === "" ? 0 : 14);
+  const start = { x: from.x + along.x * skipped, y: from.y + along.y * skipped };
+  const length = Math.max(1, distance - 2 * skipped);
+  const toWall = wall && (wall.at - start[wall.axis]) / along[wall.axis] - 2 * reach;
+  const cutAt =
+    message.end?.how === "cut" && toWall !== undefined ? Math.max(0, toWall / length) : null;
+  return { text, half, reach, start, length, along, cutAt };
+}

@@ -1,0 +1,23 @@
+import { svg, type TemplateResult } from "lit";
+import { roleShape, roomForName, type NodeLook } from "./shapes.ts";
+import { cutToFit, textWidth } from "./text-size.ts";
+
+/** The radius for which a node's shape and texts are designed. A picture scales the figure to its own. */
+export const figureRadius = 29;
+
+/**
+ * A node as the board of the puzzles and the picture of the tour draw it: the shape of its role, with up to two
+ * lines of text. The element around it needs `nodeClasses` and the colour `--term`.
+ */
+export function nodeFigure(look: NodeLook, name: string, term: string): TemplateResult {
+  const { outline, inner, mark } = roleShape(look, figureRadius);
+  const room = roomForName(figureRadius);
+  const size = Math.max(10, Math.min(15, (15 * room) / textWidth(name, "600 15px")));
+  const line = (mark === null ? 2 : 5) + (term === "" ? 3.5 : 0);
+  const markPlace = name === "" && look.isDown ? "scale(2.4)" : "translate(0 -15)";
+  return svg`<path class="node-outline" d=${outline} />
+    <path class="node-inner" d=${inner ?? ""} />
+    <path class="node-mark" d=${mark ?? ""} transform=${markPlace} />
+    <text class="node-name" y=${line} .style=${`font-size: ${size}px`}>${cutToFit(name, room + 1, `600 ${size}px`)}</text>
+    <text class="node-term mono" y=${mark === null ? 16 : 19}>${term}</text>`;
+}

@@ -1,0 +1,72 @@
+import { Run, type RunSource } from "../../src/run/index.ts";
+import { sceneNodeWords } from "../../src/views/panel/beats/scene-words.ts";
+import { timerOf } from "../../src/views/panel/cluster/node-look.ts";
+import { sidesOf } from "../../src/views/panel/cluster/partition.ts";
+import type { Picture } from "../../src/views/panel/index.ts";
+import { flightPlace } from "../../src/views/panel/ring/flight-place.ts";
+import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
+import { inEnglish } from "../../src/views/wording/sentences/index.ts";
+
+/** What the simple picture shows at each beat of a run, in short texts. Nodes are in their order. */
+export async function beatFacts(source: RunSource<unknown>) {
+  const run = new Run(source);
+  await run.start(new AbortController().signal);
+  const session = new PanelSession(sessionOptionsOf(run));
+  return (run.description.beats ?? []).map((_, at) => {
+    session.beats.visit(at);
+    session.reset();
+    const update = session.nextUpdate();
+    if (update?.kind !== "opened") throw new Error("the panel was not told the whole picture");
+    return factsOf(update.picture);
+  });
+}
+
+export type BeatFacts = ReturnType<typeof factsOf>;
+
+function factsOf(picture: Picture) {
+  const { beat, nodes, clock } = picture;
+  if (beat?.scene == null) throw new Error("this beat has no simple picture");
+  const { scene } = beat;
+  const { parts, values, logs, clients, messages, marks, invited } = scene;
+  const each = (text: (node: Picture["nodes"][number]) => string | number, between = " ") =>
+    nodes.map(text).join(between);
+  const [side] = sidesOf(picture);
+  const seen = messages.flatMap((message) => {
+    const place = flightPlace(message, clock.time, message.text === "" ? 4 : Infinity);
+    const { from, to, text } = message;
+    const fate = place?.isLost === true || message.end?.how === "cut" ? " lost" : "";
+    return place === null ? [] : `${from}>${to} ${text || "heartbeat"}${fate}`;
+  });
+  const timers = nodes
+    .flatMap((node) => {
+      const timer = node.role === "leader" ? null : timerOf(node, picture, clock.time);
+      return timer === null || !parts.includes("timers") ? [] : { id: node.id, ...timer };
+    })
+    .toSorted((one, other) => one.part - other.part);
+  return {
+    text: beat.text,
+    parts: parts.join(" "),
+    roles: each(({ life, role }) => (life === "running" ? role : "down")),
+    labels: each((node) => sceneNodeWords(node, scene, picture, inEnglish).label, ", "),
+    terms: each(({ currentTerm }) => currentTerm),
+    values: each(({ id }) => values[id] || "-"),
+    /** An entry that is not final stands in brackets. */
+    logs: each(
+      ({ id }) =>
+        (logs[id] ?? [])
+          .map(({ text, isCommitted }) => (isCommitted ? text : `(${text})`).replace("set ", ""))
+          .join(" "),
+      ", ",
+    ),
+    clients: clients
+      .flatMap(({ node, state }) => (node === null ? [] : `${state} at ${node}`))
+      .join(", "),
+    messages: [...new Set(seen)].toSorted().join(", "),
+    /** The shortest comes first, in tenths of the longest timeout. */
+    timers: timers.map(({ id, part }) => `${id}:${Math.round(part * 10)}`).join(" "),
+    cut: side?.nodes.join(" ") ?? "",
+    marks: marks.map(({ nodes: group, label }) => `${group.join(" ")}: ${label}`).join(", "),
+    invited: invited === null ? "" : invited.kind === "node" ? invited.id : invited.kind,
+    answer: beat.guess?.answer ?? "",
+  };
+}

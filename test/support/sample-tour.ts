@@ -1,0 +1,53 @@
+/** The guided tour and the lesson in the paper's words, as samples for the page of the panel. */
+import assert from "node:assert/strict";
+import { Tour } from "../../src/commands/tour/tour.ts";
+import { Run, type RunSource } from "../../src/run/index.ts";
+import { paperTourSource, tourPoints, tourSources } from "../../src/teaching/tour/index.ts";
+import type { BeatPicture, PanelUpdate } from "../../src/views/panel/index.ts";
+import { PanelSession, sessionOptionsOf } from "../../src/views/presenter/index.ts";
+import { inEnglish } from "../../src/views/wording/sentences/index.ts";
+
+export interface SampleBeat {
+  readonly beat: BeatPicture;
+  /** The whole panel at this beat. */
+  readonly opened: PanelUpdate;
+  /** Goes to this beat, and answers the session that shows it. */
+  readonly visit: () => PanelSession;
+}
+
+/** All beats, as a reader sees them who guesses wrong, which gives the longer texts. */
+export async function sampleTour(of: "tour" | "paper"): Promise<readonly SampleBeat[]> {
+  const sources: readonly RunSource<unknown>[] =
+    of === "tour" ? tourSources(inEnglish) : [paperTourSource(inEnglish, true)];
+  const runs = sources.map((source) => new Run(source));
+  for (const run of runs) await run.start(new AbortController().signal);
+  const guided = (own: BeatPicture | null) => tour.picture(own);
+  const sessions = new Map<Run | undefined, PanelSession>(
+    runs.map((run) => [run, new PanelSession({ ...sessionOptionsOf(run, true), guided })]),
+  );
+  let shown: Run | undefined;
+  const panel = {
+    explore: (run: Run | undefined) => void (shown = run),
+    get run() {
+      return shown;
+    },
+    get session() {
+      return sessions.get(shown);
+    },
+  };
+  const end = { points: tourPoints(inEnglish), reached: () => {} };
+  const tour: Tour = new Tour({ runs, panel, ...(of === "tour" && { end }) });
+  return Array.from({ length: tour.count }, (_, at) => {
+    const visit = () => {
+      tour.visit(at);
+      return panel.session ?? assert.fail();
+    };
+    const session = visit();
+    session.reset();
+    const opened = session.nextUpdate();
+    assert(opened?.kind === "opened" && opened.picture.beat !== null);
+    const { question } = shown?.description.beats?.[session.beats.at] ?? {};
+    session.beats.guess(question?.right === 0 ? 1 : 0);
+    return { beat: opened.picture.beat, opened, visit };
+  });
+}

@@ -2,7 +2,7 @@
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
  * Five tests take them: lab.test.ts, journey.test.ts, practice.test.ts and seed.test.ts (which needs Go and
- * Delve) in test/window, and test/panel/marks.test.ts.
+ * Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -20,6 +20,8 @@ const pictures = {
   "seed-debugger": "debug",
   marks: "marks",
   practice: "practice",
+  "tour/1366-light/27": "tour-commit",
+  "tour/1366-dark/50": "tour-split",
 };
 
 const node = await bootstrap();
@@ -38,6 +40,7 @@ await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/pr
 await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];
 await timed("Marking a class", () => runQuietly(node, marks));
+await timed("Taking the tour", () => runQuietly(node, ["tools/tour-pictures.ts"]));
 await mkdir(join(root, "media/readme"), { recursive: true });
 for (const [taken, name] of Object.entries(pictures)) {
   const file = join("media/readme", `${name}.png`);

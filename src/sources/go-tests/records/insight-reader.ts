@@ -28,6 +28,9 @@ interface Cluster {
 
 const noCode = new StudentCode(new Map());
 
+/** To find the names takes longer than a short test, and all seeds of a search have the same code. */
+const namesOfCode = new WeakMap<StudentCode, ConstantNames>();
+
 const limitTexts = {
   prints: (count: string) =>
     `The run shows only the first ${count} prints. The output has them all.`,
@@ -43,7 +46,6 @@ export class InsightReader {
   readonly #missing: string[] = [];
   /** Whether each line that has printed only passes a text on. */
   readonly #isWrapper = new Map<string, boolean>();
-  #names: ConstantNames | undefined;
 
   constructor(source: InsightSource = { raft: noCode, all: noCode, tests: "" }) {
     this.#source = source;
@@ -66,7 +68,9 @@ export class InsightReader {
       case "changed": {
         const { node, values } = record;
         if (!cluster.isRunning(node)) return undefined;
-        const names = (this.#names ??= new ConstantNames(this.#source.raft.roots));
+        const { raft } = this.#source;
+        const names = namesOfCode.get(raft) ?? new ConstantNames(raft.roots);
+        namesOfCode.set(raft, names);
         // A variable may go and come in one record, if two roles have a field of one name.
         const texts = new Map(values.map((value) => [value.name, names.textOf(value)]));
         const changes = [...texts].map(([name, text]) => [name, text || null] as const);

@@ -1,13 +1,17 @@
 /**
- * `npm run bench -- virtual FOLDER… [--run TESTS] [--suites N] [--churn N] [--before CHECKOUT]`: the tests of
- * solutions in real time, beside the same tests in virtual time. Go's builds are not counted. It needs Linux
- * and bash.
+ * `npm run bench -- virtual FOLDER… [--run TEST] [--seconds N] [--runs N] [--before CHECKOUT]`: how many times as
+ * many runs a search makes as the plain test, in the same processor time. The test is Figure 8 (unreliable) by
+ * default. Go's builds are not counted. It needs Linux and bash.
  *
- * The real suites all run at once, because they mostly wait. The virtual ones run on one core, one test after
- * the other. Each of the `--suites` seeds runs first as a search runs it, with the recorder and the rules, and
- * then with the tester alone. Only the first `--churn` seeds have the churn tests, which take most of the time.
- * With `--before`, each seed also runs with the source in another checkout. With `--failures`, only the tester
- * alone runs.
+ * The `--runs` plain tests run at once, because they mostly wait. Then one search runs on one core for `--seconds`
+ * of processor time, its first seeds included. The tester alone takes turns with it, and so does the search of
+ * another checkout with `--before`. These two cost the same for each seed, so they get a third of the time.
+ *
+ * With `--find TEST=BUG`, it measures the processor time until a search fails, as the median of `--runs` searches.
+ * The lab gets BUG in the variable RAFT_BREAK, as test/recorder/lab does. The option may be repeated.
+ *
+ * With `--failures [--suites N] [--churn N]`, the tester alone runs all tests with N seeds, and the failures are
+ * listed. Only the first `--churn` seeds have the churn tests, which take most of the time.
  */
 import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -18,101 +22,128 @@ import { addToGroup } from "../src/platform/index.ts";
 import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
-import type * as Search from "../src/sources/go-tests/search/search-job.ts";
 import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
 import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
+import type * as Trying from "../src/sources/go-tests/search/try-seed.ts";
 import { median } from "./median.ts";
 
-/** Seconds. Of a real run, the processor's are known only for the whole suite. */
-interface Cost {
-  readonly clock: number;
-  readonly processor: number;
-}
-
-interface Suite {
-  readonly figure8: Cost;
-  readonly whole: Cost;
-  readonly failed: readonly string[];
-}
-
 type Solution = Awaited<ReturnType<typeof built>>;
-type Version = Awaited<ReturnType<typeof versionIn>>;
-type Built = Pick<Search.SearchLane, "folder" | "lab" | "program">;
+type Build = Solution["own"];
 
-/** One way to run a test of a solution with a seed. */
+/** One way to try the seeds of a test, and what it has done so far. */
 interface Way {
   readonly name: string;
-  readonly hasFailed: (number: number, test: string) => Promise<boolean>;
+  readonly attempt: (number: number) => Promise<Outcome>;
+  readonly outcomes: Outcome[];
+  /** Of the processor. */
+  seconds: number;
 }
+
+type Outcome = Pick<Trying.TriedSeed, "hasFailed" | "isJudged">;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    run: { type: "string", default: "" },
+    run: { type: "string" },
     before: { type: "string" },
+    seconds: { type: "string", default: "60" },
+    runs: { type: "string", default: "3" },
+    find: { type: "string", multiple: true },
+    failures: { type: "boolean", default: false },
     suites: { type: "string", default: "3" },
     churn: { type: "string", default: "3" },
-    failures: { type: "boolean", default: false },
   },
 });
+const [seconds, runs] = [countIn(values.seconds), countIn(values.runs)];
 const [suites, withChurn] = [countIn(values.suites), countIn(values.churn)];
+const run = values.run ?? (values.failures || values.find ? "" : "Figure8Unreliable");
 if (positionals.length === 0) refuse("name a FOLDER that holds the tests of a solution");
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const environment = { GOTOOLCHAIN: "local", TMPDIR: scratch };
-const isFigure8 = (test: string): boolean => test.startsWith("TestFigure8Unreliable");
-
-const versions = [await versionIn("now", join(import.meta.dirname, ".."))];
-if (values.before !== undefined) versions.unshift(await versionIn("before", values.before));
+const { signal } = new AbortController();
 
 try {
   const solutions: Solution[] = [];
   for (const folder of positionals) solutions.push(await built(folder, solutions.length + 1));
-  console.log("seconds on the clock (of the processor): Figure 8 (unreliable), the whole suite");
-  if (!values.failures) await compare(solutions);
-  else for (const each of solutions) await virtualSuites(each);
+  if (values.failures) for (const each of solutions) await listFailures(each);
+  else if (values.find) await findBugs(solutions, values.find);
+  else await compare(solutions);
 } finally {
   await rm(scratch, { recursive: true, force: true });
 }
 
 async function compare(solutions: readonly Solution[]): Promise<void> {
-  const real = await Promise.all(solutions.map((each) => realSuite(each)));
   const ratios = new Map<string, number[]>();
-  for (const [at, solution] of solutions.entries()) {
-    const ofReal = print(solution, "real", real.slice(at, at + 1));
-    const virtual = await virtualSuites(solution);
-    for (const [part, title] of [
-      ["figure8", "Figure 8"],
-      ["whole", "suite"],
-    ] as const) {
-      for (const [name, own] of virtual) {
-        const gain = ofReal[part].clock / own[part].processor;
-        addToGroup(ratios, `times as fast as real time: ${title}, ${name}`, gain);
-      }
-      for (const { name } of versions) {
-        const [judged = NaN, plain = NaN] = [withRules(name), alone(name)].map((way) => {
-          return virtual.get(way)?.[part].processor;
-        });
-        addToGroup(ratios, `times the tester alone: ${title}, ${withRules(name)}`, judged / plain);
-      }
+  for (const solution of solutions) {
+    const { number, lab, own, others } = solution;
+    const [test = "", other] = own.tests;
+    if (other !== undefined) refuse(`--run must match one test, but matches ${other}, too`);
+    const plainRuns = Array.from({ length: runs }, () => plainSeconds(solution));
+    const plain = median(await Promise.all(plainRuns));
+    console.log(`${number} (${lab.edition}) plain test: ${plain.toFixed(2)} s a run`);
+    await warmUp([own, ...others], test);
+    const search = await searchWay(own, test);
+    const beside = await Promise.all(others.map((each) => searchWay(each, test)));
+    beside.push(aloneWay(own, test));
+    // The ways take turns, so that a busy machine slows them down alike.
+    while (search.seconds < seconds) {
+      await step(search);
+      for (const way of beside) if (way.seconds < search.seconds / 3) await step(way);
+    }
+    for (const { name, outcomes, seconds: spent } of [search, ...beside]) {
+      const ratio = (plain * outcomes.length) / spent;
+      addToGroup(ratios, name, ratio);
+      const judged = outcomes.filter(({ isJudged }) => isJudged).length;
+      const failed = outcomes.filter(({ hasFailed }) => hasFailed).length;
+      const counts = `${outcomes.length} seeds in ${spent.toFixed(1)} s, ${judged} judged by the rules, ${failed} failed`;
+      console.log(`  ${name.padEnd(14)}${ratio.toFixed(1).padStart(5)} times: ${counts}`);
     }
   }
-  console.log("medians of the solutions; virtual time counts with the seconds of the processor");
+  console.log("times as many runs as the plain test in the same processor time, by the median");
   for (const [name, all] of ratios) console.log(`${median(all).toFixed(1)} ${name}`);
 }
 
-function withRules(version: string): string {
-  return `${version}, with the rules`;
+async function findBugs(solutions: readonly Solution[], asked: readonly string[]): Promise<void> {
+  console.log("seconds of the processor (seeds) until a search fails, by the median");
+  const medians = new Map<string, number[]>();
+  for (const { own, others } of solutions) {
+    for (const [test = "", bug = ""] of asked.map((each) => each.split("="))) {
+      if (!own.tests.includes(test)) refuse(`the lab has no test ${test}`);
+      await warmUp([own, ...others], test);
+      const searches = new Map<string, Way[]>();
+      for (let at = 0; at < runs; at++) {
+        // The later one finds the machine warm, so the order changes.
+        for (const build of at % 2 === 0 ? [own, ...others] : [...others, own]) {
+          const way = await searchWay(build, test, { RAFT_BREAK: bug });
+          while (way.outcomes.at(-1)?.hasFailed !== true && way.seconds < seconds)
+            await step(way, 1000 * at);
+          addToGroup(searches, way.name, way);
+        }
+      }
+      const cells = [...searches].map(([name, ways]) => {
+        const spent = median(ways.map((way) => way.seconds));
+        const seeds = median(ways.map(({ outcomes }) => outcomes.length));
+        const missed = ways.filter(({ outcomes }) => outcomes.at(-1)?.hasFailed !== true).length;
+        addToGroup(medians, name, spent);
+        return `${name} ${spent.toFixed(2)} (${seeds})${missed === 0 ? "" : `, ${missed} in vain`}`;
+      });
+      console.log(`${test} ${bug}: ${cells.join("; ")}`);
+    }
+  }
+  for (const [name, all] of medians) console.log(`${median(all).toFixed(2)} ${name}`);
 }
 
-function alone(version: string): string {
-  return `${version}, tester alone`;
-}
-
-async function versionIn(name: string, checkout: string) {
-  const folder = pathToFileURL(resolve(checkout, "src/sources/go-tests")).href;
-  const search: typeof Search = await import(`${folder}/search/search-job.ts`);
-  const running: typeof Program = await import(`${folder}/running/virtual-program.ts`);
-  return { name, ...search, ...running };
+async function listFailures({ number, lab, own }: Solution): Promise<void> {
+  const { runSeed, program, folder, tests } = own;
+  const failed: string[] = [];
+  for (let at = 1; at <= suites; at++) {
+    for (const test of tests.filter((each) => at <= withChurn || !each.includes("Churn"))) {
+      const seed = { number: at, faults: "own", test } as const;
+      const ran = await runSeed(program, lab, seed, folder, { environment, onOutput() {} });
+      if (ran.exitCode !== 0) failed.push(`${test} ${at}`);
+    }
+  }
+  console.log(`${number} (${lab.edition}) ${suites} ×, failed: ${failed.join(", ") || "none"}`);
 }
 
 async function built(named: string, number: number) {
@@ -120,31 +151,29 @@ async function built(named: string, number: number) {
     (await findLab(resolve(named))) ?? refuse(`${named} holds no tests of the lab`);
   const found = await goFor(lab);
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
-  const folder = join(scratch, String(number));
-  const options = { folder: lab.folder, run: values.run, go, environment };
-  const ways: Way[] = [];
-  let tests: readonly string[] = [];
-  for (const version of versions) {
-    const own = join(folder, version.name);
-    await mkdir(own, { recursive: true });
-    const build = await version.buildVirtual(lab, own, options);
+  const options = { folder: lab.folder, run, go, environment };
+  const buildWith = async (name: string, checkout: string) => {
+    const source = pathToFileURL(resolve(checkout, "src/sources/go-tests")).href;
+    const trying: typeof Trying = await import(`${source}/search/try-seed.ts`);
+    const running: typeof Program = await import(`${source}/running/virtual-program.ts`);
+    const folder = join(scratch, String(number), name);
+    await mkdir(folder, { recursive: true });
+    const build = await running.buildVirtual(lab, folder, options);
     if (build.kind !== "ready") refuse(`${named}: ${"why" in build ? build.why : "not built"}`);
     const { program } = build;
-    tests = (await version.testsMatching(program, options)) ?? [];
+    const tests = (await running.testsMatching(program, options)) ?? [];
     if (tests.length === 0) refuse(`${named}: no test starts`);
-    const ground = { lab, program, folder: own };
-    if (!values.failures) ways.push(judgedWay(version, ground));
-    ways.push(plainWay(version, ground));
-  }
-  return { number, lab, folder, options, tests, ways };
+    return { name, ...trying, ...running, lab, program, folder, tests };
+  };
+  const own = await buildWith("search", join(import.meta.dirname, ".."));
+  const others = values.before === undefined ? [] : [await buildWith("before", values.before)];
+  return { number, lab, options, own, others };
 }
 
-/** Go starts the test program through a script that notes its processor time. */
-async function realSuite({ lab, folder, options }: Solution): Promise<Suite> {
-  let output = "";
-  const order = { ...options, onOutput: (text: string) => void (output += text) };
-  const plain = join(folder, "plain");
-  await mkdir(plain);
+/** The processor time of one plain test. Go starts the test program through a script that notes it. */
+async function plainSeconds({ lab, options }: Solution): Promise<number> {
+  const order = { ...options, onOutput() {} };
+  const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
   if (servers !== undefined) await runGo(["build", ...servers.build], lab.root, order);
   const timer = join(plain, "timer");
@@ -153,105 +182,54 @@ async function realSuite({ lab, folder, options }: Solution): Promise<Suite> {
   await writeFile(timer, script, { mode: 0o755 });
   const overlay = await writePlainOverlay(lab, plain);
   const flags = overlay === undefined ? [] : ["-overlay", overlay];
-  await goTest(lab, options, [...flags, "-v", "-timeout=20m", "-exec", timer], order);
-  const tests = [...output.matchAll(/^--- (PASS|FAIL): (\w+) \(([\d.]+)s\)/gm)];
-  const clockOf = (chosen: typeof tests) => chosen.reduce((sum, each) => sum + Number(each[3]), 0);
+  await goTest(lab, options, [...flags, "-timeout=20m", "-exec", timer], order);
   // The shell writes the time of the programs in its second line, like `0m1.250s 0m0.310s`.
   const [, line = ""] = (await readFile(`${timer}.out`, "utf8")).split("\n");
   const times = line.split(" ").map((time) => time.split("m").map(Number.parseFloat));
-  return {
-    figure8: { clock: clockOf(tests.filter(([, , name = ""]) => isFigure8(name))), processor: NaN },
-    whole: {
-      clock: clockOf(tests),
-      processor: times.reduce((sum, [minutes = 0, seconds = 0]) => sum + 60 * minutes + seconds, 0),
-    },
-    failed: tests.filter(([, outcome]) => outcome === "FAIL").map(([, , name = ""]) => name),
-  };
+  return times.reduce((sum, [minutes = 0, rest = 0]) => sum + 60 * minutes + rest, 0);
 }
 
-/** The ways take turns, so that a busy machine slows them down alike. Prints and answers the medians of each. */
-async function virtualSuites(solution: Solution) {
-  const runs = new Map<string, Suite[]>();
-  for (let number = 1; number <= suites; number++) {
-    const tests = solution.tests.filter((test) => number <= withChurn || !test.includes("Churn"));
-    for (const way of solution.ways) addToGroup(runs, way.name, await suiteOf(way, number, tests));
-  }
-  return new Map([...runs].map(([name, all]) => [name, print(solution, name, all)]));
+/** As in a search, every second seed has harsh faults. */
+function seedOf({ wholeSeedOf, program }: Build, test: string, number: number) {
+  return wholeSeedOf(program, { number, faults: number % 2 === 1 ? "own" : "harsh", test }, false);
 }
 
-function judgedWay({ name, searchJob }: Version, ground: Built): Way {
-  const { signal } = new AbortController();
-  const hasFailed = async (number: number, test: string): Promise<boolean> => {
-    const tried: Search.TriedSeed[] = [];
-    const folder = await mkdtemp(join(ground.folder, "lane-"));
-    await searchJob(
-      {
-        ...ground,
-        plan: { kind: "once", number },
-        tests: [test],
-        folder,
-        environment,
-        isRace: false,
-      },
-      { signal, say: (seed) => void tried.push(seed) },
-    );
-    return tried[0]?.hasFailed ?? true;
-  };
-  return { name: withRules(name), hasFailed };
+async function searchWay(build: Build, test: string, more = {}): Promise<Way> {
+  const { name, seedTrier, lab, program, folder } = build;
+  const bench = { lab, program, folder, environment: { ...environment, ...more } };
+  const trySeed = await seedTrier(bench, signal);
+  const attempt = async (number: number) =>
+    (await trySeed(seedOf(build, test, number))) ?? refuse("a seed was stopped");
+  return { name, attempt, outcomes: [], seconds: 0 };
 }
 
-function plainWay({ name, runSeed }: Version, { lab, program, folder }: Built): Way {
-  const hasFailed = async (number: number, test: string): Promise<boolean> => {
-    const seed = { number, faults: "own", test } as const;
+/** Node compiles the reader during its first seed. That would count far more here than in a search of minutes. */
+async function warmUp(builds: readonly Build[], test: string): Promise<void> {
+  for (const build of builds) await step(await searchWay(build, test));
+}
+
+/** A tester that fails a harsh seed may only have given up, so that is not counted. */
+function aloneWay(build: Build, test: string): Way {
+  const { runSeed, lab, program, folder } = build;
+  const attempt = async (number: number) => {
+    const seed = seedOf(build, test, number);
     const ran = await runSeed(program, lab, seed, folder, { environment, onOutput() {} });
-    return ran.exitCode !== 0;
+    return { hasFailed: ran.exitCode !== 0 && seed.faults === "own", isJudged: false };
   };
-  return { name: alone(name), hasFailed };
+  return { name: "tester alone", attempt, outcomes: [], seconds: 0 };
 }
 
-async function suiteOf(way: Way, number: number, tests: readonly string[]): Promise<Suite> {
-  const begin = await now();
-  let figure8: Cost = { clock: NaN, processor: NaN };
-  const failed: string[] = [];
-  for (const test of tests) {
-    const before = await now();
-    if (await way.hasFailed(number, test)) failed.push(`${test} ${number}`);
-    if (isFigure8(test)) figure8 = await since(before);
-  }
-  return { figure8, whole: await since(begin), failed };
+/** Tries the next seed after `first`. */
+async function step(way: Way, first = 0): Promise<void> {
+  const before = await processorSeconds();
+  way.outcomes.push(await way.attempt(first + way.outcomes.length + 1));
+  way.seconds += (await processorSeconds()) - before;
 }
 
-/** The processor time is that of this process and of the programs that have ended. */
-async function now(): Promise<Cost> {
+/** The time of this process and of the programs that have ended. */
+async function processorSeconds(): Promise<number> {
   const fields = (await readFile("/proc/self/stat", "utf8")).split(") ").at(-1)?.split(" ") ?? [];
-  const hundredths = fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0);
-  return { clock: performance.now() / 1000, processor: hundredths / 100 };
-}
-
-async function since(before: Cost): Promise<Cost> {
-  const { clock, processor } = await now();
-  return { clock: clock - before.clock, processor: processor - before.processor };
-}
-
-/** Prints the medians of the suites, and answers them. */
-function print({ number, lab }: Solution, name: string, runs: readonly Suite[]) {
-  const figure8 = medianOf(runs.map((each) => each.figure8));
-  const whole = medianOf(runs.slice(0, withChurn).map((each) => each.whole));
-  const cells = [figure8, whole].map(({ clock, processor }) => {
-    const ofProcessor = Number.isNaN(processor) ? "" : ` (${processor.toFixed(2)})`;
-    return `${clock.toFixed(2)}${ofProcessor}`.padStart(18);
-  });
-  const failed = runs.flatMap((each) => each.failed).join(", ");
-  const outcome = `${runs.length} ×, failed: ${failed === "" ? "none" : failed}`;
-  console.log(`${number} (${lab.edition}) ${name.padEnd(23)}${cells.join("")}  ${outcome}`);
-  return { figure8, whole };
-}
-
-function medianOf(costs: readonly Cost[]): Cost {
-  return {
-    clock: median(costs.map(({ clock }) => clock)),
-    processor: median(costs.map(({ processor }) => processor)),
-  };
+  return fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0) / 100;
 }
 
 function countIn(text: string): number {

@@ -34,7 +34,7 @@ export const namedPrograms = {
     "logs:first": program("bench/first-finding.ts", "the time to the first finding in a large log"),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),
-    virtual: program("bench/virtual-time.ts", "Go tests in virtual time, beside real time"),
+    virtual: program("bench/virtual-time.ts", "seeds of a search, beside the plain Go test"),
     router: program("bench/router.ts", "the router between a student's own nodes"),
   },
   trial: {

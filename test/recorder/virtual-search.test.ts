@@ -16,15 +16,21 @@ import {
   findGo,
   isWrong,
   recordingSource,
+  recordTests,
   seedIn,
   seedText,
   virtualSource,
   type RecordingNews,
   type Search,
+  type TriedSeed,
   type VirtualNews,
   type VirtualOutcome,
   type VirtualTask,
 } from "../../src/sources/go-tests/index.ts";
+import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { runSeed } from "../../src/sources/go-tests/running/virtual-program.ts";
+import { ReadingBudget } from "../../src/sources/go-tests/search/reading-budget.ts";
+import { Turns } from "../../src/sources/go-tests/search/turns.ts";
 import { openRun } from "../../src/sources/saved/index.ts";
 import { drawn } from "../support/drawn.ts";
 import { changedLab, type Change } from "./changed-lab.ts";
@@ -156,6 +162,55 @@ test("the right Raft passes the seeds of each test, and the rules judge them all
     const { recorded, virtual } = await ran(name, "", searchOf(drawn(seeds)));
     assert.deepEqual([virtual.seed, recorded.exitCode, recorded.missing], [null, 0, []]);
     assert.equal(virtual.search?.judged, drawn(seeds), name);
+  }
+});
+
+test("the seventh and the eighth seed bring their variables to the rules", async () => {
+  const tried: boolean[] = [];
+  const onTried = ({ hasVariables }: TriedSeed) => void tried.push(hasVariables);
+  const { virtual } = await ran("Initial", "", searchOf(8), { onTried });
+  assert.deepEqual(tried, [false, false, false, false, false, false, true, true]);
+  assert.equal(virtual.search?.withVariables, 2);
+});
+
+test("a seed that is not recorded counts as unread, unless it may have failed", async (t) => {
+  t.mock.method(ReadingBudget.prototype, "depthOf", () => "nothing");
+  const countsOf = async (name: string, bug: string) => {
+    const { search } = (await ran(name, bug, searchOf(2))).virtual;
+    return [search?.seeds, search?.judged, search?.unread];
+  };
+  assert.deepEqual(await countsOf("BasicAgree", "majority-holds-committed"), [2, 0, 2]);
+  assert.deepEqual(await countsOf("GivesUp", ""), [1, 0, 0]);
+});
+
+test("a harsh seed that is not recorded is read if it panics, but not if the tester only gives up", async (t) => {
+  t.mock.method(ReadingBudget.prototype, "depthOf", () => "nothing");
+  let name = "TestGivesUp";
+  t.mock.getter(Turns.prototype, "next", () => ({ test: name, faults: "harsh" }));
+  assert.equal((await ran(name, "", searchOf(1))).virtual.search?.unread, 1);
+  name = "TestSnapshot2D";
+  const { recorded, virtual } = await ran(
+    name,
+    "reads-below-the-snapshot",
+    searchOf(20, { first: 701 }),
+  );
+  assert(isWrong(recorded) && virtual.seed?.faults === "harsh");
+});
+
+test("a seed gives the same run with and without a recording", async () => {
+  const found = await labIn(lab);
+  const build = await builds.virtualFor(found, { folder: lab, go, run: "." });
+  assert(build.kind === "ready");
+  for (const faults of ["own", "harsh"] as const) {
+    const seed = { number: 3, faults, test: "TestRestart2C" };
+    const plain = await runSeed(build.program, found, seed, root, {
+      environment: {},
+      onOutput() {},
+    });
+    let schedule = "";
+    const onSchedule = (text: string) => void (schedule = text);
+    await recordTests({ folder: lab, go, run: ".", seed, onSchedule }, builds);
+    assert(schedule !== "" && plain.schedule === schedule, faults);
   }
 });
 

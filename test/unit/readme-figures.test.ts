@@ -109,7 +109,7 @@ test("a planted older figure is found, although FIGURES.md has its numbers in an
   const page = `${figures}\n| another question | 23 / 26 / 37 |\n`;
   for (const [now, older, number] of [
     [/\d+ of \d+ logs/, "26 of 37 logs", "37"],
-    [/\d+ times/, "23 times", "23"],
+    [/[\d.]+ times/, "23 times", "23"],
   ] as const) {
     const mistakes = mistakesIn(readme.replace(now, older), page);
     assert(mistakes.includes(`${number} is tied to no row`), older);

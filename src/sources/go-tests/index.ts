@@ -51,7 +51,8 @@ export type {
   VirtualOutcome,
 } from "./request/search.ts";
 export { seedIn, seedText, type Seed, type WholeSeed } from "./request/seed.ts";
-export { searchJob, type TriedSeed } from "./search/search-job.ts";
+export { searchJob } from "./search/search-job.ts";
+export type { TriedSeed } from "./search/try-seed.ts";
 export { virtualSource, type VirtualTask } from "./virtual-source.ts";
 export {
   placeOfDiagnosis,

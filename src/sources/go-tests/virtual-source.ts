@@ -18,7 +18,7 @@ import type {
   VirtualNotice,
   VirtualOutcome,
 } from "./request/search.ts";
-import type { TriedSeed } from "./search/search-job.ts";
+import type { TriedSeed } from "./search/try-seed.ts";
 import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search/search-seeds.ts";
 import type { Seed, WholeSeed } from "./request/seed.ts";
 import { SeedTally } from "./search/tally.ts";

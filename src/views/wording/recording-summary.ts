@@ -23,6 +23,8 @@ export interface SummedTests {
 export interface SummedSearch {
   readonly seeds: number;
   readonly judged: number;
+  readonly unread: number;
+  readonly withVariables: number;
   readonly harsh: number;
   readonly millis: number;
   readonly tests: readonly string[];
@@ -84,23 +86,52 @@ function testsResult(recorded: SummedTests, say: Say): string {
     : say("No failure in {0}: {1}.", all, counts);
 }
 
-function searchResult({ seeds, tests, millis }: SummedSearch, say: Say): string {
+function searchResult(search: SummedSearch, say: Say): string {
+  const { seeds, tests, millis } = search;
   if (seeds === 0) return say("No seed has run to its end.");
   const [all, seconds] = [seedCountText(seeds, say), (millis / 1000).toFixed(1)];
-  return tests.length > 1
-    ? say("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
-    : say("No failure in {0} ({1} s).", all, seconds);
+  const result =
+    tests.length > 1
+      ? say("No failure in {0} of {1} tests ({2} s).", all, tests.length, seconds)
+      : say("No failure in {0} ({1} s).", all, seconds);
+  return `${result} ${judgesText(search, say)}`;
 }
 
-function searchGaps({ seeds, judged, harsh }: SummedSearch, say: Say): readonly VerdictGap[] {
+/** What has judged how many seeds. */
+function judgesText({ seeds, judged, withVariables }: SummedSearch, say: Say): string {
+  return withVariables === 0
+    ? say("The tester judged {0}, and the rules {1}.", seeds, judged)
+    : say(
+        "The tester judged {0}, and the rules {1} ({2} with your variables).",
+        seeds,
+        judged,
+        withVariables,
+      );
+}
+
+function searchGaps(
+  { seeds, judged, unread, harsh }: SummedSearch,
+  say: Say,
+): readonly VerdictGap[] {
+  const cutShort = seeds - judged - unread;
+  const skipped = {
+    head: say("Not judged by the rules: {0}.", seedCountText(unread, say)),
+    text: say(
+      "To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
+    ),
+  };
   const cut = {
-    head: say("Not judged by the rules: the end of {0}.", seedCountText(seeds - judged, say)),
+    head: say("Not judged by the rules: the end of {0}.", seedCountText(cutShort, say)),
     text: say("The recording was too long or empty, so only the tester judged it."),
   };
   const progress = {
     head: say("Not judged: progress in {0} with harsh faults.", seedCountText(harsh, say)),
   };
-  return [...(judged === seeds ? [] : [cut]), ...(harsh === 0 ? [] : [progress])];
+  return [
+    ...(unread === 0 ? [] : [skipped]),
+    ...(cutShort === 0 ? [] : [cut]),
+    ...(harsh === 0 ? [] : [progress]),
+  ];
 }
 
 function seedCountText(seeds: number, say: Say): string {

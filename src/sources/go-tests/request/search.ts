@@ -20,6 +20,10 @@ export interface SearchCount {
   readonly seeds: number;
   /** The rules have got the whole recording of this many. The others passed the tester, at least. */
   readonly judged: number;
+  /** This many were not recorded, to save time. The tester alone has judged them. */
+  readonly unread: number;
+  /** This many of the `judged` ones had the nodes' own variables in their recording. */
+  readonly withVariables: number;
   /** This many had harsh faults. */
   readonly harsh: number;
   /** The time since the first seed began. The build is not counted. */

@@ -32,6 +32,11 @@ export function replayNotice(before: PastRun | undefined, now: PastRun): Virtual
   return { about: "otherRun", text };
 }
 
+/** How long the run with this schedule has taken, in virtual time. */
+export function lengthOf(schedule: string): Millis {
+  return checkpointsIn(schedule).at(-1)?.time ?? 0;
+}
+
 /** The fingerprint of all turns up to a moment. The program writes about ten in a virtual second. */
 interface Checkpoint {
   readonly time: Millis;

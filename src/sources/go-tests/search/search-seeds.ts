@@ -3,7 +3,8 @@ import { rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
-import { endsSearch, searchJob, type SearchLane, type TriedSeed } from "./search-job.ts";
+import { endsSearch, searchJob, type SearchLane } from "./search-job.ts";
+import type { TriedSeed } from "./try-seed.ts";
 
 /** What all lanes of a search have in common. */
 export type Ground = Pick<SearchLane, "environment" | "isRace" | "lab" | "program" | "tests">;

@@ -2,7 +2,7 @@ import type { Millis } from "../../../raft/index.ts";
 import { joinCoverage, noCoverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import type { SearchCount } from "../request/search.ts";
-import type { TriedSeed } from "./search-job.ts";
+import type { TriedSeed } from "./try-seed.ts";
 import type { WholeSeed } from "../request/seed.ts";
 
 /** How many seeds had a hint, and the first of them. */
@@ -17,7 +17,7 @@ export class SeedTally {
   /** The seed of each test that has failed, or else its last one. */
   readonly #latest = new Map<string, TriedSeed>();
   readonly #missing = new Set<string>();
-  readonly #sums = { seeds: 0, judged: 0, harsh: 0, messages: 0 };
+  readonly #sums = { seeds: 0, judged: 0, unread: 0, withVariables: 0, harsh: 0, messages: 0 };
   #coverage = noCoverage;
   #hinted: Hinted | undefined;
 
@@ -29,6 +29,8 @@ export class SeedTally {
     const { seed, isJudged, messages, missing } = tried;
     this.#sums.seeds++;
     this.#sums.judged += Number(isJudged);
+    this.#sums.unread += Number(!tried.isRead);
+    this.#sums.withVariables += Number(isJudged && tried.hasVariables);
     this.#sums.harsh += Number(seed.faults === "harsh");
     this.#sums.messages += messages;
     this.#coverage = joinCoverage([this.#coverage, tried.coverage]);
@@ -44,8 +46,8 @@ export class SeedTally {
   }
 
   countAfter(millis: Millis): SearchCount {
-    const { seeds, judged, harsh } = this.#sums;
-    return { seeds, judged, harsh, millis, tests: this.#tried.map(({ seed }) => seed.test) };
+    const { messages: _, ...counts } = this.#sums;
+    return { ...counts, millis, tests: this.#tried.map(({ seed }) => seed.test) };
   }
 
   /** Undefined if no seed had a hint. */

@@ -18,7 +18,15 @@ function linesOf(recorded: Partial<SummedTests>, search?: Partial<SummedSearch>)
     diagnoses: [],
     coverage: { ...noCoverage, exercised },
   };
-  const count = { seeds: 200, judged: 200, harsh: 0, millis: 12_340, tests: ["TestA"] };
+  const count = {
+    seeds: 200,
+    judged: 200,
+    unread: 0,
+    withVariables: 0,
+    harsh: 0,
+    millis: 12_340,
+    tests: ["TestA"],
+  };
   const searched = search === undefined ? null : { ...count, ...search };
   return verdictLines(recordingSummary({ ...usual, ...recorded }, searched, inEnglish), inEnglish);
 }
@@ -39,7 +47,10 @@ const hindered: Coverage = {
 
 test("no error stands with what was exercised, and with what was not", () => {
   assert.deepEqual(linesOf({}), ["TestA passed: 0 errors, 0 hints.", usualLine]);
-  assert.deepEqual(linesOf({}, {}), ["No failure in 200 seeds (12.3 s).", usualLine]);
+  assert.deepEqual(linesOf({}, {}), [
+    "No failure in 200 seeds (12.3 s). The tester judged 200, and the rules 200.",
+    usualLine,
+  ]);
 });
 
 test("the result says only what the tester and the rules have said", () => {
@@ -96,6 +107,15 @@ test("a search says how many seeds only the tester judged, and how many had hars
   assert.deepEqual(linesOf({}, { judged: 150, harsh: 1 }).slice(2), [
     "Not judged by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester judged it.",
     "Not judged: progress in 1 seed with harsh faults.",
+  ]);
+});
+
+test("a search says what has judged how many seeds, and keeps unread seeds apart from cut ones", () => {
+  assert.deepEqual(linesOf({}, { judged: 60, unread: 139, withVariables: 20 }), [
+    "No failure in 200 seeds (12.3 s). The tester judged 200, and the rules 60 (20 with your variables).",
+    usualLine,
+    "Not judged by the rules: 139 seeds. To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
+    "Not judged by the rules: the end of 1 seed. The recording was too long or empty, so only the tester judged it.",
   ]);
 });
 

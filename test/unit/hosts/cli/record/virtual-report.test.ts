@@ -19,7 +19,15 @@ function nextStep(exitCode: number, recorded: WholeSeed | null, group?: string):
     findings: [],
     diagnoses: [],
   };
-  const search = { seeds: 1, judged: 1, harsh: 0, millis: 1, tests: [] };
+  const search = {
+    seeds: 1,
+    judged: 1,
+    unread: 0,
+    withVariables: 0,
+    harsh: 0,
+    millis: 1,
+    tests: [],
+  };
   return virtualText(asked, result, { seed: recorded, search, notices: [] }).trim();
 }
 
@@ -46,7 +54,11 @@ test("a test that passed says so if the rules have not judged all of it", () => 
     seed,
     hasFailed: false,
     endlessLoop: null,
+    isRefused: false,
+    symptom: "",
     hasHint: false,
+    isRead: true,
+    hasVariables: false,
     millis: 0,
     messages: 0,
     coverage: noCoverage,

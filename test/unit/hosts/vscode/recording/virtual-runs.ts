@@ -17,7 +17,15 @@ export const seed: WholeSeed = {
 };
 
 export function countOf(seeds: number): SearchCount {
-  return { seeds, judged: seeds, harsh: 0, millis: 1000, tests: [seed.test] };
+  return {
+    seeds,
+    judged: seeds,
+    unread: 0,
+    withVariables: 0,
+    harsh: 0,
+    millis: 1000,
+    tests: [seed.test],
+  };
 }
 
 /** Each notice has its kind as its text. */

@@ -8,7 +8,15 @@ import {
 } from "../../../../../src/sources/go-tests/search/virtual-notices.ts";
 
 function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
-  const usual = { seeds: 200, judged: 200, harsh: 0, millis: 12_340, tests: ["TestA"] };
+  const usual = {
+    seeds: 200,
+    judged: 200,
+    unread: 0,
+    withVariables: 0,
+    harsh: 0,
+    millis: 12_340,
+    tests: ["TestA"],
+  };
   return nothingFoundNotice({ ...usual, ...count }, tests).text;
 }
 
@@ -26,7 +34,15 @@ test("it names the tests that got no seed", () => {
 });
 
 test("it does not hide that seeds had hints", () => {
-  const count = { seeds: 9, judged: 9, harsh: 0, millis: 1, tests: ["TestA"] };
+  const count = {
+    seeds: 9,
+    judged: 9,
+    unread: 0,
+    withVariables: 0,
+    harsh: 0,
+    millis: 1,
+    tests: ["TestA"],
+  };
   const first = {
     number: 7,
     faults: "own",

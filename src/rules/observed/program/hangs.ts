@@ -136,7 +136,9 @@ function abandoned(
   const ways = likeliest.map((leak) => {
     return `${functionText(leak.taken)} takes the lock and ${leavingText(leak)} without Unlock`;
   });
-  const text = `${ways.join(", or ")}, so ${functionText(waiter)} waits for a lock that nobody will release`;
+  const waits = `${functionText(waiter)} waits for a lock that nobody will release`;
+  const text =
+    ways.length === 1 ? `${ways.join("")}, so ${waits}` : `${waits}; ${ways.join(", or ")}`;
   return { text, lines: [...likeliest.map(({ left }) => ({ ...left, isGuess: true })), waiter] };
 }
 

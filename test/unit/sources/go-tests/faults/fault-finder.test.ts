@@ -261,6 +261,15 @@ test("a lock that nobody holds is traced to the return without Unlock", () => {
   assert.deepEqual([clues, isHopeless], [["leak", "state"], true]);
 });
 
+test("of several returns without Unlock, the list comes after the wait", () => {
+  const other =
+    "func (rf *Raft) Vote() {\n\trf.mu.Lock()\n\tif rf.old {\n\t\treturn\n\t}\n\trf.mu.Unlock()\n}\n";
+  assert.match(
+    judged(looks(5, [tester]), { source: leaky + other }).texts[0] ?? "",
+    /^node 1 hangs: GetState \(@state\) waits for a lock that nobody will release; AppendEntries .* without Unlock, or Vote .* without Unlock$/,
+  );
+});
+
 test("code that releases the lock on every way is not accused of keeping it", () => {
   const { texts, isHopeless } = judged(looks(30, [tester]));
   assert.match(texts.join(), /cannot tell which function has taken it$/);

@@ -67,7 +67,7 @@ const cases: readonly Case[] = [
     until: ({ history }) => history.findings.length > 0,
     verify(text, ended) {
       assert.ok(isBroken(ended));
-      assert.match(text, /^error .* dies with exit code 1 .*\n +\| the leader gives up at/m);
+      assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
       assert.match(text, /^\d of 3 nodes died .*\nExercised: /m);
     },
   },

@@ -62,7 +62,7 @@ test("record prints the output of go test, then the findings, and returns the ex
   assert.match(wrong.out, /^--- FAIL: TestRejoin2B/);
   assert.match(
     wrong.out,
-    /\nerror {2}node \d says that it took entry .*AppendEntries; TestRejoin2B at/,
+    /\nerror {2}node \d says that it took entry .*\.\n(?: {7}.*\n)* {7}\(.*AppendEntries; TestRejoin2B at/,
   );
   assert.match(
     wrong.out,

@@ -1,16 +1,19 @@
 import { shortened, type Member } from "../../cluster/index.ts";
-import { detailsOf, type Diagnosis, type Finding } from "../../rules/index.ts";
+import { detailsOf, type Cause, type Diagnosis, type Finding } from "../../rules/index.ts";
 import type { Chapter, History } from "../../run/history/index.ts";
 import type { MessageId, TraceEvent } from "../../trace/index.ts";
 import {
   escapeMarkdown,
   timeText,
-  causeText,
+  causeHeading,
+  causeTexts,
   diagnosisText,
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  hasFact,
   placeText,
+  reasonsTexts,
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
@@ -114,25 +117,23 @@ function diagnosedText(
       ? say("The test {0} failed.", inLine(name))
       : say("The test {0} failed after {1}.", inLine(name), time);
   const ending = complaint === "" ? [] : [say("The test ended with:"), `> ${inLine(complaint)}`];
-  const second =
-    earlier === undefined
-      ? []
-      : [
-          `**${earlierLabel(earlier, say)}** ${inLine(causeText(earlier, say))}`,
-          ...listOf(earlier.places.map((place) => placeText(place, say))),
-        ];
+  // Students paste this text into forums, where their course forbids code. So it names the lines only.
+  const placesOf = ({ places }: Cause) => listOf(places.map((place) => placeText(place, say)));
+  const told = (label: string, mistake: Cause, paper = "") => {
+    const [fact = "", ...reasons] = causeTexts(mistake, say);
+    return [`**${label}** ${inLine(fact + paper)}`, ...reasons.map(inLine), ...placesOf(mistake)];
+  };
+  const second = earlier === undefined ? [] : told(earlierLabel(earlier, say), earlier);
   const facts = listOf(evidenceTexts(diagnosis, say));
   const evidence = facts.length === 0 ? [] : [evidenceHeading(say), ...facts];
-  if (cause === null) {
-    const unknown = `**${say("The cause is not known.")}**`;
-    return [how, unknown, ...listOf(lastEvents), ...ending, ...second, ...evidence];
+  if (cause === null || !hasFact(cause)) {
+    const unknown = `**${causeHeading(diagnosis, say)}**`;
+    const guess = cause ? [...reasonsTexts(cause, say).map(inLine), ...placesOf(cause)] : [];
+    return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
   const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
-  const what = `**${label}** ${inLine(causeText(cause, say) + paper)}`;
-  // Students paste this text into forums, where their course forbids code. So it names the lines only.
-  const places = listOf(cause.places.map((place) => placeText(place, say)));
-  return [how, what, ...places, ...ending, ...second, ...evidence];
+  return [how, ...told(label, cause, paper), ...ending, ...second, ...evidence];
 }
 
 function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {

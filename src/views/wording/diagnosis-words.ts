@@ -1,5 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Cause, Diagnosis, SupportingLine, SourcePlace } from "../../rules/index.ts";
+import { causePartsOf } from "./cause-parts.ts";
 import { withFullStop } from "./full-stop.ts";
 import type { Say } from "./say.ts";
 
@@ -13,6 +14,7 @@ export function diagnosisText(diagnosis: Diagnosis, say: Say): string {
 /** What stands before the cause. A broken rule is surely a mistake, but not surely why the test has failed. */
 export function causeHeading({ cause, earlier }: Diagnosis, say: Say): string {
   if (cause === null) return say("The cause is not known.");
+  if (!hasFact(cause)) return say("The recording does not show the cause.");
   if (earlier === undefined) {
     return cause.isHint ? say("The likely cause:") : say("The first mistake:");
   }
@@ -26,33 +28,51 @@ export function earlierLabel({ isHint }: Cause, say: Say): string {
   return isHint ? say("Probably an earlier mistake:") : say("An earlier mistake:");
 }
 
-export function causeText({ text, repeats }: Cause, say: Say): string {
-  return repeats === 0 ? text : `${text} (${repeatsText(repeats, say)})`;
+/** A cause for a text of one line: its fact, or else its guess. */
+export function causeText(cause: Cause, say: Say): string {
+  const { fact, remarks } = causePartsOf(cause);
+  const text = fact ?? remarks.join(". ");
+  return cause.repeats === 0 ? text : `${text} (${repeatsText(cause.repeats, say)})`;
 }
 
-/** The one sentence that the panel shows of a failure: what was seen, else the tester's complaint. */
-export function diagnosisSentence(diagnosis: Diagnosis, say: Say): string {
-  const { cause } = diagnosis;
-  if (cause === null) return endingText(diagnosis, say) ?? say("The tester gave no reason.");
-  return withFullStop(factOf(cause));
+/** The first line of a diagnosis: what was seen, or the tester's complaint if the cause is not known. */
+export function headlineOf(diagnosis: Diagnosis, say: Say): string {
+  const fact = diagnosis.cause === null ? undefined : causePartsOf(diagnosis.cause).fact;
+  if (fact !== undefined) return withFullStop(fact);
+  return endingText(diagnosis, say) ?? say("The tester gave no reason.");
 }
 
-/** What `diagnosisSentence` leaves out of a cause: why it happened, the advice, and how often it happened. */
+/** The lines below the fact: its details, why it happened, the advice, a guess, and how often it happened. */
 export function reasonsTexts(cause: Cause, say: Say): readonly string[] {
-  const { text, repeats } = cause;
-  const rest = text.slice(factOf(cause).length);
-  const words = rest.slice(1).trim();
-  const reasons = rest.startsWith(":") ? say("The cause: {0}", words) : words;
+  const { details, why, remarks } = causePartsOf(cause);
+  const { repeats } = cause;
   const again =
     repeats === 1
       ? say("It happened at least 1 more time.")
       : say("It happened at least {0} more times.", repeats);
-  return [...(words === "" ? [] : [withFullStop(reasons)]), ...(repeats === 0 ? [] : [again])];
+  return [
+    ...details,
+    ...(why === undefined ? [] : [say("The cause: {0}", why)]),
+    ...remarks,
+    ...(repeats === 0 ? [] : [again]),
+  ].map((text) => withFullStop(text));
 }
 
-/** The text goes on after the fact with a colon and the cause, or with another sentence. */
-function factOf({ text, fact = text }: Cause): string {
-  return text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`) ? fact : text;
+/** The lines of a diagnosis that every host shows: the headline, and then the reasons. */
+export function diagnosisTexts(diagnosis: Diagnosis, say: Say): readonly string[] {
+  const { cause } = diagnosis;
+  return [headlineOf(diagnosis, say), ...(cause === null ? [] : reasonsTexts(cause, say))];
+}
+
+/** The same lines for a cause alone, such as an earlier mistake. */
+export function causeTexts(cause: Cause, say: Say): readonly string[] {
+  const { fact } = causePartsOf(cause);
+  return [...(fact === undefined ? [] : [withFullStop(fact)]), ...reasonsTexts(cause, say)];
+}
+
+/** Whether the recording shows anything. Otherwise there is no cause, or only a guess from the source. */
+export function hasFact(cause: Cause | null): boolean {
+  return cause !== null && causePartsOf(cause).fact !== undefined;
 }
 
 export function repeatsText(repeats: number, say: Say): string {
@@ -113,4 +133,10 @@ export function evidenceTexts({ cause, evidence = [] }: Diagnosis, say: Say): re
 export function endingText({ complaint }: Diagnosis, say: Say): string | undefined {
   const [words = ""] = complaint.split("\n", 1);
   return words === "" ? undefined : say("The test ended with: {0}", words.trim());
+}
+
+/** The tester's complaint, unless it is the headline. */
+export function laterEndingTexts(diagnosis: Diagnosis, say: Say): readonly string[] {
+  const ending = endingText(diagnosis, say);
+  return ending !== undefined && hasFact(diagnosis.cause) ? [ending] : [];
 }

@@ -11,11 +11,14 @@ import type { RecordedTests, SearchCount } from "../../../sources/go-tests/index
 import { shownJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
+  causeTexts,
   diagnosisText,
+  diagnosisTexts,
   earlierLabel,
-  endingText,
   evidenceHeading,
   evidenceTexts,
+  headlineOf,
+  laterEndingTexts,
   placeText,
   relatedText,
   recordingSummary,
@@ -84,31 +87,49 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, cause, earlier, lastEvents } = diagnosis;
-  const complaint = endingText(diagnosis, inEnglish);
-  const ending = complaint === undefined ? [] : [indented(complaint)];
+  const ending = laterEndingTexts(diagnosis, inEnglish).map(indented);
   const second =
-    earlier === undefined
-      ? []
-      : [earlierLabel(earlier, inEnglish), ...listedLines({ ...earlier, test })];
+    earlier === undefined ? [] : [earlierLabel(earlier, inEnglish), ...causeLines(earlier, test)];
   const facts = evidenceTexts(diagnosis, inEnglish).map(indented);
   const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
   if (cause === null) {
-    const events = lastEvents.length === 0 ? "" : " The last events:";
     return [
-      oneLine(diagnosisText(diagnosis, inEnglish)) + events,
-      ...lastEvents.map(indented),
-      ...ending,
+      oneLine(diagnosisText(diagnosis, inEnglish)),
+      indented(headlineOf(diagnosis, inEnglish)),
+      ...(lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(indented)]),
       ...second,
       ...evidence,
     ];
   }
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
   const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
-  return [head, ...listedLines({ ...cause, test }), ...ending, ...second, ...evidence];
+  const lines = causeLines(cause, test, diagnosisTexts(diagnosis, inEnglish));
+  return [head, ...lines, ...ending, ...second, ...evidence];
+}
+
+/** A cause below its heading. The heading says if it is only likely, so it is never labelled as a hint. */
+export function causeLines(
+  cause: Cause,
+  test: string,
+  [first = "", ...reasons] = causeTexts(cause, inEnglish),
+): readonly string[] {
+  return [
+    cause.isHint ? indented(first) : `error  ${oneLine(first)}`,
+    ...reasons.map(indented),
+    ...cause.places.flatMap((place) => placeLines(place)),
+    indented(notesText({ ...cause, test, repeats: 0 })),
+  ];
 }
 
 export function listedLines(finding: Listed): readonly string[] {
-  const { text, section, method, isHint, test, seconds, repeats, places } = finding;
+  const { text, isHint, places } = finding;
+  return [
+    `${isHint ? "hint " : "error"}  ${oneLine(text)} ${notesText(finding)}`,
+    ...places.flatMap((place) => placeLines(place)),
+  ];
+}
+
+function notesText({ section, method, test, seconds, repeats }: Listed): string {
   const about = [
     ...(section === "" ? [] : [`Raft ${section}`]),
     ...(method === null ? [] : [method]),
@@ -118,10 +139,7 @@ export function listedLines(finding: Listed): readonly string[] {
     `${test} at ${seconds.toFixed(2)} s`.trimStart(),
     ...(repeats === 0 ? [] : [repeatsText(repeats, inEnglish)]),
   ];
-  return [
-    `${isHint ? "hint " : "error"}  ${oneLine(text)} (${oneLine(notes.join("; "))})`,
-    ...places.flatMap((place) => placeLines(place)),
-  ];
+  return `(${oneLine(notes.join("; "))})`;
 }
 
 function placeLines(place: SourcePlace): readonly string[] {

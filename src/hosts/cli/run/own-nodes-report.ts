@@ -4,7 +4,12 @@ import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
-import { findingJson, listedFindings, listedLines } from "../record/recording-report.ts";
+import {
+  causeLines,
+  findingJson,
+  listedFindings,
+  listedLines,
+} from "../record/recording-report.ts";
 import {
   causeHeading,
   ownNodesSummary,
@@ -99,20 +104,23 @@ function learnedLines({ result }: EndedNodes): readonly string[] {
 function findingParts({ run, findings }: EndedNodes): readonly (readonly string[])[] {
   const [diagnosis] = run.description.diagnoses ?? [];
   const cause = diagnosis?.cause ?? null;
-  const linesOf = (listed: Parameters<typeof listedLines>[0]) => {
+  const lastLinesOf = (listed: { readonly text: string }) => {
     const death = findings.find(({ rule, text }) => {
       return rule === "node-keeps-running" && text === listed.text;
     });
     const lastLines = death?.details?.split("\n") ?? [];
-    return [...listedLines(listed), ...lastLines.map((line) => `       | ${oneLine(line)}`)];
+    return lastLines.map((line) => `       | ${oneLine(line)}`);
   };
   const others = listedFindings(findings, [])
     .filter(({ check, isHint }) => check !== cause?.check || isHint !== cause.isHint)
-    .flatMap(linesOf);
+    .flatMap((listed) => [...listedLines(listed), ...lastLinesOf(listed)]);
   if (diagnosis === undefined || cause === null) return [others];
   return [
     others.length === 0 ? [] : ["Other findings:", ...others],
-    [causeHeading(diagnosis, inEnglish), ...linesOf({ ...cause, test: "" })],
+    [
+      causeHeading(diagnosis, inEnglish),
+      ...causeLines(cause, "").toSpliced(1, 0, ...lastLinesOf(cause)),
+    ],
   ];
 }
 

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
-import { causeHeading, diagnosisSentence, verdictBrief } from "../../../views/wording/index.ts";
+import { causeHeading, headlineOf, verdictBrief } from "../../../views/wording/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
@@ -42,7 +42,7 @@ export async function runFaultSeries(
     const cause = diagnosis?.cause;
     const text = [
       verdictBrief(summary, l10n.t("The panel says what was not tested."), say),
-      ...(cause ? [causeHeading(diagnosis, say), diagnosisSentence(diagnosis, say)] : []),
+      ...(cause ? [causeHeading(diagnosis, say), headlineOf(diagnosis, say)] : []),
       l10n.t("Your nodes are stopped."),
     ];
     const isQuiet =

@@ -1,11 +1,12 @@
 import type { Diagnosis } from "../../../rules/index.ts";
 import {
   causeHeading,
-  causeText,
+  causeTexts,
+  diagnosisTexts,
   earlierLabel,
-  endingText,
   evidenceHeading,
   evidenceTexts,
+  laterEndingTexts,
   placeText,
 } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
@@ -13,16 +14,21 @@ import { say } from "../ui/say.ts";
 /** A diagnosis without its test: the cause, its places or the last events, the complaint, an earlier mistake, the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const { cause, earlier, lastEvents } = diagnosis;
-  const ending = endingText(diagnosis, say);
   const facts = evidenceTexts(diagnosis, say);
-  const label = causeHeading(diagnosis, say);
   return [
-    cause === null ? label : `${label} ${causeText(cause, say)}`,
+    ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say)),
     ...(cause?.places ?? []).map((place) => placeText(place, say)),
     ...lastEvents,
-    ...(ending === undefined ? [] : [ending]),
-    ...(earlier === undefined ? [] : [`${earlierLabel(earlier, say)} ${causeText(earlier, say)}`]),
+    ...laterEndingTexts(diagnosis, say),
+    ...(earlier === undefined
+      ? []
+      : labelled(earlierLabel(earlier, say), causeTexts(earlier, say))),
     ...(earlier?.places.slice(0, 1) ?? []).map((place) => placeText(place, say)),
     ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts]),
   ];
+}
+
+/** The editor shows only the first line beside the code, so the label has no line of its own. */
+function labelled(label: string, [first = "", ...others]: readonly string[]): readonly string[] {
+  return [`${label} ${first}`, ...others];
 }

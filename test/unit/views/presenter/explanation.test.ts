@@ -72,8 +72,9 @@ test("a diagnosis is explained with its line, and before the tester's complaint"
   const history = recorded();
   const diagnoses = [{ ...diagnosis, seq: history.count - 1 }, undiagnosed];
   const text = explanationOf({ history, members: [], title: "A lab", diagnoses }, inEnglish);
-  assert.deepEqual(text.split("\n\n").slice(2, 8), [
-    "**What is wrong:** node 2 votes twice (and at least 4 more times) (Raft paper §5.2)",
+  assert.deepEqual(text.split("\n\n").slice(2, 9), [
+    "**What is wrong:** node 2 votes twice. (Raft paper §5.2)",
+    "It happened at least 4 more times.",
     "- probably at raft.go:12, in RequestVote",
     "The test ended with:",
     "> expected one leader",

@@ -1,18 +1,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { diagnosisSentence, reasonsTexts, sayIn } from "../../../../src/views/wording/index.ts";
+import { diagnosisTexts, headlineOf, sayIn } from "../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
-/** The sentence of a cause with this text and fact, and then its reasons. */
+/** The lines of a diagnosis whose cause has this text and fact. */
 function partsOf(text: string, fact?: string): readonly string[] {
   const cause = { ...(diagnosis.cause ?? assert.fail()), text, fact, repeats: 0 };
-  return [diagnosisSentence({ ...diagnosis, cause }, sayIn({})), ...reasonsTexts(cause, sayIn({}))];
+  return diagnosisTexts({ ...diagnosis, cause }, sayIn({}));
 }
 
-test("the sentence of a diagnosis is its fact, and the reasons have all the rest", () => {
+test("the first line of a diagnosis is its fact, and the reasons have all the rest", () => {
   assert.deepEqual(partsOf("it votes: it forgets. Save it", "it votes"), [
     "it votes.",
-    "The cause: it forgets. Save it.",
+    "The cause: it forgets.",
+    "Save it.",
   ]);
   assert.deepEqual(partsOf("it votes. Perhaps twice", "it votes"), ["it votes.", "Perhaps twice."]);
 });
@@ -20,4 +21,32 @@ test("the sentence of a diagnosis is its fact, and the reasons have all the rest
 test("a text whose fact is not known stays whole", () => {
   assert.deepEqual(partsOf("it panics: index 3"), ["it panics: index 3."]);
   assert.deepEqual(partsOf("it votes for 12", "it votes for 1"), ["it votes for 12."]);
+});
+
+test("a guess has a line of its own, with all its sentences", () => {
+  const guess = "A guess from the source: vote (raft.go:2) compares lengths. Terms come first.";
+  const values = "Just before that, on node 1, commitIndex was 2";
+  assert.deepEqual(partsOf(`it votes. Compare the logs. ${guess} ${values}`, "it votes"), [
+    "it votes.",
+    "Compare the logs.",
+    guess,
+    `${values}.`,
+  ]);
+});
+
+test("only a long fact loses its details, and never a part of a quote or its But", () => {
+  const [panic, long] = ['it panics with "no; never. Why"', "x".repeat(140)];
+  const cases: readonly (readonly [string, readonly string[]])[] = [
+    ["it hangs; it holds the lock", ["it hangs; it holds the lock."]],
+    [`it hangs; it waits; the lock is ${long}`, ["it hangs; it waits.", `The lock is ${long}.`]],
+    [`${panic} in ${long}; tick waits`, [`${panic} in ${long}.`, "tick waits."]],
+    [`it returns, so ${long} waits`, ["it returns.", `So ${long} waits.`]],
+    [`it lags. But ${long} is not sent`, [`it lags. But ${long} is not sent.`]],
+  ];
+  for (const [fact, lines] of cases) assert.deepEqual(partsOf(fact, fact), lines);
+});
+
+test("without a cause, the first line is the tester's complaint", () => {
+  const complaint = "The test ended with: expected one leader";
+  assert.equal(headlineOf({ ...diagnosis, cause: null }, sayIn({})), complaint);
 });

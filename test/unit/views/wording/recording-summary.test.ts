@@ -4,6 +4,7 @@ import { harshFaults, noCoverage, type Coverage } from "../../../../src/rules/ob
 import { recordingSummary, verdictLines } from "../../../../src/views/wording/index.ts";
 import type { SummedSearch, SummedTests } from "../../../../src/views/wording/recording-summary.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
+import { diagnosis } from "../../../support/diagnoses.ts";
 
 const exercised = { ...noCoverage.exercised, elections: 1, commits: 3 };
 const usualLine = "Exercised: 58 messages, 1 election, 3 commits, no restart, no snapshot.";
@@ -51,6 +52,16 @@ test("no error stands with what was exercised, and with what was not", () => {
     "No failure in 200 seeds (12.3 s). The tester judged 200, and the rules 200.",
     usualLine,
   ]);
+});
+
+test("a hint that is the cause of a failure is not counted as a hint beside 0 errors", () => {
+  const cause = { ...(diagnosis.cause ?? assert.fail()), isHint: true, repeats: 1 };
+  const resultOf = (...hints: readonly boolean[]) => {
+    const findings = hints.map((isHint) => ({ isHint }));
+    return linesOf({ exitCode: 1, findings, diagnoses: [{ test: "TestA", cause }] })[0];
+  };
+  assert.equal(resultOf(true, true), "TestA failed: 1 likely cause.");
+  assert.equal(resultOf(true, true, true, false), "TestA failed: 1 likely cause, 1 error, 1 hint.");
 });
 
 test("the result says only what the tester and the rules have said", () => {

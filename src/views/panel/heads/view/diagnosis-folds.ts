@@ -1,10 +1,11 @@
 import { html, nothing } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import {
-  causeText,
+  causeTexts,
   diagnosisText,
   earlierLabel,
   endingText,
+  laterEndingTexts,
   placeText,
   reasonsTexts,
   unseenText,
@@ -56,8 +57,9 @@ const earlierMistake: FoldOf = ({ earlier }, scene) => {
   if (earlier === undefined) return undefined;
   const { picture, say, send } = scene;
   const { seq, places } = earlier;
-  const content = html`<p><b>${earlierLabel(earlier, say)}</b> ${causeText(earlier, say)}</p>
-    ${places.slice(0, 1).map((place) => placeLine(place, scene))}
+  const [fact, ...reasons] = causeTexts(earlier, say);
+  const content = html`<p><b>${earlierLabel(earlier, say)}</b> ${fact}</p>
+    ${paragraphs(reasons)} ${places.slice(0, 1).map((place) => placeLine(place, scene))}
     <p class="diagnosis-links">
       ${momentLink({ seq, cause: earlier }, say("Go to That Moment"), scene)}
       ${canBeDebugged(picture.source) ? debugButton(seq, say, send) : nothing}
@@ -67,15 +69,14 @@ const earlierMistake: FoldOf = ({ earlier }, scene) => {
 
 const ending: FoldOf = (diagnosis, scene) => {
   const { say } = scene;
-  const { cause, lastEvents, evidence = [] } = diagnosis;
-  // Without a cause, the complaint is the sentence of the head.
-  const complaint = cause === null ? undefined : endingText(diagnosis, say);
-  if (complaint === undefined && lastEvents.length + evidence.length === 0) return undefined;
+  const { lastEvents, evidence = [] } = diagnosis;
+  const complaint = laterEndingTexts(diagnosis, say);
+  if (complaint.length + lastEvents.length + evidence.length === 0) return undefined;
   const facts = evidence.map(
     ({ text, place }) => html`${text} ${place && codeLink(place, placeText(place, say), scene)}`,
   );
-  const content = html`${paragraphs(complaint === undefined ? [] : [complaint])}
-  ${list(say("The last events"), lastEvents)} ${list(say("When the test failed"), facts)}`;
+  const content = html`${paragraphs(complaint)} ${list(say("The last events"), lastEvents)}
+  ${list(say("When the test failed"), facts)}`;
   return { name: "ending", title: say("How it ended"), content };
 };
 

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { causeHeading, diagnosisSentence, type Say } from "../../../wording/index.ts";
+import { causeHeading, headlineOf, type Say } from "../../../wording/index.ts";
 import { isMomentKept } from "../../cluster/failure.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -38,7 +38,7 @@ export function diagnosisHead(
       </div>
       ${source.hasControl ? nothing : closeButton(close, () => send({ kind: "run", command: "closeRun" }))}
     </div>
-    <p class="diagnosis-cause">${diagnosisSentence(diagnosis, say)}</p>
+    <p class="diagnosis-cause">${headlineOf(diagnosis, say)}</p>
     ${cause === null ? momentLine(diagnosis, scene) : place && placeLine(place, scene)}
     <div class="diagnosis-buttons">
       ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, say, scene)}

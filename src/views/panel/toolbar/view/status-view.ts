@@ -19,7 +19,7 @@ import {
 import { shownDiagnosis } from "../../cluster/failure.ts";
 import { diagnosisHead } from "../../heads/view/diagnosis-head.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { diagnosisSentence, sayIn, withFullStop, type Say } from "../../../wording/index.ts";
+import { headlineOf, sayIn, withFullStop, type Say } from "../../../wording/index.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ownNodesHead } from "../../heads/view/own-nodes-head.ts";
@@ -72,7 +72,7 @@ export class StatusView implements View {
   #drawDiagnosis(diagnosis: Diagnosis, picture: Picture, refusal: string | null, say: Say): void {
     const { source, runs, members, findings, clock, event } = picture;
     const isThere = clock.seq === diagnosis.seq || event === null;
-    this.#speak(isThere ? diagnosisSentence(diagnosis, say) : withFullStop(event.text));
+    this.#speak(isThere ? headlineOf(diagnosis, say) : withFullStop(event.text));
     const parts = [source, runs, members, findings.length, refusal];
     const key = JSON.stringify([diagnosis.test, this.#openFold, ...parts]);
     if (key === this.#drawn) return;

@@ -1,7 +1,42 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { noCoverage } from "../../../../../src/rules/observed/index.ts";
-import { recordingJson } from "../../../../../src/hosts/cli/record/recording-report.ts";
+import {
+  recordingJson,
+  recordingText,
+} from "../../../../../src/hosts/cli/record/recording-report.ts";
+import type { Diagnosis } from "../../../../../src/rules/index.ts";
+import { diagnosis, undiagnosed } from "../../../../support/diagnoses.ts";
+
+function linesOf(diagnosed: Diagnosis): readonly string[] {
+  const empty = { tests: [], messages: 0, coverage: noCoverage, missing: [], findings: [] };
+  return recordingText({ ...empty, exitCode: 1, diagnoses: [diagnosed] }, [])
+    .trim()
+    .split("\n");
+}
+
+test("a likely cause begins with its fact alone, and is not labelled as a hint", () => {
+  const [text, fact] = ["node 2 votes twice: it forgets its vote", "node 2 votes twice"];
+  const cause = { ...(diagnosis.cause ?? assert.fail()), text, fact, isHint: true };
+  assert.deepEqual(linesOf({ ...diagnosis, cause }), [
+    "TestReElection3A failed. The likely cause:",
+    "       node 2 votes twice.",
+    "       The cause: it forgets its vote.",
+    "       It happened at least 4 more times.",
+    "       probably at raft.go:12, in RequestVote: if ok {",
+    "       (Raft §5.2, RequestVote; TestReElection3A at 0.10 s)",
+    "       The test ended with: expected one leader",
+  ]);
+});
+
+test("without a cause, the tester's complaint comes first, and only once", () => {
+  assert.deepEqual(linesOf({ ...undiagnosed, complaint: "no agreement" }), [
+    "TestBackup3B failed, and the cause is not known.",
+    "       The test ended with: no agreement",
+    "The last events:",
+    "       at the end, node 1 is down",
+  ]);
+});
 
 test("the JSON of record has no character that controls a terminal, and the same value", () => {
   const missing = ["\u009b2J\u007f\u202e\u2066\u2028\u{e0001}"];

@@ -8,7 +8,7 @@ import type {
   NodeHappening,
   TraceEvent,
 } from "../../../../../src/trace/index.ts";
-import { causeHeading } from "../../../../../src/views/wording/index.ts";
+import { causeHeading, diagnosisTexts } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -146,6 +146,11 @@ test("without a finding, a mistake is the likely cause only if it fits the teste
   });
   assert.match(fitting?.text ?? "", /^the recording does not show the cause, so this is a guess/);
   assert.deepEqual([fitting?.isHint, fitting?.places[0]?.line, other], [true, 2, null]);
+  const guessed = { test: "", cause: fitting ?? null, seq: 0, complaint: "none", lastEvents: [] };
+  assert.match(
+    [causeHeading(guessed, inEnglish), ...diagnosisTexts(guessed, inEnglish)].join("\n"),
+    /^The recording does not show the cause\.\nThe test ended with: none\nA guess from the source: Vote .*$/,
+  );
 });
 
 test("the lines that a test has logged are not taken for the tester's complaint", () => {

@@ -1,0 +1,64 @@
+import type { Cause } from "../../rules/index.ts";
+
+/** The text of a cause, taken apart. No part ends with a full stop. */
+export interface CauseParts {
+  /** What was seen; undefined if the recording shows nothing, so that there is only a guess. */
+  readonly fact: string | undefined;
+  /** What else was seen, if the fact would be too long with it. */
+  readonly details: readonly string[];
+  /** Why it happened, if the evidence excludes the other usual causes. */
+  readonly why: string | undefined;
+  /** The possible causes, the advice, the guess from the source, and the values of variables. */
+  readonly remarks: readonly string[];
+}
+
+/** A longer fact loses its details, if it has any. */
+const longestFact = 140;
+
+const guessLabel = "A guess from the source: ";
+const onlyGuess = "the recording does not show the cause, so this is a guess from the source: ";
+
+/** A saved run has only `text` and `fact`, so the parts are found by their punctuation. */
+export function causePartsOf({ text, fact = text }: Pick<Cause, "text" | "fact">): CauseParts {
+  if (text.startsWith(onlyGuess)) {
+    const remarks = [guessLabel + text.slice(onlyGuess.length)];
+    return { fact: undefined, details: [], why: undefined, remarks };
+  }
+  const isFollowed = text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`);
+  const [seen, rest] = isFollowed ? [fact, text.slice(fact.length)] : [text, ""];
+  const sentences = sentencesOf(rest.slice(1).trim());
+  const why = rest.startsWith(":") ? sentences[0] : undefined;
+  const remarks = sentences.slice(why === undefined ? 0 : 1);
+  const [first, ...details] = shortenedFact(seen);
+  return { fact: first, details, why, remarks };
+}
+
+/**
+ * A detector says the main thing first. A detail follows after a semicolon or in a new sentence, and an effect
+ * after "so". A sentence with "But" is no detail: the words before it show nothing wrong.
+ */
+function shortenedFact(fact: string): readonly string[] {
+  const cuts = fact.length > longestFact ? cutsIn(fact, /; |\. (?!But )|, (?=so )/g) : [];
+  const cut = cuts.findLast((at) => at <= longestFact) ?? cuts[0];
+  if (cut === undefined) return [fact];
+  return [fact.slice(0, cut), ...sentencesOf(withCapital(fact.slice(cut + 2)))];
+}
+
+/** The sentences of a guess stay together, because the second alone would read as certain. */
+function sentencesOf(text: string): readonly string[] {
+  const [cut] = cutsIn(text, text.startsWith(guessLabel) ? /\. (?=Just before that)/g : /\. /g);
+  if (cut === undefined) return text === "" ? [] : [text];
+  return [text.slice(0, cut), ...sentencesOf(text.slice(cut + 2))];
+}
+
+/** The message of a panic and a command are quoted. Their punctuation is not ours. */
+function cutsIn(text: string, marks: RegExp): readonly number[] {
+  const unquoted = text.replaceAll(/"[^"]*"/g, (quote) => "_".repeat(quote.length));
+  return [...unquoted.matchAll(marks)].map(({ index }) => index);
+}
+
+/** Any other first word may be a name in the student's program, which keeps its case. */
+function withCapital(text: string): string {
+  const isOurs = /^(?:as|before|each|heartbeats|its?|no|so|that|the) (?!\()/.test(text);
+  return isOurs ? text.charAt(0).toUpperCase() + text.slice(1) : text;
+}

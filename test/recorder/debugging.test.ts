@@ -251,7 +251,7 @@ test("the last write leads from a value to its line, and a value set by hand or 
   assert.equal((await driver.move("reverseContinue"))?.thread, "node 0 · Make");
 });
 
-test("the stop for an event is in its node and its handler", async (t) => {
+test("the stop for an event is in its node and its handler, and goes on to a line of a diagnosis in that step", async (t) => {
   const { signal } = new AbortController();
   const folder = await mkdtemp(join(temporary, "places-"));
   const built = await buildForDebugger(
@@ -300,6 +300,22 @@ test("the stop for an event is in its node and its handler", async (t) => {
       assert.equal(`n${(await stop.evaluate("i", top?.id)).result}`, event.message.to);
     await traveller.keepOnly();
   }
+  // The node runs the second line, too, but in other steps.
+  const [grant, elsewhere] = [lineOf("reply.VoteGranted = true"), lineOf("rf := &Raft{")];
+  const stopFor = async (line: number, isAssignment = false) => {
+    const shown = { file: "raft.go", line, precision: "probable", isAssignment } as const;
+    const result = await traveller.begin({ ...(placeOfGrant() ?? assert.fail()), shown }, signal);
+    await traveller.keepOnly();
+    assert(result.kind === "stopped");
+    return [built.program.statements[result.halt.site]?.line, result.warning];
+  };
+  assert.deepEqual(await stopFor(grant), [grant, undefined]);
+  assert.deepEqual(await stopFor(elsewhere, true), [elsewhere, undefined]);
+  const node = eventOf(isGrant).node?.slice(1);
+  assert.deepEqual(await stopFor(elsewhere), [
+    lineOf("func (rf *Raft) RequestVote") + 1,
+    `The debugger has not stopped at raft.go:${elsewhere}, because that line does not run on node ${node} in the step that shows the mistake.`,
+  ]);
   const start = await traveller.begin({ kind: "start" }, signal);
   assert(start.kind === "stopped");
   assert.equal(built.program.statements[start.halt.site]?.line, lineOf("rf := &Raft{"));
@@ -330,7 +346,7 @@ test("the diagnosis of a panic stops at its line, and so does a run that goes on
   assert.match(driver.prints, /panic: runtime error: index out of range/);
 });
 
-test("the diagnosis of a wrong leader stops where it counts the vote, and not at its first heartbeat", async (t) => {
+test("the diagnosis of a wrong leader stops at its line after the vote, and not at its first heartbeat", async (t) => {
   const environment = { RAFT_BREAK: "leader-has-majority" };
   const electionsSeed = { ...seed, test: "TestManyElections2A" };
   const { history, diagnoses } = await recordedSeed(
@@ -343,9 +359,15 @@ test("the diagnosis of a wrong leader stops where it counts the vote, and not at
   t.after(() => driver.close());
   const stop = await driver.launch();
   assert.deepEqual(
-    [stop.thread, textOf(stop), await driver.value("reply.VoteGranted")],
-    [`node ${diagnosis.cause?.node} · elect`, "rf.mu.Lock()", "false"],
+    [stop.thread, stop.place, textOf(stop), await driver.value("reply.VoteGranted")],
+    [
+      `node ${diagnosis.cause?.node} · elect`,
+      `raft.go:${diagnosis.cause?.places[0]?.line}`,
+      "votes++",
+      "false",
+    ],
   );
+  assert.doesNotMatch(driver.notes, /has not stopped/);
 });
 
 test("a loop without statements can be paused, and if we are killed in it, nothing is left", async (t) => {

@@ -44,7 +44,7 @@ suite(`a rare failure in VS Code ${version}`, () => {
     await page.locator(".codelens-decoration a", { hasText: /^Find\sa\sFailure$/ }).click();
     await page.locator(".tab", { hasText: "Raft Cluster" }).waitFor({ timeout: 300_000 });
     await (await workbench.panel()).locator('.diagnosis [data-command="debugMoment"]').click();
-    await stoppedAt(lineOf("func (rf *Raft) AppendEntries(") + 1, 300_000);
+    await stoppedAt(bugLine, 300_000);
 
     // The panel has moved beside the code. It has left the fault for the moment of the stop.
     const panel = await workbench.panel();

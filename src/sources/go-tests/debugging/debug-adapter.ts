@@ -294,13 +294,14 @@ class SeedSession implements DebugAdapter {
       this.#prints.flush();
       return this.#client.event("terminated", { schedule: result.schedule } satisfies DebugEnd);
     }
-    const { run, halt, reason, note, isAstray = false } = result;
+    const { run, halt, reason, note, warning, isAstray = false } = result;
     const stop = new Inspection(run, halt, this.#built?.program.program.statements ?? []);
     this.#isAstray ||= isAstray;
     const news = await this.#newsOf(stop);
     [this.#stop, this.#threads] = [stop, stop.threads];
     this.#prints.flush();
     if (note !== undefined) this.#client.say(note);
+    if (warning !== undefined) this.#client.say(warning, "important");
     this.#client.event(debugStopEvent, news);
     const threadId = halt.thread.serial;
     this.#client.event("stopped", { reason, threadId, allThreadsStopped: true, text: note });

@@ -4,7 +4,17 @@ import type { EventOf, MessageId, NodeEvent, TraceEvent } from "../../../trace/i
 import { nodeNumberOf } from "../diagnosis/last-events.ts";
 
 /** Where the debugger stops first. Nodes are counted from 0, and statements as in `CodePosition`. */
-export type DebugPlace =
+export type DebugPlace = StepPlace & { readonly shown?: ShownLine };
+
+/** The first place of a diagnosis. The debugger goes on to it if it runs in the step, or else says why not. */
+export interface ShownLine extends Pick<SourcePlace, "file" | "line" | "precision"> {
+  /** An earlier step will do, too: a request is often filled in before its goroutine starts. */
+  readonly isAssignment: boolean;
+  /** The step that shows the mistake, if the place is an earlier step that has set a variable. */
+  readonly laterStep?: number | undefined;
+}
+
+type StepPlace =
   | { readonly kind: "start" }
   /** The step that begins with this statement. */
   | { readonly kind: "step"; readonly node: number; readonly step: number }
@@ -57,10 +67,29 @@ export function placeOfMessage(past: Past, id: MessageId): DebugPlace | undefine
   return sent && placeOfMoment(past, sent.seq + 1);
 }
 
-/** The start of the step that has broken the rule. A panic or a hang stops at its line. */
-export function placeOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
-  const written = cause && placeOfWrite(past, cause, seq);
-  if (written) return written;
+/** Variables, and then `=`, `:=`, `+=`, `++` or the like. */
+const assignment = /^[\w.*]+(?:\[[^\]]*\][\w.]*)*(?:, [^=]{1,80}=| ?[:+-]?=|\+\+|--)(?!=)/;
+
+/** The line that a diagnosis shows first, in the step that has broken the rule. */
+export function placeOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugPlace {
+  const { cause, seq } = diagnosis;
+  const [place] = cause?.places ?? [];
+  if (cause === null || place === undefined) return stepOfDiagnosis(past, diagnosis);
+  const [{ file, line, precision, code }, { node }] = [place, cause];
+  const shown = { file, line, precision, isAssignment: assignment.test(code) };
+  const [write, event] = [writeOf(past, cause, seq), eventBefore(past, seq)];
+  if (node !== null && place.did?.kind === "wrote") {
+    const until = write?.statement ?? event?.statement ?? null;
+    return { kind: "last", node, until, work: { kind: "line", file, line }, shown };
+  }
+  if (node === null || write === undefined) return { ...stepOfDiagnosis(past, diagnosis), shown };
+  const isOwn = event?.node != null && nodeNumberOf(event.node) === node;
+  const laterStep = isOwn ? event.step : undefined;
+  return { kind: "step", node, step: write.step, shown: { ...shown, laterStep } };
+}
+
+/** The start of the step that shows the mistake. A panic, a hang or a stall stops at its line. */
+function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
   const event = eventBefore(past, seq);
   const [node, place] = [cause?.node ?? null, cause?.places[0]];
   const isOfStack = place?.precision === "exact" && place.did === undefined;
@@ -77,10 +106,10 @@ export function placeOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPl
 }
 
 /**
- * The step that has set a variable, if the diagnosis quotes its line. The message that shows the mistake is
+ * The statement that has set a variable, if the diagnosis quotes its line. The message that shows the mistake is
  * often the work of a later step: a node counts a wrong vote, and another goroutine sends its first heartbeat.
  */
-function placeOfWrite(past: Past, { node, places }: Cause, moment: number): DebugPlace | undefined {
+function writeOf(past: Past, { node, places }: Cause, moment: number) {
   const place = places.find(({ did }) => did !== undefined);
   if (node === null || place?.did?.kind !== "wrote") return undefined;
   const { name, value } = place.did;
@@ -91,7 +120,7 @@ function placeOfWrite(past: Past, { node, places }: Cause, moment: number): Debu
     const write = event.writes?.findLast((each) => {
       return each.name === name && each.file === quoted.file && each.line === quoted.line;
     });
-    if (hasValue && write !== undefined) return { kind: "step", node, step: write.step };
+    if (hasValue && write !== undefined) return write;
   }
   return undefined;
 }

@@ -82,19 +82,23 @@ export async function prepareRun({ folder: parent, launch }: DebugProgram, order
   return { folder, orders, reports, environment: { ...launch.environment, ...own } };
 }
 
-/** Runs the seed without Delve, and answers the last thing that it finds. */
+/** Runs the seed without Delve, and answers the last thing that it finds and that is wanted. */
 export async function scout<Found>(
   built: DebugProgram,
   order: ScoutOrder,
   schema: v.GenericSchema<Found>,
   signal: AbortSignal,
+  isWanted: (found: Found) => boolean = () => true,
 ): Promise<Found | undefined> {
   const { folder, reports, environment } = await prepareRun(built, order);
   try {
     const { program, lab, launch } = built;
     await runSeed(program, lab, launch.seed, folder, { environment, signal, onOutput() {} });
     signal.throwIfAborted();
-    return lastReportIn(await readFile(reports, "utf8"), schema);
+    const lines = (await readFile(reports, "utf8")).split("\n").filter((line) => line !== "");
+    const read = (line: string) => v.parse(schema, JSON.parse(line));
+    const last = lines.findLast((line) => isWanted(read(line)));
+    return last === undefined ? undefined : read(last);
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -2,7 +2,12 @@ import { unreachable } from "../../../raft/index.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { DebugPlace, NodeWork } from "./debug-place.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
-import { foundStatementSchema, type StatementPattern, type StopOrder } from "./orders.ts";
+import {
+  foundStatementSchema,
+  type Halt,
+  type StatementPattern,
+  type StopOrder,
+} from "./orders.ts";
 
 /** The order that takes a new run to a place. Undefined if the run has no such place. */
 export async function orderFor(
@@ -34,6 +39,45 @@ export async function orderFor(
     default:
       return unreachable(place);
   }
+}
+
+/** Other goroutines work while a step waits for a lock. The search ends after so many statements of them all. */
+const longestStep = 100_000;
+
+/**
+ * The way from the first stop to the line that a diagnosis shows: the last statement at that line in the step,
+ * or before it for an assignment. Otherwise the debugger stays, and a sentence says why.
+ */
+export async function wayToShownLine(
+  place: DebugPlace,
+  halt: Halt,
+  built: DebugProgram,
+  signal: AbortSignal,
+): Promise<{ readonly statement: number; readonly warning?: string }> {
+  const [{ shown }, { statement, site }, { node }] = [place, halt, halt.thread];
+  if (shown === undefined) return { statement };
+  const { statements } = built.program;
+  const { sites = [] } = patternOf({ ...shown, kind: "line" }, statements);
+  const at = `${shown.file}:${shown.line}`;
+  const staying = (why: string) => {
+    return { statement, warning: `The debugger has not stopped at ${at}, because ${why}.` };
+  };
+  const isFunction = shown.precision === "function";
+  const hasStatement = sites.some(
+    (each) => isFunction || (statements[each]?.line ?? 0) <= shown.line,
+  );
+  if (!hasStatement) return staying("it can stop only at a statement of your Raft");
+  if (sites.includes(site)) return { statement };
+  const [what, who] = [isFunction ? "function" : "line", node === null ? "" : ` on node ${node}`];
+  if (place.kind === "last" && place.work.kind === "line") {
+    return staying(`that ${what} had not run${who} by then`);
+  }
+  const steps = [statement, shown.laterStep ?? statement];
+  const order = { last: { node, sites }, end: Math.max(...steps) + longestStep };
+  const found = await scout(built, order, foundStatementSchema, signal, (each) => {
+    return each.statement < statement ? shown.isAssignment : steps.includes(each.step);
+  });
+  return found ?? staying(`that ${what} does not run${who} in the step that shows the mistake`);
 }
 
 /** For the student, a run starts in `Make`. Package variables and helpers of the tester may run before that. */

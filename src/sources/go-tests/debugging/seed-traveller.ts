@@ -3,7 +3,7 @@ import type { ConsolePrints } from "./console-prints.ts";
 import type { DebugPlace } from "./debug-place.ts";
 import { scout, type DebugProgram } from "./debug-program.ts";
 import { DebuggedRun, type RunOutcome } from "./debugged-run.ts";
-import { lastStatementOf, orderFor, orderForStart } from "./first-stop.ts";
+import { lastStatementOf, orderFor, orderForStart, wayToShownLine } from "./first-stop.ts";
 import type { WatchedField } from "./inspection.ts";
 import { anyDepth, foundWriteSchema } from "./orders.ts";
 import type { Halt, StopOrder, StudentThread } from "./orders.ts";
@@ -22,6 +22,8 @@ export type MoveResult =
       readonly reason: "entry" | "step" | "breakpoint" | "pause" | "exception" | "goto";
       /** Sentences for the console. */
       readonly note?: string | undefined;
+      /** A sentence that the user must see even if the console is closed. */
+      readonly warning?: string | undefined;
       /** True if the run lacks the place that was asked for. */
       readonly isAstray?: boolean;
     })
@@ -61,7 +63,18 @@ export class SeedTraveller {
     }
     const node = place.kind === "start" ? null : place.node;
     const isAstray = node !== null && found.halt.thread.node !== node;
-    return { kind: "stopped", ...found, reason: "entry", isAstray };
+    const stop = { kind: "stopped", ...found, reason: "entry", isAstray } as const;
+    if (isAstray) return stop;
+    const { statement, warning } = await wayToShownLine(place, found.halt, this.#built, signal);
+    if (statement === found.halt.statement) return { ...stop, warning };
+    if (statement < found.halt.statement) {
+      const note =
+        "This is the last time that this line runs before the step that shows the mistake.";
+      return { ...(await this.#backTo(statement, signal)), reason: "entry", note };
+    }
+    const outcome = await found.run.go({ statement });
+    if (outcome.kind !== "halted") return this.#afterEnd(found, outcome, signal);
+    return { ...stop, halt: outcome.halt };
   }
 
   continue(from: Standpoint, signal: AbortSignal): Promise<MoveResult> {

@@ -122,7 +122,7 @@ const safety = {
     section: "§5.3",
     otherwise:
       "A committed entry is final. A node that lowers its commitIndex treats final entries as undecided again.",
-    foundIn: ["trace", "files"],
+    foundIn: ["trace", "observed", "files"],
     printedAs: { files: { code: "committed-overwritten", section: "Figure 2" } },
   },
   "applied-in-order": {
@@ -253,6 +253,19 @@ const conduct = {
       "After a crash the node has forgotten its vote, and may vote for a second candidate in the same term.",
     foundIn: ["observed"],
   },
+  "vote-is-kept": {
+    claim: "A node clears its vote only when it enters a newer term.",
+    section: "§5.2",
+    otherwise: "The node is free to vote again, and a second candidate may win the same term.",
+    foundIn: ["observed"],
+  },
+  "term-never-falls": {
+    claim: "While a node is running, it never lowers its currentTerm.",
+    section: "Figure 2",
+    otherwise:
+      "The node enters a term for the second time, and votes or follows as if it had never been there.",
+    foundIn: ["observed"],
+  },
   "vote-for-up-to-date-log": {
     claim: "A node votes only for a candidate whose log is at least as up-to-date as its own.",
     section: "§5.4.1",
@@ -338,6 +351,26 @@ const conduct = {
     section: "Figure 2",
     otherwise:
       "The entries after that may be left over from an old leader. The follower applies them, although they were never committed.",
+    foundIn: ["observed"],
+  },
+  "follower-commits-what-is-told": {
+    claim: "A follower commits only entries that a leader has committed.",
+    section: "Figure 2",
+    otherwise: "The follower applies an entry that the next leader may still replace.",
+    foundIn: ["observed"],
+  },
+  "match-index-is-acknowledged": {
+    claim:
+      "A leader's matchIndex names no uncommitted entry that the follower has not acknowledged in this term.",
+    section: "Figure 2",
+    otherwise:
+      "The leader counts a copy that may not exist, and may never send the entry that the follower lacks.",
+    foundIn: ["observed"],
+  },
+  "index-is-in-log": {
+    claim: "A node reads its log only at indexes that the log has.",
+    section: "",
+    otherwise: "The node panics, often far from the line that has computed the index.",
     foundIn: ["observed"],
   },
   "only-success-is-counted": {

@@ -47,16 +47,19 @@ export interface PossibleCause {
   readonly text: string;
   /** Where to look if this is the cause. */
   readonly clues: readonly Clue[];
-  /** The node's own variables exclude the cause if they contradict one of these. */
+  /** The node's own variables or the lines that ran exclude the cause if they contradict one of these. */
   readonly premises?: readonly Premise[];
 }
 
-/** Whether a variable has reached an index in the term of the finding. `matchIndex` must do so for a majority. */
-export interface Premise {
-  readonly variable: "commitIndex" | "matchIndex";
-  readonly index: number;
-  readonly isReached: boolean;
-}
+export type Premise =
+  /** Whether a variable has reached an index in the term of the finding. `matchIndex` must do so for a majority. */
+  | {
+      readonly variable: "commitIndex" | "matchIndex";
+      readonly index: number;
+      readonly isReached: boolean;
+    }
+  /** The handler has changed the log before the reply that the finding is about. */
+  | { readonly variable: "log" };
 
 /** A line in the source of an observed program. */
 export interface SourcePlace {
@@ -101,6 +104,8 @@ export type Clue =
       readonly line: number;
       readonly isGuess?: boolean;
     }
+  /** The statement that has changed a variable, or one item of it, in the event with this number. */
+  | { readonly kind: "write"; readonly name: string; readonly seq: number; readonly item?: number }
   /** The method that handles a call, or the code that makes the call and handles its reply. */
   | {
       readonly kind: "handler" | "caller";

@@ -4,6 +4,7 @@ import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./model/facts.ts";
 import { patience } from "./model/recent-past.ts";
 import { observedDetectors } from "./observed-checker.ts";
+import { isWrongCount } from "./replication/early-commit.ts";
 import { isAboutSafety } from "./safety.ts";
 
 /** Findings of one test that show the same mistake: the first one, and the number of the others. */
@@ -25,11 +26,13 @@ const effects: Rules = [
   "state-machine-safety",
 ];
 
+const earlyCommits: Rules = ["only-success-is-counted", "quorum-holds-committed"];
+
 /** These findings say how the test went wrong, but not why. */
 const symptoms: Rules = ["command-is-agreed-on", "state-machine-safety"];
 
 /** These mistakes can make two leaders or lose an entry, but they never stop a cluster. */
-const onlyUnsafe: Rules = ["candidate-votes-for-itself", "leader-commits-own-term"];
+const onlyUnsafe: Rules = ["candidate-votes-for-itself", "vote-is-kept", "leader-commits-own-term"];
 
 /** A cluster that breaks these rules has a leader, but stands still. A forgotten vote cannot cause that. */
 const stallingEntries: Rules = [
@@ -51,6 +54,9 @@ const leadingToPanic: Rules = [
   "save-keeps-snapshot",
   "snapshot-matches-index",
   "snapshot-is-newer",
+  "follower-commits-what-is-told",
+  "match-index-is-acknowledged",
+  "index-is-in-log",
 ];
 
 /** These make a log too short. All nodes run the same code, so the mistake may be noticed at another node. */
@@ -74,7 +80,9 @@ export function firstCause(
   findings: readonly Finding[],
   restarts: ReadonlyMap<NodeNumber, Millis>,
 ): Finding | undefined {
-  const suspects = findings.filter((finding) => canHarm(finding, restarts));
+  const suspects = findings.filter(
+    (each) => canHarm(each, restarts) && !hasBetterCause(each, findings),
+  );
   const proved = suspects.filter(({ certainty }) => certainty === "proved");
   const likely = suspects.filter(({ certainty }) => certainty === "likely");
   const ending = endingFault(proved);
@@ -130,6 +138,24 @@ function hasEndedTest({ clues = [] }: Finding): boolean {
 function canHarm({ rule, node, at }: Finding, restarts: ReadonlyMap<NodeNumber, Millis>): boolean {
   if (!harmfulAfterRestart.includes(rule)) return true;
   return [...restarts].some(([each, time]) => (node ?? each) === each && time >= at.time);
+}
+
+/**
+ * A leader commits too early if it counts wrongly, or if its matchIndex is too high. A wrong count would do so with
+ * any matchIndex, so it comes first. Otherwise the write of matchIndex is the cause, and the commit its effect.
+ */
+function hasBetterCause(finding: Finding, findings: readonly Finding[]): boolean {
+  const isCommit = earlyCommits.includes(finding.rule);
+  if (isWrongCount(finding) || !(isCommit || isHighMatchIndex(finding))) return false;
+  return findings.some((other) => {
+    const isBetter = isWrongCount(other) || (isCommit && isHighMatchIndex(other));
+    const isInTime = other.at.time <= finding.at.time + sameMoment;
+    return isBetter && isInTime && other.certainty === "proved" && other.node === finding.node;
+  });
+}
+
+function isHighMatchIndex({ rule }: Finding): boolean {
+  return rule === "match-index-is-acknowledged";
 }
 
 export function isOnlyEffect({ rule }: Finding): boolean {

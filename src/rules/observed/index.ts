@@ -4,6 +4,7 @@ export type {
   UntimedFact,
   NodeNumber,
   PlacedLog,
+  ReadVariables,
   Reply,
   Request,
   PersistedState,

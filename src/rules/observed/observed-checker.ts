@@ -4,7 +4,11 @@ import type { BookRuleId } from "../book.ts";
 import { cite, type Finding } from "../finding.ts";
 import { withGuesses, type Hindrance } from "../verdict.ts";
 import { joinCoverage, noCoverage } from "./coverage.ts";
-import { observedElectionSafety, observedLeaderElectedByQuorum } from "./elections/leaders.ts";
+import {
+  observedElectionSafety,
+  observedLeaderElectedByQuorum,
+  roleFollowsVotes,
+} from "./elections/leaders.ts";
 import { upToDateLogGetsVote } from "./elections/refused-votes.ts";
 import { observedTermsNeverGoBack, oldTermsAreRefused } from "./elections/terms.ts";
 import { refusalHasReason } from "./elections/unexplained-refusals.ts";
@@ -75,6 +79,14 @@ import {
   snapshotMatchesIndex,
   snapshotTrimsLog,
 } from "./replication/snapshots.ts";
+import {
+  commitIndexHasMajority,
+  commitIndexIsOfOwnTerm,
+  followerCommitsWhatIsTold,
+} from "./variables/commit-index.ts";
+import { commitIndexNeverFalls, indexIsInLog } from "./variables/explanations.ts";
+import { matchIndexIsAcknowledged } from "./variables/match-index.ts";
+import { termNeverFalls, voteIsKept } from "./variables/terms-and-votes.ts";
 
 /** Causes come first: if nodes break one rule, they may break rules further down because of it. */
 export const observedDetectors: readonly ObservedDetector[] = [
@@ -84,13 +96,16 @@ export const observedDetectors: readonly ObservedDetector[] = [
   noDataRace,
   callFitsHandler,
   fieldsAreExported,
+  termNeverFalls,
   observedTermsNeverGoBack,
   observedOneVotePerTerm,
   voteIsSaved,
   voteForUpToDateLog,
   candidateVotesForItself,
+  voteIsKept,
   oldTermsAreRefused,
   observedLeaderElectedByQuorum,
+  roleFollowsVotes,
   observedElectionSafety,
   conflictIsRemoved,
   lateRequestKeepsLog,
@@ -100,17 +115,22 @@ export const observedDetectors: readonly ObservedDetector[] = [
   logIsWhatWasAccepted,
   previousEntryIsChecked,
   followerCommitsWhatMatches,
+  followerCommitsWhatIsTold,
   observedLogMatching,
   oldRepliesAreDropped,
   onlySuccessIsCounted,
   observedQuorumHoldsCommitted,
+  commitIndexHasMajority,
+  matchIndexIsAcknowledged,
   observedLeaderCommitsOwnTerm,
+  commitIndexIsOfOwnTerm,
   saveKeepsSnapshot,
   snapshotMatchesIndex,
   receivedSnapshotIsApplied,
   snapshotIsNewer,
   observedAppliedInOrder,
   observedStateMachineSafety,
+  indexIsInLog,
   snapshotTrimsLog,
   leaderAcceptsCommands,
   startReturnsTerm,
@@ -130,7 +150,9 @@ export const observedDetectors: readonly ObservedDetector[] = [
   electionsAreApart,
   nextIndexFindsMatch,
   startedEntryIsSent,
-  majorityCommits,
+  commitIndexNeverFalls,
+  // A LeaderCommit that stays low is right if commitIndex has fallen.
+  { ...majorityCommits, yieldsTo: ["commit-never-goes-back"] },
   committedIsApplied,
   commandIsAgreedOn,
   messagesAreFew,
@@ -147,6 +169,9 @@ const mostFindings = 5;
  */
 const longestWait: Millis = 3000;
 
+/** A leader's next request leaves within this time, and may show what its variables have shown. */
+const nextRequest: Millis = 200;
+
 /** These show without any message. Other occasions may have been in the messages that were not read. */
 const plainOccasions: readonly (keyof Exercised)[] = ["saves", "restarts"];
 
@@ -161,6 +186,8 @@ interface Suspicion {
   /** The unread messages before it. A later one cannot excuse it. */
   readonly excuses: readonly Hindrance[];
   readonly until: Millis;
+  /** It waits until then for a finding of these rules at the same node, which replaces it. */
+  readonly yields?: { readonly to: readonly BookRuleId[]; readonly until: Millis };
 }
 
 /**
@@ -181,6 +208,8 @@ export class ObservedChecker {
   #waiting: readonly Suspicion[] = [];
   /** The rules of which a finding was not reported in this test. */
   #withheld = new Map<BookRuleId, Hindrance>();
+  /** The rule, node and certainty of each finding of this test that can replace another one. */
+  #reported = new Set<string>();
   /** The detectors for which this test has ended in the way that they explain. */
   #explaining: readonly ObservedDetector[] = [];
   #earlierTests = noCoverage;
@@ -203,6 +232,7 @@ export class ObservedChecker {
   take(fact: ClusterFact, at: TraceEvent): void {
     this.#time = fact.time;
     if (isReadingFact(fact)) return this.state(fact);
+    if (fact.kind === "variablesRead") return this.#read(fact, at);
     if (fact.kind === "testBegan") this.#beginTest();
     this.#footing.take(fact, this.#cluster);
     this.#exercise.take(fact);
@@ -226,11 +256,22 @@ export class ObservedChecker {
     this.#decide(Infinity);
   }
 
+  /** The other detectors never get the variables, so they find the same with them and without them. */
+  #read(fact: Extract<ClusterFact, { kind: "variablesRead" }>, at: TraceEvent): void {
+    this.#at = at;
+    for (const { take, found, needs } of this.#watchers) {
+      if (needs.variables !== undefined) take(fact, found, at);
+    }
+    this.#cluster.variables.read(fact.node, fact.variables, at);
+    this.#decide(fact.time);
+  }
+
   #beginTest(): void {
     this.end();
     if (this.#at !== undefined) this.#earlierTests = this.coverage;
     this.#footing.beginTest();
     this.#withheld = new Map();
+    this.#reported = new Set();
     this.#explaining = [];
     this.#exercise = new ExerciseCounter();
     this.#cluster = new ObservedCluster(this.#logOf);
@@ -239,7 +280,7 @@ export class ObservedChecker {
 
   #watch() {
     return this.#rules.map((rule) => {
-      const { id, needs } = rule;
+      const { id, needs, yieldsTo } = rule;
       const reported = new Set<string>();
       const found = (seen: ObservedFinding): void => {
         const at = seen.at ?? this.#at;
@@ -248,9 +289,10 @@ export class ObservedChecker {
         const finding = findingOf(rule, seen, at);
         const excuses = this.#footing.excuses(needs, seen.call);
         const until = this.#time + longestWait;
-        this.#waiting = [...this.#waiting, { finding, rule: id, needs, excuses, until }];
+        const yields = yieldsTo && { yields: { to: yieldsTo, until: this.#time + nextRequest } };
+        this.#waiting = [...this.#waiting, { finding, rule: id, needs, excuses, until, ...yields }];
       };
-      return { take: rule.watch(this.#cluster), found };
+      return { take: rule.watch(this.#cluster), found, needs };
     });
   }
 
@@ -259,10 +301,14 @@ export class ObservedChecker {
     const suspicions = this.#waiting;
     this.#waiting = [];
     for (const suspicion of suspicions) {
-      const { finding, rule, needs, excuses, until } = suspicion;
+      const { finding, rule, needs, excuses, until, yields } = suspicion;
+      if (yields?.to.some((other) => this.#reported.has(keyOf(other, finding)))) continue;
       const ruling = this.#footing.ruling(needs, excuses);
-      if (ruling.kind === "error") this.#onFinding(finding);
-      else if (ruling.kind === "notJudged") this.#withheld.set(rule, ruling.hindrance);
+      if (now < (yields?.until ?? 0)) this.#waiting = [...this.#waiting, suspicion];
+      else if (ruling.kind === "error") {
+        if (yields === undefined) this.#reported.add(keyOf(rule, finding));
+        this.#onFinding(finding);
+      } else if (ruling.kind === "notJudged") this.#withheld.set(rule, ruling.hindrance);
       else if (now < until) this.#waiting = [...this.#waiting, suspicion];
       else {
         const text = withGuesses(finding.text, ruling.guesses);
@@ -272,7 +318,13 @@ export class ObservedChecker {
   }
 
   #coverageOfTest(): Coverage {
-    const parts = this.#rules.map((rule) => ({ ...noCoverage, ...this.#standingOf(rule) }));
+    // Most runs have no variables. Their summary does not list the detectors that need them.
+    const parts = this.#rules
+      .filter(
+        ({ needs }) =>
+          needs.variables?.every((name) => this.#cluster.variables.knows(name)) ?? true,
+      )
+      .map((rule) => ({ ...noCoverage, ...this.#standingOf(rule) }));
     const exercised = { ...this.#exercise.counts };
     return { ...joinCoverage(parts), exercised, unread: this.#footing.unread };
   }
@@ -300,6 +352,10 @@ export class ObservedChecker {
     const leftOut = this.#withheld.get(id) ?? this.#footing.leftOut(needs);
     return leftOut ?? (isForeign ? foreignLogs : undefined);
   }
+}
+
+function keyOf(rule: BookRuleId, { node, certainty }: Finding): string {
+  return `${rule} ${node} ${certainty}`;
 }
 
 function isReadingFact(fact: ClusterFact): fact is ClusterFact & ReadingFact {

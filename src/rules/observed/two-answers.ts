@@ -21,6 +21,13 @@ const aboutProgress: readonly TesterComplaint["kind"][] = [
   "tooManyBytes",
 ];
 
+/** With these, an entry has reached the followers, but is not applied. */
+const waitingEntries: readonly Finding["rule"][] = [
+  "majority-commits",
+  "committed-is-applied",
+  "command-is-agreed-on",
+];
+
 /** Chooses among the findings of a failed test. `restarts` has the time of each node's last restart. */
 export function twoAnswers(
   findings: readonly Finding[],
@@ -44,7 +51,18 @@ function isBehind(mistake: Finding, stall: Finding): boolean {
   const isRefused = mistake.method !== undefined && mistake.method === stall.method;
   const isOfStart =
     mistake.rule === "leader-accepts-commands" || mistake.rule === "start-returns-term";
-  return losesFields || isOfStart || (isWrongRequest && isRefused);
+  // A leader does not send again what its matchIndex says that the follower holds.
+  const keepsFollowerBehind =
+    mistake.rule === "match-index-is-acknowledged" && stall.rule === "next-index-finds-match";
+  const holdsCommitBack =
+    mistake.rule === "commit-never-goes-back" && waitingEntries.includes(stall.rule);
+  return (
+    losesFields ||
+    isOfStart ||
+    keepsFollowerBehind ||
+    holdsCommitBack ||
+    (isWrongRequest && isRefused)
+  );
 }
 
 function mistakeBefore(cause: Finding | undefined, findings: readonly Finding[]) {

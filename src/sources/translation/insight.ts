@@ -2,7 +2,7 @@ import type { NodeNumber } from "../../rules/observed/index.ts";
 import type { VariableChange, VariableWrite } from "../../trace/index.ts";
 import type { IndexCounting } from "./index-counting.ts";
 
-/** What the trace gets from inside the program. The rules never see it, so it can accuse nobody. */
+/** What the trace gets from inside the program. The rules see only the variables of Figure 2. */
 export type Insight =
   | {
       readonly kind: "printed";

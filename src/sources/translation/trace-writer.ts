@@ -1,5 +1,5 @@
 import { invariant, unreachable, type Millis, type NodeId } from "../../raft/index.ts";
-import type { NodeNumber } from "../../rules/observed/index.ts";
+import type { NodeNumber, ReadVariables } from "../../rules/observed/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
@@ -13,6 +13,7 @@ import type { ObservedFact, ObservedState } from "./facts.ts";
 import { idOf, replyMessage, requestMessage, shortFields } from "./figure-messages.ts";
 import type { Insight } from "./insight.ts";
 import { NodeStates, noVariables } from "./node-states.ts";
+import { isKilled, voteIn } from "./own-variables.ts";
 import type { StudentLog } from "./student-log.ts";
 
 /** The name that the trace gives to the tester, which cuts and heals links. */
@@ -20,6 +21,8 @@ const tester = "tester";
 
 /** How long we assume that a message takes, if we do not know yet when it arrives. */
 const usualDelay: Millis = 50;
+
+type OnRead = (node: NodeNumber, variables: ReadVariables, at: TraceEvent) => void;
 
 /** Turns the facts about a student's cluster into the events of a trace. */
 export class TraceWriter {
@@ -51,7 +54,7 @@ export class TraceWriter {
     );
   }
 
-  /** The last event that a fact has made. A print or a variable is no evidence for a finding. */
+  /** The last event that a fact has made. A print or a variable is no evidence for a finding about messages. */
   get last(): TraceEvent | undefined {
     return this.#last;
   }
@@ -127,6 +130,7 @@ export class TraceWriter {
       case "unread":
       case "leftOut":
       case "cut":
+      case "variablesRead":
       case "started":
       case "snapshotDeclined":
       case "snapshotSaved":
@@ -142,7 +146,8 @@ export class TraceWriter {
     }
   }
 
-  show(insight: Insight, time: Millis): void {
+  /** `onRead` gets the variables of a node for the rules, after they have changed. */
+  show(insight: Insight, time: Millis, onRead: OnRead = () => {}): void {
     const last = this.#last;
     this.#time = time;
     switch (insight.kind) {
@@ -154,7 +159,7 @@ export class TraceWriter {
         break;
       }
       case "variablesChanged":
-        this.#read(insight);
+        this.#read(insight, onRead);
         break;
       case "position": {
         const { statement, step } = insight;
@@ -164,7 +169,8 @@ export class TraceWriter {
       case "variablesEnded":
         for (const [node, told] of this.#states.nodes) {
           const changes = [...told.variables.keys()].map((name) => [name, null] as const);
-          if (changes.length > 0) this.#node(node, { kind: "variablesChanged", changes });
+          if (changes.length > 0)
+            onRead(node, {}, this.#node(node, { kind: "variablesChanged", changes }));
           Object.assign(told, noVariables);
         }
         break;
@@ -175,18 +181,22 @@ export class TraceWriter {
   }
 
   /** Where we recognise them, the node's own variables say what its term, role and commit index are. */
-  #read(insight: Extract<Insight, { kind: "variablesChanged" }>): void {
+  #read(insight: Extract<Insight, { kind: "variablesChanged" }>, onRead: OnRead): void {
     const { kind, node, changes, writes = [], counting } = insight;
     const told = this.#states.of(node);
     const indexShift = counting.commonShift;
-    this.#node(node, {
+    const event = this.#node(node, {
       kind,
       changes,
       ...(writes.length > 0 && { writes }),
       ...(indexShift !== undefined && { indexShift }),
     });
     told.variables = variablesAfter(told.variables, changes);
-    const { role, currentTerm, commitIndex } = recogniseVariables(told.variables);
+    const recognised = recogniseVariables(told.variables);
+    if (!isKilled(told.variables)) {
+      onRead(node, { ...recognised, votedFor: voteIn(told.variables), indexShift }, event);
+    }
+    const { role, currentTerm, commitIndex } = recognised;
     told.isRoleRead = false;
     if (role !== undefined && currentTerm !== undefined && currentTerm.value >= 0) {
       // A node that did not save its term really goes back to an older one.

@@ -8,6 +8,7 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { ofMessages } from "../model/needs.ts";
+import { writeClue } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
@@ -80,7 +81,12 @@ function electedByQuorum(unchecked: string): ObservedDetector {
         const hasLedBefore = leaderships.has(`${node} ${request.term - 1}`);
         const lateVotes = Math.max(election.lateVotes, hasLedBefore ? 0 : waitingVotesOf(before));
         const because = [...election.votes.values()].map(({ replyEvent }) => replyEvent);
-        const reason = withoutMajority(call, { ...election, lateVotes }, cluster.members);
+        const reason = withoutMajority(
+          node,
+          request.term,
+          { ...election, lateVotes },
+          cluster.members,
+        );
         return { about, call, because, node, ...reason };
       }
 
@@ -95,6 +101,32 @@ function electedByQuorum(unchecked: string): ObservedDetector {
     },
   };
 }
+
+/**
+ * The same rule for the variable that holds the role. Only the step to leader is judged: in some programs a
+ * leader takes over a newer term first, and another goroutine changes its role a moment later.
+ */
+export const roleFollowsVotes: ObservedDetector = {
+  id: "leader-elected-by-quorum",
+  needs: { ...observedLeaderElectedByQuorum.needs, variables: ["role", "currentTerm"] },
+  yieldsTo: ["leader-elected-by-quorum"],
+  watch(cluster) {
+    const elections = new Elections(cluster);
+    return (fact, found, at) => {
+      elections.take(fact);
+      const step = cluster.variables.stepIn(fact);
+      if (step?.now.role?.value !== "leader" || step.before.role?.value !== "candidate") return;
+      const [{ node }, term] = [step, cluster.variables.termIn(step.now)];
+      // Such a goroutine may also take the lead that it has won, just after the term has changed.
+      const election = term === undefined ? undefined : elections.of(node, term);
+      if (term === undefined || election === undefined || elections.isWon(election)) return;
+      const { clues = [], ...reason } = withoutMajority(node, term, election, cluster.members);
+      const because = [...election.votes.values()].map(({ replyEvent }) => replyEvent);
+      const blame = { about: `${node} ${term}`, call: null, because, node };
+      found({ ...blame, ...reason, clues: [writeClue(step.now.role.name, at), ...clues] });
+    };
+  },
+};
 
 /** The elections of all candidates. */
 class Elections {
@@ -212,12 +244,17 @@ function withoutElection(
   };
 }
 
-/** Says why the sender of the call acts as a leader without a majority. */
-function withoutMajority({ from, request }: Call, election: Election, members: number): Allegation {
+/** Says why a node acts as a leader without a majority. */
+function withoutMajority(
+  node: NodeNumber,
+  term: Term,
+  election: Election,
+  members: number,
+): Allegation {
   const { method, votes, refusals, lateVotes } = election;
   const needed = majorityOf(members);
   const lacking = needed - votes.size - 1;
-  const text = `node ${from} leads term ${request.term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
+  const text = `node ${node} leads term ${term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
   const late = maybe(
     `it counts ${counted(lateVotes, "late vote")} of an earlier term`,
     callerClue({ method }, ["voteGranted", "++"]),

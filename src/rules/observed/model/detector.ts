@@ -12,6 +12,8 @@ export interface ObservedDetector {
   readonly id: RuleFoundIn<"observed">;
   /** The checker decides from this whether a finding is an error, a hint, or not reported. */
   readonly needs: Needs;
+  /** If one of these rules has a finding as sure at the same node, or gets one soon, only that one is reported. */
+  readonly yieldsTo?: readonly RuleFoundIn<"observed">[];
   /**
    * Watches one test. The function that it returns gets each fact, after `cluster` has noted that fact. `at` is
    * the trace event that shows the fact.

@@ -1,5 +1,5 @@
 import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
-import type { TraceEvent } from "../../../trace/index.ts";
+import type { RecognisedVariables, TraceEvent } from "../../../trace/index.ts";
 import type { ProgramFault } from "./program-faults.ts";
 import type { EvidenceGap, ReadingFact } from "./readings.ts";
 
@@ -35,6 +35,8 @@ export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
   | { readonly kind: "called" | "arrived" | "answered" | "returned"; readonly call: OwnCall }
   | ServiceFact
   | ReadingFact
+  /** Only in virtual time: the node has released its lock, and a variable has changed. */
+  | { readonly kind: "variablesRead"; readonly node: NodeNumber; readonly variables: ReadVariables }
   | { readonly kind: "saved"; readonly node: NodeNumber; readonly state: OwnState }
   | {
       readonly kind: "applied";
@@ -78,6 +80,14 @@ export type ServiceFact = { readonly node: NodeNumber } &
     /** The node saves a snapshot for the first time since it started, or saves another one than before. */
     | { readonly kind: "snapshotSaved"; readonly snapshot: SnapshotDigest }
   );
+
+/** The variables of Figure 2 that were found by their names, with the program's own values. */
+export interface ReadVariables extends Partial<RecognisedVariables> {
+  /** Its value is a text, because "no vote" may be a constant or nil. */
+  readonly votedFor?: { readonly name: string; readonly value: string } | undefined;
+  /** What we add to the program's indexes; undefined unless we are sure. */
+  readonly indexShift?: number | undefined;
+}
 
 /** Tells snapshots apart without their contents. */
 export interface SnapshotDigest {

@@ -1,4 +1,5 @@
 import type { ClusterFact, TesterComplaint } from "./facts.ts";
+import type { JudgedVariable } from "./node-variables.ts";
 import type { ObservedCluster } from "./observed-cluster.ts";
 import type { Exercised, FactSubject, ReadingName } from "./readings.ts";
 import { complains } from "./test-end.ts";
@@ -10,6 +11,8 @@ export interface Needs {
   readonly all: readonly FactSubject[];
   /** It has nothing to judge unless all of these happen in a test. */
   readonly occasions: readonly (keyof Exercised)[];
+  /** For a detector of the program's variables: it judges only if all of these are surely recognised. */
+  readonly variables?: readonly JudgedVariable[];
   /** For a detector that speaks only at the end of some tests: whether this end is one of them. */
   readonly ending?: (end: ClusterFact, cluster: ObservedCluster) => boolean;
 }

@@ -3,6 +3,7 @@ import { callIn } from "./calls.ts";
 import type { Call, ClusterFact, NodeNumber, PersistedState } from "./facts.ts";
 import { Highest } from "./highest.ts";
 import { LogAudit } from "./log-audit.ts";
+import { NodeVariables } from "./node-variables.ts";
 import { RebuiltLogs } from "./rebuilt-logs.ts";
 import { RecentPast } from "./recent-past.ts";
 import { Services } from "./services.ts";
@@ -22,6 +23,7 @@ export class ObservedCluster {
   readonly logs = new RebuiltLogs();
   readonly past = new RecentPast();
   readonly services = new Services();
+  readonly variables = new NodeVariables();
   /** Whether the nodes contradict these logs. */
   readonly audit = new LogAudit(this.logs);
   /** How many nodes the cluster has. */
@@ -109,6 +111,7 @@ export class ObservedCluster {
   settle(fact: ClusterFact): void {
     this.logs.take(fact);
     this.services.settle(fact);
+    this.variables.settle(fact);
     this.#hasTermZero ||= callIn(fact, "called", "RequestVote")?.request.term === 0;
     const led = callIn(fact, "arrived", "AppendEntries");
     if (led !== undefined && led.request.term >= (this.#leaders.get(led.to)?.term ?? 0)) {

@@ -95,7 +95,10 @@ export interface Exercised {
   readonly snapshots: number;
 }
 
-/** What the rules have judged, as plain data. Each rule is in exactly one of `judged`, `idle` and `unjudged`. */
+/**
+ * What the rules have judged, as plain data. Each rule is in exactly one of `judged`, `idle` and `unjudged`. A rule
+ * about variables is in none unless these were recorded and recognised.
+ */
 export interface Coverage {
   readonly exercised: Exercised;
   /** These rules had something to judge, and have judged all of it. */

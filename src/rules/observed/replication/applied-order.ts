@@ -4,11 +4,12 @@ import { Recent } from "../../checks/index.ts";
 import type { Allegation } from "../model/allegation.ts";
 import { callIn } from "../model/calls.ts";
 import { maybe } from "../model/clues.ts";
-import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
+import type { ObservedDetector, ObservedFinding, ReportFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, TesterComplaint } from "../model/facts.ts";
+import { Highest } from "../model/highest.ts";
 import { withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
-import { isFailedTest } from "../model/test-end.ts";
+import { remembered } from "../model/remembered.ts";
 
 /** What a node has done since it started. */
 interface SinceStart {
@@ -27,12 +28,13 @@ const mostBreaks = 200;
 
 /**
  * Some editions of the tester let a node apply an entry again, and a service may ignore old entries. So
- * only the break about which the tester complains is reported. The tester of a lab on top of Raft does not
+ * only the break about which the tester complains is reported, and a command that is skipped right after a
+ * snapshot or a restart. The tester of a lab on top of Raft does not
  * see the order. If its test fails, a command that was skipped is a hint.
  */
 export const observedAppliedInOrder: ObservedDetector = {
   id: "applied-in-order",
-  needs: withoutMessages({ occasions: ["commits"], ending: isFailedTest }),
+  needs: withoutMessages({ occasions: ["commits"] }),
   watch(cluster) {
     const nodes = new Map<NodeNumber, SinceStart>();
     const breaks = new Recent<string, { finding: ObservedFinding; isInSnapshot: boolean }>(
@@ -40,7 +42,10 @@ export const observedAppliedInOrder: ObservedDetector = {
     );
     let skipped: ObservedFinding | undefined;
 
-    function noteApplied({ node, index, isSummary }: Applied, at: TraceEvent): void {
+    const commands = new AppliedIndexes();
+
+    function noteApplied(fact: Applied, found: ReportFinding, at: TraceEvent): void {
+      const { node, index, isSummary } = fact;
       const sinceStart = nodes.get(node);
       if (sinceStart === undefined) return;
       const { lastApplied } = cluster.services.of(node);
@@ -51,8 +56,14 @@ export const observedAppliedInOrder: ObservedDetector = {
           call: null,
           node,
           at,
-          ...breakOf(node, index, sinceStart, cluster),
+          ...withSkippingWrite(
+            breakOf(node, index, sinceStart, cluster),
+            fact,
+            sinceStart,
+            cluster,
+          ),
         };
+        if (skipsFirstCommand(fact, sinceStart, commands, cluster)) found(finding);
         if (isSummary === true && skipsCommand(node, index, sinceStart, cluster)) {
           skipped ??= { ...finding, certainty: "likely" };
         }
@@ -60,6 +71,7 @@ export const observedAppliedInOrder: ObservedDetector = {
         breaks.set(about, { finding, isInSnapshot });
       }
       sinceStart.last = "entry";
+      commands.take(fact);
     }
 
     function causeOf(complaint: TesterComplaint): ObservedFinding | undefined {
@@ -79,7 +91,7 @@ export const observedAppliedInOrder: ObservedDetector = {
       if (receiver !== undefined && call?.request.lastIncludedIndex !== undefined) {
         receiver.received = { index: call.request.lastIncludedIndex, method: call.method };
       }
-      if (fact.kind === "applied") noteApplied(fact, at);
+      if (fact.kind === "applied") noteApplied(fact, found, at);
       const restored = fact.kind === "restored" ? nodes.get(fact.node) : undefined;
       if (restored !== undefined) restored.last = "snapshot";
       if (fact.kind !== "testEnded") return;
@@ -88,6 +100,54 @@ export const observedAppliedInOrder: ObservedDetector = {
     };
   },
 };
+
+/** The indexes at which the nodes have applied commands, in any of their lives. */
+class AppliedIndexes {
+  readonly byAnyNode = remembered<LogIndex, true>();
+  readonly highest = new Highest<NodeNumber>();
+
+  take({ node, index }: Applied): void {
+    this.byAnyNode.set(index, true);
+    this.highest.raise(node, index);
+  }
+}
+
+/** Whether the service surely lacks the command that follows its snapshot, or the first one after a restart. */
+function skipsFirstCommand(
+  { node, index, isSummary }: Applied,
+  { last, oldSnapshot, received }: SinceStart,
+  commands: AppliedIndexes,
+  cluster: ObservedCluster,
+): boolean {
+  const { lastApplied } = cluster.services.of(node);
+  const next = lastApplied + 1;
+  // A service may get its snapshot in a form that we do not see.
+  if (last === "entry" || index <= next || isSummary === true) return false;
+  const skipped = index - 1;
+  const mayBeEmptyEntry = commands.byAnyNode.get(skipped) === undefined;
+  const mayBeInSnapshot = Math.max(oldSnapshot, received?.index ?? 0) >= skipped;
+  // Some testers let a node go on where it was, after an old snapshot or after a restart without a snapshot.
+  const startsFromSnapshot = last === "nothing" && lastApplied > 0;
+  const hasAppliedItBefore = !startsFromSnapshot && commands.highest.of(node) >= skipped;
+  return !mayBeEmptyEntry && !mayBeInSnapshot && !hasAppliedItBefore;
+}
+
+/** Adds the write that has moved lastApplied from before the node's snapshot to an entry that it never sends. */
+function withSkippingWrite(
+  allegation: Allegation,
+  { node, index }: Applied,
+  { last }: SinceStart,
+  { services, variables }: ObservedCluster,
+): Allegation {
+  const { lastApplied } = services.of(node);
+  const jump = variables.jumpsOf(node).findLast(({ from, to }) => {
+    // A write that begins at the last applied entry may take a batch, which another goroutine then overtakes.
+    return from < lastApplied && lastApplied < to && to === index - 1;
+  });
+  if (last !== "snapshot" || jump === undefined) return allegation;
+  const advice = "With a snapshot, lastApplied must become the last index of that snapshot";
+  return { text: allegation.text, cause: `it has set ${jump.text}`, advice, clues: [jump.clue] };
+}
 
 /** Until 2020, a snapshot goes to the service in a form of the student's own, which we do not see. */
 function skipsCommand(

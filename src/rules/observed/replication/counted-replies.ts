@@ -107,7 +107,7 @@ function whatWasCounted(
       ...high,
       ...maybe("a refusal raises matchIndex", callerClue(call, ["Success"])),
     };
-    return { text: `; node ${node} has refused it`, possibleCauses: [refusal, count] };
+    return { text: `; node ${node} has refused it`, possibleCauses: [refusal, high, count] };
   }
   const text =
     answers.accepted === 0

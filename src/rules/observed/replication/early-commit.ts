@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
-import type { PossibleCause } from "../../finding.ts";
+import type { Finding, PossibleCause } from "../../finding.ts";
 import { callerClue, maybe } from "../model/clues.ts";
 import type { Call } from "../model/facts.ts";
 
@@ -17,7 +17,7 @@ export function earlyCommitText(
   return `node ${from} says that entry ${index} is committed, but only ${known}`;
 }
 
-export function highMatchIndex(call: Call, index: LogIndex): PossibleCause {
+export function highMatchIndex(call: Pick<Call, "method">, index: LogIndex): PossibleCause {
   return {
     ...maybe(
       "the leader's matchIndex is higher than what the follower has accepted",
@@ -27,9 +27,16 @@ export function highMatchIndex(call: Call, index: LogIndex): PossibleCause {
   };
 }
 
+const countsWrongly = "the leader raises commitIndex without a majority in matchIndex";
+
+/** Whether the variables have shown that matchIndex is not to blame for an early commit. */
+export function isWrongCount({ parts }: Finding): boolean {
+  return parts?.cause === countsWrongly;
+}
+
 export function wrongCount(index: LogIndex): PossibleCause {
   return {
-    ...maybe("the leader raises commitIndex without a majority in matchIndex", {
+    ...maybe(countsWrongly, {
       kind: "commit",
       mentions: ["matchIndex", ">=", "/2"],
     }),

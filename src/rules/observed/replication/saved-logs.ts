@@ -58,6 +58,8 @@ type SettledConflict = Conflict & { readonly memory: "old" | "taken" | "unknown"
 class SavedConflicts {
   readonly #cluster: ObservedCluster;
   readonly #open = new Map<NodeNumber, Conflict>();
+  /** The conflicts whose new entry another request has brought since. That one may have replaced the old entry. */
+  readonly #broughtAgain = new WeakSet<Conflict>();
   /** A node may apply entries before its reply is sent. These are the commands since its last request. */
   readonly #applied = new Map<NodeNumber, Map<LogIndex, string>>();
 
@@ -77,10 +79,12 @@ class SavedConflicts {
       this.#open.set(conflict.call.to, conflict);
     if (this.#open.size === 0) return [];
     return [...this.#open].flatMap(([node, open]) => {
+      if (brings(fact, open, open.taken)) this.#broughtAgain.add(open);
       const memory = this.#memoryShownBy(fact, open);
       if (memory === undefined) return [];
       this.#open.delete(node);
-      return [{ ...open, memory }];
+      const mayBeTakenLater = memory === "taken" && this.#broughtAgain.has(open);
+      return [{ ...open, memory: mayBeTakenLater ? "unknown" : memory }];
     });
   }
 
@@ -99,13 +103,21 @@ class SavedConflicts {
       return term === taken.term ? "taken" : "unknown";
     }
     // A later leader may rightly bring the old entry back.
-    const later = placedAppendIn(fact, "arrived");
-    const mayBringOldBack =
-      later?.to === node &&
-      later.request.entries[index - later.request.prevLogIndex - 1]?.term === old.term;
+    const mayBringOldBack = brings(fact, { call, index }, old);
     const isLost = fact.kind === "testEnded" || (fact.kind === "crashed" && fact.node === node);
     return mayBringOldBack || isLost ? "unknown" : undefined;
   }
+}
+
+/** Whether a request with this entry arrives at the node that has the conflict. */
+function brings(
+  fact: ClusterFact,
+  { call, index }: Pick<Conflict, "call" | "index">,
+  entry: Entry,
+): boolean {
+  const later = placedAppendIn(fact, "arrived");
+  if (later?.to !== call.to) return false;
+  return later.request.entries[index - later.request.prevLogIndex - 1]?.term === entry.term;
 }
 
 function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined {
@@ -132,8 +144,9 @@ function conflictFinding({ call, index, old, taken, memory }: SettledConflict): 
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
   const blame = { ...place, text, ...inHandler(call, ["append(", "Entries"]) };
   if (memory === "taken") return { ...blame, cause: unsaved };
+  const replaced = { ...maybe(unsaved), premises: [{ variable: "log" }] } as const;
   const kept = maybe("it has kept the old entry", handlerClue(call, removes));
-  return { ...blame, possibleCauses: [maybe(unsaved), kept] };
+  return { ...blame, possibleCauses: [replaced, kept] };
 }
 
 /** Figure 2: if an existing entry conflicts with a new one, delete it and all that follow it. */

@@ -4,7 +4,7 @@ import { anyMatches, isInBlockOf, statementsAfter } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
 
-export type JobClue = Exclude<Clue, { readonly kind: "line" | "shape" }>;
+export type JobClue = Exclude<Clue, { readonly kind: "line" | "shape" | "write" }>;
 
 /** Functions that do a job, each with its distance in calls from those that the job is named after. */
 export type Scope = ReadonlyMap<StudentFunction, number>;

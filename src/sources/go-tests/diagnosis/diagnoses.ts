@@ -11,12 +11,14 @@ import {
   isPanicOnIndex,
   repeatsIn,
   twoAnswers,
+  withoutExcludedCauses,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { showsLowIndex } from "./index-origins.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
 import { witnessedPlaces } from "./witnessed-places.ts";
+import { sceneOf } from "./witnesses.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
@@ -54,7 +56,9 @@ export class Diagnoses {
   constructor(code: StudentCode, withService?: StudentCode, lines = new LinesThatRan([])) {
     this.#lines = lines;
     this.#code = code;
-    this.#mistakes = new Mistakes(code);
+    this.#mistakes = new Mistakes(code, ({ owner, line }) => {
+      return lines.isSkipped({ file: owner.file, line: line.number });
+    });
     this.#withService = withService;
   }
 
@@ -82,11 +86,19 @@ export class Diagnoses {
 
   /** Keeps a finding for the diagnosis of its test. Returns it with its places in the student's source. */
   note(reported: Finding): Finding {
-    const found = this.#variables.narrowed(reported);
+    const found = withoutExcludedCauses(this.#variables.narrowed(reported), ({ variable }) => {
+      return (
+        variable === "log" && sceneOf(reported, this.#lines, this.#code)?.isLogUntouched === true
+      );
+    });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
     const guesses = sourcePlacesOf(found, this.#code, this.#withService);
     const placed = { ...found, places: witnessedPlaces(found, guesses, this.#lines, this.#code) };
-    const isOpen = test !== undefined && !isExplained(found, test);
+    // A guess from the source must not stand beside a cause or a write that the run itself has shown.
+    const isShown =
+      found.parts?.cause !== reported.parts?.cause ||
+      (found.clues?.[0]?.kind === "write" && placed.places[0]?.did !== undefined);
+    const isOpen = test !== undefined && !isShown && !isExplained(found, test);
     const mistake = isOpen
       ? this.#mistakes.behind(symptomsOf(found), circumstancesOf(test))
       : undefined;

@@ -81,11 +81,18 @@ export class LinesThatRan {
     return this.#nodes.get(node)?.writes ?? [];
   }
 
+  variablesOf(node: NodeId): Variables {
+    return this.#nodes.get(node)?.variables ?? new Map();
+  }
+
   /**
    * Whether a line has statements, and none of them is among `sites`. By default these are all that have run
    * so far, on any node.
    */
-  isSkipped({ file, line }: SourcePlace, sites: ReadonlySet<number> = this.#haveRun): boolean {
+  isSkipped(
+    { file, line }: Pick<SourcePlace, "file" | "line">,
+    sites: ReadonlySet<number> = this.#haveRun,
+  ): boolean {
     const own = this.statements.flatMap((each, site) => {
       return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
     });

@@ -30,7 +30,11 @@ export class Mistakes {
   readonly #code: StudentCode;
   readonly #found = new Map<Mistake, readonly OwnedLine[]>();
 
-  constructor(code: StudentCode) {
+  readonly #isSkipped: (line: OwnedLine) => boolean;
+
+  /** `isSkipped` says whether a line is known not to have run so far. Such a line has done no harm. */
+  constructor(code: StudentCode, isSkipped: (line: OwnedLine) => boolean = () => false) {
+    this.#isSkipped = isSkipped;
     this.#code = code;
   }
 
@@ -44,8 +48,9 @@ export class Mistakes {
       ),
     ];
     for (const mistake of fitting) {
-      const statements = this.#found.get(mistake) ?? mistake.find(this.#code).slice(0, mostLines);
-      this.#found.set(mistake, statements);
+      const found = this.#found.get(mistake) ?? mistake.find(this.#code);
+      this.#found.set(mistake, found);
+      const statements = found.filter((each) => !this.#isSkipped(each)).slice(0, mostLines);
       const [first] = statements;
       if (first === undefined) continue;
       const { owner, line } = first;

@@ -55,7 +55,8 @@ export class QuotedVariables {
   /** A sentence without its full stop; undefined if the finding is about no variable that we know. */
   about({ text, clues = [], node, at }: Finding): string | undefined {
     const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
-    if (id === undefined) return undefined;
+    // Such a finding quotes its variable itself.
+    if (id === undefined || clues.some(({ kind }) => kind === "write")) return undefined;
     const mentions = clues.flatMap((clue) => ("mentions" in clue ? (clue.mentions ?? []) : []));
     const meant = quotable.filter((name) => text.includes(name) || mentions.includes(name));
     const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
@@ -65,13 +66,20 @@ export class QuotedVariables {
   /** A diagnosis must not suggest a cause that the variables beside it exclude. */
   narrowed(finding: Finding): Finding {
     const { node, at } = finding;
-    if (node === undefined || at.kind !== "sent") return finding;
+    if (node === undefined) return finding;
+    const term = at.kind === "sent" ? at.message.term : this.#termAfter(at);
+    if (term === undefined) return finding;
     // A finding may have waited. A stall lasts, but what came after a single wrong act does not explain it.
     const until = isAboutSafety(finding) ? at.seq : Infinity;
     const states = this.#lifeAt(idOf(node), at.seq).filter(({ seq }) => seq <= until);
     return withoutExcludedCauses(finding, (premise) => {
-      return this.#hasReached(node, states, at.message.term, premise) === !premise.isReached;
+      if (premise.variable === "log") return false;
+      return this.#hasReached(node, states, term, premise) === !premise.isReached;
     });
+  }
+
+  #termAfter({ kind, node, seq }: TraceEvent): number | undefined {
+    return kind === "variablesChanged" ? this.#at(node, seq).currentTerm?.value : undefined;
   }
 
   /** The states between the node's last start before this event and its next crash. */
@@ -87,7 +95,7 @@ export class QuotedVariables {
     node: NodeNumber,
     states: readonly State[],
     term: number,
-    { variable, index }: Premise,
+    { variable, index }: Exclude<Premise, { readonly variable: "log" }>,
   ): boolean | undefined {
     const shift = this.#states.get(idOf(node))?.at(-1)?.indexShift;
     const recognised = states.map(({ variables }) => recogniseVariables(variables));

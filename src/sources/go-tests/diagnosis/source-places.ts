@@ -45,6 +45,8 @@ export function sourcePlacesOf(
 ): readonly SourcePlace[] {
   const placesFor = (some: readonly Clue[]) =>
     some.flatMap((clue) => {
+      // Only the lines that ran can show a write.
+      if (clue.kind === "write") return [];
       if (clue.kind === "shape") return shapedPlaces(clue, code);
       return clue.kind === "line" ? namedPlace(clue, withService) : likelyPlaces(clue, code);
     });

@@ -4,7 +4,13 @@ import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { LinesThatRan } from "./lines-that-ran.ts";
 import { shortenedCode } from "./source-places.ts";
-import { sceneOf, witnessRules, type Witness, type WitnessedScene } from "./witnesses.ts";
+import {
+  namedWrites,
+  sceneOf,
+  witnessRules,
+  type Witness,
+  type WitnessedScene,
+} from "./witnesses.ts";
 
 /**
  * Corrects the guessed places of a finding by the lines that ran. It drops the guesses that did not run, and
@@ -19,17 +25,21 @@ export function witnessedPlaces(
   const withoutSkipped = (sites?: ReadonlySet<number>) =>
     guesses.filter((guess) => guess.precision !== "probable" || !lines.isSkipped(guess, sites));
   if (isPanicOnIndex(finding)) return withoutSkipped();
+  const written = namedWrites(finding, lines).flatMap(
+    (each) => placeOf(each, lines.statements, code) ?? [],
+  );
+  if (written.length > 0) return written;
   const rule = finding.rule === null ? undefined : witnessRules[finding.rule];
-  const scene = sceneOf(finding, lines);
+  const scene = sceneOf(finding, lines, code);
   // After a restart, a node may act wrongly because it did not save or read something.
   const isAboutDisk = finding.clues?.some(({ kind }) => kind === "save" || kind === "restart");
   if (rule === undefined || scene === undefined || isAboutDisk === true) return guesses;
   const witnesses = rule.find.flatMap((find) => find(scene) ?? []);
   const seen = witnesses.flatMap((each) => placeOf(each, lines.statements, code) ?? []);
+  const isWrongItself = witnesses.some((each) => each.isWrong);
   const sites = seen.length > 0 ? sitesOfHandler(scene) : undefined;
-  const possible = rule.node === "did" ? withoutSkipped(sites) : guesses;
+  const possible = rule.node === "did" || isWrongItself ? withoutSkipped(sites) : guesses;
   const left = possible.filter((guess) => !seen.some((place) => replaces(place, guess)));
-  const isWrongItself = witnesses.some((each) => each.kind === "wrote" && each.isWrong);
   const staysFirst = !isWrongItself && left[0] === guesses[0];
   const shown = seen.map((place) => withoutRepeats(place, left));
   return left.toSpliced(staysFirst ? 1 : 0, 0, ...shown);

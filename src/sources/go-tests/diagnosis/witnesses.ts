@@ -2,6 +2,9 @@ import type { NodeId } from "../../../raft/index.ts";
 import type { BookRuleId, Finding } from "../../../rules/index.ts";
 import { recogniseVariables, type EventOf } from "../../../trace/index.ts";
 import { idOf } from "../../translation/index.ts";
+import { changesVariable, goStatementsIn } from "../lab/statements.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import { plainCode } from "../lab/student-function.ts";
 import type { RawHandling, RawWrite } from "../records/insight-records.ts";
 import { isWriteOf, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
 
@@ -14,7 +17,7 @@ export type Witness =
       /** Whether no correct Raft makes this write. Otherwise the decision before it is more likely wrong. */
       readonly isWrong: boolean;
     }
-  | { readonly kind: "returned"; readonly site: number };
+  | { readonly kind: "returned"; readonly site: number; readonly isWrong: boolean };
 
 /** A finding about a message that its node has sent. */
 export interface WitnessedScene {
@@ -23,6 +26,8 @@ export interface WitnessedScene {
   readonly sent: EventOf<"sent">;
   /** Undefined unless the message is a reply, and we know what its handler did. */
   readonly handling: RawHandling | undefined;
+  /** Whether the handler has surely run no statement that changes the log. */
+  readonly isLogUntouched: boolean;
   /** Those of the node, up to the message. */
   readonly writes: readonly NodeWrite[];
 }
@@ -42,6 +47,8 @@ export const witnessRules: Partial<Record<BookRuleId, WitnessRule>> = {
   "vote-for-up-to-date-log": { node: "did", find: [consent] },
   "old-terms-are-refused": { node: "did", find: [consent] },
   "previous-entry-is-checked": { node: "did", find: [consent] },
+  "conflict-is-removed": { node: "did", find: [successWithoutEntries] },
+  "entries-are-saved": { node: "omitted", find: [successWithoutEntries] },
   "late-request-keeps-log": { node: "did", find: [shortenedLog] },
   "follower-commits-what-matches": { node: "did", find: [followersCommit] },
   "quorum-holds-committed": { node: "did", find: [leadersCommit] },
@@ -53,12 +60,52 @@ export const witnessRules: Partial<Record<BookRuleId, WitnessRule>> = {
 };
 
 /** Undefined if the finding is not about a message of the node that it blames. */
-export function sceneOf(finding: Finding, lines: LinesThatRan): WitnessedScene | undefined {
+export function sceneOf(
+  finding: Finding,
+  lines: LinesThatRan,
+  code: StudentCode,
+): WitnessedScene | undefined {
   const { at: sent } = finding;
   if (sent.kind !== "sent" || finding.node === undefined) return undefined;
   if (sent.node !== idOf(finding.node)) return undefined;
   const writes = lines.writesOf(sent.node).filter(({ seq }) => seq < sent.seq);
-  return { finding, node: sent.node, sent, handling: lines.handlingOf(sent), writes };
+  const handling = lines.handlingOf(sent);
+  const isLogUntouched = handling !== undefined && leavesLog(handling, lines, code);
+  return { finding, node: sent.node, sent, handling, isLogUntouched, writes };
+}
+
+/** The variables show only the length of a log, which a new entry in place of an old one does not change. */
+function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode): boolean {
+  const logs = [...lines.variablesOf(idOf(handling.node))]
+    .filter(([name, text]) => /log|entr/i.test(name) && / items?$/.test(text))
+    .flatMap(([name]) => name.split(".").map(plainCode));
+  const ran = handling.sites.flatMap((site) => lines.statements[site] ?? []);
+  const mayWrite = goStatementsIn(code).some((each) => {
+    const hasRun = ran.some(
+      ({ file, line }) => file === each.owner.file && each.lines.includes(line),
+    );
+    const copies = each.calls.includes("append") || each.calls.includes("copy");
+    return hasRun && (copies || logs.some((log) => changesVariable(each, log)));
+  });
+  // A handler that waits may let another goroutine do the work.
+  const hasWaited = handling.first !== handling.step;
+  return logs.length > 0 && !mayWrite && !hasWaited;
+}
+
+/** The writes that the clues of a finding name. */
+export function namedWrites(
+  { clues = [], node }: Finding,
+  lines: LinesThatRan,
+): readonly Witness[] {
+  const writes = node === undefined ? [] : lines.writesOf(idOf(node));
+  return clues.flatMap((clue) => {
+    if (clue.kind !== "write") return [];
+    const write = writes.findLast(({ seq, name, index }) => {
+      const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
+      return seq === clue.seq && name === clue.name && mayBeOfItem;
+    });
+    return wrote(write, true) ?? [];
+  });
 }
 
 function isGranted({ message }: EventOf<"sent">): boolean | undefined {
@@ -82,7 +129,13 @@ function consent({ sent, handling }: WitnessedScene): Witness | undefined {
 /** The statement with which the handler has ended. */
 function refusal({ sent, handling }: WitnessedScene): Witness | undefined {
   if (isGranted(sent) !== false || handling === undefined) return undefined;
-  return { kind: "returned", site: handling.lastSite };
+  return { kind: "returned", site: handling.lastSite, isWrong: false };
+}
+
+/** The return with which the handler has said success, before it came to the entries. */
+function successWithoutEntries({ handling, isLogUntouched }: WitnessedScene): Witness | undefined {
+  if (handling === undefined || !isLogUntouched) return undefined;
+  return { kind: "returned", site: handling.lastSite, isWrong: true };
 }
 
 /** The write that has taken back the first of two votes in one term. */

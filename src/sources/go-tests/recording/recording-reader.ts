@@ -229,7 +229,10 @@ export class RecordingReader {
   /** The nodes of a test that is over may still print. */
   #show({ record, insight }: Seen, time: Millis): void {
     this.#options.onInsight?.(record);
-    if (insight !== undefined && this.#test !== null) this.#writer.show(insight, time);
+    if (insight === undefined || this.#test === null) return;
+    this.#writer.show(insight, time, (node, variables, at) => {
+      this.#rules.take({ kind: "variablesRead", time, node, variables }, at);
+    });
   }
 
   #tell(until: Millis, isEnd = false): void {

@@ -15,7 +15,7 @@ test("only the last possible cause that is left becomes the cause", () => {
   const parts = { fact: "seen", possibleCauses, advice: "Do it" };
   const finding = { ...found, text: "seen. Perhaps a, or b, or c. Do it", parts };
   const texts = [1, 2, 3].map((excluded) => {
-    return withoutExcludedCauses(finding, ({ index }) => index < excluded).text;
+    return withoutExcludedCauses(finding, (each) => "index" in each && each.index < excluded).text;
   });
   assert.deepEqual(texts, ["seen. Perhaps b, or c. Do it", "seen: c. Do it", "seen. Do it"]);
 });

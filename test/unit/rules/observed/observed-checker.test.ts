@@ -139,7 +139,8 @@ test("a rule counts as judged only if its occasion has come", () => {
       coverage.idle.some((each) => each === rule),
       rule,
     );
-  assert.equal(coverage.judged.length + coverage.idle.length, observedDetectors.length);
+  const withoutVariables = observedDetectors.filter(({ needs }) => needs.variables === undefined);
+  assert.equal(coverage.judged.length + coverage.idle.length, withoutVariables.length);
 });
 
 test("a rule that could not judge in one run is not judged in all of them together", () => {

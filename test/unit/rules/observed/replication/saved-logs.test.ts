@@ -43,6 +43,11 @@ const cases = [
     [...request, ...oldEntryAgain, saved(1)],
     open,
   ],
+  [
+    "may have replaced the entry only for a later request",
+    [...request, ...answer(0, 1, append(2, 0, 1), true).toSpliced(2, 0, saved(2))],
+    open,
+  ],
   ["that saves the new entry before its reply is right", request.toSpliced(2, 0, saved(2)), /^$/],
 ] as const;
 

@@ -61,6 +61,42 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   ],
 };
 
+type Replay = readonly [test: string, text: RegExp, place: RegExp];
+
+/** The variables and the lines that ran decide these. For each: its test, the cause, and all its places. */
+const replayed: Readonly<Record<string, Replay>> = {
+  "wrong-commits-by-a-tally-of-replies": [
+    "TestManyCommands2C",
+    /^(?!.*guess from).*: the leader raises commitIndex without a majority in matchIndex\./,
+    /^send: if rf\.tally >= .*\nsend: rf\.commit\(rf\.last\(\)\)$/,
+  ],
+  "wrong-takes-a-conflict-for-a-repeated-request": [
+    "TestRejoin2B",
+    /^(?!.*sav).*it has kept an entry of term \d+ there$/,
+    /^AppendEntries: return$/,
+  ],
+  "wrong-match-index-from-the-last-entry": [
+    "TestManyCommands2C",
+    /^node \d leads term \d+ with matchIndex \d+ for node \d, which has acknowledged /,
+    /^send: rf\.matched\(i, rf\.last\(\)\)$/,
+  ],
+  "wrong-late-vote-lowers-the-term": [
+    "TestLateVote2A",
+    /^node \d lowers its currentTerm from \d+ to \d+\./,
+    /^elect: rf\.currentTerm, rf\.role = reply\.Term, follower$/,
+  ],
+  "wrong-skips-an-entry-after-a-snapshot": [
+    "TestSnapshot2D",
+    /applies entry \d+2 right after the snapshot up to entry \d+0: it has set lastApplied to \d+1\./,
+    /^apply: rf\.lastApplied = rf\.start \+ 1$/,
+  ],
+  "wrong-late-reply-sets-commit-index-back": [
+    "TestBursts2C",
+    /^node \d commits entry \d+, then lowers commitIndex to \d+, /,
+    /^matched: rf\.commitIndex = min\(rf\.commitIndex, index\)$/,
+  ],
+};
+
 /** For each right variant: its test. */
 const right: Readonly<Record<string, string>> = {
   "right-heartbeat-reply-has-only-a-refusal-flag": "TestManyElections2A",
@@ -105,6 +141,22 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
         places.some((each) => place.test(each)),
         places.join("\n"),
       );
+    });
+  }
+
+  for (const [variant, [name, text, place]] of Object.entries(replayed)) {
+    test(`seed 1 of ${variant} shows the line that did it, and no other`, async () => {
+      const result = await inVariant(variant, (lab) => {
+        const aim = { kind: "seed", seed: seedIn("1") ?? assert.fail() } as const;
+        const source = virtualSource({ ...lab, run: `^${name}$`, aim, onNews: () => {} });
+        return new Run(source).start(new AbortController().signal);
+      });
+      assert(result.kind === "ran", JSON.stringify(result));
+      const { diagnoses, findings } = result.recorded;
+      const cause = diagnoses[0]?.cause ?? assert.fail(JSON.stringify(diagnoses));
+      assert.match(cause.text, text);
+      assert.match(cause.places.map((each) => `${each.function}: ${each.code}`).join("\n"), place);
+      assert(!findings.some((each) => each.text.includes("LeaderCommit stays")));
     });
   }
 

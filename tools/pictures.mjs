@@ -1,8 +1,8 @@
 /**
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
- * Five tests take them: lab.test.ts, journey.test.ts, practice.test.ts and seed.test.ts (which needs Go and
- * Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour.
+ * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and answer.test.ts (which
+ * need Go and Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -18,6 +18,7 @@ const pictures = {
   "journey-conflict": "log",
   "seed-print": "seed",
   "seed-debugger": "debug",
+  "answer-3": "answer",
   marks: "marks",
   practice: "practice",
   "tour/1366-light/27": "tour-commit",
@@ -38,6 +39,7 @@ await timed("Doing the lab in VS Code", () => runQuietly(node, tests));
 await timed("Writing a report", () => runQuietly(node, ["--test", "test/window/lab.test.ts"]));
 await timed("Solving puzzles", () => runQuietly(node, ["--test", "test/window/practice.test.ts"]));
 await timed("Debugging a seed", () => runQuietly(node, ["--test", "test/window/seed.test.ts"]));
+await timed("Checking a lab", () => runQuietly(node, ["--test", "test/window/answer.test.ts"]));
 const marks = ["--test", "--test-name-pattern", "by keys alone", "test/panel/marks.test.ts"];
 await timed("Marking a class", () => runQuietly(node, marks));
 await timed("Taking the tour", () => runQuietly(node, ["tools/tour-pictures.ts"]));

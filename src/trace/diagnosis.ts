@@ -34,7 +34,7 @@ const causeSchema = v.object({
 });
 
 /** A `Diagnosis`, as a saved run stores it. */
-const diagnosisSchema = v.object({
+export const diagnosisSchema = v.object({
   test: v.string(),
   cause: v.nullable(causeSchema),
   earlier: v.optional(v.object({ ...causeSchema.entries, seq: countSchema })),

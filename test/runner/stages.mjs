@@ -25,7 +25,11 @@ const oneProcess = "--test-isolation=none";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
 const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
-const goJourneys = ["test/window/go-folder.test.ts", "test/window/seed.test.ts"];
+const goJourneys = [
+  "test/window/answer.test.ts",
+  "test/window/go-folder.test.ts",
+  "test/window/seed.test.ts",
+];
 const pythonJourney = "test/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
@@ -125,7 +129,7 @@ const forRelease = [
   {
     ...nodeTests("series", "timed", [oneByOne, ...testsWithSeries()]),
     environment: { RAFT_LAB_TESTS: "whole" },
-    needs: ["go", "chromium", "server newest"],
+    needs: ["go", "delve", "chromium", "server newest"],
     after: ["build"],
   },
   seeds("seeds:1000", 1000),

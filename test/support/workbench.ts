@@ -293,6 +293,11 @@ export class Workbench {
     return await this.#frameWith("main .place", "practice");
   }
 
+  /** Waits for the page with the answer of Check My Lab. */
+  async labAnswer(): Promise<Frame> {
+    return await this.#frameWith("main header .lab", "answer");
+  }
+
   /** Takes a picture: out/pictures/VERSION/NAME.png. */
   async picture(name: string, part?: Locator): Promise<void> {
     const path = join(root, "out/pictures", this.#version, `${name}.png`);

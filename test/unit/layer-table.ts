@@ -121,7 +121,7 @@ export const layerTable: readonly Layer[] = [
   {
     folder: "views/wording",
     job: "translated texts, times, diagnoses, the Markdown escaper",
-    imports: ["raft", "cluster", "rules"],
+    imports: ["raft", "cluster", "platform", "rules"],
   },
   {
     folder: "views/wording/sentences",
@@ -162,6 +162,12 @@ export const layerTable: readonly Layer[] = [
     folder: "views/checklist",
     job: "the page of the lab's list in the side bar",
     imports: ["views/frame"],
+    packages: ["lit", "valibot"],
+  },
+  {
+    folder: "views/lab-answer",
+    job: "the page with the answer of Check My Lab",
+    imports: ["views/wording", "views/frame"],
     packages: ["lit", "valibot"],
   },
   {

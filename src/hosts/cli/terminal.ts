@@ -16,6 +16,8 @@ export interface Terminal {
   readonly markingThread?: Thread;
   /** Where the lanes of a search for a failing seed run, so that all cores read recordings. */
   readonly searchThread?: Thread;
+  /** Where `checkLaneJob` is served. */
+  readonly checkThread?: Thread;
   /** The folder of this program. The build puts the web page there, too. */
   readonly programFolder?: string;
   /** True if stderr is a screen, on which a line can be written over. */

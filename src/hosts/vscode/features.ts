@@ -1,4 +1,5 @@
 /** Entry of the bundle with all that the first command, the panel or the node output needs. */
+import type { WebviewPanel } from "vscode";
 import { announce, TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
@@ -91,6 +92,10 @@ export class Features {
   findStudentLabs(): Promise<void> {
     this.checklist.refresh();
     return this.#recordings === undefined ? this.#openRecordings().refresh() : Promise.resolve();
+  }
+
+  adoptAnswer(page: WebviewPanel, state: unknown): Promise<void> {
+    return this.#openRecordings().adoptAnswer(page, state);
   }
 
   /** Stops the tests that run. The last run is complete only when its cluster has been closed. */

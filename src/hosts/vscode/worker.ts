@@ -3,6 +3,8 @@ import { serveJobs, type JobLoader } from "../../platform/node/index.ts";
 import type { JobName } from "./ui/thread.ts";
 
 void serveJobs({
+  check: async () => (await import("../../sources/go-tests/index.ts")).checkLab,
+  checkLane: async () => (await import("../../sources/go-tests/index.ts")).checkLaneJob,
   checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
   debugging: async () => (await import("./recording/debugging/debug-job.ts")).debugJob,
   drawing: async () => (await import("./timeline/drawing-job.ts")).drawingJob,

@@ -158,7 +158,7 @@ function isHighMatchIndex({ rule }: Finding): boolean {
   return rule === "match-index-is-acknowledged";
 }
 
-export function isOnlyEffect({ rule }: Finding): boolean {
+export function isOnlyEffect({ rule }: Pick<Finding, "rule">): boolean {
   return effects.includes(rule);
 }
 

@@ -15,6 +15,9 @@
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
 //    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
 //
+// Check My Lab is `check/`: it runs many seeds of all tests, and keeps their diagnoses. `rules/lab-check` makes
+// one answer from them.
+//
 // The debugger is `debugging/`, an adapter in front of `dlv dap` that knows no editor. A stop is the number of
 // a statement: the program counts its probes and stops itself (`virtual/go/debugging`), and Delve only shows
 // frames and values. Events have such numbers too, so `momentOfStatement` finds the moment that the panel shows.
@@ -28,6 +31,16 @@
 // assume MIT's tester, so leave them out, as `messageDetectors` does. A course whose nodes use a real network
 // needs no recorder: `sources/own-nodes` reads their messages.
 
+export {
+  checkLab,
+  checkMinutes,
+  type CheckEnd,
+  type CheckNews,
+  type CheckTask,
+} from "./check/check-lab.ts";
+export { checkLaneJob } from "./check/check-lane.ts";
+export { endedRunIn } from "./check/ended-runs.ts";
+export { keepCheck, keptCheck } from "./check/kept-check.ts";
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
@@ -45,6 +58,7 @@ export {
   type TestsResult,
 } from "./recording-source.ts";
 export type {
+  BuildProgress,
   Search,
   SearchCount,
   VirtualNews,

@@ -1,5 +1,5 @@
 import { availableParallelism } from "node:os";
-import { exportedFinding, type ExportedFinding } from "../../rules/index.ts";
+import { exportedFinding, type Diagnosis, type ExportedFinding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { takeAll, type RunInput, type RunSource } from "../../run/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
@@ -39,6 +39,8 @@ export type RecordingNews =
   | { readonly kind: "output"; readonly text: string }
   /** The number of repeated runs that have passed. Their events and their output are dropped. */
   | { readonly kind: "passed"; readonly runs: number }
+  /** The tests that have broken a rule in a single run in real time, where only failed tests get a diagnosis. */
+  | { readonly kind: "brokenRules"; readonly diagnoses: readonly Diagnosis[] }
   | VirtualNews;
 
 /** The result of the tests. Its findings lack their events: these may be long, and the run has them. */
@@ -82,7 +84,10 @@ async function inRealTime(
   if (repeat !== null)
     return await untilFailure({ ...tests, signal }, { ...repeat, keep, names }, tell, into);
   const onOutput = (text: string) => tell({ kind: "output", text });
-  const result = await oneRunSource({ ...tests, names, onOutput }).feed(into, signal);
+  const onBrokenRules = (diagnoses: readonly Diagnosis[]) =>
+    tell({ kind: "brokenRules", diagnoses });
+  const source = oneRunSource({ ...tests, names, onOutput, onBrokenRules });
+  const result = await source.feed(into, signal);
   return signal.aborted ? undefined : told(result, 1);
 }
 

@@ -14,8 +14,8 @@ export function labelOf(move: Move, say: Say): string {
       return say("Start My Own Nodes");
     case "testWithFaults":
       return say("Test with Faults");
-    case "findFailure":
-      return say("Find a Failure");
+    case "checkLab":
+      return say("Check My Lab");
     case "recordTest":
       return say("Record a Test");
     case "resume":

@@ -11,7 +11,7 @@ export type Move =
         | "start"
         | "startOwnNodes"
         | "testWithFaults"
-        | "findFailure"
+        | "checkLab"
         | "recordTest"
         | "resume"
         | "closeSimulation"

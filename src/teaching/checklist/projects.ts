@@ -15,8 +15,8 @@ export function offerFor(project: ProjectKind, situation: WindowSituation, say: 
   }
   return {
     title: say("Your Raft in Go"),
-    text: say("Run your tests until one fails, and see why."),
-    moves: [{ kind: "findFailure" }, { kind: "recordTest" }],
+    text: say("See which parts hold, and which bugs are left."),
+    moves: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
 }
 

@@ -4,6 +4,7 @@
 // - Why a node did something: `narrator/long/votes.ts` for the panel, `narrator/short/votes.ts` for puzzles. The
 //   reasons are data in `trace/reasons`.
 // - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
+// - The answer of Check My Lab: `lab-answer/`.
 // - A rule, and why it matters: `rules/book.ts`, under the id `one-vote-per-term`.
 // - What a node does without that rule: `raft/rules.ts` and `teaching/puzzles/left-out.ts`, under the same id.
 // - A finding is written by its detector: `rules/checks/one-vote-per-term.ts` for our own nodes,
@@ -37,6 +38,13 @@ export {
   relatedText,
   repeatsText,
 } from "./diagnosis-words.ts";
+export {
+  testResultText,
+  wordedAnswer,
+  type WordedAnswer,
+  type WordedPart,
+} from "./lab-answer/worded-answer.ts";
+export type { WordedBug } from "./lab-answer/worded-bugs.ts";
 export { ownNodesSummary } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";
 export { recordingSummary } from "./recording-summary.ts";

@@ -1,4 +1,9 @@
-import { seedIn, type Seed } from "../../../sources/go-tests/index.ts";
+import {
+  checkMinutes,
+  seedIn,
+  type CheckTask,
+  type Seed,
+} from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
 import { isJsonFormat, onlyPath, runFileIn, type ParsedWords } from "../subcommand.ts";
 
@@ -15,7 +20,16 @@ export interface RecordAsked {
   readonly isJson: boolean;
 }
 
+/** What `--check` asks for. */
+export interface CheckAsked extends Pick<RecordAsked, "folder" | "isJson"> {
+  readonly way: CheckTask["way"];
+  readonly minutes: number;
+}
+
 export const recordOptions = {
+  check: { type: "boolean", default: false },
+  minutes: { type: "string" },
+  "real-time": { type: "boolean", default: false },
   run: { type: "string" },
   race: { type: "boolean", default: false },
   "until-failure": { type: "string" },
@@ -26,13 +40,35 @@ export const recordOptions = {
   format: { type: "string" },
 } as const;
 
-export function readRecordArguments(parsed: ParsedWords<typeof recordOptions>): RecordAsked {
-  const { values, positionals } = parsed;
-  const folder = onlyPath(
-    positionals,
-    "name the FOLDER that holds the tests",
-    "name one FOLDER only",
-  );
+type RecordWords = ParsedWords<typeof recordOptions>;
+
+export function readCheckArguments(parsed: RecordWords): CheckAsked {
+  const { values } = parsed;
+  const others = ["run", "until-failure", "seed", "group", "out"] as const;
+  const other = others.find((name) => values[name] !== undefined);
+  if (other !== undefined) throw new UsageError(`--check cannot be used with --${other}`);
+  const isReal = values["real-time"];
+  if (isReal && (values.race || values.virtual || values.minutes !== undefined)) {
+    throw new UsageError("--real-time runs each test once, without --race, --virtual or --minutes");
+  }
+  const minutes = Number(values.minutes ?? checkMinutes);
+  if (!Number.isFinite(minutes) || minutes <= 0) {
+    throw new UsageError("--minutes needs a number above 0, such as 0.5 or 60");
+  }
+  const way = values.race ? "race" : "own";
+  const isJson = isJsonFormat(values.format);
+  return { folder: folderIn(parsed), way: isReal ? "real" : way, minutes, isJson };
+}
+
+function folderIn({ positionals }: RecordWords): string {
+  return onlyPath(positionals, "name the FOLDER that holds the tests", "name one FOLDER only");
+}
+
+export function readRecordArguments(parsed: RecordWords): RecordAsked {
+  const { values } = parsed;
+  const folder = folderIn(parsed);
+  if (values.minutes !== undefined) throw new UsageError("--minutes needs --check");
+  if (values["real-time"]) throw new UsageError("--real-time needs --check");
   const { virtual: isVirtual, "until-failure": limit } = values;
   if (values.seed !== undefined && !isVirtual) throw new UsageError("--seed needs --virtual");
   const seed = values.seed === undefined ? undefined : seedIn(values.seed);

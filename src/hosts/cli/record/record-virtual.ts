@@ -19,7 +19,7 @@ import type { RecordAsked } from "./record-arguments.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
+import { buildingLine, isToldAtOnce, seedLine, virtualText } from "./virtual-report.ts";
 
 export type VirtualEnd =
   | { readonly kind: "reported"; readonly recording: Recording; readonly exitCode: number | null }
@@ -105,10 +105,7 @@ function newsPrinter(
   return (news: VirtualNews): void => {
     switch (news.kind) {
       case "building":
-        if (news.step === "tests") return progress.show("Go builds the tests");
-        return progress.show(
-          `Preparing virtual time, once for this Go: ${Math.round(100 * news.fraction)}%`,
-        );
+        return progress.show(buildingLine(news));
       case "searching": {
         const { count, perSecond } = news;
         const seeds = `${counted(count.seeds, "seed")} in ${(count.millis / 1000).toFixed(1)} s`;

@@ -11,7 +11,14 @@ import {
   obstacleIn,
   oneRunSource,
 } from "../../../sources/go-tests/index.ts";
-import { readRecordArguments, recordOptions, type RecordAsked } from "./record-arguments.ts";
+import {
+  readCheckArguments,
+  readRecordArguments,
+  recordOptions,
+  type CheckAsked,
+  type RecordAsked,
+} from "./record-arguments.ts";
+import { recordCheck } from "./record-check.ts";
 import { recordVirtual } from "./record-virtual.ts";
 import { feedRecording, type Recording } from "./recording-feed.ts";
 import { recordingJson, recordingText, summaryText } from "./recording-report.ts";
@@ -21,7 +28,8 @@ import type { Terminal } from "../terminal.ts";
 import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
-const help = `Usage: raft-lab record FOLDER --run NAME [--race] [--until-failure N]
+const help = `Usage: raft-lab record FOLDER --check [--minutes N] [--race | --real-time] [--format text|json]
+       raft-lab record FOLDER --run NAME [--race] [--until-failure N]
                        [--group NAME] [--out FILE.rafttrace] [--format text|json]
        raft-lab record FOLDER --virtual [--run NAME] [--until-failure N] [--seed SEED] ...
 
@@ -30,6 +38,11 @@ the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft, o
 a key/value lab on top of Raft. The command changes no file in FOLDER, and nothing leaves
 this machine.
 
+  --check            say which parts of the lab hold, and list each bug once. All tests run
+                     in virtual time, seed after seed. The answer is kept: another check adds
+                     to it, and after an edit it says which bugs are gone
+  --minutes N        with --check, how long the seeds run; 5 by default
+  --real-time        with --check, run each test once in real time
   --run NAME         the tests to run, as for go test -run
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
@@ -49,6 +62,7 @@ this machine.
 The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
 With --virtual, it is also 1 if a rule is broken although the test passes. If a loop never
 waits, virtual time stands still: that test then runs once in real time, and that run counts.
+With --check, it is 0 if all parts hold and no bug was found, and otherwise 1.
 It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
 It is 130 if you stop the command; it then still reports and saves what it has recorded.
 `;
@@ -59,8 +73,18 @@ export const recordSubcommand = subcommand({
   name: "record",
   options: recordOptions,
   help,
-  run: (parsed, terminal) => record(readRecordArguments(parsed), terminal),
+  run: (parsed, terminal) =>
+    parsed.values.check
+      ? check(readCheckArguments(parsed), terminal)
+      : record(readRecordArguments(parsed), terminal),
 });
+
+async function check(asked: CheckAsked, terminal: Terminal): Promise<number> {
+  const go = await goIn({ ...asked, group: undefined });
+  const signal = terminal.interrupted?.() ?? new AbortController().signal;
+  const isSound = await recordCheck(asked, go, terminal, signal);
+  return signal.aborted ? stopped : Number(!isSound);
+}
 
 async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
   const go = await goIn(asked);
@@ -89,7 +113,7 @@ async function record(asked: RecordAsked, terminal: Terminal): Promise<number> {
 }
 
 /** Finds the `go` program for the tests in the folder. A `UsageError` says why they cannot run. */
-async function goIn({ folder, group }: RecordAsked): Promise<string> {
+async function goIn({ folder, group }: Pick<RecordAsked, "folder" | "group">): Promise<string> {
   const lab = await findLab(folder);
   if (lab === undefined) {
     const unread = await access(folder).catch(errorName);

@@ -2,6 +2,7 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   isWrong,
   seedText,
+  type BuildProgress,
   type RecordedTests,
   type TriedSeed,
   type VirtualNotice,
@@ -15,6 +16,12 @@ const offeredSeeds = "1000";
 /** Whether a notice is about how the tests will run. The others are about the result, and end the report. */
 export function isToldAtOnce({ about }: VirtualNotice): boolean {
   return about === "realTime" || about === "otherGo";
+}
+
+export function buildingLine({ step, fraction }: BuildProgress): string {
+  return step === "tests"
+    ? "Go builds the tests"
+    : `Preparing virtual time, once for this Go: ${Math.round(100 * fraction)}%`;
 }
 
 /** One of several tests that run once. */
@@ -57,7 +64,7 @@ function nextSteps(
 }
 
 /** A word as it is typed into a shell. The shells of Windows know only double quotes. */
-function shellWord(word: string): string {
+export function shellWord(word: string): string {
   if (/^[\p{L}\p{N}_./:-]+$/u.test(word)) return word;
   return process.platform === "win32" ? `"${word}"` : `'${word.replaceAll("'", `'\\''`)}'`;
 }

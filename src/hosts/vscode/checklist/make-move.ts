@@ -20,8 +20,8 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
       return run("raftLab.startOwnNodes", { isAgain: true });
     case "testWithFaults":
       return run("raftLab.runFaultSeries");
-    case "findFailure":
-      return run("raftLab.findFailure");
+    case "checkLab":
+      return run("raftLab.checkLab");
     case "recordTest":
       return run("raftLab.recordTest");
     case "closeSimulation":

@@ -5,6 +5,7 @@ import type { Recordings } from "./recordings.ts";
 
 export function recordingCommands(recordings: () => Recordings) {
   return {
+    "raftLab.checkLab": (raw) => recordings().checkLab(raw),
     "raftLab.recordTest": (raw) => recordings().record(raw),
     "raftLab.findFailure": (raw) => recordings().findFailure(raw),
     "raftLab.runSeedAgain": (raw) => recordings().runSeedAgain(raw),

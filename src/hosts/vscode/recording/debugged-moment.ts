@@ -19,7 +19,8 @@ export interface DebuggedMoment {
 
 /**
  * Reads the argument of Debug This Moment: the `{ seq }`, `{ message }` or `{ diagnosis }` of the panel, the
- * `{ problem }` of a quick fix, or the `{ test, message }` of the Test Explorer. By default, it means the
+ * `{ problem }` of a quick fix, the `{ test, message }` of the Test Explorer, or the
+ * `{ diagnosis, isEarlier }` of a bug in the answer. By default, it means the
  * selected message, or else the moment that the panel shows.
  */
 export function momentMeant(
@@ -27,7 +28,7 @@ export function momentMeant(
   { run, session }: Pick<ClusterPanel, "run" | "session">,
   problems: Pick<Problems, "byId" | "byMessage">,
 ): DebuggedMoment | Refused {
-  const { seq, message, diagnosis, problem, test } = fieldsOf(raw);
+  const { seq, message, diagnosis, isEarlier, problem, test } = fieldsOf(raw);
   if (problem !== undefined) return momentOfProblem(problems.byId(problem));
   if (test !== undefined) {
     return momentOfProblem(problems.byMessage(fieldsOf(test)["id"], fieldsOf(message)["message"]));
@@ -38,7 +39,11 @@ export function momentMeant(
   const { history, description } = run;
   const { diagnoses = [] } = description;
   const named = diagnoses.find((each) => each.test === diagnosis);
-  if (named !== undefined) return { run, place: placeOfDiagnosis(history, named) };
+  if (named !== undefined) {
+    const earlier = isEarlier === true ? named.earlier : undefined;
+    const meant = earlier ? { ...named, cause: earlier, seq: earlier.seq } : named;
+    return { run, place: placeOfDiagnosis(history, meant) };
+  }
   if (typeof seq === "number") return { run, place: placeOfMoment(history, seq) };
   const { selection } = session;
   const id = message ?? (selection?.kind === "message" ? selection.id : undefined);

@@ -43,11 +43,6 @@ function functionsIn(text: string, pattern: RegExp): readonly GoFunctionName[] {
   return found;
 }
 
-/** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */
-export function partOf(test: string): string {
-  return /\d[A-D]$/.exec(test)?.[0] ?? "";
-}
-
 /** A pattern for `go test -run` that matches exactly these tests. */
 export function runPattern(tests: readonly string[]): string {
   return `^(?:${tests.join("|")})$`;

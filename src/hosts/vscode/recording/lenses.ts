@@ -1,5 +1,7 @@
 import { l10n, type Command } from "vscode";
+import { checkMinutes } from "../../../sources/go-tests/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
+import type { CheckedLab } from "./check/checked-lab.ts";
 import type { FailingSeeds, LabSeed } from "./failing-seeds.ts";
 import { packageLineIn, testsOfFile } from "./go-tests.ts";
 import { searchMinutes } from "./search-choice.ts";
@@ -12,26 +14,39 @@ export interface Lens {
 
 type OurCommand = Command & { readonly command: CommandId };
 
-/** The commands in a file of tests: one for the whole lab at its top, and a few above each test. */
+/** The commands in a file of tests: the check of the whole lab and its answer at the top, and a few above each test. */
 export function lensesIn(
   text: string,
   folder: string,
   seeds: Pick<FailingSeeds, "of">,
+  checked?: Pick<CheckedLab, "isOld" | "result">,
 ): readonly Lens[] {
   const ofTests = testsOfFile(text).flatMap(({ name: test, line }) =>
     commandsFor({ folder, test }, seeds.of(folder, test)).map((command) => ({ line, command })),
   );
   if (ofTests.length === 0) return [];
-  const command: OurCommand = {
-    command: "raftLab.findFailure",
-    title: l10n.t("Find a Failure in All Tests"),
+  const line = packageLineIn(text);
+  return [...commandsForLab(folder, checked).map((command) => ({ line, command })), ...ofTests];
+}
+
+function commandsForLab(
+  folder: string,
+  checked: Pick<CheckedLab, "isOld" | "result"> | undefined,
+): readonly OurCommand[] {
+  const check: OurCommand = {
+    command: "raftLab.checkLab",
+    title: l10n.t("Check My Lab"),
     tooltip: l10n.t(
-      "Runs the tests of this folder in virtual time, seed after seed, for up to {0} minutes, and shows the run that fails",
-      searchMinutes,
+      "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and says which parts hold and which bugs are left",
+      checkMinutes,
     ),
     arguments: [{ folder }],
   };
-  return [{ line: packageLineIn(text), command }, ...ofTests];
+  const sentence = checked?.result?.worded.sentence;
+  if (sentence === undefined) return [check];
+  const title = checked?.isOld === true ? l10n.t("Before your edit: {0}", sentence) : sentence;
+  const tooltip = l10n.t("Shows the whole answer");
+  return [check, { ...check, title, tooltip, arguments: [{ folder, isShown: true }] }];
 }
 
 function commandsFor(test: object, failing: LabSeed | undefined): readonly OurCommand[] {

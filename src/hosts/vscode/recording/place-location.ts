@@ -25,6 +25,19 @@ export async function locationOf(place: Place, lab: StudentLab): Promise<Locatio
   return new Location(uri, new Range(line, from, line, to));
 }
 
+/** As `locationOf`, for a file that was edited since. Undefined if the place's line itself has changed. */
+export async function movedLocationOf(
+  place: SourcePlace,
+  lab: StudentLab,
+): Promise<Location | undefined> {
+  const first = await locationOf({ ...place, line: 1 }, lab);
+  const lines = first === undefined ? [] : await linesOf(first.uri);
+  const [line] = lines
+    .flatMap((text, at) => (text.trim() === place.code ? [at + 1] : []))
+    .toSorted((one, other) => Math.abs(one - place.line) - Math.abs(other - place.line));
+  return line === undefined ? undefined : await locationOf({ ...place, line }, lab);
+}
+
 /** Go has built the file on the disk, so the numbers of lines are those of that file. */
 async function linesOf(uri: Uri): Promise<readonly string[]> {
   try {

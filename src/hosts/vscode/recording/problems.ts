@@ -12,6 +12,8 @@ import {
   type TextDocument,
   type Uri,
 } from "vscode";
+import { grouped } from "../../../platform/index.ts";
+import { bugKeyOf } from "../../../rules/lab-check/index.ts";
 import type { Diagnosis, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { Run } from "../../../run/index.ts";
 import { virtualSeedOf } from "../../../views/panel/index.ts";
@@ -19,6 +21,7 @@ import { placeText } from "../../../views/wording/index.ts";
 import type { CommandId } from "../ui/manifest.ts";
 import { say } from "../ui/say.ts";
 import { diagnosisLines } from "./diagnosis-lines.ts";
+import type { StudentLab } from "./labs.ts";
 import { locationOf } from "./place-location.ts";
 import type { LabTest } from "./test-tree.ts";
 
@@ -30,6 +33,8 @@ export interface RecordingProblem {
   readonly id: number;
   /** A problem replaces the one that has the same key. */
   readonly key: string;
+  /** The Problems list one of those that have the same cause and place, whichever tests have shown them. */
+  readonly bug: string;
   readonly isDiagnosis: boolean;
   readonly test: LabTest;
   /** The moment that shows it, as a number of events. */
@@ -40,8 +45,12 @@ export interface RecordingProblem {
   readonly diagnostic: Diagnostic;
 }
 
+/** A bug in the answer of Check My Lab, with its place in VS Code's Problems. */
+export type BugProblem = Pick<RecordingProblem, "bug" | "diagnostic" | "uri">;
+
 /** What a problem says, before its places are looked up. */
 interface ProblemContent extends Pick<RecordingProblem, "key" | "seq"> {
+  readonly code: string;
   readonly isDiagnosis?: boolean;
   readonly text: string;
   readonly severity: DiagnosticSeverity;
@@ -55,7 +64,19 @@ export class Problems {
   #problems: readonly RecordingProblem[] = [];
   /** The id of the newest problem for each key. A test shows a broken rule only once at each line. */
   readonly #seen = new Map<string, number>();
+  /** The bugs of each lab's answer, by the lab's folder. */
+  readonly #bugs = new Map<string, readonly BugProblem[]>();
+  readonly #comingBugs = new Map<string, Promise<readonly BugProblem[]>>();
   #count = 0;
+
+  /** Shows the bugs of a lab's answer in place of its earlier ones. */
+  async showBugs({ folder }: StudentLab, coming: Promise<readonly BugProblem[]>): Promise<void> {
+    this.#comingBugs.set(folder, coming);
+    const bugs = await coming;
+    if (this.#comingBugs.get(folder) !== coming) return;
+    this.#bugs.set(folder, bugs);
+    this.#show();
+  }
 
   /** Removes the problems of these tests, because they are recorded again. */
   forget(tests: readonly LabTest[]): void {
@@ -70,7 +91,14 @@ export class Problems {
   async add(finding: Finding, test: LabTest, run: Run): Promise<void> {
     const { code, section, places = [], at } = finding;
     const key = keyOf(test, code, places);
-    const told = { key, text: textOf(finding), severity: severityOf(finding), section, places };
+    const told = {
+      key,
+      code,
+      text: textOf(finding),
+      severity: severityOf(finding),
+      section,
+      places,
+    };
     if (!this.#seen.has(key)) await this.#put({ ...told, seq: at.seq + 1 }, test, run);
   }
 
@@ -88,7 +116,8 @@ export class Problems {
       const key = keyOf(test, check, places);
       const text = diagnosisLines(diagnosis).join("\n");
       const severity = DiagnosticSeverity.Error;
-      await this.#put({ key, text, severity, section, places, seq, isDiagnosis: true }, test, run);
+      const told = { key, code: check, text, severity, section, places, seq, isDiagnosis: true };
+      await this.#put(told, test, run);
     }
   }
 
@@ -137,7 +166,7 @@ export class Problems {
   async #put(told: ProblemContent, test: LabTest, run: Run): Promise<void> {
     const { item, lab } = test;
     if (item.uri === undefined || item.range === undefined) return;
-    const { key, text, severity, section, places, seq, isDiagnosis = false } = told;
+    const { key, code, text, severity, section, places, seq, isDiagnosis = false } = told;
     const id = ++this.#count;
     this.#seen.set(key, id);
     const ofTest = new Location(item.uri, item.range);
@@ -148,14 +177,17 @@ export class Problems {
     if (section !== "") diagnostic.code = section;
     diagnostic.relatedInformation = [
       ...further.flatMap((location, at) => {
-        const code = places[at + 1]?.code ?? "";
-        return location === undefined ? [] : [new DiagnosticRelatedInformation(location, code)];
+        const line = places[at + 1]?.code ?? "";
+        return location === undefined ? [] : [new DiagnosticRelatedInformation(location, line)];
       }),
       new DiagnosticRelatedInformation(ofTest, l10n.t("The recorded test")),
     ];
     // While the files were read, the test may have been recorded again, or its diagnosis may have come.
     if (this.#seen.get(key) !== id) return;
-    const problem = { id, key, isDiagnosis, test, seq, run: new WeakRef(run), uri, diagnostic };
+    // Without a place, nothing shows that two tests have failed for the same reason.
+    const bug = first === undefined ? key : bugKeyOf(code, places);
+    const about = { id, key, bug, isDiagnosis, test, seq };
+    const problem = { ...about, run: new WeakRef(run), uri, diagnostic };
     this.#problems = [...this.#problems.filter((each) => each.key !== key), problem];
     this.#show();
   }
@@ -170,15 +202,17 @@ export class Problems {
       if (diagnostic.severity === DiagnosticSeverity.Error)
         diagnostic.severity = DiagnosticSeverity.Warning;
     }
+    // A recorded problem has quick fixes, so it stands in place of the same bug of the answer.
+    const all = [
+      ...this.#problems.toSorted(
+        (one, other) => Number(other.isDiagnosis) - Number(one.isDiagnosis),
+      ),
+      ...[...this.#bugs.values()].flat(),
+    ];
+    const bugs = grouped(all, ({ uri, bug }) => `${uri.toString()}\n${bug}`);
+    const shown = [...bugs.values()].flatMap((same) => same.slice(0, 1));
     this.#collection.clear();
-    const files = new Map(this.#problems.map(({ uri }) => [uri.toString(), uri]));
-    for (const [key, uri] of files) {
-      const here = this.#problems.filter((problem) => problem.uri.toString() === key);
-      this.#collection.set(
-        uri,
-        here.map(({ diagnostic }) => diagnostic),
-      );
-    }
+    this.#collection.set(shown.map(({ uri, diagnostic }) => [uri, [diagnostic]]));
   }
 }
 

@@ -19,7 +19,7 @@ import { Throttle } from "../ui/throttle.ts";
 import { runPattern } from "./go-tests.ts";
 import type { Problems } from "./problems.ts";
 import { summaryOfTests } from "./result-text.ts";
-import { TestReport } from "./test-report.ts";
+import { TestReport, type KnownComplaint } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
 import type { VirtualProgress } from "./virtual-progress.ts";
 import type { TestMode } from "./way-choice.ts";
@@ -39,6 +39,8 @@ export interface RecorderWindow extends Pick<Parts, "extension" | "panel"> {
   readonly progress: VirtualProgress;
   /** Keeps a recording in memory, so that its problems can show it again. */
   readonly keep: (run: Run) => void;
+  /** Adds the result to the lab's answer. Answers what all runs of this code hold against a test. */
+  readonly note: (result: TestsResult) => Promise<KnownComplaint>;
 }
 
 /** How many events of a recording are kept. The panel can travel through these. */
@@ -97,7 +99,8 @@ export async function record(
     clearTimeout(building);
     show.end(told?.exitCode ?? null);
   }
-  await report.end(told ?? null);
+  const diagnoses = [...(told?.diagnoses ?? []), ...report.brokenRules];
+  await report.end(told ?? null, told && (await recorder.note({ ...told, diagnoses })));
   if (told !== undefined) report.conclude(verdictLines(summaryOfTests(told), say));
   await problems.diagnose(told?.diagnoses ?? [], tests, run);
   return told;
@@ -105,6 +108,7 @@ export async function record(
 
 function hear(news: RecordingNews, report: TestReport, { tell, progress }: RecorderWindow): void {
   if (news.kind === "output") return report.print(news.text);
+  if (news.kind === "brokenRules") return report.takeBrokenRules(news.diagnoses);
   if (news.kind === "passed") return tell(l10n.t("{0} runs passed", news.runs));
   if (news.kind === "notice") report.remark(news.notice.text);
   if (news.kind === "seed") {

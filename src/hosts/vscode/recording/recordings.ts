@@ -7,18 +7,22 @@ import {
   workspace,
   type CancellationToken,
   type Uri,
+  type WebviewPanel,
 } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import type {
   DebuggerStarted,
   FindingShown,
   HandlerShown,
+  LabChecked,
   RunExplained,
   TestRecorded,
 } from "../ui/api.ts";
 import { confirmed } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";
+import { CheckCommands, checkNamed, usualCheck } from "./check/check-commands.ts";
+import { CheckedLabs } from "./check/checked-labs.ts";
 import { CodeLenses } from "./code-lenses.ts";
 import { DebugCommands } from "./debug-commands.ts";
 import { explainRun } from "./explain-run.ts";
@@ -28,9 +32,9 @@ import { findLabs, obstacleText, type StudentLab } from "./labs.ts";
 import { Problems } from "./problems.ts";
 import { seedNamed } from "./search-choice.ts";
 import { showFinding } from "./show-finding.ts";
-import { chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
+import { chosenLab, chosenTests, folderNamed, testsNamed } from "./test-choice.ts";
 import { TestRuns, type RecordingParts, type TestsEnded } from "./test-runs.ts";
-import { groupsOf, TestTree, type LabTest } from "./test-tree.ts";
+import { TestTree, type LabTest } from "./test-tree.ts";
 import { offerSearch } from "./virtual-result.ts";
 import {
   chosenWay,
@@ -57,6 +61,8 @@ export class Recordings implements Disposable {
   readonly #seeds: FailingSeeds;
   readonly #lenses: CodeLenses;
   readonly #runs: TestRuns;
+  readonly #checked: CheckedLabs;
+  readonly #checks: CheckCommands;
   readonly #debugging: DebugCommands;
   /** Folders that programs have named. They are looked into even if the workspace cannot be searched. */
   readonly #named = new Map<string, Uri>();
@@ -68,14 +74,19 @@ export class Recordings implements Disposable {
   constructor(parts: RecordingParts) {
     this.#parts = parts;
     this.#seeds = new FailingSeeds(parts.extension.workspaceState);
-    this.#lenses = new CodeLenses(this.#seeds);
-    this.#runs = new TestRuns(parts, this.problems, this.#seeds);
+    this.#checked = new CheckedLabs(parts.extension);
+    this.#checks = new CheckCommands(parts, this.#checked, this.#tree, this.problems);
+    this.#lenses = new CodeLenses(this.#seeds, this.#checked);
+    this.#runs = new TestRuns(parts, this.problems, this.#seeds, this.#checked);
     this.#debugging = new DebugCommands(parts, this.#runs, this.problems, this.#seeds);
     const { controller } = this.#tree;
     controller.refreshHandler = () => this.refresh();
-    // VS Code uses the default profile unless the user chooses another one.
-    for (const [at, way] of wayItems().entries())
-      this.#addProfile(way, TestRunProfileKind.Run, at === 0);
+    // VS Code uses the default profile unless the user chooses another one. The rarer ways are under "More…".
+    const ways = wayItems().filter(({ hasLens }) => hasLens);
+    for (const [at, way] of ways.entries()) this.#addProfile(way, TestRunProfileKind.Run, at === 0);
+    controller.createRunProfile(l10n.t("Check My Lab"), TestRunProfileKind.Run, (request, token) =>
+      this.#checkChosen(request, token),
+    );
     this.#addProfile(debuggingWay(), TestRunProfileKind.Debug, true);
     const tests = { language: "go", scheme: "file", pattern: "**/*_test.go" };
     const isInLab = ({ path }: Uri) => this.#labs.some(({ uri }) => path.startsWith(uri.path));
@@ -85,6 +96,8 @@ export class Recordings implements Disposable {
     this.#disposables = [
       this.#tree,
       this.#seeds,
+      this.#checks,
+      this.#checked,
       this.#lenses,
       this.problems,
       this.#searching,
@@ -105,10 +118,33 @@ export class Recordings implements Disposable {
     this.#labs = await findLabs([...this.#named.values()]);
     this.#lenses.show(this.#labs);
     await this.#tree.show(this.#labs);
+    await this.#checks.show(this.#labs);
   }
 
   get tests(): readonly LabTest[] {
     return this.#tree.tests;
+  }
+
+  /** `raftLab.checkLab`. */
+  async checkLab(raw: unknown): Promise<LabChecked | Refused | undefined> {
+    const mode = checkNamed(raw);
+    if ("refused" in mode) return mode;
+    const { folder, isShown } = fieldsOf(raw);
+    const obstacle = await this.#lookFor({ folder });
+    if (obstacle !== undefined) return refuse(obstacle);
+    const named = testsNamed({ folder }, this.tests);
+    if (named?.length === 0) return refuse(l10n.t("This folder holds no tests of the Raft lab."));
+    const lab = await chosenLab(named ?? this.tests, l10n.t("Check My Lab"));
+    if (lab === undefined) return undefined;
+    return await (isShown === true ? this.#checks.showAnswer(lab) : this.#checks.check(lab, mode));
+  }
+
+  /** Takes the editor of an answer that VS Code has restored. */
+  async adoptAnswer(page: WebviewPanel, state: unknown): Promise<void> {
+    const folder = folderNamed(state);
+    if (folder !== null) this.#named.set(folder.toString(), folder);
+    await this.refresh();
+    this.#checks.adopt(page, folder?.toString() ?? "");
   }
 
   /** `raftLab.recordTest`. */
@@ -167,7 +203,7 @@ export class Recordings implements Disposable {
 
   /** Stops the tests that are running, and the debugger. */
   async close(): Promise<void> {
-    await Promise.all([this.#runs.close(), this.#debugging.close()]);
+    await Promise.all([this.#runs.close(), this.#checked.close(), this.#debugging.close()]);
   }
 
   dispose(): void {
@@ -243,6 +279,15 @@ export class Recordings implements Disposable {
     );
   }
 
+  async #checkChosen(request: TestRunRequest, token: CancellationToken): Promise<void> {
+    for (const tests of this.#tree.requested(request)) {
+      const [first] = tests;
+      if (first === undefined || token.isCancellationRequested) return;
+      const only = tests.map(({ name }) => name);
+      await this.#checks.check(first.lab, { ...usualCheck, only }, token);
+    }
+  }
+
   #addProfile(
     { label, isVirtual, ask }: WayItem,
     kind: TestRunProfileKind,
@@ -253,11 +298,7 @@ export class Recordings implements Disposable {
       if (request.include === undefined && !isVirtual && !(await this.#areAllMeant())) return;
       const way = await ask();
       if (way === undefined || "refused" in way || token.isCancellationRequested) return;
-      const wanted = request.include?.flatMap((item) => this.#tree.below(item)) ?? this.tests;
-      const left = new Set(request.exclude?.flatMap((item) => this.#tree.below(item)));
-      const tests = [...new Set(wanted)].filter((test) => !left.has(test));
-      // Each lab is its own Go package, and one `go test` runs one package.
-      for (const [first, ...others] of groupsOf(tests, ({ lab }) => lab.folder)) {
+      for (const [first, ...others] of this.#tree.requested(request)) {
         const chosen = first && (await withGroup(way, first.lab));
         if (first === undefined || chosen === undefined) return;
         const ended = await this.#start(request, [first, ...others], chosen, token);

@@ -1,9 +1,10 @@
 import { l10n, type Uri } from "vscode";
 import { fieldsOf, type PickItem } from "../../../commands/index.ts";
+import { partOf } from "../../../rules/lab-check/index.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { pickOne } from "../ui/ask.ts";
 import { uriOf } from "../ui/uri-of.ts";
-import { partOf } from "./go-tests.ts";
+import type { StudentLab } from "./labs.ts";
 import { groupsOf, type LabTest } from "./test-tree.ts";
 
 interface TestsItem extends PickItem {
@@ -18,6 +19,18 @@ export async function chosenTests(
   const items = groupsOf(all, ({ lab }) => lab.name).flatMap(itemsOfLab);
   const placeholder = l10n.t("Which test?");
   return (await pickOne({ title, placeholder, items, active: undefined }))?.tests;
+}
+
+/** The lab of these tests. If they are of several labs, the user is asked. */
+export async function chosenLab(
+  tests: readonly LabTest[],
+  title: string,
+): Promise<StudentLab | undefined> {
+  const labs = [...new Set(tests.map(({ lab }) => lab))];
+  if (labs.length < 2) return labs[0];
+  const items = labs.map((lab) => ({ label: lab.name, lab }));
+  const placeholder = l10n.t("Which lab?");
+  return (await pickOne({ title, placeholder, items, active: undefined }))?.lab;
 }
 
 function itemsOfLab(all: readonly LabTest[]): readonly TestsItem[] {

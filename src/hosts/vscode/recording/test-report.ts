@@ -15,6 +15,10 @@ const mostLookedAt = 100_000;
 
 type Ending = Exclude<TestMark, { readonly kind: "running" }>;
 
+export type KnownComplaint = (test: LabTest) => Promise<TestMessage | undefined>;
+
+const nothingKnown: KnownComplaint = () => Promise.resolve(undefined);
+
 /** Reports the tests of one `go test` to the Test Explorer. */
 export class TestReport {
   readonly #run: TestRun;
@@ -24,6 +28,7 @@ export class TestReport {
   readonly #isOnce: boolean;
   readonly #begun = new Set<string>();
   readonly #endings = new Map<string, Ending>();
+  #brokenRules: readonly Diagnosis[] = [];
   /** The test to which the output belongs. */
   #current: LabTest | undefined;
   #output = "";
@@ -38,15 +43,12 @@ export class TestReport {
     this.#tests = tests;
     this.#files = files;
     this.#isOnce = isOnce;
-    for (const { item } of tests) {
-      if (isOnce) run.enqueued(item);
-      else run.started(item);
-    }
+    // A search judges at most one test. VS Code would wipe the results of the others if they were queued.
+    if (isOnce) for (const { item } of tests) run.enqueued(item);
   }
 
   /**
-   * `isOnce` if the tests run once, one after the other. In a search or a repetition they take turns, so all of
-   * them are running until the end.
+   * `isOnce` if the tests run once, one after the other. In a search or a repetition they take turns.
    */
   static async of(run: TestRun, tests: readonly LabTest[], isOnce: boolean): Promise<TestReport> {
     const folder = tests[0]?.lab.uri;
@@ -79,14 +81,23 @@ export class TestReport {
     this.#run.appendOutput(`\r\n${lines.map((line) => `${line}\r\n`).join("")}`);
   }
 
-  /** `result` is null if the tests were stopped. */
-  async end(result: TestsResult | null): Promise<void> {
+  /** Takes the diagnoses of the tests that have broken a rule in real time. */
+  takeBrokenRules(diagnoses: readonly Diagnosis[]): void {
+    this.#brokenRules = diagnoses;
+  }
+
+  get brokenRules(): readonly Diagnosis[] {
+    return this.#brokenRules;
+  }
+
+  /** `result` is null if the tests were stopped. `known` says what other runs of this code hold against a test. */
+  async end(result: TestsResult | null, known: KnownComplaint = nothingKnown): Promise<void> {
     this.#lines.end();
     this.#current = undefined;
     for (const test of this.#tests) {
       if (result === null) this.#stop(test);
-      else if (isJudged(test.name, result)) await this.#judge(test, result);
-      else this.#run.skipped(test.item);
+      else if (isJudged(test.name, result)) await this.#judge(test, result, known);
+      else await this.#leave(test, known);
     }
   }
 
@@ -109,19 +120,31 @@ export class TestReport {
   /** A test that has ended keeps its result. */
   #stop({ item, name }: LabTest): void {
     const ending = this.#isOnce ? this.#endings.get(name) : undefined;
-    if (ending === undefined) this.#run.skipped(item);
-    else if (ending.kind === "failed")
-      this.#run.failed(item, this.#messageFor(name), ending.millis);
+    if (ending?.kind === "failed") this.#run.failed(item, this.#messageFor(name), ending.millis);
+    else if (ending === undefined && this.#isOnce) this.#run.skipped(item);
   }
 
-  async #judge({ item, name, lab }: LabTest, result: TestsResult): Promise<void> {
+  /** A test that this run has not judged keeps its verdict. */
+  async #leave(test: LabTest, known: KnownComplaint): Promise<void> {
+    const complaint = await known(test);
+    if (complaint !== undefined) this.#run.failed(test.item, complaint);
+  }
+
+  async #judge(test: LabTest, result: TestsResult, known: KnownComplaint): Promise<void> {
+    const { item, name, lab } = test;
     const told = result.tests.find((each) => each.name === name);
     const ending = this.#endings.get(name);
     const outcome = ending?.kind ?? told?.outcome;
     const millis = ending?.millis ?? told?.millis;
-    const diagnosis = result.diagnoses.find(({ test }) => test === name);
+    const diagnosis = [...result.diagnoses, ...this.#brokenRules].find(
+      (each) => each.test === name,
+    );
     if (diagnosis !== undefined) {
-      const lines = [l10n.t("{0} failed.", name), ...diagnosisLines(diagnosis)];
+      const verdict =
+        outcome === "passed"
+          ? l10n.t("{0} passed, but breaks a rule of Raft.", name)
+          : l10n.t("{0} failed.", name);
+      const lines = [verdict, ...diagnosisLines(diagnosis)];
       this.#run.appendOutput(`\r\n${lines.join("\r\n  ")}\r\n`, undefined, item);
       const message = await this.#messageWith(diagnosis, lab);
       if (isVirtual(result)) message.contextValue = seedMessageContext;
@@ -137,7 +160,11 @@ export class TestReport {
     else if (isVirtual(result) && !hasSeedPassed(result)) {
       const text = recordingFailureText({ name, recorded: result, isRepeated: false });
       this.#run.failed(item, new TestMessage(text), millis);
-    } else this.#run.passed(item, millis);
+    } else {
+      const complaint = await known(test);
+      if (complaint === undefined) this.#run.passed(item, millis);
+      else this.#run.failed(item, complaint, millis);
+    }
   }
 
   /** The message is shown at the line of the cause. Without one, it is shown where the tester complains. */

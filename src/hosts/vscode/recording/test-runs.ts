@@ -6,6 +6,8 @@ import { errorText } from "../../../platform/node/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import type { Parts } from "../window/parts.ts";
+import type { CheckedLabs } from "./check/checked-labs.ts";
+import { complaintAbout, endedRunsOf } from "./check/test-verdicts.ts";
 import { labSeed, type FailingSeeds, type LabSeed } from "./failing-seeds.ts";
 import type { StudentLab } from "./labs.ts";
 import type { Problems } from "./problems.ts";
@@ -13,6 +15,7 @@ import { readyFor } from "./readiness.ts";
 import { record, type RecordingOrder } from "./record.ts";
 import { tellResult } from "./result-text.ts";
 import { argumentsFor } from "./test-choice.ts";
+import type { KnownComplaint } from "./test-report.ts";
 import type { LabTest } from "./test-tree.ts";
 import { seedName, VirtualProgress } from "./virtual-progress.ts";
 import {
@@ -24,7 +27,7 @@ import {
 import type { TestMode } from "./way-choice.ts";
 
 /** The parts of the extension that recordings use. */
-export type RecordingParts = Pick<Parts, "extension" | "lab" | "panel">;
+export type RecordingParts = Pick<Parts, "channel" | "extension" | "lab" | "panel">;
 
 /** The result of tests; undefined if they were stopped. */
 export type TestsEnded = TestsResult | Refused | undefined;
@@ -46,12 +49,19 @@ export class TestRuns {
   readonly #parts: RecordingParts;
   readonly #problems: Problems;
   readonly #failing: FailingSeeds;
+  readonly #checked: CheckedLabs;
   readonly #origins = new WeakMap<Run, SeedOrigin>();
   readonly #closing = new AbortController();
   readonly #under = new Set<Promise<unknown>>();
   #kept: readonly Run[] = [];
 
-  constructor(parts: RecordingParts, problems: Problems, failing: FailingSeeds) {
+  constructor(
+    parts: RecordingParts,
+    problems: Problems,
+    failing: FailingSeeds,
+    checked: CheckedLabs,
+  ) {
+    this.#checked = checked;
     this.#parts = parts;
     this.#problems = problems;
     this.#failing = failing;
@@ -142,6 +152,10 @@ export class TestRuns {
       const again = seedToRepeat(order, progress);
       if (seed && again) this.#origins.set(run, { lab, seed, again, digest });
     };
+    const note = async (result: TestsResult): Promise<KnownComplaint> => {
+      const known = await this.#checked.note(lab, digest, endedRunsOf(result, order));
+      return (test) => Promise.resolve(known && complaintAbout(test, known));
+    };
     const recorder = {
       ...this.#parts,
       problems: this.#problems,
@@ -150,6 +164,7 @@ export class TestRuns {
       tell,
       progress,
       keep,
+      note,
     };
     const recorded = await record(order, recorder);
     if (!this.#closing.signal.aborted) await this.#conclude(order, recorded, progress);

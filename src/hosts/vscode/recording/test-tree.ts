@@ -1,6 +1,14 @@
-import { l10n, Range, tests as vscodeTests, type TestController, type TestItem } from "vscode";
+import {
+  l10n,
+  Range,
+  tests as vscodeTests,
+  type TestController,
+  type TestItem,
+  type TestRunRequest,
+} from "vscode";
 import { grouped } from "../../../platform/index.ts";
-import { partOf, testsOfFile } from "./go-tests.ts";
+import { partOf } from "../../../rules/lab-check/index.ts";
+import { testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
 /** A test function of a lab. */
@@ -30,9 +38,14 @@ export class TestTree {
     this.#tests = shown.flatMap((each) => each.tests);
   }
 
-  /** The tests of an item: the item's own test, or all tests below the item. */
-  below(item: TestItem): readonly LabTest[] {
-    return this.#tests.filter((test) => isWithin(test.item, item));
+  /** The tests of a request, for each lab: a lab is its own Go package, and one `go test` runs one package. */
+  requested({ include, exclude = [] }: TestRunRequest): readonly (readonly LabTest[])[] {
+    const isAmong = (items: readonly TestItem[], test: LabTest) =>
+      items.some((item) => isWithin(test.item, item));
+    const tests = this.#tests.filter((test) => {
+      return (include === undefined || isAmong(include, test)) && !isAmong(exclude, test);
+    });
+    return groupsOf(tests, ({ lab }) => lab.folder);
   }
 
   dispose(): void {

@@ -75,7 +75,7 @@ export function seedName(seed: Seed): string {
 
 type News<Kind> = Extract<VirtualNews, { readonly kind: Kind }>;
 
-function buildingText({ step, fraction }: News<"building">): string {
+export function buildingText({ step, fraction }: News<"building">): string {
   const percent = Math.floor(100 * fraction);
   switch (step) {
     case "building":

@@ -20,12 +20,12 @@ export interface TestMode {
   readonly group?: string;
 }
 
-/** A way as the user chooses it, from a list or as a profile of the Test Explorer. */
+/** A way as the user chooses it, from a list. */
 export interface WayItem {
   readonly label: string;
   readonly description: string;
   readonly isVirtual: boolean;
-  /** Whether it has a command of its own above each test. */
+  /** Whether it has a command of its own above each test, and a profile in the Test Explorer. */
   readonly hasLens: boolean;
   readonly ask: () => Promise<TestMode | Refused | undefined>;
 }

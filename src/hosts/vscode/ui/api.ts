@@ -154,6 +154,19 @@ export interface FormTaught {
 }
 
 /**
+ * `raftLab.checkLab`, called with `{ folder?, way?, minutes?, isShown? }`. `way` is `own`, `race` or `real`. With
+ * `isShown`, it only shows the answer that is kept.
+ */
+export interface LabChecked {
+  /** Null if the lab has no answer, because Go has never built its tests. */
+  readonly sentence: string | null;
+  /** Whether all parts of today's code hold, and no bug was found. */
+  readonly isSound: boolean;
+  /** Whether the code has changed since the check. */
+  readonly isOld: boolean;
+}
+
+/**
  * `raftLab.recordTest`, called with `{ folder?, test?, isRace?, repeat?, group? }`. `folder` is the package
  * folder that holds the tests of the lab. `test` is the name of a test, or a part such as `3B`.
  * `repeat: { times?, minutes?, atOnce? }` runs the test until it fails. In a sharded lab, `group` is the

@@ -74,6 +74,7 @@ export const commandIds = [
   "raftLab.openLastRun",
   "raftLab.closeRun",
   "raftLab.exportPicture",
+  "raftLab.checkLab",
   "raftLab.recordTest",
   "raftLab.findFailure",
   "raftLab.runSeedAgain",
@@ -112,6 +113,9 @@ export const panelView = "raftLab.panel";
 
 /** The webview of puzzles and questions. */
 export const practiceView = "raftLab.practice";
+
+/** The webview with the answer of Check My Lab. */
+export const answerView = "raftLab.answer";
 
 /** The editor of saved runs, which hands them to the panel. */
 export const runEditor = "raftLab.run";

@@ -83,6 +83,11 @@ export function sayDone(text: string): void {
   window.setStatusBarMessage(`$(check) ${plainText(text)}`, saidMillis);
 }
 
+/** Says in the status bar what is going on, until the work has ended. */
+export function sayWhile(text: string, work: Promise<unknown>): void {
+  window.setStatusBarMessage(`$(loading~spin) ${plainText(text)}`, work);
+}
+
 export function offerOutput(): Offer {
   return { label: l10n.t("Show Output"), command: "raftLab.showOutput" };
 }

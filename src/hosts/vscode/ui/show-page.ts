@@ -5,7 +5,14 @@ import { panelHtml } from "./panel-html.ts";
 
 export interface Page {
   /** The name of its folder in `views`, and of its script and style sheet in `dist`. */
-  readonly name: "panel" | "node-output" | "marks" | "report" | "checklist" | "practice";
+  readonly name:
+    | "panel"
+    | "node-output"
+    | "marks"
+    | "report"
+    | "checklist"
+    | "practice"
+    | "lab-answer";
   readonly title: string;
   /** Whether the page shows pictures from `data:` addresses. */
   readonly hasEmbeddedPictures?: boolean;

@@ -3,6 +3,8 @@ import type { Thread } from "../../../platform/node/index.ts";
 
 /** The jobs of worker.ts. Each takes longer than the extension host may be blocked. */
 export type JobName =
+  | "check"
+  | "checkLane"
   | "checklist"
   | "debugging"
   | "drawing"

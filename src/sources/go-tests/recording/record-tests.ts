@@ -34,13 +34,16 @@ const stoppedEarly = "The run was stopped before Raft Lab had read the whole rec
 /** It stands in place of the tester's own words. */
 const hangVerdict = "a hanging node, so Raft Lab stopped it and ran no later test";
 
+/** Hands out the programs that Go has built. */
+type Built = Pick<Builds, "programFor" | "virtualFor">;
+
 /**
  * Runs tests of the lab with `go test`, and records what happens in them. It writes only to a temporary
  * folder, which it removes at the end. The student's folder does not change.
  *
  * Tests that run again and again start sooner with `builds`, which keeps what Go has built.
  */
-export async function recordTests(options: RecordOptions, builds?: Builds): Promise<RecordedTests> {
+export async function recordTests(options: RecordOptions, builds?: Built): Promise<RecordedTests> {
   const lab = await labIn(options.folder);
   const { seed } = options;
   const folder = await makeTemporaryFolder("record");
@@ -170,6 +173,7 @@ export async function recordTests(options: RecordOptions, builds?: Builds): Prom
           return each.cause === null ? { ...each, lastEvents: [cutTest.why] } : each;
         }),
     };
+    options.onBrokenRules?.(diagnoses.ofBrokenRules());
     return seed === undefined ? recorded : verdictOnSeed(seed, recorded, output, diagnoses);
   } finally {
     await own?.close();
@@ -188,7 +192,7 @@ async function starterFor(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
-  builds: Builds | undefined,
+  builds: Built | undefined,
 ): Promise<Starter> {
   const { seed } = options;
   if (seed === undefined) {

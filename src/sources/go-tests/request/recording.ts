@@ -31,6 +31,8 @@ export interface RecordOptions {
   /** Gets each event of the trace while the tests run. */
   readonly onEvent?: (event: TraceEvent) => void;
   readonly onFinding?: (finding: Finding) => void;
+  /** Gets a diagnosis for each test that has broken a rule, whatever the tester says, after the run. */
+  readonly onBrokenRules?: (diagnoses: readonly Diagnosis[]) => void;
   /** Gets the steps of a build for virtual time. */
   readonly onBuilding?: (progress: BuildProgress) => void;
   /** Gets the fingerprint of the seed's schedule, after the run. */

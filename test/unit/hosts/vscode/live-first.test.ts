@@ -47,6 +47,7 @@ function extension(shows: Shows) {
   };
   const recordings = {
     record: nothing,
+    checkLab: nothing,
     findFailure: nothing,
     runSeedAgain: nothing,
     debugSeed: nothing,

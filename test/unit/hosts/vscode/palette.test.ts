@@ -274,7 +274,13 @@ test("a log brings the commands that read it", () => {
 });
 
 test("a Go lab brings the commands that record it", () => {
-  assertShown(on("hasGoLab"), ["recordTest", "findFailure", "runSeedAgain", "teachForm"]);
+  assertShown(on("hasGoLab"), [
+    "checkLab",
+    "recordTest",
+    "findFailure",
+    "runSeedAgain",
+    "teachForm",
+  ]);
 });
 
 test("every command is shown in some state, except those that the palette always hides", () => {

@@ -146,7 +146,7 @@ test("a Go lab begins with its tests, and they lead on until the student does th
   const one = await student();
   const inGoLab = { isTourTaken: false, projects: ["goLab"] } as const;
   assert.deepEqual((await one.sees(inGoLab)).lines, [
-    "Your Raft in Go: [Find a Failure]!",
+    "Your Raft in Go: [Check My Lab]!",
     "Your Raft in Go: [Record a Test]",
     "tour: [Take the Guided Tour]",
     "leader: [Start Raft Cluster]",
@@ -155,10 +155,7 @@ test("a Go lab begins with its tests, and they lead on until the student does th
   const { lines } = await one.sees(inGoLab);
   assert.deepEqual(
     [lines[0], ...lines.filter((line) => line.endsWith("!"))],
-    [
-      "Your Raft in Go: [Find a Failure]",
-      "crash: You have not crashed a leader yet. [Crash node1]!",
-    ],
+    ["Your Raft in Go: [Check My Lab]", "crash: You have not crashed a leader yet. [Crash node1]!"],
   );
 });
 

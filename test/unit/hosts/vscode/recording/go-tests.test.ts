@@ -2,7 +2,6 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
   methodIn,
-  partOf,
   runPattern,
   testsOfFile,
 } from "../../../../../src/hosts/vscode/recording/go-tests.ts";
@@ -45,9 +44,8 @@ func (this *Raft) RequestVote(args *Args, reply *Reply) {
   assert.equal(methodIn(text, "AppendEntries"), undefined);
 });
 
-test("tests are run by their whole names, and grouped by the part that they end with", () => {
+test("tests are run by their whole names", () => {
   const pattern = new RegExp(runPattern(["TestFailAgree3B", "TestRejoin3B"]));
   assert(pattern.test("TestRejoin3B"));
   assert(!pattern.test("TestRejoin3BAgain") && !pattern.test("MyTestRejoin3B"));
-  assert.deepEqual(["TestBasicAgree3B", "TestMine"].map(partOf), ["3B", ""]);
 });

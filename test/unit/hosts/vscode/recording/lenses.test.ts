@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
 const { lensesIn } = await import("../../../../../src/hosts/vscode/recording/lenses.ts");
+const { resultOfCheck } =
+  await import("../../../../../src/hosts/vscode/recording/check/checked-lab.ts");
 
 const folder = "file:///lab/raft";
 const failing = { folder, test: "TestB", seed: "7-k3f9-B" };
@@ -36,10 +39,18 @@ test("a test has three commands, and two more while it has a failing seed", () =
   assert.deepEqual(commandsAbove(6)[3]?.arguments, [failing]);
 });
 
-test("the search in all tests stands above the package's name, in a file that has tests", () => {
+test("the check of the lab stands above the package's name, in a file that has tests", () => {
   assert.deepEqual(
     commandsAbove(2).map((each) => [each.command, each.arguments]),
-    [["raftLab.findFailure", [{ folder }]]],
+    [["raftLab.checkLab", [{ folder }]]],
   );
   assert.deepEqual(lensesIn("package raft\n", folder, seeds), []);
+});
+
+test("the answer stands beside it, and says if it is old", () => {
+  const result = resultOfCheck(checkOf(["TestA3A"], passing("TestA3A", 1)));
+  const beside = (isOld: boolean) => lensesIn(text, folder, seeds, { result, isOld })[1]?.command;
+  assert.equal(beside(false)?.title, "3A holds. No bug was found.");
+  assert.equal(beside(true)?.title, "Before your edit: 3A holds. No bug was found.");
+  assert.deepEqual(beside(true)?.arguments, [{ folder, isShown: true }]);
 });

@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { KnownComplaint } from "../../../../../src/hosts/vscode/recording/test-report.ts";
 import type { TestsResult } from "../../../../../src/sources/go-tests/index.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -10,14 +11,16 @@ const vscode = await import("vscode");
 const { TestReport } = await import("../../../../../src/hosts/vscode/recording/test-report.ts");
 
 /** What the Test Explorer shows for the seed's test, and for another one. */
-async function marksAfter(result: TestsResult): Promise<readonly string[]> {
+async function marksAfter(result: TestsResult, known?: KnownComplaint): Promise<readonly string[]> {
   vscodeCalls(vscode);
   const marks: string[] = [];
   const run = {
-    started() {},
     appendOutput() {},
     ...Object.fromEntries(
-      ["passed", "failed", "errored", "skipped"].map((mark) => [mark, () => marks.push(mark)]),
+      ["enqueued", "started", "passed", "failed", "errored", "skipped"].map((mark) => [
+        mark,
+        () => marks.push(mark),
+      ]),
     ),
   };
   const tests = [seed.test, "TestOther"].map((name) => ({ name, item: {}, lab: {} }));
@@ -27,26 +30,33 @@ async function marksAfter(result: TestsResult): Promise<readonly string[]> {
     undefined,
     [run, tests, false],
   );
-  await report.end(result);
+  await report.end(result, known);
   return marks;
 }
 
-test("a search marks the test whose seed fails, and says nothing about the others", async () => {
+test("a search marks the test whose seed fails, and leaves the results of the others", async () => {
   const search = countOf(9);
-  assert.deepEqual(await marksAfter(failedWith({ search })), ["failed", "skipped"]);
-  assert.deepEqual(await marksAfter(brokenWith({ search })), ["failed", "skipped"]);
+  assert.deepEqual(await marksAfter(failedWith({ search })), ["failed"]);
+  assert.deepEqual(await marksAfter(brokenWith({ search })), ["failed"]);
 });
 
 test("a search without a failure marks no test as passed", async () => {
   const clean = passedWith({ seed: null, search: countOf(9), notices: noticesOf("nothingFound") });
-  assert.deepEqual(await marksAfter(clean), ["skipped", "skipped"]);
+  assert.deepEqual(await marksAfter(clean), []);
 });
 
 test("a seed that passes takes the mark of the failure away, even if harsh faults stop the tester", async () => {
   const notices = noticesOf("seedPassed");
-  assert.deepEqual(await marksAfter(passedWith({ notices })), ["passed", "skipped"]);
+  assert.deepEqual(await marksAfter(passedWith({ notices })), ["passed"]);
   const tests = [{ name: seed.test, outcome: "unfinished", millis: 900 }] as const;
-  assert.deepEqual(await marksAfter({ ...passedWith({ notices }), tests }), ["skipped", "skipped"]);
+  assert.deepEqual(await marksAfter({ ...passedWith({ notices }), tests }), []);
+});
+
+test("a test that other runs of the same code have failed stays red after a run that passes", async () => {
+  const known: KnownComplaint = ({ name }) =>
+    Promise.resolve(name === seed.test ? new vscode.TestMessage("fails in 1 of 9") : undefined);
+  const notices = noticesOf("seedPassed");
+  assert.deepEqual(await marksAfter(passedWith({ notices }), known), ["failed"]);
 });
 
 /** A report on three tests that run once. `told` has its calls since the last look. */
@@ -97,4 +107,16 @@ test("if the program ends in one test, the later tests have not failed", async (
   const { virtual: _, ...result } = passedWith({});
   await report.end({ ...result, exitCode: 1, tests: [] });
   assert.deepEqual(told(), ["errored TestA", "skipped TestB", "skipped TestC"]);
+});
+
+test("a test that breaks a rule is red in real time, as it is in a search", async () => {
+  const { report, told } = await runOnce();
+  report.print("=== RUN   TestA\n--- PASS: TestA (1.00s)\n");
+  told();
+  const { virtual: _, ...result } = passedWith({});
+  report.takeBrokenRules([{ test: "TestA", cause: null, seq: 1, complaint: "", lastEvents: [] }]);
+  await report.end({ ...result, tests: [] });
+  const [output, mark] = told();
+  assert.match(output ?? "", /^TestA: TestA passed, but breaks a rule of Raft\./);
+  assert.equal(mark, "failed TestA 1000");
 });

@@ -1,0 +1,83 @@
+import { isLabSound, type LabAnswer } from "../../../rules/lab-check/index.ts";
+import { oneLine } from "../../../sources/files/node/index.ts";
+import { wordedAnswer, type WordedBug, type WordedPart } from "../../../views/wording/index.ts";
+import { inEnglish } from "../../../views/wording/sentences/index.ts";
+import { aligned } from "../aligned.ts";
+import { shellWord } from "./virtual-report.ts";
+
+/** The answer of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
+export function labAnswerText(answer: LabAnswer, folder: string): string {
+  const { sentence, parts, bugs, absent, limits, last } = wordedAnswer(answer, inEnglish);
+  const command = (...words: readonly string[]) =>
+    `  raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
+  const seed = bugs.find((each) => each.seed !== null)?.seed ?? null;
+  const steps = answer.lastSteps.map((way) =>
+    command("--check", way === "race" ? "--race" : "--real-time"),
+  );
+  const blocks = [
+    [sentence],
+    parts.flatMap(partLines),
+    ...bugs.map(bugLines),
+    absent.map(({ label, fact }) => `${label}: ${fact}`),
+    limits,
+    last === "" ? [] : [last, ...steps],
+    seed === null ? [] : ["To see a seed's whole run:", command("--virtual", "--seed", seed)],
+  ];
+  const texts = blocks.map((lines) => lines.map((line) => `${oneLine(line)}\n`).join(""));
+  return texts.filter((text) => text !== "").join("\n");
+}
+
+/** A part whose tests are wrong names this many of them. JSON has all. */
+const mostTests = 4;
+
+function partLines({ name, text, tests }: WordedPart): readonly string[] {
+  const wrong = ["fails", "breaksRule"].flatMap((state) => {
+    return tests.filter((each) => each.state === state);
+  });
+  const shown = wrong.slice(0, wrong.length > mostTests ? mostTests - 1 : mostTests);
+  const more = wrong.length > shown.length ? [`and ${wrong.length - shown.length} more`] : [];
+  const rows = [...aligned(shown.map((each) => [each.name, each.text])), ...more];
+  return [`${name}  ${text}`, ...rows.map((row) => `      ${row}`)];
+}
+
+function bugLines({ heading, age, fact, reasons, place, often, doubt }: WordedBug) {
+  const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
+  const lines = [
+    fact,
+    ...reasons,
+    ...(place === null ? [] : [code === "" ? place.text : `${place.text}: ${code}`]),
+    often,
+    ...(doubt === "" ? [] : [doubt]),
+  ];
+  return [age === "" ? heading : `${heading} (${age})`, ...lines.map((line) => `    ${line}`)];
+}
+
+/** The parts, while the check runs. */
+export function tableLines(answer: LabAnswer): readonly string[] {
+  return wordedAnswer(answer, inEnglish).parts.map(({ name, text }) => `${name}  ${text}`);
+}
+
+export function progressText(answer: LabAnswer, millis: number): string {
+  const { sentence } = wordedAnswer(answer, inEnglish);
+  return `${sentence} (${Math.round(millis / 1000)} s; Ctrl+C stops)`;
+}
+
+/** The same answer for other programs: the sentences, and the numbers behind them. */
+export function labAnswerJson(answer: LabAnswer): object {
+  const { sentence, bugs, absent, limits } = wordedAnswer(answer, inEnglish);
+  const numberOf = (key: string | null) => answer.bugs.findIndex((each) => each.key === key) + 1;
+  return {
+    sentence,
+    isBuilt: true,
+    isSound: isLabSound(answer),
+    parts: answer.parts,
+    bugs: answer.bugs.map(({ reach, cause, tests, shown, runs, failure, isNew, mayBe }, at) => {
+      const { seed, seconds } = failure;
+      const about = { fact: bugs[at]?.fact, reach, isNew, mayBeBug: numberOf(mayBe) || null };
+      return { ...about, cause, tests, shown, runs, seed, seconds };
+    }),
+    absent: absent.map(({ fact, isGone }) => ({ fact, isGone })),
+    lastSteps: answer.lastSteps,
+    limits,
+  };
+}

@@ -1,0 +1,41 @@
+import { resolve } from "node:path";
+import { labAnswerOf, isLabSound, type LabAnswer } from "../../../rules/lab-check/index.ts";
+import { checkLab, type CheckNews } from "../../../sources/go-tests/index.ts";
+import { shownJson } from "../../../sources/text/index.ts";
+import type { Terminal } from "../terminal.ts";
+import { labAnswerJson, labAnswerText, progressText, tableLines } from "./check-report.ts";
+import { ProgressLine } from "./progress-line.ts";
+import type { CheckAsked } from "./record-arguments.ts";
+import { buildingLine } from "./virtual-report.ts";
+
+/** Runs `raft-lab record --check`, and prints the answer. True if all parts hold and no bug was found. */
+export async function recordCheck(
+  asked: CheckAsked,
+  go: string,
+  terminal: Terminal,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { folder, way, minutes, isJson } = asked;
+  const progress = new ProgressLine(terminal);
+  const show = (news: CheckNews): void => {
+    if (news.kind === "building") return progress.show(buildingLine(news));
+    const answer = labAnswerOf(news.check);
+    const table = terminal.isErrOnScreen === true ? tableLines(answer) : [];
+    progress.show(...table, progressText(answer, news.millis));
+  };
+  const millis = minutes * 60_000;
+  const task = { folder: resolve(folder), go, way, millis, thread: terminal.checkThread };
+  const end = await checkLab(task, { signal, say: show }).finally(() => progress.clear());
+  if (end.kind === "stopped") return false;
+  if (end.kind === "notBuilt") {
+    const sentence = "Go cannot build the tests.";
+    const { output } = end;
+    terminal.out(
+      isJson ? shownJson({ sentence, isBuilt: false, output }) : `${output}\n\n${sentence}\n`,
+    );
+    return false;
+  }
+  const answer: LabAnswer = labAnswerOf(end.check);
+  terminal.out(isJson ? shownJson(labAnswerJson(answer)) : labAnswerText(answer, folder));
+  return isLabSound(answer);
+}

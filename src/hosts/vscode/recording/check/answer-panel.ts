@@ -1,0 +1,116 @@
+import { l10n, ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
+import {
+  decodeAnswerRequest,
+  type AnswerRequest,
+  type AnswerUpdate,
+} from "../../../../views/lab-answer/index.ts";
+import { answerView } from "../../ui/manifest.ts";
+import { hearPage, panelIcon, postToPage, showPage } from "../../ui/show-page.ts";
+import type { Parts } from "../../window/parts.ts";
+import type { CheckedLab } from "./checked-lab.ts";
+import type { CheckedLabs } from "./checked-labs.ts";
+
+type Obey = (
+  request: Exclude<AnswerRequest, { kind: "ready" }>,
+  shown: CheckedLab,
+) => Promise<void>;
+
+/** The editor with the answer of Check My Lab. A window has one, which shows the lab that was checked last. */
+export class AnswerPanel implements Disposable {
+  readonly #parts: Pick<Parts, "channel" | "extension">;
+  readonly #labs: CheckedLabs;
+  readonly #obey: Obey;
+  readonly #listening: Disposable;
+  #panel: WebviewPanel | undefined;
+  #folder = "";
+
+  constructor(parts: Pick<Parts, "channel" | "extension">, labs: CheckedLabs, obey: Obey) {
+    this.#parts = parts;
+    this.#labs = labs;
+    this.#obey = obey;
+    this.#listening = labs.onDidChange(({ lab }) => {
+      if (lab.uri.toString() === this.#folder) void this.#post();
+    });
+  }
+
+  /** Opens beside the code, which the student changes while they read the answer. */
+  show(folder: string): void {
+    if (this.#panel === undefined) {
+      const column = window.activeTextEditor === undefined ? ViewColumn.Active : ViewColumn.Beside;
+      const options = { enableFindWidget: true };
+      return this.adopt(window.createWebviewPanel(answerView, titleOf(), column, options), folder);
+    }
+    this.#folder = folder;
+    this.#panel.reveal();
+    void this.#post();
+  }
+
+  /** Takes a new tab, or one that VS Code has restored. */
+  adopt(panel: WebviewPanel, folder: string): void {
+    if (this.#panel !== undefined) return void panel.dispose();
+    const { extension, channel } = this.#parts;
+    [this.#panel, this.#folder] = [panel, folder];
+    panel.iconPath = panelIcon(extension.extensionUri);
+    panel.onDidDispose(() => void (this.#panel = undefined));
+    hearPage(panel.webview, channel, decodeAnswerRequest, async (request) => {
+      const shown = this.#labs.of(this.#folder);
+      if (request.kind === "ready") await this.#post();
+      else if (shown !== undefined) await this.#obey(request, shown);
+    });
+    showPage(panel.webview, extension.extensionUri, { name: "lab-answer", title: titleOf() });
+  }
+
+  dispose(): void {
+    this.#listening.dispose();
+  }
+
+  async #post(): Promise<void> {
+    const shown = this.#labs.of(this.#folder);
+    if (shown !== undefined) await postToPage(this.#panel, answerUpdateOf(shown));
+  }
+}
+
+function titleOf(): string {
+  return l10n.t("Check My Lab");
+}
+
+function answerUpdateOf(shown: CheckedLab): AnswerUpdate {
+  const { lab, result, isOld, progress, output } = shown;
+  return {
+    folder: lab.uri.toString(),
+    name: lab.name,
+    answer: result?.worded ?? null,
+    isOld,
+    status: statusOf(shown),
+    isRunning: progress !== null,
+    output,
+    buttons: buttonsOf(shown),
+    labels: {
+      debug: l10n.t("Debug This Moment"),
+      show: l10n.t("Show on the Cluster Panel"),
+      why: l10n.t("Why"),
+    },
+  };
+}
+
+function statusOf({ result, isOld, progress, output }: CheckedLab): string {
+  if (progress !== null) return progress.charAt(0).toUpperCase() + progress.slice(1);
+  if (output !== "") return l10n.t("Go cannot build the tests.");
+  if (result === null) return l10n.t("Your lab is not checked yet.");
+  return isOld ? l10n.t("This answer is old: your code has changed.") : "";
+}
+
+function buttonsOf({ result, isOld, progress }: CheckedLab): AnswerUpdate["buttons"] {
+  if (progress !== null) return [{ action: "stop", label: l10n.t("Stop"), isPrimary: false }];
+  if (result === null) return [{ action: "own", label: l10n.t("Check My Lab"), isPrimary: true }];
+  if (isOld) return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
+  const labels = { race: l10n.t("Check with -race"), real: l10n.t("Run in Real Time") };
+  return [
+    ...result.answer.lastSteps.map((action, at) => ({
+      action,
+      label: labels[action],
+      isPrimary: at === 0,
+    })),
+    { action: "own", label: l10n.t("Run More Seeds"), isPrimary: false },
+  ];
+}

@@ -1,0 +1,37 @@
+import {
+  Diagnostic,
+  DiagnosticRelatedInformation,
+  DiagnosticSeverity,
+  l10n,
+  Location,
+} from "vscode";
+import type { WordedBug } from "../../../../views/wording/index.ts";
+import { locationOf, movedLocationOf } from "../place-location.ts";
+import type { BugProblem } from "../problems.ts";
+import type { LabTest } from "../test-tree.ts";
+
+/** One problem for each bug. A bug of an old answer stays as long as its line does. */
+export async function bugProblems(
+  tests: readonly LabTest[],
+  bugs: readonly WordedBug[],
+  isOld: boolean,
+): Promise<readonly BugProblem[]> {
+  const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
+    const { key, heading, reach, fact, place, doubt } = bug;
+    const own = tests.filter(({ name }) => bug.tests.includes(name));
+    const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
+      uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
+    );
+    const find = isOld ? movedLocationOf : locationOf;
+    const location = place && own[0] ? await find(place, own[0].lab) : ofTests[0]?.location;
+    if (location === undefined) return [];
+    const text = [isOld ? l10n.t("Before your edit: {0}", fact) : fact, doubt].join("\n").trim();
+    const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;
+    const severity = isOld ? ofOld : reach === "fails" ? ofFailure : ofHidden;
+    const diagnostic = new Diagnostic(location.range, text, severity);
+    diagnostic.source = l10n.t("Raft Lab: {0}", heading);
+    diagnostic.relatedInformation = ofTests;
+    return [{ bug: key, uri: location.uri, diagnostic }];
+  });
+  return (await Promise.all(problems)).flat();
+}

@@ -1,0 +1,191 @@
+import {
+  commands,
+  l10n,
+  TestRunRequest,
+  ViewColumn,
+  window,
+  workspace,
+  type CancellationToken,
+  type Disposable,
+  type WebviewPanel,
+} from "vscode";
+import { fieldsOf } from "../../../../commands/index.ts";
+import { isLabSound } from "../../../../rules/lab-check/index.ts";
+import { checkMinutes } from "../../../../sources/go-tests/index.ts";
+import type { AnswerRequest } from "../../../../views/lab-answer/index.ts";
+import type { LabChecked } from "../../ui/api.ts";
+import type { CommandId } from "../../ui/manifest.ts";
+import { refuse, sayWhile, type Refused } from "../../ui/notifications.ts";
+import { Throttle } from "../../ui/throttle.ts";
+import type { Parts } from "../../window/parts.ts";
+import type { StudentLab } from "../labs.ts";
+import { locationOf, movedLocationOf } from "../place-location.ts";
+import type { Problems } from "../problems.ts";
+import { readyFor } from "../readiness.ts";
+import type { LabTest, TestTree } from "../test-tree.ts";
+import { AnswerPanel } from "./answer-panel.ts";
+import { bugProblems } from "./bug-problems.ts";
+import type { CheckedLab } from "./checked-lab.ts";
+import type { CheckedLabs, CheckRequest } from "./checked-labs.ts";
+import { markVerdicts } from "./test-verdicts.ts";
+
+export type CheckMode = Omit<CheckRequest, "go">;
+
+export const usualCheck: CheckMode = { way: "own", millis: checkMinutes * 60_000 };
+
+/** Reads `{ way, minutes }` from the arguments of a command. */
+export function checkNamed(raw: unknown): CheckMode | Refused {
+  const { way = "own", minutes = checkMinutes } = fieldsOf(raw);
+  if (way !== "own" && way !== "race" && way !== "real")
+    return refuse(l10n.t('The way of a check is "own", "race" or "real".'));
+  if (typeof minutes !== "number" || !Number.isFinite(minutes) || minutes <= 0)
+    return refuse(l10n.t("To limit a check, name a number of minutes above 0."));
+  return { way, millis: minutes * 60_000 };
+}
+
+/** After files have changed, the labs are compared with their answers at most once in this time. */
+const restMillis = 500;
+
+/** Check My Lab in a window: its editor, and the same answer in the Problems and in the Test Explorer. */
+export class CheckCommands implements Disposable {
+  readonly #checked: CheckedLabs;
+  readonly #tree: TestTree;
+  readonly #problems: Problems;
+  readonly #panel: AnswerPanel;
+  readonly #reading = new Throttle(restMillis, () => void this.#checked.read(this.#labs));
+  readonly #disposables: readonly Disposable[];
+  /** The states that the Test Explorer has got for each lab. */
+  readonly #marked = new Map<string, string>();
+  #labs: readonly StudentLab[] = [];
+
+  constructor(
+    parts: Pick<Parts, "channel" | "extension">,
+    checked: CheckedLabs,
+    tree: TestTree,
+    problems: Problems,
+  ) {
+    this.#checked = checked;
+    this.#tree = tree;
+    this.#problems = problems;
+    this.#panel = new AnswerPanel(parts, checked, (request, shown) => this.#obey(request, shown));
+    const files = workspace.createFileSystemWatcher("**/*.go");
+    const read = () => this.#reading.ask();
+    this.#disposables = [
+      this.#panel,
+      this.#reading,
+      files,
+      files.onDidChange(read),
+      files.onDidCreate(read),
+      files.onDidDelete(read),
+      // The watcher does not see a lab outside the workspace, nor a check in the terminal.
+      workspace.onDidSaveTextDocument(({ languageId }) => languageId === "go" && read()),
+      window.onDidEndTerminalShellExecution(read),
+      checked.onDidChange((lab) => void this.#spread(lab)),
+    ];
+  }
+
+  /** Shows what is kept about these labs. */
+  async show(labs: readonly StudentLab[]): Promise<void> {
+    this.#labs = labs;
+    await this.#checked.read(labs);
+  }
+
+  /** Takes the tab that VS Code has restored. It closes if its lab is gone. */
+  adopt(page: WebviewPanel, folder: string): void {
+    if (this.#checked.of(folder) === undefined) page.dispose();
+    else this.#panel.adopt(page, folder);
+  }
+
+  async showAnswer(lab: StudentLab): Promise<LabChecked> {
+    await this.#checked.read([lab]);
+    this.#panel.show(lab.uri.toString());
+    return this.#answerAbout(lab);
+  }
+
+  async check(
+    lab: StudentLab,
+    mode: CheckMode,
+    token?: CancellationToken,
+  ): Promise<LabChecked | Refused> {
+    const ready = await readyFor(lab);
+    if ("refused" in ready) return ready;
+    this.#problems.forget(this.#testsOf(lab));
+    const stopping = new AbortController();
+    const listening = token?.onCancellationRequested(() => stopping.abort());
+    // The editor has the progress and the button that stops. A notification would only cover it.
+    const running = this.#checked.run(lab, { ...mode, go: ready.go.path }, stopping.signal);
+    this.#panel.show(lab.uri.toString());
+    sayWhile(l10n.t("Checking {0}", lab.name), running);
+    await running.finally(() => listening?.dispose());
+    return this.#answerAbout(lab);
+  }
+
+  dispose(): void {
+    for (const each of this.#disposables) each.dispose();
+  }
+
+  #testsOf({ folder }: StudentLab): readonly LabTest[] {
+    return this.#tree.tests.filter(({ lab }) => lab.folder === folder);
+  }
+
+  #answerAbout(lab: StudentLab): LabChecked {
+    const { result, isOld = false } = this.#checked.of(lab.uri.toString()) ?? {};
+    if (!result) return { sentence: null, isSound: false, isOld };
+    return {
+      sentence: result.worded.sentence,
+      isSound: !isOld && isLabSound(result.answer),
+      isOld,
+    };
+  }
+
+  async #spread({ lab, result, isOld }: CheckedLab): Promise<void> {
+    if (result === null) return;
+    const tests = this.#testsOf(lab);
+    await this.#problems.showBugs(lab, bugProblems(tests, result.worded.bugs, isOld));
+    const states = result.answer.parts.flatMap((part) => part.tests.map(({ state }) => state));
+    const isRunning = this.#checked.isRunning(lab);
+    // Each marking is a run in VS Code's list of results, so the states are marked when the check has ended.
+    const mark = JSON.stringify([result.check.digest, states, isOld]);
+    if (isRunning || tests.length === 0 || this.#marked.get(lab.folder) === mark) return;
+    this.#marked.set(lab.folder, mark);
+    const { controller } = this.#tree;
+    const items = tests.map(({ item }) => item);
+    const request = new TestRunRequest(items, [], undefined, false, true);
+    const run = controller.createTestRun(request, l10n.t("Check My Lab"), false);
+    await markVerdicts(run, tests, result);
+    run.end();
+    if (isOld) controller.invalidateTestResults(items);
+  }
+
+  async #obey(
+    request: Exclude<AnswerRequest, { kind: "ready" }>,
+    { lab, result }: CheckedLab,
+  ): Promise<void> {
+    if (request.kind === "press") {
+      const { action } = request;
+      if (action === "stop") await this.#checked.stop(lab);
+      else await this.check(lab, { ...usualCheck, way: action });
+      return;
+    }
+    const bug = result?.answer.bugs.find(({ key }) => key === request.bug);
+    if (bug === undefined) return;
+    if (request.kind === "open") {
+      const place = bug.cause?.places[0];
+      const location =
+        place && ((await movedLocationOf(place, lab)) ?? (await locationOf(place, lab)));
+      const options = { viewColumn: ViewColumn.One };
+      if (location)
+        await window.showTextDocument(location.uri, { ...options, selection: location.range });
+      return;
+    }
+    const { seed, test } = bug.failure;
+    const folder = lab.uri.toString();
+    const ran = await execute("raftLab.runSeedAgain", { folder, seed });
+    if (request.kind === "show" || ran === undefined || "refused" in fieldsOf(ran)) return;
+    await execute("raftLab.debugMoment", { diagnosis: test, isEarlier: bug.isEarlier });
+  }
+}
+
+function execute(command: CommandId, argument: object): Thenable<unknown> {
+  return commands.executeCommand(command, argument);
+}

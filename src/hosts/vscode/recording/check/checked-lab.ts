@@ -1,0 +1,28 @@
+import { labAnswerOf, type LabAnswer, type LabCheck } from "../../../../rules/lab-check/index.ts";
+import { wordedAnswer, type WordedAnswer } from "../../../../views/wording/index.ts";
+import { say } from "../../ui/say.ts";
+import type { StudentLab } from "../labs.ts";
+
+/** What a window knows about the check of one lab. */
+export interface CheckedLab {
+  readonly lab: StudentLab;
+  /** Null if the lab has not been checked. */
+  readonly result: LabResult | null;
+  /** Whether the code has changed since. */
+  readonly isOld: boolean;
+  /** How far the running check is; null if none runs. */
+  readonly progress: string | null;
+  /** What Go has said if the last check could not build the tests; otherwise empty. */
+  readonly output: string;
+}
+
+export interface LabResult {
+  readonly check: LabCheck;
+  readonly answer: LabAnswer;
+  readonly worded: WordedAnswer;
+}
+
+export function resultOfCheck(check: LabCheck): LabResult {
+  const answer = labAnswerOf(check);
+  return { check, answer, worded: wordedAnswer(answer, say) };
+}

@@ -1,0 +1,60 @@
+import { l10n, TestMessage, type TestRun } from "vscode";
+import type { EndedRun } from "../../../../rules/lab-check/index.ts";
+import { endedRunIn, seedText, type TestsResult } from "../../../../sources/go-tests/index.ts";
+import { testResultText } from "../../../../views/wording/index.ts";
+import { say } from "../../ui/say.ts";
+import { locationOf } from "../place-location.ts";
+import type { LabTest } from "../test-tree.ts";
+import type { TestMode } from "../way-choice.ts";
+import type { LabResult } from "./checked-lab.ts";
+
+/** What the answer holds against a test; undefined if it has passed, or has not run. */
+export async function complaintAbout(
+  { name, lab }: LabTest,
+  { answer, worded }: LabResult,
+): Promise<TestMessage | undefined> {
+  const test = answer.parts.flatMap(({ tests }) => tests).find((each) => each.name === name);
+  if (test?.state !== "fails" && test?.state !== "breaksRule") return undefined;
+  const bugs = worded.bugs.filter(({ tests, reach }) => reach !== "harsh" && tests.includes(name));
+  const lines = [
+    ...bugs.map(({ fact }) => fact),
+    l10n.t("{0}, in all runs of this code: {1}.", name, testResultText(test, say)),
+  ];
+  const message = new TestMessage(lines.join("\n"));
+  const place = bugs[0]?.place;
+  const location = place ? await locationOf(place, lab) : undefined;
+  if (location !== undefined) message.location = location;
+  return message;
+}
+
+/** Gives each test that has run the verdict of the answer. The others keep the one that they have. */
+export async function markVerdicts(
+  run: TestRun,
+  tests: readonly LabTest[],
+  result: LabResult,
+): Promise<void> {
+  const all = result.answer.parts.flatMap((part) => part.tests);
+  for (const test of tests) {
+    const complaint = await complaintAbout(test, result);
+    if (complaint !== undefined) run.failed(test.item, complaint);
+    else if (all.some(({ name, state }) => name === test.name && state === "passed"))
+      run.passed(test.item);
+  }
+}
+
+/** What a run of another button adds to the answer. A search or a repetition adds only the run that it shows. */
+export function endedRunsOf(
+  result: TestsResult,
+  { isRace }: Pick<TestMode, "isRace">,
+): readonly EndedRun[] {
+  const { seed = null, search = null } = result.virtual ?? {};
+  if (seed === null && search !== null) return [];
+  const ofSeed = seed?.faults === "harsh" ? "harsh" : isRace ? "race" : "own";
+  // A test may make several clusters, one after the other. The last one ends it.
+  const tests = new Map(result.tests.map((test) => [test.name, test]));
+  const runs = [...tests.values()].flatMap((test) => {
+    return endedRunIn(test, result, seed === null ? "real" : ofSeed, seed && seedText(seed)) ?? [];
+  });
+  // A seed that passes may be run again and again.
+  return runs.filter(({ failure }) => seed === null || failure !== null);
+}

@@ -1,0 +1,106 @@
+import type { ThreadChannel } from "../../../platform/node/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import type { Diagnosis } from "../../../rules/index.ts";
+import type { EndedRun } from "../../../rules/lab-check/index.ts";
+import { digestOfLab } from "../debugging/lab-digest.ts";
+import { recordTests } from "../recording/record-tests.ts";
+import { seedText } from "../request/seed.ts";
+import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
+import { seedTrier, type SeedBench } from "../search/try-seed.ts";
+import type { CheckOrder } from "./check-plan.ts";
+import { endedRunIn } from "./ended-runs.ts";
+
+/** What one core needs for its part of a check. */
+export interface CheckBench extends Omit<SeedBench, "program"> {
+  readonly go: string;
+  readonly digest: string;
+  /** Null if only real time is used. */
+  readonly program: VirtualProgram | null;
+}
+
+export type LaneOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
+
+type OrderEnd =
+  | { readonly kind: "ended"; readonly run: EndedRun }
+  /** This loop has stopped virtual time. */
+  | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
+  /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
+  | { readonly kind: "void" };
+
+interface LaneLink extends Pick<ThreadChannel<LaneOutcome | null>, "say" | "signal"> {
+  onOrder(listener: (order: CheckOrder | null) => void): void;
+}
+
+/** A diagnosis reads this many bytes of a run. A Raft that floods the network must not hold up the check. */
+const largestRecording = 64 * 1024 * 1024;
+
+/** Says null, and then the outcome of each order, until an order is null. */
+export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<void> {
+  const { signal } = link;
+  const obey = await obeyerOf(bench, signal);
+  let give = (_order: CheckOrder | null): void => {};
+  link.onOrder((order) => give(order));
+  signal.addEventListener("abort", () => give(null));
+  let outcome: LaneOutcome | null = null;
+  while (!signal.aborted) {
+    const coming = new Promise<CheckOrder | null>((resolve) => void (give = resolve));
+    link.say(outcome);
+    const order = await coming;
+    if (order === null) return;
+    const begin = performance.now();
+    const end = await obey(order);
+    outcome = { ...end, test: order.test, millis: performance.now() - begin };
+  }
+}
+
+async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
+  const { lab, go, program, environment, digest } = bench;
+  const trySeed = program && (await seedTrier({ ...bench, program }, signal));
+  const options = { folder: lab.folder, go, environment, signal, largestRecording };
+  const isSameCode = async () => !signal.aborted && (await digestOfLab(lab)) === digest;
+
+  const inRealTime = async ({ test, way }: CheckOrder): Promise<OrderEnd> => {
+    const broken: Diagnosis[] = [];
+    const onBrokenRules = (found: readonly Diagnosis[]) => void broken.push(...found);
+    const ran = await recordTests({
+      ...options,
+      run: `^${test}$`,
+      isRace: way === "race",
+      onBrokenRules,
+    });
+    const recorded = { ...ran, diagnoses: [...ran.diagnoses, ...broken] };
+    const last = recorded.tests.findLast(({ name }) => name === test);
+    // A test may fail before it has made a cluster.
+    const outcome = recorded.exitCode === 0 ? "passed" : "failed";
+    const run = endedRunIn({ name: test, millis: 0, ...last, outcome }, recorded, way, null);
+    return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };
+  };
+
+  return async (order: CheckOrder): Promise<OrderEnd> => {
+    const { test, way, isRealTime, number, known } = order;
+    if (isRealTime || program === null || trySeed === null) return await inRealTime(order);
+    const faults = way === "harsh" ? "harsh" : "own";
+    const seed = wholeSeedOf(program, { test, number, faults }, way === "race");
+    const tried = await trySeed(seed);
+    if (tried === undefined) return { kind: "void" };
+    const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
+    if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
+    const ended = (failure: EndedRun["failure"]) =>
+      ({ kind: "ended", run: { test, way, isJudged, failure } }) as const;
+    if (!hasFailed) return ended(null);
+    const seen = { seed: seedText(seed), isRefused, symptom, isCounted: false, seconds: 0 };
+    if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
+    const built = { kind: "ready", program, notices: [] } as const;
+    const recorded = await recordTests(
+      { ...options, run: "", seed, isRace: seed.isRace },
+      { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
+    );
+    if (!(await isSameCode())) return { kind: "void" };
+    const { millis = tried.millis } = recorded.tests.at(-1) ?? {};
+    const again = endedRunIn({ name: test, millis, outcome: "failed" }, recorded, way, seen.seed);
+    if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
+    // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
+    const diagnosis = { test, cause: null, seq: 0, complaint: symptom, lastEvents: [] };
+    return ended({ ...seen, seconds: millis / 1000, diagnosis });
+  };
+}

@@ -1,0 +1,118 @@
+import { html, nothing, type TemplateResult } from "lit";
+import { repeat } from "lit/directives/repeat.js";
+import type { WordedAnswer, WordedBug, WordedPart } from "../../wording/index.ts";
+import type { AnswerRequest } from "../decode-request.ts";
+import type { AnswerUpdate } from "../protocol.ts";
+
+type Send = (request: AnswerRequest) => void;
+
+const icons = {
+  holds: "pass-filled",
+  passed: "pass",
+  fails: "error",
+  breaksRule: "warning",
+  unwritten: "edit",
+  waits: "circle-large",
+  notTried: "circle-large",
+} as const;
+
+export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult {
+  const { name, answer, isOld, isRunning, status, output, buttons } = update;
+  const sentences = (answer?.sentence ?? status).split(/(?<=\.) /);
+  return html`<header>
+      <p class="lab">${name}</p>
+      <h1 class=${isOld ? "is-old" : ""} aria-live="polite">
+        ${sentences.map((each) => html`<span>${each}</span> `)}
+      </h1>
+      ${answer?.last && !isOld && !isRunning ? html`<p class="last">${answer.last}</p>` : nothing}
+      <div class="buttons">
+        ${buttons.map(
+          ({ action, label, isPrimary }) =>
+            html`<button
+              class="button ${isPrimary ? "primary" : ""}"
+              @click=${() => send({ kind: "press", action })}
+            >
+              ${label}
+            </button>`,
+        )}
+        ${
+          answer === null || status === ""
+            ? nothing
+            : html`<p class="status">
+                ${iconView(isRunning ? "loading codicon-modifier-spin" : "history")}${status}
+              </p>`
+        }
+      </div>
+      ${output === "" ? nothing : html`<pre class="output" tabindex="0">${output}</pre>`}
+    </header>
+    ${answer && resultsView(answer, update, send)}`;
+}
+
+function resultsView(
+  { parts, bugs, absent, limits }: WordedAnswer,
+  update: AnswerUpdate,
+  send: Send,
+) {
+  return html`<div class="results ${update.isOld ? "is-old" : ""}">
+    <div class="parts">${repeat(parts, ({ name }) => name, partView)}</div>
+    ${absent.map(
+      ({ isGone, label, fact }) =>
+        html`<p class="absent ${isGone ? "is-passed" : ""}">
+          ${iconView(isGone ? "check" : "question")}<span><b>${label}:</b> ${fact}</span>
+        </p>`,
+    )}
+    ${repeat(
+      bugs,
+      ({ key }) => key,
+      (bug) => bugView(bug, update, send),
+    )}
+    <div class="limits">${limits.map((text) => html`<p>${text}</p>`)}</div>
+  </div>`;
+}
+
+function partView({ name, state, text, tests }: WordedPart) {
+  return html`<details class="part">
+    <summary class="is-${state}">
+      ${iconView("chevron-right")}${iconView(icons[state])}<b>${name}</b><span>${text}</span>
+    </summary>
+    <ul>
+      ${tests.map(
+        (test) =>
+          html`<li class="is-${test.state}">
+            ${iconView(icons[test.state])}
+            <p><span class="name">${test.name}</span> <span class="text">${test.text}</span></p>
+          </li>`,
+      )}
+    </ul>
+  </details>`;
+}
+
+function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
+  const { key, heading, age, reach, fact, reasons, place, often, doubt, seed } = bug;
+  const link = (kind: "debug" | "open" | "show", label: string) =>
+    html`<button class="link" @click=${() => send({ kind, bug: key })}>${label}</button>`;
+  const code = place === null || place.precision === "function" ? "" : place.code;
+  return html`<section class="bug reaches-${reach}">
+    <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
+    <p class="fact">${fact}</p>
+    ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
+    <p class="text">${often} ${doubt}</p>
+    ${
+      reasons.length === 0
+        ? nothing
+        : html`<details>
+            <summary>${iconView("chevron-right")}${labels.why}</summary>
+            ${reasons.map((text) => html`<p>${text}</p>`)}
+          </details>`
+    }
+    ${
+      seed === null || isOld
+        ? nothing
+        : html`<div class="links">${link("debug", labels.debug)}${link("show", labels.show)}</div>`
+    }
+  </section>`;
+}
+
+function iconView(name: string) {
+  return html`<span class="codicon codicon-${name}" aria-hidden="true"></span>`;
+}

@@ -1,0 +1,101 @@
+import { unreachable } from "../../../raft/index.ts";
+import type { SourcePlace } from "../../../rules/index.ts";
+import { partOf, type LabAnswer, type PastBug } from "../../../rules/lab-check/index.ts";
+import { causeTexts, diagnosisTexts, hasFact, placeText } from "../diagnosis-words.ts";
+import { joined } from "../joined.ts";
+import type { Say } from "../say.ts";
+
+type Bug = LabAnswer["bugs"][number];
+
+export interface WordedBug {
+  readonly key: string;
+  /** Such as "Bug 1 fails 3C". */
+  readonly heading: string;
+  /** Whether the bug is new, or has remained after an edit; empty in the first check. */
+  readonly age: string;
+  readonly reach: Bug["reach"];
+  readonly fact: string;
+  /** The cause, the advice and the guesses. */
+  readonly reasons: readonly string[];
+  readonly place: (SourcePlace & { readonly text: string }) | null;
+  /** How often it shows, in which tests, and its shortest seed. */
+  readonly often: string;
+  /** What is not certain about it; empty if nothing. */
+  readonly doubt: string;
+  readonly tests: readonly string[];
+  /** Null if it has shown only in real time. */
+  readonly seed: string | null;
+}
+
+export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] {
+  return bugs.map((bug, at) => {
+    const { key, reach, cause, tests, failure, isNew, mayBe } = bug;
+    const [fact = "", ...reasons] = textsOf(bug, say);
+    const place = cause?.places[0];
+    const other = bugs.findIndex((each) => each.key === mayBe);
+    const doubts = [
+      ...(hasFact(cause) ? [] : [say("The cause is not known.")]),
+      ...(hasFact(cause) && cause?.isHint ? [say("This cause is likely, not certain.")] : []),
+      ...(other === -1 ? [] : [say("It may be bug {0} again.", other + 1)]),
+    ];
+    return {
+      key,
+      heading: headingOf(bug, at + 1, say),
+      age: isNew === null ? "" : isNew ? say("new") : say("remains"),
+      reach,
+      fact,
+      reasons,
+      place: place === undefined ? null : { ...place, text: placeText(place, say) },
+      often: oftenText(bug, say),
+      doubt: doubts.join(" "),
+      tests,
+      seed: failure.seed,
+    };
+  });
+}
+
+/** One line for each bug of the earlier code that has not shown again. */
+export function absentTexts({ absent }: LabAnswer, say: Say) {
+  return absent.map((bug) => {
+    const [fact = ""] = textsOf(bug, say);
+    const label = bug.fate === "gone" ? say("Gone") : say("Not seen again, in too few runs to say");
+    return { isGone: bug.fate === "gone", label, fact };
+  });
+}
+
+function textsOf({ failure: { diagnosis }, isEarlier }: PastBug, say: Say): readonly string[] {
+  return isEarlier && diagnosis.earlier !== undefined
+    ? causeTexts({ ...diagnosis.earlier, repeats: 0 }, say)
+    : diagnosisTexts(
+        { ...diagnosis, cause: diagnosis.cause && { ...diagnosis.cause, repeats: 0 } },
+        say,
+      );
+}
+
+function headingOf({ reach, tests }: Bug, number: number, say: Say): string {
+  const parts = [...new Set(tests.map(partOf))].filter((part) => part !== "");
+  switch (reach) {
+    case "fails":
+      return parts.length === 0
+        ? say("Bug {0} fails a test", number)
+        : say("Bug {0} fails {1}", number, joined(parts, say));
+    case "hidden":
+      return say("Bug {0} is hidden: the tester does not notice it", number);
+    case "harsh":
+      return say("Bug {0} shows only under harsh faults, which the course does not grade", number);
+    default:
+      return unreachable(reach);
+  }
+}
+
+const mostNamed = 3;
+
+function oftenText({ shown, runs, tests, failure }: Bug, say: Say): string {
+  const names =
+    tests.length > mostNamed
+      ? [...tests.slice(0, mostNamed - 1), say("{0} more tests", tests.length - mostNamed + 1)]
+      : tests;
+  const often = say("In {0} of {1} runs of {2}.", shown, runs, joined(names, say));
+  if (failure.seed === null) return `${often} ${say("It has shown only in real time.")}`;
+  return `${often} ${say("Shortest seed: {0} ({1} s).", failure.seed, failure.seconds.toFixed(1))}`;
+}

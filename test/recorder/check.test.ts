@@ -1,0 +1,92 @@
+/** Checks the stand-in lab while a student mends it. A check ends when it has shown what the test waits for. */
+import assert from "node:assert/strict";
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
+import { labAnswerOf, type LabAnswer } from "../../src/rules/lab-check/index.ts";
+import { checkLab, findGo, keptCheck, type CheckTask } from "../../src/sources/go-tests/index.ts";
+import { changedLab } from "./changed-lab.ts";
+
+let [go, root, lab, right] = ["", "", "", ""];
+
+before(async () => {
+  go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  root = await changedLab([], []);
+  lab = join(root, "raft");
+  right = await readFile(join(lab, "raft.go"), "utf8");
+});
+
+after(() => rm(root, { recursive: true, force: true }));
+
+async function plant(...rules: readonly string[]): Promise<void> {
+  const text = rules.reduce((code, rule) => {
+    return code
+      .replaceAll(`broken == "${rule}"`, "true")
+      .replaceAll(`broken != "${rule}"`, "false");
+  }, right);
+  await writeFile(join(lab, "raft.go"), text);
+}
+
+async function checkUntil(
+  isEnough: (answer: LabAnswer) => boolean,
+  more: Partial<CheckTask> = {},
+): Promise<LabAnswer> {
+  const stopping = new AbortController();
+  const only = ["TestBasicAgree2B", "TestRejoin2B"];
+  const end = await checkLab(
+    { folder: lab, go, way: "own", millis: 120_000, only, ...more },
+    {
+      signal: stopping.signal,
+      say(news) {
+        if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stopping.abort();
+      },
+    },
+  );
+  assert(end.kind === "checked", JSON.stringify(end));
+  return labAnswerOf(end.check);
+}
+
+function bugsOf({ bugs }: LabAnswer): readonly string[] {
+  return bugs.map(({ reach, cause, isNew }) => `${reach} ${cause?.check} ${isNew}`);
+}
+
+test("a check goes on after a hidden bug, finds the one that fails a test, and follows both through an edit", async () => {
+  await plant("conflict-is-removed", "entries-are-saved");
+  const first = await checkUntil(({ bugs }) =>
+    ["fails", "hidden"].every((wanted) => bugs.some(({ reach }) => reach === wanted)),
+  );
+  assert.equal(first.bugs[0]?.reach, "fails");
+  assert.deepEqual(first.bugs[0].tests, ["TestRejoin2B"]);
+  assert(bugsOf(first).includes("hidden entries-are-saved null"), bugsOf(first).join());
+  assert.deepEqual(
+    labAnswerOf((await keptCheck(lab)) ?? assert.fail("not kept")).parts,
+    first.parts,
+  );
+
+  await plant("entries-are-saved");
+  const second = await checkUntil(
+    ({ bugs, absent }) => bugs.length > 0 && absent[0]?.fate === "gone",
+  );
+  assert.equal(second.absent[0]?.fate, "gone");
+  assert.equal(bugsOf(second)[0], "hidden entries-are-saved false");
+  assert.equal(second.parts[1]?.state, "breaksRule");
+
+  const real = await checkUntil(() => false, { way: "real", only: ["TestBasicAgree2B"] });
+  const { runs, failed, broken } = real.parts[1]?.tests[0]?.real ?? assert.fail("no test");
+  assert.deepEqual([runs, failed, broken], [1, 0, 1]);
+});
+
+test("code that Go cannot build gets the compiler's errors, and the last answer stays", async () => {
+  const kept = await keptCheck(lab);
+  await writeFile(join(lab, "raft.go"), `${right}\nfunc unfinished() { nowhere() }\n`);
+  let out = "";
+  const terminal = {
+    out: (text: string) => void (out += text),
+    err() {},
+    version: () => Promise.resolve(""),
+  };
+  assert.equal(await runCommandLine(["record", lab, "--check"], terminal), 1);
+  assert.match(out, /raft\.go:\d+:\d+: undefined: nowhere[^]*Go cannot build the tests\.\n$/);
+  assert.deepEqual(await keptCheck(lab), kept);
+});

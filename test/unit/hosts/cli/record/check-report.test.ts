@@ -1,0 +1,68 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
+import { labAnswerJson, labAnswerText } from "../../../../../src/hosts/cli/record/check-report.ts";
+import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
+import { labAnswerOf } from "../../../../../src/rules/lab-check/index.ts";
+import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
+
+const [a, b] = ["TestA3A", "TestB3B"] as const;
+const cause = causeIn("AppendEntries", "conflict-is-removed", { text: "node 1 \u001B[2Jkeeps it" });
+const answer = labAnswerOf(
+  checkOf([a, b], [...passing(a, 12), failing(b, cause), ...passing(b, 1)]),
+);
+
+function terminalInto(printed: string[]) {
+  const print = (text: string) => void printed.push(text);
+  return { out: print, err: print, version: () => Promise.resolve(""), isErrOnScreen: true };
+}
+
+test("the text has the sentence, the parts, each bug, and the command for its seed", () => {
+  const lines = labAnswerText(answer, "my lab/raft").split("\n");
+  assert.deepEqual(lines.slice(0, 7), [
+    "3A holds. 3B fails sometimes. One bug.",
+    "",
+    "3A  holds: 12 runs passed",
+    "3B  fails its test",
+    "      TestB3B  fails in 1 of 2 seeds",
+    "",
+    "Bug 1 fails 3B",
+  ]);
+  assert.match(lines.at(-2) ?? "", /record .my lab\/raft. --virtual --seed 7-k3f9-B3B$/);
+  assert(!lines.join("").includes("\u001B"), "a program's text stays text");
+});
+
+test("when all parts hold, the text gives the commands for -race and for real time", () => {
+  const text = labAnswerText(labAnswerOf(checkOf([a], passing(a, 1))), "raft");
+  assert.match(text, /hand in.*\n.*raft --check --race\n.*raft --check --real-time\n$/);
+});
+
+test("the JSON has the same sentence, and the numbers behind it", () => {
+  const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labAnswerJson(answer)));
+  assert.deepEqual([sentence, isSound], ["3A holds. 3B fails sometimes. One bug.", false]);
+  assert.deepEqual(parts[1].tests[0].own, { runs: 2, judged: 2, failed: 1, broken: 0, counted: 0 });
+  const { reach, shown, runs, seed, mayBeBug } = bugs[0];
+  assert.deepEqual([reach, shown, runs, seed, mayBeBug], ["fails", 1, 2, "7-k3f9-B3B", null]);
+});
+
+test("a table of progress erases all its rows", () => {
+  const printed: string[] = [];
+  const progress = new ProgressLine(terminalInto(printed));
+  progress.show("3A", "3B", "Ctrl+C stops");
+  progress.clear();
+  assert.equal(printed[1]?.split("\u001B[A").length, 3);
+});
+
+for (const [words, message] of [
+  ["--check --run TestA", "--check cannot be used with --run"],
+  ["--check --minutes soon", "--minutes needs a number above 0"],
+  ["--check --real-time --race", "--real-time runs each test once"],
+  ["--virtual --minutes 3", "--minutes needs --check"],
+] as const) {
+  test(`record ${words} is refused`, async () => {
+    const printed: string[] = [];
+    const all = ["record", "raft", ...words.split(" ")];
+    assert.equal(await runCommandLine(all, terminalInto(printed)), 2);
+    assert(printed.join("").includes(message), printed.join(""));
+  });
+}

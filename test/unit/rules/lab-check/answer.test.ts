@@ -1,0 +1,224 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cause } from "../../../../src/rules/index.ts";
+import {
+  labAnswerOf,
+  bugsToFollow,
+  isLabSound,
+  partOf,
+  type EndedRun,
+  type LabCheck,
+} from "../../../../src/rules/lab-check/index.ts";
+import { sayIn, wordedAnswer } from "../../../../src/views/wording/index.ts";
+import { causeIn, checkOf, failing, passing } from "./checks.ts";
+
+const [a, b, c, c2, d] = ["TestA3A", "TestB3B", "TestC3C", "TestFigure3C", "TestD3D"] as const;
+const tests = [a, b, c, c2, d];
+
+/** The tests that `runs` leave out pass 30 seeds. */
+function checked(runs: readonly EndedRun[], more: Partial<LabCheck> = {}): LabCheck {
+  const others = tests.filter((name) => runs.every((run) => run.test !== name));
+  return checkOf(tests, [...runs, ...others.flatMap((name) => passing(name, 30))], more);
+}
+
+function worded(check: LabCheck) {
+  return wordedAnswer(labAnswerOf(check), sayIn({}));
+}
+
+const unsaved = causeIn("RequestVote", "vote-is-saved");
+const cutLog = causeIn("AppendEntries", "late-request-keeps-log");
+const stall = causeIn("send", "next-index-finds-match", { isHint: true });
+
+test("a part is the end of a test's name", () => {
+  assert.deepEqual(["TestBasicAgree3B", "TestMine"].map(partOf), ["3B", ""]);
+});
+
+test("one sentence says which parts hold, which fail, which are not written, and how many bugs there are", () => {
+  const runs = [...passing(a, 3), ...passing(b, 3), failing(c, unsaved), failing(c2, cutLog)];
+  const unwritten = [{ part: "3D", function: "Snapshot" }];
+  const { sentence, parts } = worded(checkOf(tests, runs, { unwritten }));
+  assert.equal(sentence, "3A and 3B hold. 3C fails. 3D is not written yet. Two different bugs.");
+  assert.deepEqual(
+    parts.map(({ text }) => text),
+    [
+      "holds: 3 runs passed",
+      "holds: 3 runs passed",
+      "fails 2 of 2 tests",
+      "not written yet: Snapshot does nothing",
+    ],
+  );
+});
+
+test("a part does not hold until each of its tests has run, and then nothing is left but the last steps", () => {
+  const partly = checkOf([c, c2], passing(c, 9));
+  assert.equal(worded(partly).sentence, "3C is not checked yet.");
+  assert.deepEqual([labAnswerOf(partly).lastSteps, isLabSound(labAnswerOf(partly))], [[], false]);
+  assert.deepEqual(labAnswerOf(checked([])).lastSteps, ["race", "real"]);
+  assert(isLabSound(labAnswerOf(checked([]))));
+  const raced = tests.flatMap((name) => passing(name, 1, "race"));
+  assert.deepEqual(labAnswerOf(checked(raced)).lastSteps, ["real"]);
+});
+
+test("a part after an unwritten one waits for it", () => {
+  const check = checkOf([c, d], [], { unwritten: [{ part: "3C", function: "persist" }] });
+  assert.equal(worded(check).sentence, "3C is not written yet. 3D needs an earlier part first.");
+});
+
+test("with no failure, the answer says what so many seeds do not show", () => {
+  assert.match(worded(checked([])).limits[0] ?? "", /about 30 runs.*once in 10 runs, but may miss/);
+  assert.match(worded(checkOf([a], passing(a, 2))).limits[0] ?? "", /even a frequent bug/);
+});
+
+test("failures with the same cause in the same function are one bug, with its tests and its shortest seed", () => {
+  const moved = causeIn("RequestVote", "vote-is-saved", {}, 14);
+  const short = failing(d, moved, { seconds: 2, seed: "9-k3f9-D3D" });
+  const { sentence, bugs } = worded(checked([failing(c, unsaved), ...passing(c, 8), short]));
+  assert.equal(sentence, "3A and 3B hold. 3C fails sometimes. 3D fails. One bug.");
+  assert.deepEqual(
+    bugs.map(({ heading, often }) => [heading, often]),
+    [
+      [
+        "Bug 1 fails 3C and 3D",
+        "In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0 s).",
+      ],
+    ],
+  );
+});
+
+test("bugs that fail a test come first, the earliest part before later ones, and hidden ones last", () => {
+  const runs = [
+    failing(a, causeIn("tick", "candidate-votes-for-itself"), { way: "harsh" }),
+    failing(a, unsaved, { isRefused: false }),
+    failing(d, causeIn("Snapshot", "save-keeps-snapshot")),
+    failing(b, cutLog),
+  ];
+  const { bugs } = labAnswerOf(checked(runs));
+  assert.deepEqual(
+    bugs.map(({ reach, tests: [name] }) => `${reach} ${name}`),
+    [`fails ${b}`, `fails ${d}`, `hidden ${a}`, `harsh ${a}`],
+  );
+});
+
+test("a failure under harsh faults is counted apart, and its part holds", () => {
+  const check = checked([...passing(b, 5), failing(b, cutLog, { way: "harsh" })]);
+  const { sentence, parts } = worded(check);
+  assert.equal(sentence, "3A, 3B, 3C and 3D hold. One hidden bug.");
+  assert.equal(parts[1]?.text, "holds: 5 runs passed; unsafe in 1 of 1 harsh seeds");
+  assert(!isLabSound(labAnswerOf(check)));
+});
+
+test("a later run with a known symptom counts, although it has no diagnosis", () => {
+  const first = failing(b, cutLog, { isRefused: false });
+  const again = { ...first, failure: first.failure && { ...first.failure, diagnosis: null } };
+  const { parts } = worded(checked([first, again, ...passing(b, 3)]));
+  assert.equal(parts[1]?.tests[0]?.text, "passes, but breaks a rule in 2 of 5 seeds");
+});
+
+test("a run that only the tester has judged says nothing about a hidden bug", () => {
+  const unread = passing(b, 40).map((run) => ({ ...run, isJudged: false }));
+  const check = checked([failing(b, cutLog, { isRefused: false }), ...passing(b, 1), ...unread]);
+  assert.match(worded(check).parts[1]?.tests[0]?.text ?? "", /42 seeds, .* 1 of 2 that were read/);
+  const { absent } = labAnswerOf(checked(unread, { before: bugsToFollow(check) }));
+  assert.equal(absent[0]?.fate, "unsure");
+});
+
+test("a failure without a proved cause may be a known bug again, and the answer says so", () => {
+  const { sentence, bugs } = worded(
+    checked([failing(b, cutLog), failing(c, stall), failing(d, null)]),
+  );
+  assert.match(sentence, /At least one bug, perhaps three\.$/);
+  assert.deepEqual(
+    bugs.map(({ doubt }) => doubt),
+    [
+      "",
+      "This cause is likely, not certain. It may be bug 1 again.",
+      "The cause is not known. It may be bug 1 again.",
+    ],
+  );
+});
+
+test("one rule at two guessed places may be one bug, and without a place it is", () => {
+  const sentenceWith = (other: Cause) =>
+    worded(checked([failing(c, unsaved), failing(c2, other)])).sentence;
+  assert.match(sentenceWith(causeIn("persist", "vote-is-saved")), /At least one bug, perhaps two/);
+  assert.match(sentenceWith({ ...unsaved, places: [] }), / One bug\.$/);
+});
+
+test("a panic whose guess leads to the line of another bug may be that bug", () => {
+  const own = causeIn("apply", "no-panic");
+  const panic = { ...own, places: [...own.places, ...cutLog.places] };
+  assert.match(worded(checked([failing(b, cutLog), failing(c, own)])).sentence, /Two different/);
+  assert.match(worded(checked([failing(b, cutLog), failing(c, panic)])).sentence, /At least one/);
+});
+
+test("a bug of a later part does not explain a failure of an earlier one", () => {
+  assert.match(worded(checked([failing(b, stall), failing(d, cutLog)])).sentence, /Two different/);
+});
+
+test("two leaders are the effect of a mistake, and no second bug for sure", () => {
+  const effect = causeIn("elect", "election-safety");
+  assert.match(
+    worded(checked([failing(c, unsaved), failing(c2, effect)])).sentence,
+    /At least one/,
+  );
+});
+
+test("two rules that one line was seen to break are one bug, and two panics in one function are not", () => {
+  const at = (check: string, line: number, code: string) => {
+    const place = { file: "raft.go", line, precision: "exact", function: "f", code } as const;
+    return causeIn("f", check, { places: [place] });
+  };
+  const count = (...runs: readonly EndedRun[]) => labAnswerOf(checked(runs)).bugs.length;
+  assert.equal(count(failing(b, at("no-panic", 3, "x")), failing(c, at("other", 3, "x"))), 1);
+  assert.equal(count(failing(b, at("no-panic", 3, "x")), failing(c, at("no-panic", 8, "y"))), 2);
+});
+
+test("a proved mistake before the cause is a hidden bug, and a likely one is none", () => {
+  const reaches = (isHint: boolean) =>
+    labAnswerOf(checked([failing(c, cutLog, { earlier: { ...unsaved, isHint } })])).bugs.map(
+      ({ reach }) => reach,
+    );
+  assert.deepEqual([reaches(false), reaches(true)], [["fails", "hidden"], ["fails"]]);
+});
+
+test("too many messages in a few seeds accuse nobody, but in most seeds or in real time they do", () => {
+  const counted = failing(b, null, { isCounted: true });
+  const stateAfter = (...runs: readonly EndedRun[]) => labAnswerOf(checked(runs)).parts[1]?.state;
+  assert.equal(stateAfter(counted), "notTried");
+  assert.equal(stateAfter(counted, ...passing(b, 2)), "holds");
+  assert.equal(stateAfter(counted, counted, ...passing(b, 1)), "fails");
+  assert.equal(stateAfter(failing(b, null, { isCounted: true, way: "real" })), "fails");
+});
+
+const old = checked([
+  ...[1, 2, 3].map(() => failing(b, cutLog)),
+  failing(c, unsaved),
+  ...passing(c, 9),
+]);
+
+test("after an edit, a bug is gone, remains or is new", () => {
+  const moved = causeIn("RequestVote", "vote-is-saved", {}, 99);
+  const runs = [failing(c, moved), failing(d, causeIn("Snapshot", "save-keeps-snapshot"))];
+  const { bugs, absent } = worded(checked(runs, { before: bugsToFollow(old) }));
+  assert.deepEqual(
+    bugs.map(({ age }) => age),
+    ["remains", "new"],
+  );
+  assert.deepEqual(absent, [
+    { isGone: true, label: "Gone", fact: "late-request-keeps-log in AppendEntries." },
+  ]);
+});
+
+test("a rare bug is gone only after enough runs, and is followed through the next edit until then", () => {
+  const after = (runs: readonly EndedRun[]) => checked(runs, { before: bugsToFollow(old) });
+  const fates = (check: LabCheck) => labAnswerOf(check).absent.map(({ fate }) => fate);
+  assert.deepEqual(fates(after(passing(c, 20))), ["gone", "unsure"]);
+  assert.deepEqual(fates(after(passing(c, 40))), ["gone", "gone"]);
+  assert.equal(bugsToFollow(after(passing(c, 20))).length, 1);
+});
+
+test("a bug is not gone while another one ends its tests first", () => {
+  const runs = [1, 2, 3, 4].map(() => failing(b, causeIn("Start", "no-panic")));
+  const { absent } = labAnswerOf(checked(runs, { before: bugsToFollow(old) }));
+  assert.equal(absent[0]?.fate, "unsure");
+});

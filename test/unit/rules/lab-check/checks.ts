@@ -1,0 +1,64 @@
+import type { Cause } from "../../../../src/rules/index.ts";
+import {
+  untriedTest,
+  withRun,
+  type EndedRun,
+  type LabCheck,
+  type RunWay,
+} from "../../../../src/rules/lab-check/index.ts";
+
+export function checkOf(
+  tests: readonly string[],
+  runs: readonly EndedRun[],
+  more: Partial<LabCheck> = {},
+): LabCheck {
+  const nothing = { failures: [], unwritten: [], before: null, notes: [] };
+  const first = { version: 1, digest: "a", tests: tests.map(untriedTest), ...nothing } as const;
+  return runs.reduce(withRun, { ...first, ...more });
+}
+
+export function passing(test: string, times: number, way: RunWay = "own"): readonly EndedRun[] {
+  return Array.from({ length: times }, () => ({ test, way, isJudged: true, failure: null }));
+}
+
+/** A proved cause at a guessed line, unless `more` says otherwise. */
+export function causeIn(
+  name: string,
+  check: string,
+  more: Partial<Cause> = {},
+  line = name.length,
+): Cause {
+  const place = {
+    file: "raft.go",
+    line,
+    precision: "probable",
+    function: name,
+    code: "x",
+  } as const;
+  const about = { isHint: false, section: "", method: null, node: 0, seconds: 1, repeats: 0 };
+  return { check, text: `${check} in ${name}`, ...about, places: [place], ...more };
+}
+
+export interface Failing {
+  readonly way?: RunWay;
+  readonly isRefused?: boolean;
+  readonly isCounted?: boolean;
+  readonly earlier?: Cause;
+  readonly seconds?: number;
+  readonly seed?: string;
+}
+
+export function failing(test: string, cause: Cause | null, how: Failing = {}): EndedRun {
+  const { way = "own", isRefused = true, isCounted = false, seconds = 5, earlier } = how;
+  const diagnosis = {
+    test,
+    cause,
+    seq: 1,
+    complaint: "one(1) failed to reach agreement",
+    lastEvents: [],
+    ...(earlier && { earlier: { ...earlier, seq: 1 } }),
+  };
+  const seed = way === "real" ? null : (how.seed ?? `7-k3f9-${test.slice(4)}`);
+  const failure = { seed, isRefused, isCounted, symptom: cause?.check ?? "", seconds, diagnosis };
+  return { test, way, isJudged: true, failure };
+}

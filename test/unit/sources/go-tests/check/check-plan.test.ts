@@ -1,0 +1,93 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { bugsToFollow, type LabCheck } from "../../../../../src/rules/lab-check/index.ts";
+import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
+import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
+
+const [a, b, c] = ["TestA3A", "TestB3B", "TestUnreliable3C"] as const;
+const tests = [a, b, c];
+const cause = causeIn("f", "vote-is-saved");
+
+function planFor(check: LabCheck, way: "own" | "race" | "real" = "own"): CheckPlan {
+  return new CheckPlan(check, tests, way, {
+    number: 100,
+    hasHarshFaults: true,
+    isRealTime: way === "real",
+  });
+}
+
+function ordersOf(check: LabCheck, count: number, plan = planFor(check)) {
+  return Array.from({ length: count }, () => plan.next(check) ?? []).flat();
+}
+
+test("each test runs once in the lab's order, and then most seeds go to the tests with faults", () => {
+  const orders = ordersOf(checkOf(tests, []), 103);
+  assert.deepEqual(
+    orders.slice(0, 3).map(({ test: name, way }) => [name, way]),
+    tests.map((name) => [name, "own"]),
+  );
+  const share = (name: string) => orders.filter((each) => each.test === name).length;
+  assert(share(c) > 2.5 * share(a), `${share(c)} and ${share(a)}`);
+  assert.equal(new Set(orders.map(({ number }) => number)).size, orders.length);
+  assert(orders.some(({ way }) => way === "harsh"));
+});
+
+test("after an edit, the seed that failed comes first, and then its test", () => {
+  const old = checkOf(tests, [failing(c, cause, { seed: "7-k3f9-x" }), failing(b, cause)]);
+  const orders = ordersOf(checkOf(tests, [], { before: bugsToFollow(old) }), 3);
+  assert.deepEqual(
+    orders.map(({ test: name, number }) => [name, number]),
+    [
+      [c, 7],
+      [b, 100],
+      [a, 101],
+    ],
+  );
+});
+
+test("a test that always fails gets no more seeds, but one that only breaks a rule does", () => {
+  const thrice = (name: string, isRefused: boolean) =>
+    [1, 2, 3].map(() => failing(name, cause, { isRefused }));
+  const check = checkOf(tests, [...thrice(a, true), ...thrice(b, false), ...thrice(c, true)]);
+  const orders = ordersOf(check, 9);
+  assert.deepEqual([...new Set(orders.map(({ test: name }) => name))], [b]);
+  assert.deepEqual([...new Set(orders[0]?.known)], ["vote-is-saved"]);
+  const hopeless = checkOf(
+    tests,
+    tests.flatMap((name) => thrice(name, true)),
+  );
+  assert.deepEqual(ordersOf(hopeless, 1), []);
+});
+
+test("the tests of an unwritten part, and of later parts, do not run", () => {
+  const check = checkOf(tests, [], { unwritten: [{ part: "3B", function: "Start" }] });
+  assert.deepEqual([...new Set(ordersOf(check, 9).map(({ test: name }) => name))], [a]);
+});
+
+test("real time runs each test once, and goes on where it was stopped", () => {
+  const names = (check: LabCheck) =>
+    ordersOf(check, 9, planFor(check, "real")).map(({ test: name }) => name);
+  assert.deepEqual(names(checkOf(tests, [])), tests);
+  assert.deepEqual(names(checkOf(tests, passing(a, 1, "real"))), [b, c]);
+});
+
+test("a test that stops virtual time runs once in real time, and gets no more seeds", () => {
+  const check = checkOf(tests, []);
+  const plan = planFor(check);
+  ordersOf(check, 3, plan);
+  plan.leaveVirtualTime(b);
+  plan.leaveVirtualTime(b);
+  const own = ordersOf(check, 30, plan).filter(({ test: name }) => name === b);
+  assert.deepEqual(
+    own.map(({ way }) => way),
+    ["real"],
+  );
+});
+
+test("with -race, such a test keeps the race detector in real time", () => {
+  const check = checkOf(tests, []);
+  const plan = planFor(check, "race");
+  plan.leaveVirtualTime(b);
+  const { way, isRealTime } = ordersOf(check, 4, plan)[3] ?? assert.fail("no order");
+  assert.deepEqual([way, isRealTime], ["race", true]);
+});

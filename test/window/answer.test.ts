@@ -1,0 +1,128 @@
+/** A student mends three bugs, one by one, and checks the lab after each. The tests need Go and Delve. */
+import assert from "node:assert/strict";
+import { readFile, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, suite, test } from "node:test";
+import { versionNamed } from "../../tools/vscode-server.mjs";
+import { drawsFewer } from "../support/drawn.ts";
+import { Workbench } from "../support/workbench.ts";
+import { brokenLab } from "./broken-lab.ts";
+
+const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
+
+/** Each bug as the right code, and as a student might write it. */
+const bugs = [
+  [
+    'index <= rf.last() && rf.termAt(index) != entry.Term && broken != "conflict-is-removed"',
+    "index < rf.start && rf.termAt(index) != entry.Term",
+  ],
+  ['isBehind && broken != "vote-for-up-to-date-log"', "isBehind && rf.role == leader"],
+  ['broken == "applies-under-the-lock"', "rf.lastApplied > 0"],
+] as const;
+
+const inRelease = {
+  skip: drawsFewer && "three more checks take minutes, so only a release runs them",
+};
+
+const right = await brokenLab("");
+const raftFile = "src/raft/raft.go";
+
+function raftWith(planted: readonly (typeof bugs)[number][]): string {
+  return planted.reduce((code, [good, bad]) => {
+    assert(code.includes(good), good);
+    return code.replaceAll(good, bad);
+  }, right[raftFile] ?? "");
+}
+
+suite(`Check My Lab in VS Code ${version}`, () => {
+  let workbench: Workbench;
+  before(async () => {
+    const files = { ...right, [raftFile]: raftWith(bugs) };
+    const settings = { "editor.minimap.enabled": false, "editor.fontSize": 12 };
+    workbench = await Workbench.open({ version, files, settings, width: 1400, height: 860 });
+  });
+  after(() => workbench.close());
+
+  const long = { timeout: 300_000 };
+
+  async function stopAt(sentence: RegExp, gone: number): Promise<void> {
+    const answer = await workbench.labAnswer();
+    await answer.locator("h1:not(.is-old)", { hasText: sentence }).waitFor(long);
+    if (gone > 0) await answer.locator(".absent.is-passed").waitFor(long);
+    await answer.getByRole("button", { name: "Stop" }).click();
+    await answer.getByRole("button", { name: "Run More Seeds" }).waitFor();
+  }
+
+  async function pictures(name: string): Promise<void> {
+    await workbench.picture(`answer-${name}`);
+    await workbench.page.setViewportSize({ width: 900, height: 860 });
+    await workbench.page.waitForTimeout(500);
+    await workbench.picture(`answer-${name}-narrow`);
+    await workbench.page.setViewportSize({ width: 1400, height: 860 });
+  }
+
+  async function mend(left: readonly (typeof bugs)[number][]): Promise<void> {
+    const path = join(workbench.workspace, raftFile);
+    assert.notEqual(await readFile(path, "utf8"), raftWith(left));
+    await writeFile(path, raftWith(left));
+    await (await workbench.labAnswer()).getByText("This answer is old").waitFor();
+    await workbench.reload();
+    const answer = await workbench.labAnswer();
+    await answer.getByText("This answer is old").waitFor();
+    await workbench.picture(`answer-old-${left.length}`);
+    await answer.getByRole("button", { name: "Check Again" }).click();
+  }
+
+  test("three bugs are listed once each, in the answer, the Problems and the Test Explorer", async () => {
+    const { page } = workbench;
+    await workbench.openFile("src/raft/test_test.go");
+    await page.locator(".codelens-decoration a", { hasText: /^Check\sMy\sLab$/ }).click();
+    await stopAt(/Three different bugs\./, 0);
+    await page.locator(".codelens-decoration a", { hasText: /Three\sdifferent/ }).waitFor();
+    await page.locator('.statusbar a[aria-label^="Errors: 3"]').waitFor();
+    await pictures("3");
+    await workbench.palette("Testing: Focus on Test Explorer View");
+    await page.locator(".test-explorer .codicon-testing-failed-icon").first().waitFor();
+    await workbench.picture("answer-tests");
+  });
+
+  test(
+    "after each fix and a reload, the answer is old, and the next check says which bug is gone",
+    inRelease,
+    async () => {
+      await mend(bugs.slice(1));
+      await stopAt(/Two different bugs\./, 1);
+      await pictures("2");
+      await (await workbench.labAnswer()).locator(".part summary", { hasText: "2B" }).click();
+      for (const theme of ["dark", "hc-dark", "hc-light", "light"] as const) {
+        await workbench.theme(theme);
+        await workbench.picture(`answer-${theme}`);
+      }
+      await mend(bugs.slice(2));
+      await stopAt(/One bug\./, 1);
+      await pictures("1");
+    },
+  );
+
+  test("Debug This Moment stops at the line of the bug", inRelease, async () => {
+    const answer = await workbench.labAnswer();
+    const place = await answer.locator(".bug p .link").innerText();
+    const line = /raft\.go:(\d+)/.exec(place)?.[1] ?? assert.fail(place);
+    await answer.getByRole("button", { name: "Debug This Moment" }).click();
+    const { page } = workbench;
+    const top = page.locator(".debug-call-stack .stack-frame .line-number").first();
+    await top.filter({ hasText: new RegExp(`^${line}\\b`) }).waitFor(long);
+    await workbench.picture("answer-debugger");
+    await workbench.palette("Debug: Stop");
+    await page.locator(".tab", { hasText: "Check My Lab" }).click();
+  });
+
+  test("when all holds, the answer offers -race and real time", inRelease, async () => {
+    await mend([]);
+    await stopAt(/2A, 2B, 2C and 2D hold\.\s+No bug was found\./, 1);
+    const answer = await workbench.labAnswer();
+    await answer.locator("button.primary", { hasText: "Check with -race" }).waitFor();
+    await answer.getByRole("button", { name: "Run in Real Time" }).waitFor();
+    await pictures("0");
+  });
+});

@@ -263,12 +263,17 @@ function whyGranted(
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
 function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | undefined)[] {
-  const saved = cluster.statesDuring(call).map(({ placed }) => placed && savedEndOf(placed));
+  const states = cluster.statesDuring(call);
+  // A placeholder alone may stand for a snapshot. If we have seen none, a bug may as well have emptied the log.
+  const { snapshotIndex } = cluster.services.of(call.to);
+  if (states.some(({ placed }) => placed?.entries.length === 0 && placed.start > snapshotIndex))
+    return [];
+  const saved = states.map(({ placed }) => placed && savedEndOf(placed));
   if (saved.some((end) => end !== undefined)) return saved;
   // A voter that has lost or kept the wrong entries may compare the logs rightly. Other rules name that.
-  const { hasRestarted, short, replaced } = cluster.logs.historyOf(call.to);
+  const { hasRestarted, mayBeEmptied, short, replaced } = cluster.logs.historyOf(call.to);
   const log = cluster.logs.settled(call.to, call);
-  if (log === undefined || hasRestarted || !cluster.audit.isSound) return [];
+  if (log === undefined || hasRestarted || mayBeEmptied || !cluster.audit.isSound) return [];
   const mayKeepOldTail =
     replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least;
   if (mayKeepOldTail) return [];

@@ -22,6 +22,8 @@ export class AppendHistory {
   repeated: (Handled & { readonly count: number; readonly since: LogIndex }) | undefined;
   /** The request ended at `index`, before the end of the log. */
   short: Handled | undefined;
+  /** The last accepted request named no entry. A handler that always cuts the log has emptied it then. */
+  mayBeEmptied = false;
   /** The request conflicted with the log at `index`. `removed` are the entries from there on. */
   replaced: (Handled & { readonly removed: readonly (Entry | undefined)[] }) | undefined;
   /** The node refused entries up to `index`. */
@@ -37,6 +39,7 @@ export class AppendHistory {
     const [first, end] = [stretch.prevLogIndex + 1, endOf(stretch)];
     const conflict = log.conflictIn(stretch);
     if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
+    this.mayBeEmptied = end === 0;
     if (conflict === undefined && end < log.least) {
       // A heartbeat that names no entry is no late request.
       if (end > 0 && end <= (this.short?.index ?? end)) this.short = { call, index: end };
@@ -72,6 +75,6 @@ export class AppendHistory {
   /** The node has named the last entry of its log. */
   confirm(): void {
     this.extended = this.repeated = this.short = this.replaced = this.refused = undefined;
-    [this.withPlaceholder, this.hasRestarted] = [undefined, false];
+    [this.withPlaceholder, this.hasRestarted, this.mayBeEmptied] = [undefined, false, false];
   }
 }

@@ -104,7 +104,8 @@ function whyItMatches(
 ): string {
   if (index <= 0) return "every log matches before its first entry";
   const isInSnapshot = index <= services.of(follower).snapshotIndex;
-  return `${isInSnapshot ? "its snapshot" : "its log"} holds that entry of the leader`;
+  // A bug may have cut the log since.
+  return `${isInSnapshot ? "its snapshot holds" : "it has stored"} that entry of the leader`;
 }
 
 /** How the prevLogIndex of the refused requests has moved, and what is wrong with that. */

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { Entry } from "../../../../../src/raft/index.ts";
 import type { UntimedFact } from "../../../../../src/rules/observed/index.ts";
-import { findingsIn, heartbeat, vote } from "../facts.ts";
+import { answer, findingsIn, heartbeat, vote } from "../facts.ts";
 
 function found(...facts: readonly (readonly UntimedFact[])[]): readonly string[] {
   return findingsIn(facts.flat(), "").map(
@@ -37,4 +38,14 @@ test("a node that asks for votes in the term in which it voted gets only a hint"
 test("a candidate that calls itself votes for no rival, and has only one vote of its own", () => {
   assert.deepEqual(found(vote(0, 0, 3, true)), []);
   assert.match(found(vote(0, 0, 3, true), heartbeat(0, 1, 3)).join(), /leads term 3 with 1 vote,/);
+});
+
+test("a saved log that has only its placeholder accuses no voter, unless a snapshot was seen", () => {
+  const asked = { kind: "RequestVote", term: 2, lastLogIndex: 0, lastLogTerm: 0 } as const;
+  const isAccused = (start: number, entries: readonly Entry[]) => {
+    const state = { numbers: [], placed: { start, startTerm: 1, entries } };
+    const facts = [{ kind: "saved", node: 1, state } as const, ...answer(2, 1, asked, true)];
+    return findingsIn(facts).some(({ rule }) => rule === "vote-for-up-to-date-log");
+  };
+  assert.deepEqual([isAccused(12, []), isAccused(0, [{ kind: "noOp", term: 1 }])], [false, true]);
 });

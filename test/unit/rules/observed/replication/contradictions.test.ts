@@ -84,6 +84,11 @@ test("a vote for a stale log is an error, even if nothing is saved and the test 
   ]);
 });
 
+test("a vote is not judged if a late heartbeat may have emptied the voter's log", () => {
+  const late = append([0, 1], 1, [0, 0], []);
+  assert.deepEqual(sentences([...begin, late, vote(2, 1, 2, [0, 0])], false), []);
+});
+
 test("if a request for a vote names no entry, the rebuilt logs are compared", () => {
   const steps = [vote(0, 1, 1, []), append([0, 1], 1, [0, 0], [1]), vote(2, 1, 2, [])];
   assert.match(sentences(steps).join(), /RequestVote must carry LastLogIndex and LastLogTerm$/);

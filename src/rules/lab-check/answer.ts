@@ -48,8 +48,8 @@ export interface WayCount {
   readonly failed: number;
   /** The tester has passed this many, but they break a rule. */
   readonly broken: number;
-  /** In this many, the tester has counted too many messages, which is no proof of a mistake. */
-  readonly counted: number;
+  /** The tester has failed this many more, but perhaps only because of the seed's own delays. */
+  readonly doubtful: number;
 }
 
 export function labAnswerOf(check: LabCheck): LabAnswer {
@@ -88,8 +88,8 @@ function testAnswer(
     const here = all.filter((each) => each.test === name && each.way === way);
     const sure = here.filter((each) => trueOnes.has(each));
     const failed = runsIn(sure.filter(({ isRefused }) => isRefused));
-    const [broken, counted] = [runsIn(sure) - failed, runsIn(here) - runsIn(sure)];
-    return { runs: runs[way], judged: judged[way], failed, broken, counted };
+    const [broken, doubtful] = [runsIn(sure) - failed, runsIn(here) - runsIn(sure)];
+    return { runs: runs[way], judged: judged[way], failed, broken, doubtful };
   };
   const [own, race, real] = [countOf("own"), countOf("race"), countOf("real")];
   const state = stateOf([own, race, real]);
@@ -99,7 +99,7 @@ function testAnswer(
 function stateOf(graded: readonly WayCount[]): TestAnswer["state"] {
   if (graded.some(({ failed }) => failed > 0)) return "fails";
   if (graded.some(({ broken }) => broken > 0)) return "breaksRule";
-  return graded.some(({ runs, counted }) => runs > counted) ? "passed" : "notTried";
+  return graded.some(({ runs, doubtful }) => runs > doubtful) ? "passed" : "notTried";
 }
 
 function partAnswer(

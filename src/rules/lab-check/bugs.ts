@@ -126,7 +126,8 @@ function toldApart(
   const mayBe = new Map<LabBug, string>();
   for (const bug of [...bugs.filter(isProved), ...bugs.filter((each) => !isProved(each))]) {
     const same =
-      apart.find((other) => alwaysFollows(bug, other) || isNear(bug, other)) ??
+      [...apart, ...mayBe.keys()].find((other) => isNear(bug, other)) ??
+      apart.find((other) => alwaysFollows(bug, other)) ??
       (isProved(bug) ? undefined : apart.find((other) => mayExplain(other, bug)));
     if (same === undefined) apart.push(bug);
     else mayBe.set(bug, same.key);

@@ -32,8 +32,8 @@ export interface CheckedFailure {
   readonly seed: string | null;
   /** Whether the tester has failed the run. Otherwise only a rule is broken. */
   readonly isRefused: boolean;
-  /** Whether the tester has only counted too many messages, which a seed's own delays may cause. */
-  readonly isCounted: boolean;
+  /** Whether a seed's own delays can make the tester say this of a correct Raft, as with too many messages. */
+  readonly isDoubtful: boolean;
   /** The first broken rule, or else the tester's complaint without its numbers. */
   readonly symptom: string;
   /** The length of the run. */
@@ -122,17 +122,17 @@ export function runsIn(failures: readonly CheckedFailure[]): number {
 }
 
 /**
- * The failures that show a mistake. A seed delays goroutines as a busy computer does, so a correct Raft
- * may send too many messages in a few seeds.
+ * The failures that show a mistake. A seed delays goroutines as a busy computer does, so a doubtful
+ * failure counts only in real time, or in most seeds of its test.
  */
 export function trueFailures({ tests, failures }: LabCheck): readonly CheckedFailure[] {
-  return failures.filter(({ isCounted, test, way }) => {
-    if (!isCounted || way === "real") return true;
+  return failures.filter(({ isDoubtful, test, way }) => {
+    if (!isDoubtful || way === "real") return true;
     const runs = tests.find(({ name }) => name === test)?.runs[way] ?? 0;
-    const counted = failures.filter((each) => {
-      return each.isCounted && each.test === test && each.way === way;
+    const doubtful = failures.filter((each) => {
+      return each.isDoubtful && each.test === test && each.way === way;
     });
-    return runs >= leastToDecide && 2 * runsIn(counted) > runs;
+    return runs >= leastToDecide && 2 * runsIn(doubtful) > runs;
   });
 }
 

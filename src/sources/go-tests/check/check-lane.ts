@@ -88,7 +88,7 @@ async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
     const ended = (failure: EndedRun["failure"]) =>
       ({ kind: "ended", run: { test, way, isJudged, failure } }) as const;
     if (!hasFailed) return ended(null);
-    const seen = { seed: seedText(seed), isRefused, symptom, isCounted: false, seconds: 0 };
+    const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
     const built = { kind: "ready", program, notices: [] } as const;
     const recorded = await recordTests(

@@ -1,5 +1,6 @@
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { EndedRun, RunWay } from "../../../rules/lab-check/index.ts";
+import type { Coverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
 
@@ -9,7 +10,7 @@ import { countedNotice } from "../search/virtual-notices.ts";
  */
 export function endedRunIn(
   { name: test, outcome, millis }: RecordedTest,
-  { diagnoses, missing }: Pick<RecordedTests, "diagnoses" | "missing">,
+  { coverage, diagnoses, missing }: Pick<RecordedTests, "coverage" | "diagnoses" | "missing">,
   way: RunWay,
   seed: string | null,
 ): EndedRun | undefined {
@@ -20,7 +21,7 @@ export function endedRunIn(
   const failure = {
     seed,
     isRefused: outcome === "failed",
-    isCounted: isOnlyCounted(diagnosis),
+    isDoubtful: mayBeInnocent(diagnosis, coverage),
     symptom: diagnosis.cause?.check ?? "",
     seconds: millis / 1000,
     diagnosis,
@@ -28,7 +29,14 @@ export function endedRunIn(
   return { ...run, failure };
 }
 
-function isOnlyCounted({ complaint, cause, earlier }: Diagnosis): boolean {
-  const isProved = cause?.isHint === false || earlier?.isHint === false;
-  return !isProved && countedNotice(complaint) !== undefined;
+/**
+ * A seed's own delays can make the tester complain of a correct Raft. It may count too many messages. And its
+ * goroutine for a crashed node may note an entry after the restart, so that the next one seems out of order.
+ */
+function mayBeInnocent({ complaint, cause, earlier }: Diagnosis, coverage: Coverage): boolean {
+  if (cause?.isHint === false || earlier?.isHint === false) return false;
+  const isOrderRight = coverage.judged.includes("applied-in-order") && cause === null;
+  const isLateApplier =
+    complaint.includes("apply out of order") && isOrderRight && coverage.exercised.restarts > 0;
+  return isLateApplier || countedNotice(complaint) !== undefined;
 }

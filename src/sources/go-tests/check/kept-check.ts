@@ -14,7 +14,7 @@ const failure = v.object({
   way: v.picklist(["own", "harsh", "race", "real"]),
   seed: v.nullable(v.string()),
   isRefused: v.boolean(),
-  isCounted: v.boolean(),
+  isDoubtful: v.boolean(),
   symptom: v.string(),
   seconds: v.number(),
   count,

@@ -5,6 +5,7 @@ import type {
   TestAnswer,
   WayCount,
 } from "../../../rules/lab-check/index.ts";
+import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
 import { answerSentence, partName } from "./answer-sentence.ts";
 import { absentTexts, wordedBugs, type WordedBug } from "./worded-bugs.ts";
@@ -40,7 +41,14 @@ export function wordedAnswer(answer: LabAnswer, say: Say): WordedAnswer {
     parts,
     bugs: wordedBugs(answer, say),
     absent: absentTexts(answer, say),
-    limits: [...limitsOf(answer, say), ...answer.notes],
+    limits: [
+      ...(answer.bugs.length > 0
+        ? [say("One bug can hide the next, so check again after each fix.")]
+        : []),
+      ...doubtsOf(answer, say),
+      ...limitsOf(answer, say),
+      ...answer.notes,
+    ],
     last: lastText(answer, say),
   };
 }
@@ -89,7 +97,7 @@ export function testResultText({ own, harsh, race, real }: TestAnswer, say: Say)
   return texts.length === 0 ? say("not tried") : texts.join("; ");
 }
 
-function seedsText({ runs, judged, failed, broken, counted }: WayCount, say: Say): string {
+function seedsText({ runs, judged, failed, broken, doubtful }: WayCount, say: Say): string {
   if (runs === 1 && failed + broken > 0)
     return failed > 0 ? say("failed its first seed") : say("passed 1 seed, but broke a rule");
   if (failed > 0) return say("fails in {0} of {1} seeds", failed, runs);
@@ -103,10 +111,10 @@ function seedsText({ runs, judged, failed, broken, counted }: WayCount, say: Say
           judged,
         );
   }
-  if (counted > 0) {
+  if (doubtful > 0) {
     return say(
-      "too many messages in {0} of {1} seeds, which a seed's own delays may cause",
-      counted,
+      "the tester complains in {0} of {1} seeds, perhaps only because of a seed's own delays",
+      doubtful,
       runs,
     );
   }
@@ -130,8 +138,23 @@ function sumOf(counts: readonly WayCount[]): WayCount {
     judged: sum("judged"),
     failed: sum("failed"),
     broken: sum("broken"),
-    counted: 0,
+    doubtful: 0,
   };
+}
+
+/** A part holds in spite of these failures, so they must not hide in its fold. */
+function doubtsOf({ parts }: LabAnswer, say: Say): readonly string[] {
+  const names = parts
+    .flatMap((part) => part.tests)
+    .filter(({ own, race }) => own.doubtful + race.doubtful > 0)
+    .map(({ name }) => name);
+  if (names.length === 0) return [];
+  return [
+    say(
+      "The tester has failed a few seeds of {0}, but no rule was broken, and a seed's own delays can cause such a complaint. Real time decides.",
+      joined(names, say),
+    ),
+  ];
 }
 
 /** With fewer seeds than this, even a bug that shows in every third run may be missed. */

@@ -97,5 +97,5 @@ function oftenText({ shown, runs, tests, failure }: Bug, say: Say): string {
       : tests;
   const often = say("In {0} of {1} runs of {2}.", shown, runs, joined(names, say));
   if (failure.seed === null) return `${often} ${say("It has shown only in real time.")}`;
-  return `${often} ${say("Shortest seed: {0} ({1} s).", failure.seed, failure.seconds.toFixed(1))}`;
+  return `${often} ${say("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
 }

@@ -79,7 +79,7 @@ test("failures with the same cause in the same function are one bug, with its te
     [
       [
         "Bug 1 fails 3C and 3D",
-        "In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0 s).",
+        "In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0\u00A0s).",
       ],
     ],
   );
@@ -99,7 +99,7 @@ test("bugs that fail a test come first, the earliest part before later ones, and
   );
 });
 
-test("a failure under harsh faults is counted apart, and its part holds", () => {
+test("a failure under harsh faults is doubtful apart, and its part holds", () => {
   const check = checked([...passing(b, 5), failing(b, cutLog, { way: "harsh" })]);
   const { sentence, parts } = worded(check);
   assert.equal(sentence, "3A, 3B, 3C and 3D hold. One hidden bug.");
@@ -181,13 +181,14 @@ test("a proved mistake before the cause is a hidden bug, and a likely one is non
   assert.deepEqual([reaches(false), reaches(true)], [["fails", "hidden"], ["fails"]]);
 });
 
-test("too many messages in a few seeds accuse nobody, but in most seeds or in real time they do", () => {
-  const counted = failing(b, null, { isCounted: true });
+test("a doubtful failure in a few seeds accuses nobody, but in most seeds or in real time it does", () => {
+  const doubtful = failing(b, null, { isDoubtful: true });
   const stateAfter = (...runs: readonly EndedRun[]) => labAnswerOf(checked(runs)).parts[1]?.state;
-  assert.equal(stateAfter(counted), "notTried");
-  assert.equal(stateAfter(counted, ...passing(b, 2)), "holds");
-  assert.equal(stateAfter(counted, counted, ...passing(b, 1)), "fails");
-  assert.equal(stateAfter(failing(b, null, { isCounted: true, way: "real" })), "fails");
+  assert.equal(stateAfter(doubtful), "notTried");
+  assert.equal(stateAfter(doubtful, ...passing(b, 2)), "holds");
+  assert.match(worded(checked([doubtful])).limits[0] ?? "", /failed a few seeds of TestB3B, but/);
+  assert.equal(stateAfter(doubtful, doubtful, ...passing(b, 1)), "fails");
+  assert.equal(stateAfter(failing(b, null, { isDoubtful: true, way: "real" })), "fails");
 });
 
 const old = checked([

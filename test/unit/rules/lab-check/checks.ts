@@ -42,14 +42,14 @@ export function causeIn(
 export interface Failing {
   readonly way?: RunWay;
   readonly isRefused?: boolean;
-  readonly isCounted?: boolean;
+  readonly isDoubtful?: boolean;
   readonly earlier?: Cause;
   readonly seconds?: number;
   readonly seed?: string;
 }
 
 export function failing(test: string, cause: Cause | null, how: Failing = {}): EndedRun {
-  const { way = "own", isRefused = true, isCounted = false, seconds = 5, earlier } = how;
+  const { way = "own", isRefused = true, isDoubtful = false, seconds = 5, earlier } = how;
   const diagnosis = {
     test,
     cause,
@@ -59,6 +59,6 @@ export function failing(test: string, cause: Cause | null, how: Failing = {}): E
     ...(earlier && { earlier: { ...earlier, seq: 1 } }),
   };
   const seed = way === "real" ? null : (how.seed ?? `7-k3f9-${test.slice(4)}`);
-  const failure = { seed, isRefused, isCounted, symptom: cause?.check ?? "", seconds, diagnosis };
+  const failure = { seed, isRefused, isDoubtful, symptom: cause?.check ?? "", seconds, diagnosis };
   return { test, way, isJudged: true, failure };
 }

@@ -40,7 +40,13 @@ test("when all parts hold, the text gives the commands for -race and for real ti
 test("the JSON has the same sentence, and the numbers behind it", () => {
   const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labAnswerJson(answer)));
   assert.deepEqual([sentence, isSound], ["3A holds. 3B fails sometimes. One bug.", false]);
-  assert.deepEqual(parts[1].tests[0].own, { runs: 2, judged: 2, failed: 1, broken: 0, counted: 0 });
+  assert.deepEqual(parts[1].tests[0].own, {
+    runs: 2,
+    judged: 2,
+    failed: 1,
+    broken: 0,
+    doubtful: 0,
+  });
   const { reach, shown, runs, seed, mayBeBug } = bugs[0];
   assert.deepEqual([reach, shown, runs, seed, mayBeBug], ["fails", 1, 2, "7-k3f9-B3B", null]);
 });

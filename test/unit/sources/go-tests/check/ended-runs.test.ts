@@ -1,0 +1,33 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { noCoverage, type Coverage } from "../../../../../src/rules/observed/index.ts";
+import { endedRunIn } from "../../../../../src/sources/go-tests/index.ts";
+import { causeIn } from "../../../rules/lab-check/checks.ts";
+
+const name = "TestAllCrash3D";
+const outOfOrder = "apply error: server 0 apply out of order, expected index 55, got 50";
+const withRestart: Coverage = {
+  ...noCoverage,
+  judged: ["applied-in-order"],
+  exercised: { ...noCoverage.exercised, restarts: 3 },
+};
+
+function isDoubtful(complaint: string, coverage: Coverage, isProved = false) {
+  const cause = isProved ? causeIn("apply", "applied-in-order") : null;
+  const diagnoses = [{ test: name, cause, seq: 1, complaint, lastEvents: [] }];
+  const recorded = { coverage, diagnoses, missing: [] };
+  return endedRunIn({ name, outcome: "failed", millis: 1 }, recorded, "own", "7")?.failure
+    ?.isDoubtful;
+}
+
+test("a complaint about the order of entries is doubtful only if the rules saw the right order around a restart", () => {
+  assert.equal(isDoubtful(outOfOrder, withRestart), true);
+  assert.equal(isDoubtful(outOfOrder, withRestart, true), false);
+  assert.equal(isDoubtful(outOfOrder, { ...withRestart, judged: [] }), false);
+  assert.equal(isDoubtful(outOfOrder, { ...withRestart, exercised: noCoverage.exercised }), false);
+});
+
+test("too many messages are doubtful, and a missing agreement is not", () => {
+  assert.equal(isDoubtful("too many RPCs (70) for 1 second of idleness", noCoverage), true);
+  assert.equal(isDoubtful("one(1) failed to reach agreement", withRestart), false);
+});

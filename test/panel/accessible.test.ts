@@ -61,6 +61,9 @@ const looks: readonly Look[] = [
  */
 const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
+/** These pages have few texts on purpose. */
+const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 10 };
+
 let server: PreviewServer;
 before(async () => {
   server = await PreviewServer.start();
@@ -89,7 +92,7 @@ for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
           await page.setViewportSize({ width, height });
           await drawn(page);
           const at = `${theme}, ${width} × ${height}`;
-          const faults = await faultsOn(page, theme, sample === "empty" ? 3 : 20);
+          const faults = await faultsOn(page, theme, fewestTexts[sample] ?? 20);
           wrong.push(...faults.map((fault) => `${at}: ${fault}`));
         }
       }

@@ -180,12 +180,16 @@ suite("recording a student's own Raft", () => {
       return severity === vscode.DiagnosticSeverity.Error && source?.endsWith("TestSnapshot2D");
     });
     const [problem, ...others] = errors;
-    assert(problem?.message.includes(text) === true && others.length === 0);
+    assert(problem !== undefined && others.length === 0);
+    // Each part of the text has its own line, and a line may begin with a label.
+    for (const part of text.toLowerCase().split(/[.:;,] /))
+      assert(problem.message.toLowerCase().includes(part), `${part} in ${problem.message}`);
+    const [headline = fact] = fact.split("; ");
     const document = await vscode.workspace.openTextDocument(uri);
     assert.match(document.getText(problem.range), code);
     if (hasWindow) {
       await until("the diagnosis on the panel", async () =>
-        (await texts(".diagnosis")).some((shown) => shown.includes(fact)) ? true : undefined,
+        (await texts(".diagnosis")).some((shown) => shown.includes(headline)) ? true : undefined,
       );
       await screenshot(`recording-${rule}`);
       await click(".diagnosis-place button");

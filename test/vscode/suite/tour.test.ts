@@ -159,7 +159,7 @@ suite("getting started", () => {
     await texts(`${atBeat(beats.length - 1)} .beat-next[aria-disabled="true"]`);
     assert.match((await texts(".end-page")).join(), /Your guesses: 1 of 1 right/);
     await picturesInThemes("tour-end");
-    await click('.end-page .button:has-text("Paper")');
+    await click('.end-page .button:has-text("See the Details")');
     await texts(".beat-foot.of-paper");
 
     await openWalkthrough();

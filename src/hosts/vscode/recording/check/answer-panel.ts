@@ -95,7 +95,11 @@ function answerUpdateOf(shown: CheckedLab): AnswerUpdate {
 
 function statusOf({ result, isOld, progress, output }: CheckedLab): string {
   if (progress !== null) return progress.charAt(0).toUpperCase() + progress.slice(1);
-  if (output !== "") return l10n.t("Go cannot build the tests.");
+  if (output !== "") {
+    return isOld
+      ? l10n.t("Go could not build the tests, so this answer is old.")
+      : l10n.t("Go could not build the tests.");
+  }
   if (result === null) return l10n.t("Your lab is not checked yet.");
   return isOld ? l10n.t("This answer is old: your code has changed.") : "";
 }

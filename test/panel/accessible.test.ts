@@ -86,9 +86,11 @@ for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
         assert((await page.locator(chosen).count()) > 0, "nothing is selected");
       }
       if (isRefusal) await followToRefusal(preview, shown);
-      for (const theme of themes) {
+      for (const [turn, theme] of themes.entries()) {
         await wear(theme);
-        for (const [width, height] of sizes) {
+        // Only a release tries each theme in each size. Otherwise the sizes take turns.
+        const own = drawsFewer ? sizes.filter((_, each) => each === turn % sizes.length) : sizes;
+        for (const [width, height] of own) {
           await page.setViewportSize({ width, height });
           await drawn(page);
           const at = `${theme}, ${width} × ${height}`;

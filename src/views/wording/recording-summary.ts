@@ -16,7 +16,7 @@ export interface SummedTests {
   readonly tests: readonly { readonly name: string; readonly outcome: string }[];
   readonly messages: number;
   readonly missing: readonly string[];
-  readonly findings: readonly { readonly isHint: boolean }[];
+  readonly findings: readonly { readonly check: string; readonly isHint: boolean }[];
   readonly diagnoses: readonly { readonly test: string; readonly cause?: Cause | null }[];
   readonly coverage: Coverage;
 }
@@ -65,7 +65,8 @@ function testsResult(recorded: SummedTests, say: Say): string {
       : say("{0} failed, and nothing was checked.", failed.join(", "));
   }
   const hints = findings.filter(({ isHint }) => isHint).length;
-  const errors = findings.length - hints;
+  // One bug breaks its rule again and again, so each rule counts once.
+  const errors = new Set(findings.filter(({ isHint }) => !isHint).map(({ check }) => check)).size;
   const counts = findingCounts(errors, hints, say);
   // A test that makes several clusters is listed once for each.
   const names = [...new Set([...tests.map(({ name }) => name), ...failed])];

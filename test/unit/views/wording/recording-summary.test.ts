@@ -57,7 +57,7 @@ test("no error stands with what was exercised, and with what was not", () => {
 test("a hint that is the cause of a failure is not counted as a hint beside 0 errors", () => {
   const cause = { ...(diagnosis.cause ?? assert.fail()), isHint: true, repeats: 1 };
   const resultOf = (...hints: readonly boolean[]) => {
-    const findings = hints.map((isHint) => ({ isHint }));
+    const findings = hints.map((isHint, at) => ({ check: `rule ${at}`, isHint }));
     return linesOf({ exitCode: 1, findings, diagnoses: [{ test: "TestA", cause }] })[0];
   };
   assert.equal(resultOf(true, true), "TestA failed: 1 likely cause.");
@@ -67,7 +67,10 @@ test("a hint that is the cause of a failure is not counted as a hint beside 0 er
 test("the result says only what the tester and the rules have said", () => {
   const failed = { exitCode: 1, diagnoses: [{ test: "TestB" }] };
   const cases: readonly (readonly [Partial<SummedTests>, string])[] = [
-    [{ ...failed, findings: [{ isHint: true }] }, "1 of 2 tests failed (TestB): 0 errors, 1 hint."],
+    [
+      { ...failed, findings: [{ check: "a", isHint: true }] },
+      "1 of 2 tests failed (TestB): 0 errors, 1 hint.",
+    ],
     [{ ...failed, tests: [] }, "TestB failed, and nothing was checked."],
     [{ tests: [] }, "No test ran, so nothing was checked."],
     [{ exitCode: 1 }, "go test failed, but not during a test: 0 errors, 0 hints."],
@@ -77,12 +80,12 @@ test("the result says only what the tester and the rules have said", () => {
       "No failure in TestA: 0 errors, 0 hints.",
     ],
     [
-      { findings: [{ isHint: false }], diagnoses: [{ test: "TestA" }] },
+      { findings: [{ check: "a", isHint: false }], diagnoses: [{ test: "TestA" }] },
       "TestA broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",
     ],
     [
       {
-        findings: [{ isHint: false }],
+        findings: [{ check: "a", isHint: false }],
         tests: ["TestA", "TestB"].map((name) => ({ name, outcome: "passed" })),
       },
       "At least one of 2 tests broke a rule of Raft, unnoticed by the tester: 1 error, 0 hints.",
@@ -142,4 +145,9 @@ test("one seed and a search both name harsh faults once", () => {
 test("a search that was stopped before its first seed ended claims nothing", () => {
   const lines = linesOf({ tests: [] }, { seeds: 0, judged: 0, tests: [] });
   assert.deepEqual(lines, ["No seed has run to its end."]);
+});
+
+test("a rule that is broken again and again is one error", () => {
+  const findings = ["a", "b", "a", "a"].map((check) => ({ check, isHint: false }));
+  assert.match(linesOf({ findings })[0] ?? "", /: 2 errors, 0 hints\.$/);
 });

@@ -62,7 +62,7 @@ const looks: readonly Look[] = [
 const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 /** These pages have few texts on purpose. */
-const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 10 };
+const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
 
 let server: PreviewServer;
 before(async () => {
@@ -86,11 +86,9 @@ for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
         assert((await page.locator(chosen).count()) > 0, "nothing is selected");
       }
       if (isRefusal) await followToRefusal(preview, shown);
-      for (const [turn, theme] of themes.entries()) {
+      for (const theme of themes) {
         await wear(theme);
-        // Only a release tries each theme in each size. Otherwise the sizes take turns.
-        const own = drawsFewer ? sizes.filter((_, each) => each === turn % sizes.length) : sizes;
-        for (const [width, height] of own) {
+        for (const [width, height] of sizes) {
           await page.setViewportSize({ width, height });
           await drawn(page);
           const at = `${theme}, ${width} × ${height}`;

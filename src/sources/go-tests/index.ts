@@ -42,7 +42,7 @@ export { checkLaneJob } from "./check/check-lane.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
 export { keepCheck, keptCheck } from "./check/kept-check.ts";
 export { Builds } from "./running/builds.ts";
-export { closing, codeOnly } from "./lab/go-source.ts";
+export { closing, codeOnly, testHeads } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
 export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
 export { oneRunSource } from "./one-run-source.ts";

@@ -17,7 +17,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
-import { codeOnly } from "../lab/go-source.ts";
+import { codeOnly, testHeads } from "../lab/go-source.ts";
 import { labIn, type GoLab } from "../lab/lab.ts";
 import { readStudentCode } from "../lab/student-code.ts";
 import { recordTests } from "../recording/record-tests.ts";
@@ -125,8 +125,7 @@ async function buildErrorsOf(options: RecordOptions): Promise<string | undefined
 
 async function testsInSource({ folder }: GoLab): Promise<readonly string[]> {
   const code = codeOnly((await readPackage(folder)).tests);
-  const heads = code.matchAll(/^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm);
-  return Array.from(heads, ([, name = ""]) => name);
+  return Array.from(code.matchAll(testHeads), ([, name = ""]) => name);
 }
 
 async function checkToGoOn(

@@ -140,3 +140,6 @@ export class Insertions {
     return pieces.join("") + this.#text.slice(done);
   }
 }
+
+/** Finds the name of each test in code without comments, as `go test` does. */
+export const testHeads = /^func[ \t]+(Test\w*)[ \t]*\([ \t]*\w+[ \t]+\*testing\.T\b/gm;

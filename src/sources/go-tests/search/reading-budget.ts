@@ -1,3 +1,4 @@
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed, Seed } from "../request/seed.ts";
 
@@ -83,9 +84,8 @@ export class ReadingBudget {
 
   #accountOf(test: string): Account {
     const none = (): Read => ({ seeds: 0, messages: 0, running: 0, reading: 0 });
-    const account = this.#accounts.get(test) ?? { spent: 0, read: { own: none(), harsh: none() } };
-    this.#accounts.set(test, account);
-    return account;
+    const empty = () => ({ spent: 0, read: { own: none(), harsh: none() } });
+    return getOrInsert(this.#accounts, test, empty);
   }
 }
 

@@ -491,6 +491,14 @@ const progress = {
       "The client never gets an answer, and the tester reports that the nodes failed to reach agreement.",
     foundIn: ["observed"],
   },
+  "calls-return": {
+    claim:
+      "A service ends each call of a client when its entry is applied, or can no longer be committed.",
+    section: "§8",
+    otherwise:
+      "The client waits for ever, although it could have its answer or ask the new leader.",
+    foundIn: ["clients"],
+  },
   "elections-are-apart": {
     claim: "Nodes rarely become candidates at the same time.",
     section: "§5.2",

@@ -15,6 +15,30 @@ export interface Diagnosis {
   readonly lastEvents: readonly string[];
   /** What was so when the test failed: locks, waiting goroutines, the last applied messages. It blames nobody. */
   readonly evidence?: readonly EndFact[] | undefined;
+  /** Only in a lab on top of Raft. */
+  readonly service?: ServiceDiagnosis | undefined;
+}
+
+/** Whose bug it is, and what has become of the requests that show it. */
+export interface ServiceDiagnosis {
+  /**
+   * `partlyJudged`: no rule is surely broken, but some could not judge or gave a hint. `suspect`: the cause is a
+   * hint about Raft.
+   */
+  readonly raft: "held" | "partlyJudged" | "suspect" | "broken";
+  /** What the clients saw, if the cause is something else. */
+  readonly symptom?: string | undefined;
+  readonly requests: readonly RequestStory[];
+  /** Sentences about the groups that have served the key, and about what the rules have judged. */
+  readonly notes: readonly string[];
+  /** Only in virtual time: where the wrong answer was given, and the number of that statement. */
+  readonly answer?: { readonly statement: number; readonly place: SourcePlace } | undefined;
+}
+
+/** One call of a client, and its tries. A try has a moment if the trace has its group. */
+export interface RequestStory {
+  readonly text: string;
+  readonly steps: readonly { readonly text: string; readonly seq?: number | undefined }[];
 }
 
 export interface EndFact {

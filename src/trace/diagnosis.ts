@@ -33,6 +33,16 @@ const causeSchema = v.object({
   places: list(sourcePlaceSchema),
 });
 
+const stepSchema = v.object({ text: v.string(), seq: v.optional(countSchema) });
+
+const serviceSchema = v.object({
+  raft: v.picklist(["held", "partlyJudged", "suspect", "broken"]),
+  symptom: v.optional(v.string()),
+  requests: list(v.object({ text: v.string(), steps: list(stepSchema) })),
+  notes: list(v.string()),
+  answer: v.optional(v.object({ statement: countSchema, place: sourcePlaceSchema })),
+});
+
 /** A `Diagnosis`, as a saved run stores it. */
 export const diagnosisSchema = v.object({
   test: v.string(),
@@ -42,6 +52,7 @@ export const diagnosisSchema = v.object({
   complaint: v.string(),
   lastEvents: list(v.string()),
   evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
+  service: v.optional(serviceSchema),
 });
 
 /** Reads a diagnosis from JSON; undefined if the text is none. */

@@ -10,7 +10,7 @@ export function wordedFinding(found: ObservedFinding): Pick<Finding, "text" | "p
   return { text: wholeText(parts), parts, ...(hasClues && { clues }) };
 }
 
-function wholeText({ fact, cause, possibleCauses = [], advice }: FindingParts): string {
+export function wholeText({ fact, cause, possibleCauses = [], advice }: FindingParts): string {
   const open = possibleCauses.map(({ text }) => text).join(", or ");
   return [
     cause === undefined ? fact : `${fact}: ${cause}`,

@@ -23,7 +23,7 @@ export type {
   UnreadMessage,
 } from "./model/readings.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
-export { rewordedFinding, withoutExcludedCauses } from "./finding-parts.ts";
+export { rewordedFinding, wholeText, withoutExcludedCauses } from "./finding-parts.ts";
 export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";

@@ -119,9 +119,9 @@ export class TraceWriter {
         this.#node(fact.node, { kind: "requested", requests });
         return;
       }
-      case "clientRefused": {
-        const answer = { kind: "notLeader", leaderId: null } as const;
-        this.#node(fact.node, { kind: "answered", action: `client-${fact.id}`, answer });
+      case "clientAnswered": {
+        const { node, id, answer } = fact;
+        this.#node(node, { kind: "answered", action: `client-${id}`, answer });
         return;
       }
       case "snapshotTaken":

@@ -14,6 +14,7 @@ import {
   hasFact,
   placeText,
   reasonsTexts,
+  serviceTexts,
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
@@ -125,7 +126,8 @@ function diagnosedText(
   };
   const second = earlier === undefined ? [] : told(earlierLabel(earlier, say), earlier);
   const facts = listOf(evidenceTexts(diagnosis, say));
-  const evidence = facts.length === 0 ? [] : [evidenceHeading(say), ...facts];
+  const calls = serviceTexts(diagnosis, say).map(inLine);
+  const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts])];
   if (cause === null || !hasFact(cause)) {
     const unknown = `**${causeHeading(diagnosis, say)}**`;
     const guess = cause ? [...reasonsTexts(cause, say).map(inLine), ...placesOf(cause)] : [];
@@ -133,7 +135,8 @@ function diagnosedText(
   }
   const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
-  return [how, ...told(label, cause, paper), ...ending, ...second, ...evidence];
+  const whose = diagnosis.service === undefined ? label : causeHeading(diagnosis, say);
+  return [how, ...told(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 
 function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {

@@ -7,14 +7,23 @@ import type { Say } from "./say.ts";
 /** Says in one line which test has failed, and why. */
 export function diagnosisText(diagnosis: Diagnosis, say: Say): string {
   const { test, cause } = diagnosis;
-  if (cause === null) return say("{0} failed, and the cause is not known.", test);
+  if (cause === null) {
+    const unknown = say("{0} failed, and the cause is not known.", test);
+    return [unknown, ...soundRaftTexts(diagnosis, say)].join(" ");
+  }
   return say("{0} failed. {1} {2}", test, causeHeading(diagnosis, say), causeText(cause, say));
 }
 
 /** What stands before the cause. A broken rule is surely a mistake, but not surely why the test has failed. */
-export function causeHeading({ cause, earlier }: Diagnosis, say: Say): string {
-  if (cause === null) return say("The cause is not known.");
+export function causeHeading(diagnosis: Diagnosis, say: Say): string {
+  const { cause, earlier, service } = diagnosis;
+  const sound = soundRaftTexts(diagnosis, say);
+  if (cause === null) return [say("The cause is not known."), ...sound].join(" ");
   if (!hasFact(cause)) return say("The recording does not show the cause.");
+  if (sound[0] !== undefined) return sound[0];
+  if (service?.raft === "broken" && earlier === undefined && !cause.isHint) {
+    return say("The bug is in your Raft:");
+  }
   if (earlier === undefined) {
     return cause.isHint ? say("The likely cause:") : say("The first mistake:");
   }
@@ -22,6 +31,35 @@ export function causeHeading({ cause, earlier }: Diagnosis, say: Say): string {
   return isFromStack && !cause.isHint
     ? say("What stopped the test:")
     : say("What probably stopped the test:");
+}
+
+/** In a lab on top of Raft, the student first needs to know in which file to search. */
+function soundRaftTexts({ service }: Diagnosis, say: Say): readonly string[] {
+  if (service?.raft === "held") return [say("No rule of Raft was broken in this run.")];
+  return service?.raft === "partlyJudged"
+    ? [say("No rule of Raft is known to be broken in this run.")]
+    : [];
+}
+
+export function symptomTexts({ service }: Diagnosis, say: Say): readonly string[] {
+  const symptom = service?.symptom;
+  return symptom === undefined ? [] : [withFullStop(say("What the clients saw: {0}", symptom))];
+}
+
+/** The requests that show a failure of a service, each with its tries below it, and what was judged. */
+export function serviceTexts(diagnosis: Diagnosis, say: Say): readonly string[] {
+  const { requests = [], notes = [] } = diagnosis.service ?? {};
+  const stories = requests.flatMap(({ text, steps }) => [
+    text,
+    ...steps.map((step) => `- ${step.text}`),
+  ]);
+  return [...symptomTexts(diagnosis, say), ...stories, ...notes];
+}
+
+export function serviceHeading({ service }: Diagnosis, say: Say): string {
+  const count = service?.requests.length ?? 0;
+  if (count === 0) return say("What was judged");
+  return count === 1 ? say("The call") : say("The {0} calls", count);
 }
 
 export function earlierLabel({ isHint }: Cause, say: Say): string {

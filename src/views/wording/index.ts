@@ -37,6 +37,9 @@ export {
   reasonsTexts,
   relatedText,
   repeatsText,
+  serviceHeading,
+  serviceTexts,
+  symptomTexts,
 } from "./diagnosis-words.ts";
 export {
   testResultText,

@@ -24,10 +24,11 @@ export function privatePartsText(run: RunToSend, say: Say): string | undefined {
   return say("The page contains {0}. Anybody who gets the file can read this.", joined(parts, say));
 }
 
-function quotedFiles({ cause, earlier, evidence = [] }: Diagnosis): readonly string[] {
+function quotedFiles({ cause, earlier, evidence = [], service }: Diagnosis): readonly string[] {
   const places = [
     ...(cause?.places ?? []),
     ...(earlier?.places ?? []),
+    ...(service?.answer ? [service.answer.place] : []),
     ...evidence.flatMap(({ place }) => place ?? []),
   ];
   return places

@@ -66,7 +66,8 @@ function testsResult(recorded: SummedTests, say: Say): string {
   }
   const hints = findings.filter(({ isHint }) => isHint).length;
   // One bug breaks its rule again and again, so each rule counts once.
-  const errors = new Set(findings.filter(({ isHint }) => !isHint).map(({ check }) => check)).size;
+  const mistakes = [...findings, ...diagnoses.flatMap(({ cause }) => cause ?? [])];
+  const errors = new Set(mistakes.filter(({ isHint }) => !isHint).map(({ check }) => check)).size;
   const counts = findingCounts(errors, hints, say);
   // A test that makes several clusters is listed once for each.
   const names = [...new Set([...tests.map(({ name }) => name), ...failed])];

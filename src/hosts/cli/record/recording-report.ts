@@ -23,6 +23,8 @@ import {
   relatedText,
   recordingSummary,
   repeatsText,
+  serviceHeading,
+  serviceTexts,
   verdictLines,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
@@ -92,10 +94,13 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
     earlier === undefined ? [] : [earlierLabel(earlier, inEnglish), ...causeLines(earlier, test)];
   const facts = evidenceTexts(diagnosis, inEnglish).map(indented);
   const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
+  const calls = serviceTexts(diagnosis, inEnglish).map(indented);
+  const service = calls.length === 0 ? [] : [`${serviceHeading(diagnosis, inEnglish)}:`, ...calls];
   if (cause === null) {
     return [
       oneLine(diagnosisText(diagnosis, inEnglish)),
       indented(headlineOf(diagnosis, inEnglish)),
+      ...service,
       ...(lastEvents.length === 0 ? [] : ["The last events:", ...lastEvents.map(indented)]),
       ...second,
       ...evidence,
@@ -104,7 +109,7 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
   const what = isOnlyRule ? "broke a rule of Raft" : "failed";
   const head = `${oneLine(test)} ${what}. ${causeHeading(diagnosis, inEnglish)}`;
   const lines = causeLines(cause, test, diagnosisTexts(diagnosis, inEnglish));
-  return [head, ...lines, ...ending, ...second, ...evidence];
+  return [head, ...lines, ...ending, ...service, ...second, ...evidence];
 }
 
 /** A cause below its heading. The heading says if it is only likely, so it is never labelled as a hint. */

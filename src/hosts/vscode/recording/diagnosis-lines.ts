@@ -8,6 +8,7 @@ import {
   evidenceTexts,
   laterEndingTexts,
   placeText,
+  serviceTexts,
 } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 
@@ -18,6 +19,7 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   return [
     ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say)),
     ...(cause?.places ?? []).map((place) => placeText(place, say)),
+    ...serviceTexts(diagnosis, say),
     ...lastEvents,
     ...laterEndingTexts(diagnosis, say),
     ...(earlier === undefined

@@ -1,5 +1,5 @@
 import type { Entry, LogIndex, Millis, Term } from "../../../raft/index.ts";
-import type { RecognisedVariables, TraceEvent } from "../../../trace/index.ts";
+import type { Answer, RecognisedVariables, TraceEvent } from "../../../trace/index.ts";
 import type { ProgramFault } from "./program-faults.ts";
 import type { EvidenceGap, ReadingFact } from "./readings.ts";
 
@@ -67,8 +67,8 @@ export type ServiceFact = { readonly node: NodeNumber } &
       }
     /** The service gets a call from a client. `command` is a JSON object with the method and its arguments. */
     | { readonly kind: "clientCalled"; readonly id: number; readonly command: string }
-    /** The service answers the client that its node is not the leader. */
-    | { readonly kind: "clientRefused"; readonly id: number }
+    /** The service answers the client. */
+    | { readonly kind: "clientAnswered"; readonly id: number; readonly answer: Answer }
     /** The service calls `Snapshot`. */
     | {
         readonly kind: "snapshotTaken";

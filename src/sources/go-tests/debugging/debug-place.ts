@@ -72,7 +72,12 @@ const assignment = /^[\w.*]+(?:\[[^\]]*\][\w.]*)*(?:, [^=]{1,80}=| ?[:+-]?=|\+\+
 
 /** The line that a diagnosis shows first, in the step that has broken the rule. */
 export function placeOfDiagnosis(past: Past, diagnosis: Diagnosis): DebugPlace {
-  const { cause, seq } = diagnosis;
+  const { cause, seq, service } = diagnosis;
+  if (service?.answer !== undefined && cause?.check === "answers-are-linearizable") {
+    const { file, line, precision } = service.answer.place;
+    const work: NodeWork = precision === "exact" ? { kind: "line", file, line } : { kind: "step" };
+    return { kind: "last", node: null, until: service.answer.statement, work };
+  }
   const [place] = cause?.places ?? [];
   if (cause === null || place === undefined) return stepOfDiagnosis(past, diagnosis);
   const [{ file, line, precision, code }, { node }] = [place, cause];

@@ -137,6 +137,10 @@ export class Diagnoses {
     return [...diagnoses.values()];
   }
 
+  findingsOf(test: string): readonly Finding[] {
+    return this.#tests.findLast(({ began }) => began.name === test)?.findings ?? [];
+  }
+
   /** A diagnosis for each test that has broken a rule, if the tester has had no complaint that counts. */
   ofBrokenRules(): readonly Diagnosis[] {
     return this.#tests.flatMap((test) => {

@@ -11,6 +11,7 @@ import {
   patchService,
   type Patched,
 } from "./patch.ts";
+import { withRequests } from "./request-calls.ts";
 import { persisterFieldIn } from "./service-calls.ts";
 import { withWitness } from "./witness-calls.ts";
 
@@ -29,10 +30,9 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
   const network = join(lab.root, "labrpc", "labrpc.go");
   const patched = new Map<string, Patched>();
   patched.set(network, patchNetwork(await readFile(network, "utf8")));
-  if (patched.get(network)?.text === undefined) {
-    const path = await writePlainOverlay(lab, folder);
-    return { path, missing: patched.get(network)?.missing ?? [] };
-  }
+  const { text: recorded, missing: lacking = [] } = patched.get(network) ?? {};
+  if (recorded === undefined)
+    return { path: await writePlainOverlay(lab, folder), missing: lacking };
   const missing: string[] = [];
   for (const path of [
     join(lab.raftFolder, "persister.go"),
@@ -47,6 +47,7 @@ export async function writeOverlay(lab: GoLab, folder: string): Promise<Overlay>
     );
   }
   if (lab.raftFolder !== lab.folder) {
+    patched.set(network, { text: withRequests(recorded), missing: lacking });
     missing.push(...(await addService(patched, lab)));
     await addWitness(patched, lab);
     return { path: await write(patched, lab, folder), missing };
@@ -74,7 +75,8 @@ async function addService(patched: Map<string, Patched>, lab: GoLab): Promise<re
     const ownField = folder === lab.raftFolder ? field : undefined;
     const paths = (await readdir(folder)).map((name) => join(folder, name));
     for (const path of paths.filter((each) => each.endsWith(".go") && !patched.has(each))) {
-      patched.set(path, patchService(await readFile(path, "utf8"), lab.module, ownField));
+      const text = await readFile(path, "utf8");
+      patched.set(path, patchService(text, lab.module, ownField, folder === lab.folder));
     }
   }
   const all = [...patched.values()];

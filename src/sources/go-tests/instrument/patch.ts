@@ -5,6 +5,7 @@ import { goServiceRecorder } from "./go-service-recorder.ts";
 import { closing, codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import { goWatchdog } from "./go-watchdog.ts";
 import { goWitness } from "./go-witness.ts";
+import { addRequestCalls } from "./request-calls.ts";
 import { addServiceCalls } from "./service-calls.ts";
 import { addServiceCode } from "./service-code.ts";
 
@@ -154,9 +155,14 @@ export function patchHarness(text: string, module: string): Patched {
 /**
  * Adds the recorder to a file of a lab on top of Raft, or of the Raft below it. There, the student's service
  * makes the nodes, so we learn of them in `Make` itself. `field` is as in `patchRaft`, and undefined for a
- * file that is not of Raft.
+ * file that is not of Raft. `isTested` is true for the package of the tests.
  */
-export function patchService(text: string, module: string, field: string | undefined): Patched {
+export function patchService(
+  text: string,
+  module: string,
+  field: string | undefined,
+  isTested = false,
+): Patched {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
   addTests(insertions, code);
@@ -166,9 +172,11 @@ export function patchService(text: string, module: string, field: string | undef
     const values = `${ends?.name}, ${me?.name}, ${persister.name}`;
     insertions.add(body + 1, ` raftlab.RaftLabMember(${values});`);
   }
-  // The rules about Start need the tester's complaints, and the service may be changing the command.
-  if (field !== undefined) addServiceCalls(insertions, code, field, "Start");
-  if (!/^package raft\b/m.test(code)) addServiceCode(insertions, code);
+  if (field !== undefined) addServiceCalls(insertions, code, field, true);
+  if (!/^package raft\b/m.test(code)) {
+    addServiceCode(insertions, code);
+    addRequestCalls(insertions, code, isTested);
+  }
   return withRecorder(insertions, code, module);
 }
 

@@ -3,16 +3,17 @@ import { closing, goFunctionsIn, type GoFunction, type Insertions } from "../lab
 /**
  * Adds the recorder to the functions of the student that the service calls: `Make`, `Start`, `Snapshot` and
  * `CondInstallSnapshot`. `field` is the field of `Raft` that holds the persister. A function with another
- * signature than the lab's stays as it is, and so does one that is `skipped`.
+ * signature than the lab's stays as it is. `hasService` is true in a lab on top of Raft.
  */
 export function addServiceCalls(
   insertions: Insertions,
   code: string,
   field: string,
-  skipped?: string,
+  hasService = false,
 ): void {
-  for (const each of goFunctionsIn(code).filter(({ name }) => name !== skipped)) {
-    const call = callFor(each, field, (types) => resultsOf(each, types, insertions, code));
+  for (const each of goFunctionsIn(code)) {
+    const results = (types: readonly string[]) => resultsOf(each, types, insertions, code);
+    const call = callFor(each, field, results, hasService);
     if (call !== undefined) insertions.add(each.body + 1, ` ${call};`);
     if (call !== undefined && each.name === "Make") addAddress(each, insertions, code);
   }
@@ -50,6 +51,7 @@ function callFor(
   { self, type, hasPointer, name, parameters }: GoFunction,
   field: string,
   results: (types: readonly string[]) => string | undefined,
+  hasService: boolean,
 ): string | undefined {
   if (self === "_" || parameters.some((each) => each.name === "_" || each.type === "")) {
     return undefined;
@@ -68,7 +70,11 @@ function callFor(
   }
   if (name === "Start" && parameters.length === 1) {
     const named = results(["int", "int", "bool"]);
-    return named && `defer raftlab.RaftLabStart(${node}, ${first?.name}, ${named})`;
+    // The rules about Start need the complaints of Raft's own tester. Under a service, it only ties requests to entries.
+    const call = hasService
+      ? `RaftLabProposed(${node}, raftlab.RaftLabCommand(${first?.name})`
+      : `RaftLabStart(${node}, ${first?.name}`;
+    return named && `defer raftlab.${call}, ${named})`;
   }
   if (name === "CondInstallSnapshot" && types === "int,int,[]byte") {
     const named = results(["bool"]);
@@ -81,11 +87,11 @@ function callFor(
 
 /**
  * The addresses of the function's results, which get names if they have none. Undefined if the results do
- * not have these types.
+ * not have these types. Without `types`, any results will do.
  */
-function resultsOf(
+export function resultsOf(
   { name, body }: GoFunction,
-  types: readonly string[],
+  types: readonly string[] | undefined,
   insertions: Insertions,
   code: string,
 ): string | undefined {
@@ -94,12 +100,15 @@ function resultsOf(
   const list = code.slice(begin, body);
   const parts = list.replace("(", " ").replace(")", " ").split(",");
   const words = parts.map(wordsOf);
-  if (words.length !== types.length) return undefined;
+  if (types === undefined && list.trim() === "") return "";
+  if (types !== undefined && words.length !== types.length) return undefined;
   if (words.some((each) => each.length > 1)) {
-    const fits = words.every(([own, type], at) => own !== "_" && (type ?? "int") === types[at]);
+    const fits = words.every(
+      ([own, type = "int"], at) => own !== "_" && type === (types?.[at] ?? type),
+    );
     return fits ? words.map(([own]) => `&${own}`).join(", ") : undefined;
   }
-  if (words.join() !== types.join()) return undefined;
+  if (types !== undefined && words.join() !== types.join()) return undefined;
   const isBare = !list.includes("(");
   let at = begin;
   for (const [number, part] of parts.entries()) {

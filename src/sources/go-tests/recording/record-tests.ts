@@ -1,13 +1,14 @@
 import { rm, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import { makeTemporaryFolder } from "../../../platform/node/index.ts";
-import type { Finding } from "../../../rules/index.ts";
+import type { Diagnosis, Finding } from "../../../rules/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { findCorrections } from "../../translation/index.ts";
 import { Builds } from "../running/builds.ts";
 import { Diagnoses } from "../diagnosis/diagnoses.ts";
 import { LinesThatRan } from "../diagnosis/lines-that-ran.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
+import { withServiceDiagnosis } from "../diagnosis/service-diagnosis.ts";
 import { TestEvidence } from "../diagnosis/test-evidence.ts";
 import { FaultFinder } from "../faults/fault-finder.ts";
 import { followFile } from "./follow-file.ts";
@@ -17,7 +18,7 @@ import { labIn, type GoLab } from "../lab/lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
 import { recordingName, runTests, type TestOrder, type Ran } from "../running/run-tests.ts";
 import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
-import { readerFor } from "./service-reader.ts";
+import { readerFor, ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
 import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
@@ -69,7 +70,8 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
         : await readStudentCode([lab.raftFolder, ...lab.serviceFolders], lab.folder);
     const lines = new LinesThatRan(statements);
     const diagnoses = new Diagnoses(code, withService, lines);
-    const faults = new FaultFinder(await readStackSource(lab));
+    const stackSource = await readStackSource(lab);
+    const faults = new FaultFinder(stackSource);
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const evidence = new TestEvidence(withService ?? code, (test) => faults.evidenceOf(test));
     const reader = readerFor(lab, options.group, {
@@ -157,18 +159,27 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const exitCode = hasHung ? 1 : ownCode;
     const lastWords = hasHung ? hangVerdict : output.lastWords;
     reader.end(exitCode === null || exitCode === 0 ? null : lastWords);
-    const { cutTest } = reader;
+    const { cutTest, coverage } = reader;
+    const withRequests = (diagnosis: Diagnosis) => {
+      const ledger = reader instanceof ServiceReader ? reader.ledgerOf(diagnosis.test) : undefined;
+      if (ledger === undefined || reader.messages === 0) return diagnosis;
+      const known = { ledger, coverage, raft: code, all: withService ?? code, stackSource };
+      return withServiceDiagnosis(diagnosis, {
+        ...known,
+        findings: diagnoses.findingsOf(diagnosis.test),
+      });
+    };
     const recorded = {
       exitCode,
       tests: tests.list(output.failed),
       messages: reader.messages,
       missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
-      coverage: reader.coverage,
+      coverage,
       findings,
       diagnoses: diagnoses
         .list(output.failed, (test) => output.verdictOf(test))
         .map((each) => {
-          if (each.test !== cutTest?.test) return evidence.addTo(each);
+          if (each.test !== cutTest?.test) return evidence.addTo(withRequests(each));
           // We have not seen the end of this test, so we know neither its last events nor its last state.
           return each.cause === null ? { ...each, lastEvents: [cutTest.why] } : each;
         }),

@@ -4,12 +4,13 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import type { FaultFinder } from "../faults/fault-finder.ts";
 import { Groups } from "../records/groups.ts";
 import type { GoLab } from "../lab/lab.ts";
+import { RequestLedger } from "../records/request-ledger.ts";
 import { isRawInsight } from "../records/insight-records.ts";
 import { RecordingReader, type ReaderOptions } from "./recording-reader.ts";
 import type { RawRecord } from "../records/records.ts";
 
 const limits =
-  "In a lab on top of Raft, Raft Lab checks your Raft, and notices if your service hangs or panics. It does not check what your service answers.";
+  "In a lab on top of Raft, Raft Lab judges your Raft, and notices if your service hangs or panics. Only the tester judges what your service answers.";
 
 /** The reader that fits the lab. In a sharded lab, `group` makes the trace; the first one by default. */
 export function readerFor(
@@ -20,6 +21,12 @@ export function readerFor(
   if (lab.raftFolder === lab.folder) return new RecordingReader(options);
   const [first] = lab.groups;
   return new ServiceReader(options, first && (group ?? first));
+}
+
+interface ServiceTest {
+  readonly began: Extract<RawRecord, { readonly kind: "network" }>;
+  readonly groups: Groups;
+  readonly ledger: RequestLedger;
 }
 
 /**
@@ -34,8 +41,10 @@ export class ServiceReader extends RecordingReader {
   readonly #names = new Set<string>();
   readonly #missing = new Set<string>();
   /** Undefined before the first test. */
-  #test: { readonly began: RawRecord; readonly groups: Groups } | undefined;
+  #test: ServiceTest | undefined;
   #tests = 0;
+  /** The requests of each test that has failed or still runs, by its number. */
+  readonly #ledgers: Map<number, ServiceTest>;
   #readers = new Map<string, RecordingReader>();
   #otherMessages = 0;
   #otherCoverage = noCoverage;
@@ -46,15 +55,19 @@ export class ServiceReader extends RecordingReader {
     shown: string | undefined,
   ) {
     const others = new OtherFindings(options.onFinding);
+    const ledgers = new Map<number, ServiceTest>();
+    const tell = eventsToLedgers(ledgers, shown ?? "", 0);
     super({
       ...options,
       isOfService: true,
       onEvent: (event) => {
         options.onEvent(event);
         others.follow(event);
+        tell(event);
       },
       onFinding: (found) => options.onFinding(shown === undefined ? found : named(found, shown)),
     });
+    this.#ledgers = ledgers;
     const { corrections, verdictOf } = options;
     this.#common = { verdictOf, ...(corrections && { corrections }) };
     [this.#shown, this.#others, this.#faults] = [shown, others, options.faults];
@@ -82,12 +95,22 @@ export class ServiceReader extends RecordingReader {
     return [...new Set([...gaps, limits, ...this.#groupsText()])];
   }
 
+  /** The requests of a failed test. If it has made several clusters, those of the last one. */
+  ledgerOf(test: string): RequestLedger | undefined {
+    return [...this.#ledgers.values()].findLast(({ began }) => began.test === test)?.ledger;
+  }
+
   override takeRecord(record: RawRecord): void {
     if (record.kind === "network") {
       this.#endOthers(null);
       const groups = new Groups(this.#shown ?? "", this.#shown !== undefined);
-      this.#test = { began: record, groups };
-      this.#tests++;
+      const ledger = new RequestLedger(groups, this.#shown ?? "", record.micros);
+      this.#test = { began: record, groups, ledger };
+      this.#ledgers.set(++this.#tests, this.#test);
+    }
+    if (record.kind === "testEnded") {
+      this.#test?.ledger.take(record);
+      if (!record.hasFailed) this.#ledgers.delete(this.#tests);
     }
     if (record.kind === "network" || record.kind === "testEnded" || record.kind === "full") {
       for (const reader of this.#readers.values()) reader.takeRecord(record);
@@ -101,6 +124,9 @@ export class ServiceReader extends RecordingReader {
       const own = { ...happening, process, micros };
       if (group === (this.#shown ?? "")) super.takeRecord(own);
       else if (!isInsight) this.#readerOf(group, this.#test.began).takeRecord(own);
+    }
+    for (const happened of this.#test.ledger.take(record)) {
+      super.takeRecord({ kind: "service", happened, process, micros });
     }
   }
 
@@ -122,7 +148,7 @@ export class ServiceReader extends RecordingReader {
       ...this.#common,
       isOfService: true,
       faults: this.#faults.forOtherGroup(),
-      onEvent() {},
+      onEvent: eventsToLedgers(this.#ledgers, group, test - 1),
       onFinding: (found) => this.#others.add(named(found, group), test),
     });
     reader.takeRecord(began);
@@ -151,6 +177,15 @@ export class ServiceReader extends RecordingReader {
       ? [`The run shows group ${this.#shown}. ${all}`]
       : [`The run shows no node, because the tests have no group ${this.#shown}. ${all}`];
   }
+}
+
+/** A reader's events come later than their records, when the next test may have begun. `before` tests lack the group. */
+function eventsToLedgers(ledgers: ReadonlyMap<number, ServiceTest>, group: string, before: number) {
+  let [test, began] = [before, 0];
+  return (event: TraceEvent): void => {
+    if (event.kind === "testBegan") [test, began] = [test + 1, event.time];
+    ledgers.get(test)?.ledger.see(event, group, began);
+  };
 }
 
 function named(finding: Finding, group: string): Finding {

@@ -1,5 +1,4 @@
 import type { NodeNumber } from "../../../rules/observed/index.ts";
-import { ServiceClientCalls } from "./client-calls.ts";
 import type { RawHappening, RawRecord } from "./records.ts";
 
 type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
@@ -8,6 +7,12 @@ type RecordOf<Kind> = Extract<RawRecord, { readonly kind: Kind }>;
 export interface GroupRecord {
   readonly group: string;
   readonly happening: RawHappening;
+}
+
+/** A node, and the name of its group. */
+export interface GroupMember {
+  readonly group: string;
+  readonly node: NodeNumber;
 }
 
 interface Group {
@@ -39,14 +44,13 @@ interface End {
 export class Groups {
   /** The groups that the tester has made a second time, with empty disks. We do not follow them after that. */
   readonly remade = new Set<string>();
-  /** The group whose clients we follow. */
+  /** The group that makes the trace. */
   readonly #shown: string;
   readonly #isSharded: boolean;
   readonly #ends = new Map<string, End>();
   readonly #servers = new Map<string, Member>();
   readonly #lives = new Map<number, Member>();
   readonly #calls = new Map<number, Group>();
-  readonly #clients = new ServiceClientCalls();
   /** Each group needs the memory of all nodes, to tell its own goroutines from the others. */
   readonly #made: RecordOf<"made">[] = [];
   readonly #groups: Group[] = [];
@@ -59,6 +63,24 @@ export class Groups {
 
   take(record: RawRecord): readonly GroupRecord[] {
     return this.#sorted(record).filter(({ group }) => !this.remade.has(group));
+  }
+
+  ofLife(life: number): GroupMember | undefined {
+    return this.#followed(this.#lives.get(life));
+  }
+
+  ofServer(server: string): GroupMember | undefined {
+    return this.#followed(this.#servers.get(server));
+  }
+
+  /** The node to which an end leads. */
+  atEnd(end: string): GroupMember | undefined {
+    return this.ofServer(this.#ends.get(end)?.server ?? "");
+  }
+
+  #followed(member: Member | undefined): GroupMember | undefined {
+    if (member === undefined || this.remade.has(member.group.name)) return undefined;
+    return { group: member.group.name, node: member.node };
   }
 
   #sorted(record: RawRecord): readonly GroupRecord[] {
@@ -91,10 +113,6 @@ export class Groups {
     const isLater =
       record.kind === "arrived" || record.kind === "answered" || record.kind === "returned";
     if (!isLater) return [];
-    const happened = this.#clients.follow(record);
-    if (happened !== undefined) {
-      return [{ group: this.#shown, happening: { kind: "service", happened } }];
-    }
     const group = this.#calls.get(record.id);
     if (record.kind === "returned") this.#calls.delete(record.id);
     return within(group, record);
@@ -181,16 +199,11 @@ export class Groups {
   }
 
   #call(record: RecordOf<"call">): readonly GroupRecord[] {
-    const end = this.#ends.get(record.end);
-    if (end === undefined) return [];
+    const owner = this.#ends.get(record.end)?.owner;
     // A service may use the ends of its node for calls of its own.
-    if (end.owner !== undefined && record.method.startsWith("Raft.")) {
-      this.#calls.set(record.id, end.owner);
-      return within(end.owner, record);
-    }
-    const to = this.#servers.get(end.server);
-    if (to?.group.name === this.#shown) this.#clients.begin(record, to.node);
-    return [];
+    if (owner === undefined || !record.method.startsWith("Raft.")) return [];
+    this.#calls.set(record.id, owner);
+    return within(owner, record);
   }
 }
 

@@ -160,6 +160,7 @@ export class Interpreter {
         if (command !== null) return [{ kind: "applied", node, index, command }];
         return snapshot === null ? [] : [{ kind: "restored", node, ...snapshot }];
       }
+      case "request":
       case "made":
       case "stacks":
       case "printed":

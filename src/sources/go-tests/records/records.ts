@@ -2,6 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import type { ServiceFact, SnapshotDigest } from "../../../rules/observed/index.ts";
 import type { StackFrame } from "../output/goroutines.ts";
 import { insightIn, type RawInsight } from "./insight-records.ts";
+import { requestStepIn, type RawRequestStep } from "./request-records.ts";
 
 /** A record that the Go side wrote. The records are in the order in which things happened. */
 export type RawRecord = {
@@ -60,6 +61,7 @@ export type RawHappening =
       readonly isFatal?: boolean;
     }
   | RawInsight
+  | RawRequestStep
   /** The file has reached its size limit. No more records follow. */
   | { readonly kind: "full"; readonly why?: string };
 
@@ -210,6 +212,8 @@ export class RecordDecoder {
         return { kind: "stacks", text: this.#stacksIn(fields), ...locksIn(fields) };
       case "H":
         return { kind: "stacks", text: fields.text(), ...locksIn(fields), isFatal: true };
+      case "q":
+        return requestStepIn(fields);
       case "L":
         return { kind: "full" };
       default:

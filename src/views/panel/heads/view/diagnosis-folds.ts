@@ -1,5 +1,5 @@
 import { html, nothing } from "lit";
-import type { Diagnosis } from "../../../../rules/index.ts";
+import type { Diagnosis, RequestStory } from "../../../../rules/index.ts";
 import {
   causeTexts,
   diagnosisText,
@@ -8,6 +8,8 @@ import {
   laterEndingTexts,
   placeText,
   reasonsTexts,
+  serviceHeading,
+  symptomTexts,
   unseenText,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
@@ -36,7 +38,7 @@ export function diagnosisFolds(
   diagnosis: Diagnosis,
   scene: DiagnosisScene,
 ): readonly DiagnosisFold[] {
-  return [why, earlierMistake, ending, otherTests, warnings, notJudged, aboutRun].flatMap(
+  return [why, calls, earlierMistake, ending, otherTests, warnings, notJudged, aboutRun].flatMap(
     (foldOf) => foldOf(diagnosis, scene) ?? [],
   );
 }
@@ -51,6 +53,29 @@ const why: FoldOf = ({ cause }, scene) => {
   const content = html`${paragraphs(texts)} ${first && relatedLines(first, scene)}
   ${others.map((place) => [placeLine(place, scene), relatedLines(place, scene)])}`;
   return { name: "why", title: scene.say("Why"), content };
+};
+
+const calls: FoldOf = (diagnosis, scene) => {
+  const { service } = diagnosis;
+  if (service === undefined) return undefined;
+  const { say } = scene;
+  const stepOf = ({ text, seq }: RequestStory["steps"][number]) =>
+    html`<li>
+      ${text}
+      ${(seq !== undefined && momentLink({ seq, cause: null }, say("Show"), scene)) || nothing}
+    </li>`;
+  const stories = service.requests.map(
+    ({ text, steps }) =>
+      html`<div>
+        <b>${text}</b>
+        <ul>
+          ${steps.map(stepOf)}
+        </ul>
+      </div>`,
+  );
+  const content = html`${paragraphs(symptomTexts(diagnosis, say))} ${stories}
+  ${service.notes.map((text) => html`<p class="muted">${text}</p>`)}`;
+  return { name: "calls", title: serviceHeading(diagnosis, say), content };
 };
 
 const earlierMistake: FoldOf = ({ earlier }, scene) => {

@@ -196,7 +196,8 @@ test("a snapshot does not explain a jump to an entry that is not committed", () 
 
 /** Each fact takes a millisecond. */
 const halfASecond: Steps = Array.from({ length: 500 }, () => ({
-  kind: "clientRefused",
+  kind: "clientAnswered",
+  answer: { kind: "notLeader", leaderId: null },
   node: 2,
   id: 0,
 }));

@@ -1,0 +1,93 @@
+import { grouped } from "../../platform/index.ts";
+import { judgeHistory, type SearchBudget } from "./judge-history.ts";
+import type { Operation } from "./operation.ts";
+
+/**
+ * An operation on a store whose keys have versions, as in MIT's labs since 2025. A put takes effect only if it
+ * names the key's version, and then adds 1 to it. A key without a value has the version 0.
+ */
+export interface VersionedOperation extends Pick<Operation, "client" | "key" | "call" | "ret"> {
+  /** What a get has returned, or what a put has asked for. */
+  readonly value: string;
+  readonly version: number;
+  /** `maybe`: the put may have taken effect, as after `ErrMaybe` or without an answer. */
+  readonly outcome: "read" | "written" | "refused" | "maybe";
+}
+
+type Part = readonly VersionedOperation[];
+
+/** A few operations that cannot all be true, in the order of their calls; undefined if we find none. */
+export function versionedViolation(history: Part, budget: SearchBudget): Part | undefined {
+  const keys = [...grouped(history, ({ key }) => key).values()];
+  const part =
+    firstFound(keys, wrongValueIn) ??
+    wrongOrderIn(history, budget) ??
+    firstFound(keys, wrongMaybeIn);
+  return part?.toSorted((one, other) => one.call - other.call);
+}
+
+/** Exactly one put makes each version, so each get of that version returns the value of that put. */
+function wrongValueIn(operations: Part): Part | undefined {
+  const puts = operations.filter(({ outcome }) => outcome !== "read");
+  const putsFor = grouped(puts, ({ version }) => version + 1);
+  const firstGets = new Map<number, VersionedOperation>();
+  for (const get of operations) {
+    if (get.outcome !== "read" || get.version === 0) continue;
+    const rivals = putsFor.get(get.version) ?? [];
+    const other = rivals.find(({ outcome }) => outcome === "written") ?? firstGets.get(get.version);
+    const sources = rivals.filter(({ value }) => value === get.value);
+    const areAllRefused = sources.every(({ outcome }) => outcome === "refused");
+    if (areAllRefused && sources.length > 0) return [...sources, get];
+    if (other !== undefined && other.value !== get.value) return [other, get];
+    if (sources.length === 0) return [get];
+    if (other === undefined) firstGets.set(get.version, get);
+  }
+  return undefined;
+}
+
+/** With the values set aside, a put is a compare-and-set of the version. */
+function wrongOrderIn(history: Part, budget: SearchBudget): Part | undefined {
+  const origins = new Map(history.map((each) => [onVersions(each), each]));
+  const verdict = judgeHistory([...origins.keys()], budget);
+  if (verdict.kind !== "violation") return undefined;
+  return verdict.operations.flatMap((operation) => origins.get(operation) ?? []);
+}
+
+function onVersions({ client, key, call, ret, version, outcome }: VersionedOperation): Operation {
+  const from = version === 0 ? null : String(version);
+  if (outcome === "read") return { op: "get", client, key, call, ret, value: null, result: from };
+  const put = { op: "cas", client, key, call, value: { from, to: String(version + 1) } } as const;
+  if (outcome === "maybe") return { ...put, ret: null, result: null };
+  return { ...put, ret, result: outcome === "written" };
+}
+
+/**
+ * `ErrMaybe` says that the put has taken effect, or that another one was faster. Either way the version has
+ * moved on by then. So the key cannot have the put's version both before and after it.
+ */
+function wrongMaybeIn(operations: Part): Part | undefined {
+  const byVersion = grouped(operations, ({ version }) => version);
+  return firstFound(operations, (put) => {
+    const { outcome, version, call, ret } = put;
+    if (outcome !== "maybe" || ret === null) return undefined;
+    const seen = (byVersion.get(version) ?? []).filter(isSeen);
+    const made = (byVersion.get(version - 1) ?? []).filter((each) => each.outcome === "written");
+    const before = [...made, ...seen].find((each) => (each.ret ?? Infinity) < call);
+    const after = seen.find((each) => each.call > ret);
+    if (after === undefined) return undefined;
+    return version === 0 ? [put, after] : before && [before, put, after];
+  });
+}
+
+/** Whether the key had the operation's version at some time during it. */
+function isSeen({ outcome }: VersionedOperation): boolean {
+  return outcome === "read" || outcome === "written";
+}
+
+function firstFound<Item>(items: readonly Item[], partIn: (item: Item) => Part | undefined) {
+  for (const item of items) {
+    const part = partIn(item);
+    if (part !== undefined) return part;
+  }
+  return undefined;
+}

@@ -1,0 +1,22 @@
+import type { FindingParts } from "../finding.ts";
+import type { RuleFoundIn } from "../book.ts";
+import type { CodeExit, RequestTry, ServiceRequest } from "./history.ts";
+
+/** Why the tester has rejected a service, in terms of its requests. */
+export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" | "advice"> {
+  readonly rule: RuleFoundIn<"clients">;
+  /** The usual causes that the evidence leaves open, the likeliest first. */
+  readonly perhaps?: readonly string[];
+  /** True if the requests show only that Raft has made no progress. */
+  readonly waitsForRaft?: true;
+  /** The requests whose stories show it. */
+  readonly requests: readonly ServiceRequest[];
+  /** The try that has given the wrong answer, or that waits. */
+  readonly tried: RequestTry | undefined;
+  /** Where the wrong answer was given. */
+  readonly exit?: CodeExit | undefined;
+  /** The goroutine that waits. */
+  readonly goroutine?: number | undefined;
+  /** The job in the service at which to look first. */
+  readonly job?: "apply" | "snapshot";
+}

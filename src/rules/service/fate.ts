@@ -1,0 +1,65 @@
+import type { LogIndex, Millis } from "../../raft/index.ts";
+import type {
+  ProposedEntry,
+  RequestTry,
+  RoleTurn,
+  ServiceGroup,
+  ServiceRequest,
+} from "./history.ts";
+
+/** `open`: no node has applied its index. `unknown`: the commands do not show which entry was applied there. */
+export type EntryFate = "committed" | "replaced" | "open" | "unknown";
+
+export function entryFateOf(entry: ProposedEntry, group: ServiceGroup): EntryFate {
+  const { index, term, command, request } = entry;
+  const applied = group.committed.get(index);
+  // Without any applied entry, the recorder may have missed the place where the service reads applyCh.
+  if (applied === undefined) return group.committed.size === 0 ? "unknown" : "open";
+  if (applied !== command) {
+    // Only a later leader can replace an entry. Otherwise the service has changed the command after Start.
+    return group.turns.some((turn) => turn.isLeader && turn.term > term) ? "replaced" : "unknown";
+  }
+  const hasTwin = group.proposed
+    .get(index)
+    ?.some((other) => other.command === command && other.request !== request);
+  return hasTwin === true ? "unknown" : "committed";
+}
+
+/** An entry that a request has become, with its try. */
+export interface TriedEntry {
+  readonly entry: ProposedEntry;
+  readonly tried: RequestTry;
+}
+
+/** Each index once: a try that is sent again may get the index of the entry that it replaces. */
+export function committedEntriesOf({ tries }: ServiceRequest): readonly TriedEntry[] {
+  const all = tries.flatMap((tried) => tried.entries.map((entry) => ({ entry, tried })));
+  const committed = all.filter(
+    ({ entry, tried }) => entryFateOf(entry, tried.group) === "committed",
+  );
+  const keyOf = ({ entry, tried }: TriedEntry) => `${tried.group.name} ${entry.index}`;
+  return [...new Map(committed.map((each) => [keyOf(each), each])).values()];
+}
+
+/** The try whose reply the caller has got last. */
+export function answeredTryOf({ tries }: ServiceRequest): RequestTry | undefined {
+  const heard = tries.filter(({ returned }) => returned?.isOk === true);
+  return heard.toSorted((one, other) => timeBack(one) - timeBack(other)).at(-1);
+}
+
+function timeBack({ returned }: RequestTry): Millis {
+  return returned?.time ?? 0;
+}
+
+/** When the service at the try's node got the entry, or a snapshot that covers it; undefined if it has not. */
+export function appliedTimeOf({ life }: RequestTry, index: LogIndex): Millis | undefined {
+  return life?.applied.get(index) ?? life?.loads.find((load) => load.index >= index)?.time;
+}
+
+/** When the try's node learnt that it no longer leads in the entry's term. */
+export function stepDownOf({ group, node, time }: RequestTry, { term }: ProposedEntry) {
+  return group.turns.find((turn): turn is RoleTurn => {
+    const isOver = turn.term > term || (turn.term === term && !turn.isLeader && turn.time > time);
+    return turn.node === node && isOver;
+  });
+}

@@ -1,0 +1,18 @@
+// Explains why the tester has rejected a service on top of Raft. The tester's verdict decides: nothing here
+// judges a test that has passed.
+
+export type { ServiceExplanation } from "./explanation.ts";
+export { appliedTimeOf, entryFateOf } from "./fate.ts";
+export type {
+  CodeExit,
+  ProposedEntry,
+  RequestTry,
+  ServerLife,
+  ServiceGroup,
+  ServiceHistory,
+  ServiceRequest,
+} from "./history.ts";
+export { servingGroupsText } from "./serving-groups.ts";
+export { hasReturned, requestStoryOf } from "./story.ts";
+export { waitingCallIn } from "./waiting-call.ts";
+export { minorityAnswerIn, wrongAnswerIn } from "./wrong-answer.ts";

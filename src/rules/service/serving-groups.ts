@@ -1,0 +1,32 @@
+import { answeredTryOf } from "./fate.ts";
+import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import { quotedValue, testTimeText } from "./story.ts";
+
+/** The last changes say most. */
+const mostGroups = 4;
+
+/** In a sharded lab: which groups have answered for the key of these requests, until the last of them. */
+export function servingGroupsText(
+  requests: readonly ServiceRequest[],
+  history: ServiceHistory,
+): string | undefined {
+  const { method, values: [key] = [] } = requests[0] ?? {};
+  if (key === undefined || !["Get", "Put", "Append"].includes(method ?? "")) return undefined;
+  const until = Math.max(...requests.map(({ answer }) => answer?.time ?? history.end));
+  const firsts = history.requests
+    .filter(({ values, answer }) => values[0] === key && (answer?.time ?? Infinity) <= until)
+    .flatMap((request) => answeredTryOf(request) ?? [])
+    .filter(({ group }) => group.name !== "")
+    .toSorted((one, other) => replyTime(one) - replyTime(other))
+    .filter(({ group }, at, all) => group !== all[at - 1]?.group);
+  const turns = firsts.slice(-mostGroups).map((tried) => {
+    return `group ${tried.group.name} from ${testTimeText(replyTime(tried))}`;
+  });
+  return turns.length === 0
+    ? undefined
+    : `The key ${quotedValue(key)} was served by ${turns.join(", then by ")}.`;
+}
+
+function replyTime({ reply }: RequestTry): number {
+  return reply?.time ?? 0;
+}

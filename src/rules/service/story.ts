@@ -1,0 +1,123 @@
+import type { Millis } from "../../raft/index.ts";
+import type { RequestStory } from "../diagnosis.ts";
+import { shortText } from "../linearizability/index.ts";
+import { answeredTryOf, appliedTimeOf, entryFateOf, stepDownOf } from "./fate.ts";
+import type { ProposedEntry, RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+
+/** Of the tries that became entries, a story tells the first ones and the last. */
+const mostTries = 4;
+
+/** The network alone does not take this long. */
+const slowReply: Millis = 100;
+
+/** What has become of a request until the test failed. Tries that became no entry are only counted. */
+export function requestStoryOf(request: ServiceRequest, history: ServiceHistory): RequestStory {
+  const { time, answer, omitted } = request;
+  const tries = request.tries.filter((tried) => tried.time <= history.end);
+  const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);
+  const proposing = tries.filter((tried) => tried.entries.length > 0 && tried !== last);
+  const first = new Set(proposing.slice(0, mostTries - 1));
+  const told = tries.filter((tried) => first.has(tried) || tried === last);
+  const steps = told.map((tried) => {
+    const number = tries.length + omitted > 1 ? `try ${tried.number} ` : "";
+    const text = `${number}at ${testTimeText(tried.time)}: ${tryText(tried, history)}`;
+    return { text, ...(tried.seq !== undefined && { seq: tried.seq }) };
+  });
+  const others = tries.length + omitted - told.length;
+  if (others > 0)
+    steps.push({
+      text: othersText(
+        others,
+        proposing.length > first.size || (omitted > 0 && proposing.length > 0),
+      ),
+    });
+  const text =
+    answer !== undefined && hasReturned(request, history)
+      ? `${answeredText(request)} (${testTimeText(time)} to ${testTimeText(answer.time)})`
+      : `${requestText(request)} began at ${testTimeText(time)}, and has not returned`;
+  return { text, steps };
+}
+
+export function hasReturned({ answer }: ServiceRequest, { end }: ServiceHistory): boolean {
+  return answer !== undefined && answer.time <= end;
+}
+
+function othersText(count: number, haveEntries: boolean): string {
+  if (haveEntries) return `${count} more ${count === 1 ? "try is" : "tries are"} not listed`;
+  return count === 1
+    ? "no entry is known for 1 other try"
+    : `no entry is known for ${count} other tries`;
+}
+
+function tryText(tried: RequestTry, history: ServiceHistory): string {
+  const node = serverText(tried);
+  if (tried.life === undefined) return `it did not reach ${node}`;
+  const entries = tried.entries.map((entry) => entryText(entry, tried, history.end));
+  const none = isWithoutEntry(tried, history) ? "got it, and made no entry" : "got it";
+  return `${node} ${entries.join(", and ") || none}; ${replyText(tried, history.end)}`;
+}
+
+/** Whether the try has surely become no entry. */
+export function isWithoutEntry(tried: RequestTry, { hasStarts }: ServiceHistory): boolean {
+  return hasStarts && tried.entries.length === 0 && tried.mayHaveEntry !== true;
+}
+
+function entryText(entry: ProposedEntry, tried: RequestTry, end: Millis): string {
+  const made = `${entry.isSure ? "" : "probably "}made it entry ${entry.index} in term ${entry.term}`;
+  const fate = entryFateOf(entry, tried.group);
+  if (fate === "unknown") return made;
+  if (fate === "committed") {
+    // The time matters only if the answer has not followed from it.
+    const applied = appliedTimeOf(tried, entry.index) ?? Infinity;
+    const isTold = applied <= end && (tried.reply?.time ?? -1) < applied;
+    return `${made}, which was committed${isTold ? `, and applied there at ${testTimeText(applied)}` : ""}`;
+  }
+  const { time = Infinity } = stepDownOf(tried, entry) ?? {};
+  const down = time <= end ? `; the node stepped down at ${testTimeText(time)}` : "";
+  return `${made}, which was ${fate === "open" ? "not committed" : "replaced"}${down}`;
+}
+
+function replyText({ time, reply, returned, life }: RequestTry, end: Millis): string {
+  const { until = Infinity } = life ?? {};
+  if (reply === undefined || reply.time > Math.min(end, until)) {
+    return until <= end
+      ? `the node was shut down at ${testTimeText(until)}`
+      : "it has not answered";
+  }
+  const when = reply.time - time > slowReply ? ` at ${testTimeText(reply.time)}` : "";
+  const answered = `it answered${when} with {${reply.fields}}`;
+  return returned?.isOk === false ? `${answered}, but the reply was lost` : answered;
+}
+
+export function serverText({ group, node }: Pick<RequestTry, "group" | "node">): string {
+  return group.name === "" ? `node ${node}` : `node ${node} of group ${group.name}`;
+}
+
+/** Such as `clerk 3's Put("k", "v", 4)`. */
+export function requestText({ clerk, method, values }: ServiceRequest): string {
+  const hasKey = ["Get", "Put", "Append"].includes(method);
+  const shown = values.map((value, at) =>
+    hasKey && at < 2 ? quotedValue(value) : shortText(value),
+  );
+  return `${clerk === 0 ? "" : `clerk ${clerk}'s `}${method}(${shown.join(", ")})`;
+}
+
+/** Such as `clerk 3's Get("k") returned "v"`. */
+export function answeredText(request: ServiceRequest): string {
+  const values = request.answer?.values ?? [];
+  const [value, version, error] = values;
+  const returned = `${requestText(request)} returned`;
+  if (value === undefined) return returned;
+  if (request.method !== "Get") return `${returned} ${values.map(shortText).join(", ")}`;
+  if (error === undefined) return `${returned} ${quotedValue(value)}`;
+  return `${returned} ${error === "OK" ? `${quotedValue(value)}, version ${version}` : shortText(error)}`;
+}
+
+/** The testers' values are often JSON, which has quotes of its own. */
+export function quotedValue(value: string): string {
+  return value === "" || /^[[{]/.test(value) ? shortText(value) : `"${shortText(value)}"`;
+}
+
+export function testTimeText(time: Millis): string {
+  return `${(time / 1000).toFixed(3)} s`;
+}

@@ -1,0 +1,130 @@
+import type { Millis } from "../../raft/index.ts";
+import type { ServiceExplanation } from "./explanation.ts";
+import { appliedTimeOf, committedEntriesOf, entryFateOf, stepDownOf } from "./fate.ts";
+import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
+import { hasReturned, requestText, serverText, testTimeText } from "./story.ts";
+
+/** A right service may take this long to notice what has become of its entry. The tester allows a second. */
+const patience: Millis = 500;
+
+type Reason = Pick<ServiceExplanation, "fact" | "perhaps" | "advice" | "waitsForRaft"> & {
+  /** Of all calls that wait, one with the lowest rank says most. */
+  readonly rank: number;
+};
+
+/**
+ * The tester has waited in vain. `awaitsShutdown` is true if it waits for the calls on nodes that it has shut down.
+ * Undefined if no call waits.
+ */
+export function waitingCallIn(
+  history: ServiceHistory,
+  awaitsShutdown: boolean,
+): ServiceExplanation | undefined {
+  const { end } = history;
+  const open = history.requests.filter(
+    (each) => each.time <= end - patience && !hasReturned(each, history),
+  );
+  const found = open.flatMap((request) => {
+    const waiting = request.tries.filter(({ life, time, reply, returned }) => {
+      const isHeard = (life?.until ?? Infinity) > end || awaitsShutdown;
+      const isOpen = Math.min(reply?.time ?? Infinity, returned?.time ?? Infinity) > end;
+      return life !== undefined && isHeard && isOpen && time <= end - patience;
+    });
+    const [tried] = waiting;
+    const reason = tried ? reasonOfHandler(tried, end) : reasonOfClerk(request, end);
+    if (reason === undefined) return [];
+    const goroutine = tried?.goroutine ?? request.goroutine;
+    return [{ ...reason, request, tried: tried ?? request.tries.at(-1), goroutine }];
+  });
+  const [first] = found.toSorted((one, other) => one.rank - other.rank);
+  if (first === undefined) return undefined;
+  const { rank: _, request, fact, ...rest } = first;
+  const whole = `${requestText(request)} ${fact}`;
+  return { ...rest, rule: "calls-return", fact: whole, requests: [request] };
+}
+
+function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
+  const waits = `still waits at ${serverText(tried)}`;
+  const { until = Infinity } = tried.life ?? {};
+  if (until <= end) {
+    const advice =
+      "After Kill, Raft closes applyCh, and the service must then end all calls that wait";
+    return { rank: 3, fact: `${waits}, which was shut down at ${testTimeText(until)}`, advice };
+  }
+  const entry = tried.entries.at(-1);
+  if (entry === undefined) return { rank: 4, fact: `${waits}, and no entry is known for it` };
+  const its = `its ${entry.isSure ? "" : "probable "}entry ${entry.index}`;
+  const [fate, applied = Infinity] = [
+    entryFateOf(entry, tried.group),
+    appliedTimeOf(tried, entry.index),
+  ];
+  if (applied <= end - patience && tried.life?.applied.has(entry.index) !== true) {
+    const advice = "A call must also end if a snapshot takes the place of its entry";
+    return {
+      rank: 1,
+      fact: `${waits}, although a snapshot covered ${its} at ${testTimeText(applied)}`,
+      advice,
+    };
+  }
+  if (applied <= end - patience && fate === "committed") {
+    const fact = `${waits}, although the service there got ${its} from applyCh at ${testTimeText(applied)}`;
+    return { rank: 0, fact, perhaps: appliedCausesOf(tried, entry.index) };
+  }
+  const advice = "A call must end when its node is no longer the leader of that term";
+  if (applied <= end - patience && fate === "replaced") {
+    return {
+      rank: 1,
+      fact: `${waits}, although another leader's entry replaced ${its} at ${testTimeText(applied)}`,
+      advice,
+    };
+  }
+  const { time = Infinity } = stepDownOf(tried, entry) ?? {};
+  if (time <= end - patience && fate !== "committed") {
+    const fact = `${waits}, which lost its leadership at ${testTimeText(time)}, before ${its} was committed`;
+    return { rank: 2, fact, advice };
+  }
+  const state = {
+    committed: "is committed, but Raft has not passed it to the service there",
+    open: "is not committed",
+    replaced: "was replaced on other nodes",
+    unknown: "was not seen on applyCh",
+  };
+  return { rank: 6, fact: `${waits}: ${its} ${state[fate]}`, waitsForRaft: true };
+}
+
+function appliedCausesOf({ life }: RequestTry, index: number): readonly string[] {
+  const late = "the call began to listen only after Start, when its entry had already been applied";
+  const missed = "the service does not wake this call";
+  return life?.applied.has(index + 1) === true
+    ? [late, missed]
+    : [late, missed, "the goroutine that reads applyCh is blocked"];
+}
+
+/** No handler keeps the request, so the clerk itself goes on and on. */
+function reasonOfClerk(request: ServiceRequest, end: Millis): Reason | undefined {
+  const { clerk, tries, omitted } = request;
+  const last = tries.at(-1);
+  if (clerk === 0) return undefined;
+  if (last === undefined)
+    return { rank: 7, fact: "has not returned, and has called no node of Raft" };
+  const count = tries.length + omitted;
+  const fact = `has not returned after ${count === 1 ? "1 try" : `${count} tries`}`;
+  if (committedEntriesOf(request).length > 0) {
+    return { rank: 5, fact: `${fact}, although it has become a committed entry` };
+  }
+  const turns = last.group.turns.filter(({ time }) => time <= end);
+  const leader = turns.findLast(({ isLeader }) => isLeader);
+  const isDeposed = turns.some((turn) => turn.node === leader?.node && turn.term > leader.term);
+  if (leader === undefined || isDeposed) {
+    return { rank: 8, fact: `${fact}, and no node is known to lead`, waitsForRaft: true };
+  }
+  const leads = `${serverText({ ...last, node: leader.node })} has led since ${testTimeText(leader.time)}`;
+  if (tries.some(({ entries }) => entries.length > 0)) {
+    return {
+      rank: 8,
+      fact: `${fact}: ${leads}, but has committed none of them`,
+      waitsForRaft: true,
+    };
+  }
+  return { rank: 7, fact: `${fact}, and none has become an entry, although ${leads}` };
+}

@@ -1,0 +1,173 @@
+import {
+  book,
+  type Cause,
+  type Diagnosis,
+  type Finding,
+  type ServiceDiagnosis,
+  type SourcePlace,
+} from "../../../rules/index.ts";
+import { isAboutSafety, wholeText, type Coverage } from "../../../rules/observed/index.ts";
+import {
+  hasReturned,
+  minorityAnswerIn,
+  requestStoryOf,
+  servingGroupsText,
+  waitingCallIn,
+  wrongAnswerIn,
+  type CodeExit,
+  type ServiceExplanation,
+  type ServiceHistory,
+} from "../../../rules/service/index.ts";
+import type { StackSource } from "../faults/stack-source.ts";
+import type { StudentCode } from "../lab/student-code.ts";
+import { goroutinesIn } from "../output/goroutines.ts";
+import { serviceComplaintIn } from "../output/service-complaint.ts";
+import type { RequestLedger } from "../records/request-ledger.ts";
+import { namedPlace, sourcePlaceAt } from "./source-places.ts";
+
+/** What is known about a failed test of a lab on top of Raft. */
+export interface ServiceEvidence {
+  readonly ledger: RequestLedger;
+  readonly findings: readonly Finding[];
+  readonly coverage: Coverage;
+  readonly raft: StudentCode;
+  /** Raft and the service. */
+  readonly all: StudentCode;
+  readonly stackSource: StackSource;
+}
+
+/** Says whose bug it is, and explains the tester's complaint by the requests of the clients. */
+export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvidence): Diagnosis {
+  const { history } = evidence.ledger;
+  const explanation = history && explanationOf(diagnosis.complaint, history);
+  const { cause: before, earlier } = diagnosis;
+  // A panic or a broken rule comes first. A hint about Raft gives way to requests that show the service's mistake.
+  const isCause = explanation && (before === null || (before.isHint && !explanation.waitsForRaft));
+  const requests = explanation?.requests ?? lastRequestIn(diagnosis.complaint, history);
+  const service: ServiceDiagnosis = {
+    raft:
+      isCause && explanation.waitsForRaft
+        ? "suspect"
+        : standingOf(evidence, isCause ? null : before),
+    ...(explanation && !isCause && { symptom: explanation.fact }),
+    requests: history ? requests.map((each) => requestStoryOf(each, history)) : [],
+    notes: [
+      ...(history ? [servingGroupsText(requests, history) ?? []].flat() : [tooMany]),
+      ...judgedTexts(evidence),
+    ],
+  };
+  if (!isCause) return { ...diagnosis, service };
+  const { exit, tried } = explanation;
+  const hint = earlier ?? (before === null ? undefined : { ...before, seq: diagnosis.seq });
+  const answer = exit?.statement && {
+    answer: { statement: exit.statement, place: exitPlace(exit, evidence.all) },
+  };
+  return {
+    ...diagnosis,
+    cause: causeOf(explanation, evidence),
+    ...(hint && { earlier: hint }),
+    seq: tried?.seq ?? diagnosis.seq,
+    lastEvents: explanation.waitsForRaft ? diagnosis.lastEvents : [],
+    service: { ...service, ...answer },
+  };
+}
+
+const tooMany = "The test had too many calls, so Raft Lab has not followed them to the end.";
+
+function explanationOf(text: string, history: ServiceHistory): ServiceExplanation | undefined {
+  const complaint = serviceComplaintIn(text);
+  if (complaint?.kind === "minority") return minorityAnswerIn(history, complaint.method);
+  if (complaint?.kind === "wait") return waitingCallIn(history, complaint.isAfterShutdown);
+  return complaint && wrongAnswerIn(history);
+}
+
+/** The tester of rsm checks each answer as it comes, so its complaint is about the last one. */
+function lastRequestIn(complaint: string, history: ServiceHistory | undefined) {
+  if (history === undefined || serviceComplaintIn(complaint)?.kind !== "value") return [];
+  const last = history.requests.findLast((each) => hasReturned(each, history));
+  return last?.method === "Submit" ? [last] : [];
+}
+
+function standingOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiagnosis["raft"] {
+  const { findings, raft } = evidence;
+  const isInService = (places: readonly SourcePlace[] = []) =>
+    places.length > 0 && places.every(({ file }) => !raft.files.includes(file));
+  const ofRaft = findings.filter(({ places }) => !isInService(places));
+  if (ofRaft.some(({ certainty }) => certainty === "proved")) return "broken";
+  if (cause !== null && !isInService(cause.places)) return "suspect";
+  return ofRaft.length > 0 || unjudgedIn(evidence.coverage).length > 0 ? "partlyJudged" : "held";
+}
+
+function unjudgedIn({ unjudged }: Coverage) {
+  return unjudged.filter(({ rules }) => rules.some((rule) => isAboutSafety({ rule })));
+}
+
+function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
+  const groups = [...ledger.groups.values()];
+  const count = (name: string, names: string, of: (group: (typeof groups)[number]) => number) => {
+    const sum = groups.reduce((total, group) => total + of(group), 0);
+    return `${sum} ${sum === 1 ? name : names}`;
+  };
+  const judged = [
+    count(
+      "leadership",
+      "leaderships",
+      ({ turns }) => turns.filter(({ isLeader }) => isLeader).length,
+    ),
+    count("applied entry", "applied entries", ({ committed }) => committed.size),
+    count("snapshot", "snapshots", ({ snapshots }) => snapshots.size),
+    `${ledger.restarts} ${ledger.restarts === 1 ? "restart" : "restarts"}`,
+  ];
+  const gaps = unjudgedIn(coverage).slice(0, 1);
+  return [
+    `Raft was judged on ${new Intl.ListFormat("en-GB").format(judged)}: on its safety, but not on its speed.`,
+    ...gaps.map(({ text }) => `Some rules could not judge. ${text}`),
+  ];
+}
+
+function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Cause {
+  const { rule, fact, perhaps = [], tried, requests, waitsForRaft = false } = explanation;
+  const possibleCauses = perhaps.map((text) => ({ text, clues: [] }));
+  const time = tried?.reply?.time ?? tried?.time ?? requests[0]?.time ?? 0;
+  return {
+    check: rule,
+    text: wholeText({ ...explanation, possibleCauses }),
+    fact,
+    isHint: waitsForRaft,
+    section: book[rule].section,
+    method: null,
+    node: tried?.seq === undefined ? null : tried.node,
+    seconds: time / 1000,
+    repeats: 0,
+    places: placesOf(explanation, evidence),
+  };
+}
+
+/** The code by which we know a service's function for each job. */
+const jobMarks = { apply: /\.Command\b/, snapshot: /\bNewEncoder\(/ };
+
+function placesOf({ job, exit, goroutine }: ServiceExplanation, evidence: ServiceEvidence) {
+  const { all, raft, ledger, stackSource } = evidence;
+  const own = all.declared.filter(
+    ({ file }) => !raft.files.includes(file) && !file.startsWith("../shardc"),
+  );
+  const doer = job && own.find(({ code }) => jobMarks[job].test(code));
+  const { frames = [] } =
+    (goroutine && goroutinesIn(ledger.stacks).find(({ id }) => id === goroutine)) || {};
+  const [wait] = stackSource.own(frames).filter((frame) => !stackSource.isWrapper(frame));
+  // The line that has passed a wrong value on is innocent if the value was made elsewhere.
+  if (doer) return [sourcePlaceAt(doer, doer.line, "function")];
+  return [
+    ...(exit ? [exitPlace(exit, all)] : []),
+    ...(wait ? [namedPlace({ kind: "line", ...wait }, all)] : []),
+  ];
+}
+
+/** A function without a `return` ends at its brace, which says nothing. */
+function exitPlace({ file, line }: CodeExit, code: StudentCode): SourcePlace {
+  const place = namedPlace({ kind: "line", file, line }, code);
+  const owner = code.functionAt(place.file, line);
+  if (/\breturn\b/.test(place.code) || owner === undefined)
+    return { ...place, did: { kind: "returned" } };
+  return sourcePlaceAt(owner, owner.line, "function");
+}

@@ -175,7 +175,7 @@ async function plainSeconds({ lab, options }: Solution): Promise<number> {
   const order = { ...options, onOutput() {} };
   const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
-  if (servers !== undefined) await runGo(["build", ...servers.build], lab.root, order);
+  for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, order);
   const timer = join(plain, "timer");
   const move = servers === undefined ? "" : `cd '${servers.testFolder}'`;
   const script = `#!/usr/bin/env bash\n${move}\n"$@"\nLC_ALL=C\ntimes > "$0.out"\n`;

@@ -116,7 +116,7 @@ class VirtualRun {
     if (build.kind === "unavailable") this.#say(realTimeNotice(build.why), build.needsOtherGo);
     if (build.kind !== "ready") return this.#realTime(build.kind === "failed");
     const { program, notices } = build;
-    for (const text of notices) this.#say({ about: "packageVariables", text });
+    for (const notice of notices) this.#say(notice);
     const tests = await testsMatching(program, { ...this.#options, environment });
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
     if (tests === undefined) return this.#realTime(true);

@@ -61,7 +61,7 @@ export class VirtualProgress {
 
 /** These notices change what the user waits for, so they do not wait for the result. */
 function isToldAtOnce(notice: VirtualNotice): boolean {
-  return isAboutRealTime(notice) || notice.about === "packageVariables";
+  return isAboutRealTime(notice) || ["otherTester", "packageVariables"].includes(notice.about);
 }
 
 function isAboutRealTime({ about }: VirtualNotice): boolean {

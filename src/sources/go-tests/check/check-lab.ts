@@ -92,7 +92,9 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     const tests = listed ?? (await testsInSource(lab));
     const notes = [
       ...(build?.kind === "unavailable" ? [realTimeNotice(build.why).text] : []),
-      ...(build?.kind === "ready" ? [...build.notices, ...build.program.missing] : []),
+      ...(build?.kind === "ready"
+        ? [...build.notices.map(({ text }) => text), ...build.program.missing]
+        : []),
     ];
     const check = withNotes(await checkToGoOn(lab, digest, tests), notes);
     const isRealTime = program === null;

@@ -45,7 +45,9 @@ export async function obstacleIn(folder: string): Promise<string | undefined> {
 async function examine(folder: string): Promise<GoLab | string | undefined> {
   const own = await readPackage(folder);
   if (!/^func Test/m.test(own.tests)) return undefined;
-  const network = own.imports.find((path) => posix.basename(path) === "labrpc");
+  const named = (name: string) => own.imports.find((path) => posix.basename(path) === name);
+  // The sharded lab of 2026 reaches the network only through the tester, which lies beside it.
+  const network = named("labrpc") ?? named("tester1")?.replace(/tester1$/, "labrpc");
   if (network === undefined) return isRaft(own) ? otherNetwork(own) : undefined;
   const root = await rootAbove(folder);
   const text = await goFileText(join(root, "labrpc", "labrpc.go"));
@@ -62,9 +64,6 @@ async function examine(folder: string): Promise<GoLab | string | undefined> {
   if (raft === undefined) return "the code that they test does not use Raft";
   const edition = await editionOf(root, module, raft);
   const shape = edition === 2026 ? "processes" : "oneProcess";
-  if (shape === "processes" && raft !== own) {
-    return "each server of this edition is a process of its own. Raft Lab records such servers only in the Raft lab itself";
-  }
   const groups = groupsOf(folder, edition);
   const serviceFolders = services.map((each) => each.folder);
   const folders = { folder, raftFolder: raft.folder, serviceFolders, root };

@@ -56,6 +56,8 @@ export interface VirtualNotice {
     | "nothingFound"
     /** The seed has harsh faults, so only safety is judged. */
     | "harsh"
+    /** The tester differs from those that we know, which costs only speed. */
+    | "otherTester"
     /** The nodes share package variables, which they do not in real time. */
     | "packageVariables";
   /** Whole sentences. They name no button and no flag: each host offers the next step in its own way. */

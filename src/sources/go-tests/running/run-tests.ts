@@ -2,10 +2,10 @@ import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { BuildErrors } from "../output/build-errors.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
+import { writeOverlay, writePlainOverlay, type Overlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess, type ProcessRun } from "../lab/run-process.ts";
-import { prepareServers } from "./server-processes.ts";
+import { prepareServers, type ServerPrograms } from "./server-processes.ts";
 
 /** The name of the recording, which the tests write into the temporary folder. */
 export const recordingName = "recording";
@@ -29,7 +29,7 @@ export async function runTests(
   options: RecordOptions,
   order: TestOrder,
 ): Promise<Ran> {
-  const { path: overlay, missing } = await writeOverlay(lab, folder);
+  const { path: overlay, missing } = await realTimeOverlay(lab, folder);
   const errors = new BuildErrors(order.onOutput);
   const onOutput = (text: string): void => errors.take(text);
   const exitCode = await runOnce(lab, folder, options, overlay, { ...order, onOutput });
@@ -62,9 +62,31 @@ async function runOnce(
   const flags = buildFlags(options, overlay);
   if (lab.shape === "oneProcess") return goTest(lab, options, flags, order);
   const servers = await prepareServers(lab, folder);
-  const built = await runGo(["build", ...flags, ...servers.build], lab.root, order);
+  const built = await buildServers(lab, servers, flags, order);
   if (built !== 0) return built;
   return goTest(lab, options, [...flags, ...servers.test], order);
+}
+
+/** In real time, we record the servers of 2026 only in the Raft lab itself. */
+export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
+  if (lab.shape === "oneProcess" || lab.folder === lab.raftFolder) return writeOverlay(lab, folder);
+  const why =
+    "Nothing is recorded: in real time, each server of this lab is a process of its own. For a recording and a diagnosis, run the test in virtual time.";
+  return { path: await writePlainOverlay(lab, folder), missing: [why] };
+}
+
+/** Answers the exit code of the first build that fails, or else 0. */
+export async function buildServers(
+  lab: GoLab,
+  { builds }: ServerPrograms,
+  flags: readonly string[],
+  order: TestOrder,
+): Promise<number | null> {
+  for (const build of builds) {
+    const exitCode = await runGo(["build", ...flags, ...build], lab.root, order);
+    if (exitCode !== 0) return exitCode;
+  }
+  return 0;
 }
 
 /** The flags with which Go builds the tests and the servers. */

@@ -1,6 +1,7 @@
 import { readdir, stat } from "node:fs/promises";
 import { isAbsolute, join } from "node:path";
 import type { GoLab } from "../lab/lab.ts";
+import { mainFileOf, serverProgramsOf } from "../lab/server-programs.ts";
 import { runGo, type TestOrder } from "./run-tests.ts";
 
 /** The folders of all packages that Go builds, then the other files that decide what it builds. */
@@ -21,8 +22,9 @@ export async function sourcesOf(
       onOutput: (text) => void (output += text),
     });
   if ((await list(lab.folder, "-test", ".")) !== 0) return undefined;
-  const servers = join("main", "raft1d.go");
-  if (lab.shape === "processes" && (await list(lab.root, servers)) !== 0) return undefined;
+  for (const program of await serverProgramsOf(lab)) {
+    if ((await list(lab.root, mainFileOf(lab, program))) !== 0) return undefined;
+  }
   // Go may also print that it downloads a package.
   return [...new Set(output.split("\n"))].filter((line) => isAbsolute(line));
 }

@@ -1,11 +1,17 @@
-import { chmod, link, readFile, writeFile } from "node:fs/promises";
+import { chmod, link, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { writeOverlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess, type Ended } from "../lab/run-process.ts";
-import { buildFlags, goTest, runGo, type TestOrder, type Ran } from "./run-tests.ts";
+import {
+  buildFlags,
+  buildServers,
+  goTest,
+  realTimeOverlay,
+  type TestOrder,
+  type Ran,
+} from "./run-tests.ts";
 import { prepareServers } from "./server-processes.ts";
 
 /** Tests that Go has built, and how `go test` starts them. */
@@ -15,7 +21,7 @@ export interface TestProgram {
   /** The PATH for the tests. Go puts its own folder first. */
   readonly searchPath?: string;
   readonly packageName: string;
-  /** The program of the servers, if each server is a process of its own. */
+  /** The folder with the servers' programs, if each server is a process of its own. */
   readonly servers?: string | undefined;
   /** Says what the recording lacks, in one sentence for each thing. */
   readonly missing: readonly string[];
@@ -33,14 +39,13 @@ export async function buildTests(
   options: RecordOptions,
   order: TestOrder,
 ): Promise<TestProgram | undefined> {
-  const { path: overlay, missing } = await writeOverlay(lab, folder);
+  const { path: overlay, missing } = await realTimeOverlay(lab, folder);
   const flags = buildFlags(options, overlay);
   let servers: string | undefined;
   if (lab.shape === "processes") {
     const prepared = await prepareServers(lab, folder);
-    const built = await runGo(["build", ...flags, ...prepared.build], lab.root, order);
-    if (built !== 0) return undefined;
-    servers = prepared.path;
+    if ((await buildServers(lab, prepared, flags, order)) !== 0) return undefined;
+    servers = prepared.folder;
   }
   const path = join(folder, `${basename(lab.folder)}.test`);
   const start = join(folder, "start");
@@ -103,10 +108,10 @@ export async function runProgram(
   return { exitCode, missing };
 }
 
-/** Makes a folder in which the test finds the servers' program. */
+/** Makes a folder in which the test finds the servers' programs. */
 async function folderWith(servers: string, lab: GoLab, folder: string): Promise<string> {
-  const { path, testFolder } = await prepareServers(lab, folder);
-  await link(servers, path);
+  const { folder: main, testFolder } = await prepareServers(lab, folder);
+  for (const name of await readdir(servers)) await link(join(servers, name), join(main, name));
   return testFolder;
 }
 

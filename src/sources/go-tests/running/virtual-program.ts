@@ -7,6 +7,7 @@ import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
 import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
+import type { VirtualNotice } from "../request/search.ts";
 import { identityMark, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
@@ -30,13 +31,12 @@ export interface VirtualProgram extends Pick<TestProgram, "missing" | "packageNa
 }
 
 export type VirtualBuild =
-  /** `notices` name the package variables that the nodes share only in virtual time. */
   | {
       readonly kind: "ready";
       readonly program: VirtualProgram;
-      readonly notices: readonly string[];
+      readonly notices: readonly VirtualNotice[];
     }
-  /** `why` is one sentence. */
+  /** `why` has whole sentences. */
   | { readonly kind: "unavailable"; readonly why: string; readonly needsOtherGo?: true }
   /** The student's code cannot be built at all, or the build was stopped. */
   | { readonly kind: "failed" };
@@ -56,7 +56,10 @@ export async function buildVirtual(
   added: BuildAdditions = { flags: [], replaced: {} },
 ): Promise<VirtualBuild> {
   const { go, isRace, environment, signal, onBuilding } = options;
-  const edition = await virtualEditionFor(lab, folder);
+  const { path: recorder, missing: ofRecorder } = await writeOverlay(lab, folder);
+  const { Replace: recorded = {} }: { readonly Replace?: Readonly<Record<string, string>> } =
+    recorder === undefined ? {} : JSON.parse(await readFile(recorder, "utf8"));
+  const edition = await virtualEditionFor(lab, folder, recorded);
   if (edition.kind === "unavailable") return edition;
   const found = await virtualGoFor({
     go,
@@ -85,8 +88,7 @@ export async function buildVirtual(
     });
     return { isBuilt: exitCode === 0, output };
   };
-  const { path: recorder, missing: ofRecorder } = await writeOverlay(lab, folder);
-  const overlay = await joined(lab, recorder, { ...edition.replaced, ...found.replaced }, folder);
+  const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
   const compileWith = async ({ replaced }: ProbedRaft) => {
     const file = join(folder, "virtual.json");
     const all = { ...overlay.replaced, ...replaced, ...added.replaced };
@@ -129,12 +131,10 @@ function reasonIn(output: string): string {
 /** Joins the files of the recorder and those of virtual time into the `Replace` of one overlay. */
 async function joined(
   lab: GoLab,
-  recorder: string | undefined,
+  own: Readonly<Record<string, string>>,
   replaced: Readonly<Record<string, string>>,
   folder: string,
 ) {
-  const { Replace: own = {} }: { readonly Replace?: Readonly<Record<string, string>> } =
-    recorder === undefined ? {} : JSON.parse(await readFile(recorder, "utf8"));
   const insight = await insightFor(lab, own, folder);
   const all = { ...own, ...insight, ...replaced };
   const harsh = await harshNetworkFor(lab, all, folder);

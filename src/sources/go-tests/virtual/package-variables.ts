@@ -1,4 +1,4 @@
-import { join, relative, sep } from "node:path";
+import { relative, sep } from "node:path";
 import {
   functionsDeclaredIn,
   isMakeFunction,
@@ -7,9 +7,10 @@ import {
   packageNameIn,
   type ParsedFunction,
 } from "../lab/go-declarations.ts";
-import { parseFolders, readPackage } from "../lab/go-package.ts";
+import { parseFolders } from "../lab/go-package.ts";
 import { childAs, codeOf, goTokensIn, type GoFiles } from "../lab/go-syntax.ts";
 import type { GoLab } from "../lab/lab.ts";
+import { studentFoldersOf } from "../lab/student-folders.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
 /** A package variable that the student's code changes while a node runs. Places read like `raft.go:12`. */
@@ -40,17 +41,9 @@ export async function sharedVariablesNotice(lab: GoLab): Promise<string | undefi
   );
 }
 
-/** The files of Raft and of the student's own packages that it imports, by their paths from the tests. */
+/** The files of the student's packages, by their paths from the tests. */
 async function studentFilesOf(lab: GoLab): Promise<GoFiles> {
-  const folders = new Set([lab.raftFolder]);
-  for (const folder of folders) {
-    for (const path of (await readPackage(folder)).imports) {
-      const inside = path.startsWith(`${lab.module}/`) ? path.slice(lab.module.length + 1) : "";
-      if (!/^(?:$|(?:labgob|labrpc|raftapi|tester1)\b)/.test(inside)) {
-        folders.add(join(lab.root, inside));
-      }
-    }
-  }
+  const folders = await studentFoldersOf(lab);
   const files = await parseFolders(folders, (name) => !/(?:^|_)test\.go$/.test(name));
   const pathOf = (path: string) => relative(lab.folder, path).replaceAll(sep, "/");
   return new Map(files.map(([path, syntax]) => [pathOf(path), syntax]));

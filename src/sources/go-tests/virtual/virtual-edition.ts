@@ -1,6 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import type { GoLab } from "../lab/lab.ts";
+import type { VirtualNotice } from "../request/search.ts";
 import { inOneProcess } from "./one-process.ts";
 import { sharedVariablesNotice } from "./package-variables.ts";
 
@@ -9,33 +10,55 @@ export type VirtualEdition =
   | {
       readonly kind: "ready";
       /**
-       * More entries for `Replace` in the file for `go build -overlay`. The recorder patches none of these
-       * files. Some exist only in the overlay, where `go vet` does not find them, so Go needs `-vet=off`.
+       * Entries that are laid over the recorder's `Replace` in the file for `go build -overlay`. Some files
+       * exist only in the overlay, where `go vet` does not find them, so Go needs `-vet=off`.
        */
       readonly replaced: Readonly<Record<string, string>>;
-      /** Tells the user how the student's code may behave otherwise than in real time. */
-      readonly notices: readonly string[];
+      /** Say what differs from real time, or from the tester that we know. */
+      readonly notices: readonly VirtualNotice[];
     }
   | {
       readonly kind: "unavailable";
-      /** One sentence. */
+      /** Whole sentences. */
       readonly why: string;
     };
 
 /**
  * One scheduler must see all nodes. Until 2025 they run in the test's process anyway. The servers of 2026
  * are brought into it, so no program of the servers is built. The copies for that are written into `folder`.
+ * `overlay` is the recorder's `Replace`.
  */
-export async function virtualEditionFor(lab: GoLab, folder: string): Promise<VirtualEdition> {
+export async function virtualEditionFor(
+  lab: GoLab,
+  folder: string,
+  overlay: Readonly<Record<string, string>> = {},
+): Promise<VirtualEdition> {
   if (lab.shape === "oneProcess") return { kind: "ready", replaced: {}, notices: [] };
-  const files = await inOneProcess(lab);
-  if (typeof files === "string") return { kind: "unavailable", why: files };
+  const found = await inOneProcess(lab, overlay);
+  if (found.kind === "unknown") {
+    const works =
+      lab.folder === lab.raftFolder
+        ? "Recording and the diagnosis still work"
+        : "The plain tests still work";
+    const why = `${unknownTester(found.difference)} ${works}, but virtual time, seeds and the debugger do not.`;
+    return { kind: "unavailable", why };
+  }
   const replaced: Record<string, string> = {};
-  for (const [at, [path, text]] of [...files].entries()) {
+  for (const [at, [path, text]] of [...found.files].entries()) {
     const copy = join(folder, `one-process-${at}.go`);
     await writeFile(copy, text);
     replaced[path] = copy;
   }
-  const notice = await sharedVariablesNotice(lab);
-  return { kind: "ready", replaced, notices: notice === undefined ? [] : [notice] };
+  const notices: VirtualNotice[] = [];
+  if (found.differences.length > 0) {
+    const text = `${unknownTester(found.differences.join(", and "))} Everything still works, but seeds take longer.`;
+    notices.push({ about: "otherTester", text });
+  }
+  const text = await sharedVariablesNotice(lab);
+  if (text !== undefined) notices.push({ about: "packageVariables", text });
+  return { kind: "ready", replaced, notices };
+}
+
+function unknownTester(difference: string): string {
+  return `This tester differs from those that Raft Lab knows: ${difference}.`;
 }

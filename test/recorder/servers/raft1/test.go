@@ -51,7 +51,7 @@ func (c *cluster) run(i int, ends []*labrpc.ClientEnd) (node, *labrpc.Server) {
 		limit = "1"
 	}
 	disk := tester.Disk{State: c.disks[i].ReadRaftState(), Snapshot: c.disks[i].ReadSnapshot()}
-	r.Process = tester.Start(limit, path, strconv.Itoa(i), c.ends[i], disk)
+	r.Process = tester.Start("raft1d", limit, path, strconv.Itoa(i), c.ends[i], disk)
 	server := labrpc.MakeServer(nil)
 	server.SetDispatch(r.RPC)
 	return r, server

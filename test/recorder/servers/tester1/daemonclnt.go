@@ -30,10 +30,9 @@ func path(name string, folder string) string {
 	return folder[:strings.LastIndex(folder, "src")] + "src/main/" + name
 }
 
-// Start starts a node. socket is that of the test, and ends are the names of the node's ends.
-func Start(limit string, socket string, me string, ends []string, disk Disk) *Process {
+// Start starts the program of a node. socket is that of the test, and ends are the names of the node's ends.
+func Start(prog string, limit string, socket string, me string, ends []string, disk Disk) *Process {
 	args := append([]string{"--max-raft-state=" + limit, socket, me}, ends...)
-	const prog = "raft1d"
 	cwd, _ := filepath.Abs(".")
 	cmd := exec.Command(path(prog, cwd), args...)
 	cmd.Stdout, cmd.Stderr = os.Stdout, os.Stderr

@@ -102,13 +102,10 @@ test("a lab on top of Raft leads to its Raft, also through another package", asy
   assert.deepEqual([sharded?.raftFolder, sharded?.groups[0]], [join(root, "raft"), "1"]);
 });
 
-test("a service without Raft, or with a process for each server, is told why it is not recorded", async (t) => {
+test("a service without Raft is told why it is not recorded", async (t) => {
   const files = {
     ...serviceFiles("kvsrv"),
-    ...serviceFiles("kvraft", "raft"),
-    "src/main/raft1d.go": "",
   };
   const root = join(await folderWith(t, files), "src");
   assert.match((await obstacleIn(join(root, "kvsrv"))) ?? "", /does not use Raft/);
-  assert.match((await obstacleIn(join(root, "kvraft"))) ?? "", /a process of its own/);
 });

@@ -44,22 +44,22 @@ test("the tester's files keep their lines and comments, and ours import the lab'
   }
   const client = texts.get("tester1/sockrpc/rpcclnt.go") ?? "";
   assert.deepEqual(client.match(/\S{3,9}Dial\("unix"/g), ['net.Dial("unix"', 'raftlabDial("unix"']);
-  assert.match(texts.get("raft1/raftlab-server.go") ?? "", /"standin\/tester1"/);
+  assert.match(texts.get("tester1/raftlab-commands.go") ?? "", /"standin\/tester1\/sockrpc"/);
 });
 
 const unknown: Readonly<Record<string, Parameters<typeof editionAfter>[1]>> = {
-  "it has no file tester1/annotator.go": { "tester1/annotator.go": () => null },
-  'tester1/daemonsrv.go lacks the code "mep.Kill()"': {
-    "tester1/daemonsrv.go": (text) => text.replace("mep.Kill()", "// $&"),
+  "tester1/annotator.go is missing": { "tester1/annotator.go": () => null },
+  'tester1/daemonsrv.go lacks the code "labrpc.MakeNetwork()"': {
+    "tester1/daemonsrv.go": (text) => text.replace("labrpc.MakeNetwork()", "// $&"),
   },
-  "main/raft1d.go does not start its server with NewRfsrv": {
-    "main/raft1d.go": (text) => text.replace("NewRfsrv", "NewServer"),
+  'main/raft1d.go lacks the code "os.Args"': {
+    "main/raft1d.go": (text) => text.replace("os.Args", "flag.Args()"),
   },
 };
 
 for (const [reason, changes] of Object.entries(unknown)) {
   test(`a tester stays in real time if ${reason}`, async (t) => {
-    const why = `Raft Lab cannot bring the servers of this tester into one process: ${reason}.`;
+    const why = `This tester differs from those that Raft Lab knows: ${reason}. Recording and the diagnosis still work, but virtual time, seeds and the debugger do not.`;
     assert.deepEqual((await editionAfter(t, changes)).edition, { kind: "unavailable", why });
   });
 }
@@ -82,8 +82,11 @@ test("the notice names five variables, also of the student's own packages", asyn
   const own = ["a", "b", "c", "d"].map((name) => {
     return `${name} (../notes/notes.go:2, changed at ../notes/notes.go:4)`;
   });
-  assert.deepEqual(edition.notices, [
-    `In virtual time all nodes share your package variables pulse (server.go:26, changed at server.go:55), ${own.join(", ")}, and 2 more, and a crash does not reset them. ` +
-      "In real time each node is a process with variables of its own, so confirm a failure with a real run.",
-  ]);
+  assert.deepEqual(
+    edition.notices.map(({ text }) => text),
+    [
+      `In virtual time all nodes share your package variables pulse (server.go:26, changed at server.go:55), ${own.join(", ")}, and 2 more, and a crash does not reset them. ` +
+        "In real time each node is a process with variables of its own, so confirm a failure with a real run.",
+    ],
+  );
 });

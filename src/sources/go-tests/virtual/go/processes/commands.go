@@ -5,10 +5,12 @@ package tester
 // scheduler runs none of them again. The test's own process has the number 0.
 
 import (
+	"flag"
+	"fmt"
 	"io"
 	"log"
+	"reflect"
 	"runtime"
-	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -16,8 +18,8 @@ import (
 	"lab/tester1/sockrpc"
 )
 
-// RaftLabServer makes a server. The package of Raft sets it, because it imports this one.
-var RaftLabServer FstartServer
+// RaftLabPrograms has the function main of each kind of server, by the name of its program.
+var RaftLabPrograms = map[string]func(){}
 
 var raftlabProcesses struct {
 	sync.Mutex
@@ -30,6 +32,10 @@ type raftlabProcess struct {
 	// Is closed when the server can take the tester's first call.
 	ready  chan struct{}
 	client *sockrpc.RPCClnt
+	// As in os.Args, the name of the program comes first.
+	args []string
+	// Its own variable of each flag, by the address of the test's variable.
+	flags map[uintptr]reflect.Value
 }
 
 // It has what the tester uses of exec.Cmd.
@@ -41,19 +47,24 @@ type raftlabCommand struct {
 
 // The tester no longer looks for the servers' program: it would panic in a folder that is not below src.
 // The first two parameters only keep an import and a variable in use, or Go would refuse the tester's file.
-func raftlabCommandFor(_ interface{}, _ string, args ...string) *raftlabCommand {
-	return &raftlabCommand{args: args}
+func raftlabCommandFor(_ interface{}, _ string, program string, args ...string) *raftlabCommand {
+	return &raftlabCommand{args: append([]string{program}, args...)}
 }
 
 func (c *raftlabCommand) Start() error {
+	main := RaftLabPrograms[c.args[0]]
+	if main == nil {
+		return fmt.Errorf("Raft Lab has not found the program %s, so run this test in real time", c.args[0])
+	}
+	c.Process = &raftlabProcess{ready: make(chan struct{}), args: c.args, flags: raftlabFlagsIn(c.args[1:])}
 	raftlabProcesses.Lock()
-	c.Process = &raftlabProcess{number: len(raftlabProcesses.all) + 1, ready: make(chan struct{})}
 	raftlabProcesses.all = append(raftlabProcesses.all, c.Process)
+	c.Process.number = len(raftlabProcesses.all)
 	raftlabProcesses.Unlock()
-	raftlabTakeFlags(c.args)
 	go func() {
 		runtime.RaftLabSetProcess(c.Process.number)
-		log.Fatalf("the server has ended: %v", InitDaemon(c.args, RaftLabServer))
+		main()
+		log.Fatal("the server has ended")
 	}()
 	// A real process is not up when the tester first calls it, and the tester tries again after this time.
 	// So the nodes start as far apart as in real time.
@@ -73,36 +84,56 @@ func (p *raftlabProcess) Kill() error {
 	return nil
 }
 
-// A real server reads this flag into a variable of its own. All servers of a test get the same value.
-func raftlabTakeFlags(args []string) {
-	const flag = "--max-raft-state="
-	limit := -1
-	for _, arg := range args {
-		if strings.HasPrefix(arg, flag) {
-			limit, _ = strconv.Atoi(arg[len(flag):])
+// Reads a server's flags into new variables. The servers of one test may get different values.
+func raftlabFlagsIn(args []string) map[uintptr]reflect.Value {
+	variables := map[uintptr]reflect.Value{}
+	set := flag.NewFlagSet("server", flag.ExitOnError)
+	flag.VisitAll(func(each *flag.Flag) {
+		shared := reflect.ValueOf(each.Value)
+		if !strings.HasPrefix(shared.Type().String(), "*flag.") || shared.Elem().Kind() == reflect.Struct {
+			return
 		}
+		own := reflect.New(shared.Type().Elem())
+		variables[shared.Pointer()] = own
+		set.Var(own.Interface().(flag.Value), each.Name, each.Usage)
+		set.Set(each.Name, each.DefValue)
+	})
+	set.Parse(args)
+	return variables
+}
+
+func raftlabOwnProcess() *raftlabProcess {
+	raftlabProcesses.Lock()
+	defer raftlabProcesses.Unlock()
+	return raftlabProcesses.all[runtime.RaftLabProcess()-1]
+}
+
+// RaftLabFlag takes the address of a flag's variable, and returns that of the calling process's own one.
+func RaftLabFlag(variable interface{}) interface{} {
+	if runtime.RaftLabProcess() == 0 {
+		return variable
 	}
-	// To write the same value again would be a data race with the servers that run.
-	if MaxRaftState != limit {
-		MaxRaftState = limit
+	shared := reflect.ValueOf(variable)
+	return raftlabOwnProcess().flags[shared.Pointer()].Convert(shared.Type()).Interface()
+}
+
+// RaftLabArgs takes os.Args, and returns those of the calling process.
+func RaftLabArgs(ofTest []string) []string {
+	if runtime.RaftLabProcess() == 0 {
+		return ofTest
 	}
+	return raftlabOwnProcess().args
 }
 
 func raftlabReady() {
-	raftlabProcesses.Lock()
-	defer raftlabProcesses.Unlock()
-	close(raftlabProcesses.all[runtime.RaftLabProcess()-1].ready)
+	close(raftlabOwnProcess().ready)
 }
 
 // A real server keeps its connection to the tester in a package variable, and sends annotations through it.
 func raftlabKeepClient(client *sockrpc.RPCClnt) {
-	raftlabProcesses.Lock()
-	defer raftlabProcesses.Unlock()
-	raftlabProcesses.all[runtime.RaftLabProcess()-1].client = client
+	raftlabOwnProcess().client = client
 }
 
 func raftlabClient() *sockrpc.RPCClnt {
-	raftlabProcesses.Lock()
-	defer raftlabProcesses.Unlock()
-	return raftlabProcesses.all[runtime.RaftLabProcess()-1].client
+	return raftlabOwnProcess().client
 }

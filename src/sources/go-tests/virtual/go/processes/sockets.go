@@ -7,13 +7,10 @@ package sockrpc
 // raftlabSockets is locked, so no such goroutine takes the lock with it.
 
 import (
-	"bytes"
 	"io"
 	"net"
 	"runtime"
 	"sync"
-
-	"lab/tester1/demux"
 )
 
 var raftlabSockets = struct {
@@ -102,11 +99,11 @@ func raftlabDial(_ string, name string) (net.Conn, error) {
 	return near, nil
 }
 
-// A connection carries whole calls, not bytes. To turn a call into bytes, the tester makes a new encoder
-// and a new decoder each time, and that would be most of the work of a run.
 type raftlabConnection struct {
 	net.Conn
 	in, out *raftlabQueue
+	// The rest of the last call, if the tester reads bytes.
+	unread []byte
 }
 
 type raftlabQueue struct {
@@ -116,16 +113,12 @@ type raftlabQueue struct {
 }
 
 type raftlabCall struct {
-	tag  demux.Ttag
+	tag  raftlabTag
 	data []byte
 	isOk bool
 }
 
-func raftlabTransport(connection net.Conn) demux.TransportI {
-	return connection.(*raftlabConnection)
-}
-
-func (c *raftlabConnection) ReadCall() (demux.Ttag, []byte, bool, error) {
+func (c *raftlabConnection) ReadCall() (raftlabTag, []byte, bool, error) {
 	raftlabSockets.Lock()
 	defer raftlabSockets.Unlock()
 	for len(c.in.calls) == 0 {
@@ -139,7 +132,7 @@ func (c *raftlabConnection) ReadCall() (demux.Ttag, []byte, bool, error) {
 	return first.tag, first.data, first.isOk, nil
 }
 
-func (c *raftlabConnection) WriteCall(tag demux.Ttag, data []byte, isOk bool) error {
+func (c *raftlabConnection) WriteCall(tag raftlabTag, data []byte, isOk bool) error {
 	raftlabSockets.Lock()
 	defer raftlabSockets.Unlock()
 	if c.out.isClosed {
@@ -159,14 +152,4 @@ func (c *raftlabConnection) Close() error {
 	c.in.changed.Broadcast()
 	c.out.changed.Broadcast()
 	return nil
-}
-
-// Joins the name of a method and its arguments. This, too, saves an encoder and a decoder for each call.
-func raftlabPack(request *RPCArgs) []byte {
-	return append([]byte(request.Method+" "), request.Args...)
-}
-
-func raftlabUnpack(packed []byte, request *RPCArgs) {
-	space := bytes.IndexByte(packed, ' ')
-	request.Method, request.Args = string(packed[:space]), packed[space+1:]
 }

@@ -11,6 +11,7 @@ import type { VirtualNotice } from "../request/search.ts";
 import { identityMark, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
+  clientPaceFor,
   goFile,
   harshNetworkFor,
   insightFor,
@@ -108,11 +109,12 @@ export async function buildVirtual(
     const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}).`;
     return { kind: "unavailable", why };
   }
+  const pace = lab.folder === lab.raftFolder ? "" : await goFile("network/pace.go");
   const program = {
     path,
     packageName: posix.join(lab.module, ...relative(lab.root, lab.folder).split(sep)),
-    // The run of a harsh seed depends on our faults, too.
-    identity: identityMark(found.identity + (await goFile("network/harsh.go"))),
+    // The run of a seed depends on our faults and on the pace of the clients, too.
+    identity: identityMark(found.identity + (await goFile("network/harsh.go")) + pace),
     hasHarshFaults: overlay.missing.length === 0,
     missing: [...ofRecorder, ...overlay.missing, ...probed.missing],
     environment: found.environment,
@@ -138,8 +140,9 @@ async function joined(
   const insight = await insightFor(lab, own, folder);
   const all = { ...own, ...insight, ...replaced };
   const harsh = await harshNetworkFor(lab, all, folder);
+  const pace = await clientPaceFor(lab, { ...all, ...harsh.replaced }, folder);
   const hasInsight = Object.keys(insight).length > 0;
-  return { replaced: { ...all, ...harsh.replaced }, hasInsight, missing: harsh.missing };
+  return { replaced: { ...all, ...harsh.replaced, ...pace }, hasInsight, missing: harsh.missing };
 }
 
 /**

@@ -4,3 +4,4 @@ export { virtualGoFor } from "./virtual-go.ts";
 export { virtualEditionFor } from "./virtual-edition.ts";
 export { insightFor } from "./insight-patch.ts";
 export { harshNetworkFor } from "./harsh-network.ts";
+export { clientPaceFor } from "./client-pace.ts";

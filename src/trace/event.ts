@@ -53,8 +53,8 @@ interface Stamp extends CodePosition {
 }
 
 /**
- * Only in a node's events in virtual time: how far the student's Raft has come. Its statements are counted from
- * 1 as they begin, in all goroutines together. The same seed and code give the same numbers.
+ * Only in virtual time, in the events of a node or a clerk: how far the student's code has come. Its statements
+ * are counted from 1 as they begin, in all goroutines together. The same seed and code give the same numbers.
  */
 export interface CodePosition {
   /** The last statement that has begun. */

@@ -154,7 +154,9 @@ export class TraceWriter {
       case "printed": {
         const { kind, node, text, file, line, isLeftOver } = insight;
         const printed = { kind, text, file, line, ...(isLeftOver && { isLeftOver }) };
-        if (node === null) this.#cluster(printed);
+        // The clerk of a service is the student's code, too, but works for no node.
+        if (node === null)
+          this.#cluster({ ...printed, ...(this.#position?.step && this.#position) });
         else this.#node(node, printed);
         break;
       }

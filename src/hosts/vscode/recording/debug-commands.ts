@@ -100,7 +100,7 @@ export class DebugCommands {
     this.#isStarting = true;
     try {
       this.#debugger ??= new SeedDebugger(this.#parts);
-      const launch = { ...tools, folder: lab.folder, seed, place, digest };
+      const launch = { ...tools, folder: lab.folder, seed, group: again.group, place, digest };
       const hasStopped = await this.#debugger.start({ launch, run, file: await raftFileOf(lab) });
       return hasStopped ? { seed: again.seed } : undefined;
     } finally {

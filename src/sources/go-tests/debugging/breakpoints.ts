@@ -50,7 +50,7 @@ export class StudentBreakpoints {
       if (site === undefined) {
         return {
           verified: false,
-          message: "The debugger stops only at the statements of your Raft.",
+          message: "The debugger stops only at the statements of your own code.",
         };
       }
       if (logMessage !== "") {

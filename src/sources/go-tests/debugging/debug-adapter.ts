@@ -314,7 +314,8 @@ class SeedSession implements DebugAdapter {
     }
     this.#difference = difference;
     const statement = halt.statement + (halt.isLeaving ? 1 : 0);
-    return { statement, node: halt.thread.node, difference };
+    const { node, group } = halt.thread;
+    return { statement, node: group === "" ? node : null, difference };
   }
 
   async #lastingDifference(): Promise<SeedDifference | null> {

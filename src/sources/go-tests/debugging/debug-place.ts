@@ -16,8 +16,10 @@ export interface ShownLine extends Pick<SourcePlace, "file" | "line" | "precisio
 
 type StepPlace =
   | { readonly kind: "start" }
-  /** The step that begins with this statement. */
-  | { readonly kind: "step"; readonly node: number; readonly step: number }
+  /** The step that begins with this statement. A clerk works for no node. */
+  | { readonly kind: "step"; readonly node: number | null; readonly step: number }
+  /** The handler of the call that has this number in the recording. */
+  | { readonly kind: "handler"; readonly node: number; readonly call: number }
   /** The step that follows this one in its goroutine. */
   | { readonly kind: "nextStep"; readonly node: number; readonly step: number }
   /** The first call of the node after this statement. `method` is null if any call will do. */
@@ -51,14 +53,30 @@ type Past = Pick<History, "events" | "journey">;
 export function placeOfMoment(past: Past, moment: number): DebugPlace | undefined {
   const event = eventBefore(past, moment);
   if (event?.kind === "dropped") return placeOfMessage(past, event.id);
+  if (event?.kind === "printed" && event.node === null && event.step !== undefined) {
+    return { kind: "step", node: null, step: event.step };
+  }
   if (event === undefined || event.node === null) return undefined;
   const [node, after] = [nodeNumberOf(event.node), event.statement];
   if (event.kind === "appeared") return { kind: "call", node, after: after ?? 0, method: "Make" };
   if (event.kind === "crashed" || after === undefined) return undefined;
+  const call = clientCallOf(event);
+  if (call !== undefined) return { kind: "handler", node, call };
   if (event.kind === "requested") return { kind: "call", node, after, method: "Start" };
   if (event.kind === "received") return placeOfArrival(past, event.id, node, after);
   if (event.step !== undefined) return { kind: "step", node, step: event.step };
   return { kind: "last", node, until: after, work: workOf(event) };
+}
+
+/** The number of the call with which a client has reached the service, or which the service has refused. */
+function clientCallOf(event: NodeEvent): number | undefined {
+  const id =
+    event.kind === "requested"
+      ? event.requests[0]?.id
+      : event.kind === "answered"
+        ? event.action
+        : "";
+  return id?.startsWith("client-") ? Number(id.slice("client-".length)) : undefined;
 }
 
 /** The start of the step that has sent a message. */

@@ -2,6 +2,7 @@ import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join, relative, sep } from "node:path";
 import * as v from "valibot";
 import { labIn, type GoLab } from "../lab/lab.ts";
+import { probedFoldersOf } from "../lines/probed-code.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { goEnvironment } from "../running/go-environment.ts";
 import { buildVirtual, runSeed, type VirtualProgram } from "../running/virtual-program.ts";
@@ -39,7 +40,7 @@ export async function buildForDebugger(
     await writeFile(join(folder, name), await goFile(`debugging/${name}`));
   }
   const isRace = seed.isRace === true;
-  const added = { flags: flagsFor(lab), replaced };
+  const added = { flags: await flagsFor(lab), replaced };
   const build = await buildVirtual(lab, folder, { ...options, environment, isRace }, added);
   signal.throwIfAborted();
   if (build.kind === "failed")
@@ -47,15 +48,14 @@ export async function buildForDebugger(
   if (build.kind === "unavailable") throw new Error(build.why);
   const { program } = build;
   if (program.statements.length === 0) {
-    throw new Error(["The debugger cannot stop in this Raft.", ...program.missing].join(" "));
+    throw new Error(["The debugger cannot stop in this lab.", ...program.missing].join(" "));
   }
   return { launch, lab, program, folder, digest };
 }
 
 /** Only the student's packages lose their optimisation. Go's library stays fast, and stays in Go's cache. */
-function flagsFor(lab: GoLab): readonly string[] {
-  const folders = new Set([lab.folder, lab.raftFolder, ...lab.serviceFolders]);
-  const patterns = [...folders].map(
+async function flagsFor(lab: GoLab): Promise<readonly string[]> {
+  const patterns = (await probedFoldersOf(lab)).map(
     (each) => `./${relative(lab.folder, each).replaceAll(sep, "/")}`,
   );
   return [
@@ -67,7 +67,7 @@ function flagsFor(lab: GoLab): readonly string[] {
 }
 
 /** Makes the folder of one run, with its first order. */
-export async function prepareRun({ folder: parent, launch }: DebugProgram, order: object) {
+export async function prepareRun({ folder: parent, lab, launch }: DebugProgram, order: object) {
   const folder = await mkdtemp(join(parent, "run-"));
   const [orders, reports] = [join(folder, "orders"), join(folder, "reports")];
   await writeFile(orders, `${JSON.stringify(order)}\n`);
@@ -76,6 +76,7 @@ export async function prepareRun({ folder: parent, launch }: DebugProgram, order
   const own = {
     RAFTLAB_INSIGHT: "1",
     RAFTLAB_DEBUG: folder,
+    RAFTLAB_GROUP: launch.group ?? lab.groups[0] ?? "",
     RAFTLAB_RECORDING: "",
     TMPDIR: folder,
   };

@@ -11,6 +11,8 @@ export interface DebugLaunch {
   /** The path of the program `dlv`, from `findDelve`. */
   readonly delve: string;
   readonly seed: RunnableSeed & Partial<Pick<Seed, "identity" | "isRace">>;
+  /** In a sharded lab, the group that the panel shows; the first one by default. */
+  readonly group?: string | undefined;
   /** Environment variables for the test, in addition to those of this process. */
   readonly environment?: Readonly<Record<string, string>> | undefined;
   /** The first stop. No breakpoint counts on the way there. */
@@ -70,7 +72,7 @@ export const debugStopEvent = "raftLab/stop";
 export interface DebugStop {
   /** The statement that is about to run. The events with a smaller `statement` have happened. */
   readonly statement: number;
-  /** Counted from 0; null if the goroutine works for no node. */
+  /** Counted from 0; null if the goroutine works for no node of the group that the panel shows. */
   readonly node: number | null;
   /** Null while this is the run that was recorded. The Debug Console says so, too. */
   readonly difference: SeedDifference | null;

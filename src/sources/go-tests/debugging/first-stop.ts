@@ -23,6 +23,8 @@ export async function orderFor(
       return { statement: place.step };
     case "nextStep":
       return { afterStep: place.step };
+    case "handler":
+      return { call: place.call };
     case "call": {
       const sites = firstSitesOf(statements, place.method);
       const next = { node: place.node, sites: sites.length > 0 ? sites : undefined };
@@ -66,7 +68,7 @@ export async function wayToShownLine(
   const hasStatement = sites.some(
     (each) => isFunction || (statements[each]?.line ?? 0) <= shown.line,
   );
-  if (!hasStatement) return staying("it can stop only at a statement of your Raft");
+  if (!hasStatement) return staying("it can stop only at a statement of your own code");
   if (sites.includes(site)) return { statement };
   const [what, who] = [isFunction ? "function" : "line", node === null ? "" : ` on node ${node}`];
   if (place.kind === "last" && place.work.kind === "line") {

@@ -47,11 +47,15 @@ export class Inspection {
   /** A thread's id is the same after a step back. */
   get threads(): readonly { readonly id: number; readonly name: string }[] {
     const all = [this.halt.thread, ...this.halt.others].toSorted((one, other) => {
-      return (one.node ?? -1) - (other.node ?? -1) || one.serial - other.serial;
+      return (
+        one.group.localeCompare(other.group) ||
+        (one.node ?? -1) - (other.node ?? -1) ||
+        one.serial - other.serial
+      );
     });
-    return all.map(({ serial, node, isLeftOver, entry }) => {
+    return all.map(({ serial, node, group, isLeftOver, entry }) => {
       const job = this.#statements[entry]?.function || "package variables";
-      const owner = `node ${node}${isLeftOver ? " before its crash" : ""}`;
+      const owner = `${group && `group ${group}, `}node ${node}${isLeftOver ? " before its crash" : ""}`;
       return { id: serial, name: node === null ? job : `${owner} · ${job}` };
     });
   }

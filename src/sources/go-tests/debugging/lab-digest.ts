@@ -1,13 +1,12 @@
 import { createHash } from "node:crypto";
 import { readPackage } from "../lab/go-package.ts";
 import type { GoLab } from "../lab/lab.ts";
+import { probedFoldersOf } from "../lines/probed-code.ts";
 
 /** A short text that changes with each edit of the student's code or of the tests. */
-export async function digestOfLab(
-  lab: Pick<GoLab, "folder" | "raftFolder" | "serviceFolders">,
-): Promise<string> {
+export async function digestOfLab(lab: GoLab): Promise<string> {
   const hash = createHash("sha256");
-  for (const folder of new Set([lab.folder, lab.raftFolder, ...lab.serviceFolders])) {
+  for (const folder of new Set([lab.folder, ...(await probedFoldersOf(lab))])) {
     const { text, tests } = await readPackage(folder);
     hash.update(text).update(tests);
   }

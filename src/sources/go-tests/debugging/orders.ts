@@ -6,6 +6,7 @@ export interface StopOrder {
   readonly follow?: { readonly serial: number; readonly depth: number };
   readonly afterStep?: number;
   readonly next?: StatementPattern;
+  readonly call?: number;
   readonly breakpoints?: readonly number[];
   readonly conditional?: readonly number[];
   readonly after?: number;
@@ -21,6 +22,7 @@ export type ScoutOrder = { readonly end: number | null } & (
 /** The sites are in ascending order. */
 export interface StatementPattern {
   readonly node: number | null;
+  readonly group?: string;
   readonly sites?: readonly number[] | undefined;
   readonly entries?: readonly number[];
 }
@@ -36,6 +38,8 @@ const threadSchema = v.object({
     v.number(),
     v.transform((node) => (node < 0 ? null : node)),
   ),
+  /** Empty unless the node is in another group than the one that the panel shows. */
+  group: v.string(),
   life: v.number(),
   isLeftOver: v.boolean(),
   entry: v.number(),

@@ -82,16 +82,16 @@ export class SeedTraveller {
   }
 
   async step(from: Standpoint, thread: StudentThread, kind: StepKind, signal: AbortSignal) {
-    const { serial, node } = thread;
+    const { serial, node, group } = thread;
     const hasLeft = from.halt.isLeaving && serial === from.halt.thread.serial;
     const depth = { next: thread.depth, stepIn: anyDepth, stepOut: thread.depth - 1 }[kind];
-    const goal = hasLeft ? { next: { node } } : { follow: { serial, depth } };
+    const goal = hasLeft ? { next: { node, group } } : { follow: { serial, depth } };
     const result = await this.#goForwards(from, goal, signal);
     if (result.kind === "stopped") {
       if (!hasLeft || result.reason !== "step") return result;
       return {
         ...result,
-        note: "That goroutine has left your code. This is what its node does next.",
+        note: `That goroutine has left your code. This is what ${node === null ? "runs" : "its node does"} next.`,
       };
     }
     if (from.run.alteredAt !== undefined) return result;

@@ -11,7 +11,7 @@ export interface StudentFrame {
   /** As in `ProbedStatement`. */
   readonly file: string;
   readonly line: number;
-  /** False for the tester and for a service. */
+  /** False for the tester. */
   readonly hasProbes: boolean;
 }
 

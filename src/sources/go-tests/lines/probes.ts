@@ -12,11 +12,19 @@ import type { ProbedStatement } from "./probed-statement.ts";
  */
 export function withProbes(
   root: GoNode,
-  { text, file, module }: { readonly text: string; readonly file: string; readonly module: string },
+  source: ProbedFile,
   statements: ProbedStatement[],
 ): string | undefined {
-  const probes = new Probes(root, text, file, statements);
-  return probes.textWithImport(posix.join(module, "labrpc"));
+  const probes = new Probes(root, source, statements);
+  return probes.textWithImport(posix.join(source.module, "labrpc"));
+}
+
+interface ProbedFile {
+  readonly text: string;
+  readonly file: string;
+  readonly module: string;
+  /** False for the service on top of Raft. */
+  readonly isOfRaft: boolean;
 }
 
 const alias = "raftlabLines";
@@ -37,14 +45,15 @@ class Probes {
   readonly #root: GoNode;
   readonly #insertions: Insertions;
   readonly #file: string;
+  readonly #isOfRaft: boolean;
   readonly #statements: ProbedStatement[];
   /** The fields, parameters and variables that the file declares as channels. `C` is that of a ticker. */
   readonly #channels: ReadonlySet<string>;
   /** Those of `ApplyMsg`, and the usual names, because another file may declare the channel. */
   readonly #applyChannels: ReadonlySet<string>;
 
-  constructor(root: GoNode, text: string, file: string, statements: ProbedStatement[]) {
-    [this.#root, this.#file, this.#statements] = [root, file, statements];
+  constructor(root: GoNode, { text, file, isOfRaft }: ProbedFile, statements: ProbedStatement[]) {
+    [this.#root, this.#file, this.#isOfRaft, this.#statements] = [root, file, isOfRaft, statements];
     this.#insertions = new Insertions(text);
     const types = nodesWithin(root).filter(({ type }) => type === "channel_type");
     this.#channels = new Set(["C", "Tick", ...types.flatMap(({ parent }) => namesIn(parent))]);
@@ -70,9 +79,11 @@ class Probes {
     const all = statementsIn(body);
     // The recorder's first calls tell for which node the goroutine works, so they stay outside.
     const firstOwn = all.find((statement) => !isOfRecorder(statement));
-    const reply = replyOf(declared);
-    const answers = reply === undefined ? "" : `${alias}.RaftLabAnswers(${reply}); `;
-    const entry = `${alias}.RaftLabCalled(); defer ${alias}.RaftLabReturns(); ${answers}`;
+    const [probe, value] = this.#isOfRaft
+      ? ["RaftLabAnswers", replyOf(declared)]
+      : ["RaftLabServes", receiverOf(declared)];
+    const own = value === undefined ? "" : `${alias}.${probe}(${value}); `;
+    const entry = `${alias}.RaftLabCalled(); defer ${alias}.RaftLabReturns(); ${own}`;
     const hasOnlyRecorder = firstOwn === undefined && all.length > 0;
     const end = hasOnlyRecorder ? `;${entry}` : entry;
     this.#insertions.add(firstOwn?.start ?? body.end - 1, end);
@@ -207,6 +218,13 @@ function replyOf(declared: GoNode): string | undefined {
   const isPointer =
     last?.type === "parameter_declaration" && childAs(last, "type")?.type === "pointer_type";
   return isPointer && reply !== "_" && third === undefined ? reply : undefined;
+}
+
+/** The name of a method's receiver, if that is a pointer. */
+function receiverOf(declared: GoNode): string | undefined {
+  const [receiver] = namedChildren(childAs(declared, "receiver"));
+  const isPointer = childAs(receiver, "type")?.type === "pointer_type";
+  return namesIn(receiver).find((name) => isPointer && name !== "_");
 }
 
 /** What an assignment, `++` or `--` changes. */

@@ -2,7 +2,7 @@ import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
 import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
-import { probedRaft, type ProbedRaft } from "../lines/probed-raft.ts";
+import { probedCode, type ProbedCode } from "../lines/probed-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
@@ -90,18 +90,18 @@ export async function buildVirtual(
     return { isBuilt: exitCode === 0, output };
   };
   const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
-  const compileWith = async ({ replaced }: ProbedRaft) => {
+  const compileWith = async ({ replaced }: ProbedCode) => {
     const file = join(folder, "virtual.json");
     const all = { ...overlay.replaced, ...replaced, ...added.replaced };
     await writeFile(file, JSON.stringify({ Replace: all }));
     return await compile(file, found.environment);
   };
-  let probed = overlay.hasInsight ? await probedRaft(lab, overlay.replaced, folder) : noProbes;
+  let probed = overlay.hasInsight ? await probedCode(lab, overlay.replaced, folder) : noProbes;
   let built = await compileWith(probed);
   if (!built.isBuilt) {
     if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt)
       return { kind: "failed" };
-    const why = `The lines that ran are not recorded: your Raft cannot be built with the probes for them (${reasonIn(built.output)}).`;
+    const why = `The lines that ran are not recorded: your code cannot be built with the probes for them (${reasonIn(built.output)}).`;
     probed = { ...noProbes, missing: [why] };
     built = await compileWith(probed);
   }
@@ -123,7 +123,7 @@ export async function buildVirtual(
   return { kind: "ready", program, notices: edition.notices };
 }
 
-const noProbes: ProbedRaft = { replaced: {}, statements: [], missing: [] };
+const noProbes: ProbedCode = { replaced: {}, statements: [], missing: [] };
 
 /** The first error in the output of a build. */
 function reasonIn(output: string): string {

@@ -44,12 +44,13 @@ const insightFiles = [
   "prints",
   "probes",
   "records",
+  "services",
   "values",
   "variables",
   "writes",
 ];
 
-/** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go` and `lives.go`. */
+/** Takes labrpc.go with the recorder in it, and adds the calls of `positions.go`, `lives.go` and `services.go`. */
 function withPositions(text: string): string {
   const code = codeOnly(text);
   const insertions = new Insertions(text);
@@ -58,8 +59,14 @@ function withPositions(text: string): string {
     if (name === "raftlabBegin") insertions.add(body + 1, ` raftlabBeforeRecord(${last});`);
     if (name === "raftlabCall") insertions.add(body + 1, ` raftlabBeforeCall(${last});`);
     if (name === "RaftLabMade") insertions.add(body + 1, ` raftlabBeforeMade(${last});`);
+    const [first, second, third] = parameters.map((each) => each.name);
+    if (name === "raftlabHandle") insertions.add(body + 1, ` raftlabBeforeHandle(${first});`);
+    if (name === "raftlabControl")
+      insertions.add(body + 1, ` raftlabBeforeControl(${second}, ${last});`);
+    if (name === "RaftLabMember")
+      insertions.add(body + 1, ` raftlabBeforeMember(${first}, ${second}, ${third});`);
     if (type === "ClientEnd" && name === "Call") {
-      insertions.add(body + 1, ` raftlabBeforeWay(${self}.endname, ${parameters[0]?.name});`);
+      insertions.add(body + 1, ` raftlabBeforeWay(${self}.endname, ${first});`);
     }
   }
   for (const { index } of code.matchAll(/\bmake\(chan replyMsg\b/g)) {

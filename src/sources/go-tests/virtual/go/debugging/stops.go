@@ -23,11 +23,13 @@ const (
 )
 
 type raftlabOrder struct {
-	// The program stops at the first statement that one of these four describes.
+	// The program stops at the first statement that one of these five describes.
 	Statement int
 	Follow    *raftlabFollowed
 	AfterStep int
 	Next      *raftlabPattern
+	// The recorder's number of a call, for the first statement of its handler.
+	Call int
 	// It also stops at these sites, and is brief at the conditional ones.
 	Breakpoints, Conditional raftlabSiteList
 	// Next and the breakpoints count only after this statement.
@@ -49,7 +51,9 @@ type raftlabFollowed struct {
 
 // Describes statements. A missing field allows all.
 type raftlabPattern struct {
-	Node  *int
+	Node *int
+	// The group of that node; empty for the one that the panel shows.
+	Group string
 	Sites raftlabSiteList
 	// The sites with which the goroutine may have entered the student's code.
 	Entries raftlabSiteList
@@ -64,17 +68,30 @@ func (list raftlabSiteList) has(site int) bool {
 }
 
 func (pattern *raftlabPattern) fits(routine *raftlabRoutine, site int) bool {
-	return pattern != nil && (pattern.Node == nil || *pattern.Node == raftlabNodeOf(routine)) &&
+	if pattern == nil {
+		return false
+	}
+	node, group := raftlabNodeOf(routine)
+	return (pattern.Node == nil || *pattern.Node == node && pattern.Group == group) &&
 		(pattern.Sites == nil || pattern.Sites.has(site)) &&
 		(pattern.Entries == nil || pattern.Entries.has(routine.entry))
 }
 
-// Returns -1 if the goroutine works for no node.
-func raftlabNodeOf(routine *raftlabRoutine) int {
-	if life := raftlabLives[routine.tag]; life != nil {
-		return life.node
+// Is empty unless the lab is sharded.
+var raftlabShownGroup = os.Getenv("RAFTLAB_GROUP")
+
+// The node is -1 if the goroutine works for none. The group is as in a pattern.
+func raftlabNodeOf(routine *raftlabRoutine) (node int, group string) {
+	life := raftlabLives[routine.tag]
+	switch {
+	case life == nil:
+		return -1, ""
+	case life.member == nil:
+		return life.node, ""
+	case raftlabShownGroup == "" || raftlabShownGroup == life.member.group:
+		return life.member.me, ""
 	}
-	return -1
+	return life.member.me, life.member.group
 }
 
 type raftlabObject = map[string]interface{}
@@ -87,6 +104,8 @@ type raftlabStops struct {
 	// The last statement that has begun at each site.
 	hits      []int
 	foundStep int
+	// The mark that raftlabWantedCall stands in place of.
+	markOfCall int
 }
 
 func init() {
@@ -118,6 +137,16 @@ func init() {
 	}
 }
 
+// The goroutine that handles the call of the order inherits this mark.
+const raftlabWantedCall = -1
+
+func (stops *raftlabStops) arrives(call int) {
+	if call != 0 && call == stops.order.Call {
+		stops.markOfCall = runtime.RaftLabMark()
+		runtime.RaftLabSetMark(raftlabWantedCall)
+	}
+}
+
 func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) {
 	depth := len(routine.frames)
 	site, back := routine.frames[depth-1].site, before.statement
@@ -125,6 +154,9 @@ func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) 
 		back = routine.frames[depth-2].statement
 	} else if back == 0 {
 		routine.entry, routine.goID, back = site, runtime.RaftLabGoID(), runtime.RaftLabMark()
+	}
+	if back == raftlabWantedCall {
+		back, stops.order.Statement = stops.markOfCall, raftlabStatements
 	}
 	if tag := runtime.RaftLabNode(); tag != routine.tag {
 		routine.entry, routine.tag = site, tag
@@ -224,17 +256,18 @@ func (stops *raftlabStops) stop(routine *raftlabRoutine, halt raftlabHalt, isFul
 // Back is the statement to which Step Back leads; 0 if there is none.
 func raftlabThreadOf(routine *raftlabRoutine, back int) raftlabObject {
 	life := raftlabLives[routine.tag]
+	node, group := raftlabNodeOf(routine)
 	return raftlabObject{
-		"serial": routine.serial, "goroutine": routine.goID, "node": raftlabNodeOf(routine), "life": routine.tag,
+		"serial": routine.serial, "goroutine": routine.goID, "node": node, "group": group, "life": routine.tag,
 		"isLeftOver": life != nil && life.isOver, "entry": routine.entry, "depth": len(routine.frames), "back": back,
 	}
 }
 
-// The other goroutines of the nodes that run. If there are too many, those that have waited longest are left out.
+// The other goroutines of the clients, and of the nodes that run. If there are too many, those that have waited longest are left out.
 func raftlabThreadsBeside(own *raftlabRoutine) []raftlabObject {
 	var routines []*raftlabRoutine
 	for _, routine := range raftlabRoutines {
-		if life := raftlabLives[routine.tag]; routine != own && life != nil && !life.isOver {
+		if life := raftlabLives[routine.tag]; routine != own && (life == nil && raftlabMembers.lives > 0 || life != nil && !life.isOver) {
 			routines = append(routines, routine)
 		}
 	}

@@ -20,6 +20,8 @@ type raftlabLife struct {
 	persister interface{}
 	isOver    bool
 	isMade    bool
+	// Only for the debugger, and only in a lab on top of Raft.
+	member *raftlabMember
 	// These three are set when Make returns, and dropped when the life is over.
 	raft      reflect.Value
 	lock      raftlabPath // nil if the struct has no lock
@@ -61,11 +63,12 @@ func raftlabBeginLife(persister interface{}) {
 		if hasDisk && life.persister != persister && life.net == raftlab.net {
 			running = append(running, life)
 		} else {
-			*life = raftlabLife{node: life.node, net: life.net, isMade: life.isMade, isOver: true}
+			*life = raftlabLife{node: life.node, net: life.net, isMade: life.isMade, member: life.member, isOver: true}
 		}
 	}
 	if node, isKnown := raftlab.nodes[persister]; isKnown {
-		life := &raftlabLife{node: node, net: raftlab.net, persister: persister}
+		life := &raftlabLife{node: node, net: raftlab.net, persister: persister, member: raftlabJoining[persister]}
+		delete(raftlabJoining, persister)
 		runtime.RaftLabSetNode(len(raftlabLives))
 		raftlabLives, running = append(raftlabLives, life), append(running, life)
 	}
@@ -82,8 +85,14 @@ func raftlabBeforeMade(node interface{}) {
 // RaftLabEndMake is deferred in Make, with the address of its result. Only now do the variables have their
 // first values.
 func RaftLabEndMake(before int, result interface{}) {
-	if runtime.RaftLabNode() != before {
-		runtime.RaftLabAside(func() { raftlabAdopt(reflect.ValueOf(result).Elem()) })
+	if tag := runtime.RaftLabNode(); tag != before {
+		runtime.RaftLabAside(func() {
+			raftlabAdopt(reflect.ValueOf(result).Elem())
+			// The service has called Make. The goroutines that it starts now work for this node, too.
+			if raftlabRoutines[runtime.RaftLabGoroutine()] != nil {
+				before = tag
+			}
+		})
 	}
 	RaftLabLeave(before)
 }

@@ -64,6 +64,13 @@ func raftlabBeforeCall(request reqMsg) {
 	}
 }
 
+// Is called at the beginning of the recorder's raftlabHandle.
+func raftlabBeforeHandle(request reqMsg) {
+	if raftlabDebugger != nil {
+		runtime.RaftLabAside(func() { raftlabDebugger.arrives(raftlab.calls[request.replyCh]) })
+	}
+}
+
 // Is called at the beginning of the recorder's raftlabBegin.
 func raftlabBeforeRecord(kind byte) {
 	if !raftlabHasInsight {

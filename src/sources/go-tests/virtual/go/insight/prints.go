@@ -43,7 +43,12 @@ func raftlabRecordPrint(text []byte) {
 	for _, caller := range callers {
 		record = record.withText(caller.File[len(raftlabRoot):]).withInt(caller.Line)
 	}
-	raftlabRecordPosition(raftlabOwnStep())
+	// If the tester prints after a call of the student's code, the print is no part of that step.
+	step := 0
+	if routine := raftlabRoutines[runtime.RaftLabGoroutine()]; routine != nil {
+		step = routine.step
+	}
+	raftlabRecordPosition(step)
 	raftlabPrints.write(record)
 }
 

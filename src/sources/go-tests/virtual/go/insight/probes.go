@@ -32,6 +32,8 @@ type raftlabRoutine struct {
 	// The number of frames when it began a statement that may wait; 0 if it is in none.
 	waitsAt  int
 	handling *raftlabHandling
+	// The tag with which it has entered the student's code.
+	outerTag int
 	// Only for the debugger: the site at which it began to work for its node, Go's own number for it, and its tag.
 	entry, goID, tag int
 }
@@ -43,6 +45,7 @@ var raftlabDebugger interface {
 	returns(routine *raftlabRoutine, last raftlabFrame)
 	mayHaveWritten(routine *raftlabRoutine)
 	made(node interface{})
+	arrives(call int)
 }
 
 var (
@@ -93,7 +96,7 @@ func raftlabPushFrame() {
 	routine := raftlabCatchUp()
 	if len(routine.frames) == 0 {
 		raftlabRoutines[routine.serial] = routine
-		routine.step, routine.waitsAt = 0, 0
+		routine.step, routine.waitsAt, routine.outerTag = 0, 0, runtime.RaftLabNode()
 	}
 	routine.frames = append(routine.frames, raftlabFrame{site: -1})
 }
@@ -112,6 +115,7 @@ func raftlabPopFrame() {
 	if routine.handling != nil {
 		routine.endHandling(last.site)
 	}
+	runtime.RaftLabSetNode(routine.outerTag)
 	// After a panic, no later record could tell these.
 	if len(raftlabFirstRuns) > 0 {
 		raftlabRecordPosition(0)

@@ -116,6 +116,8 @@ type raftlabCall struct {
 	tag  raftlabTag
 	data []byte
 	isOk bool
+	// By this, the debugger knows the call that a handler has, and steps back to its caller.
+	mark int
 }
 
 func (c *raftlabConnection) ReadCall() (raftlabTag, []byte, bool, error) {
@@ -129,6 +131,7 @@ func (c *raftlabConnection) ReadCall() (raftlabTag, []byte, bool, error) {
 	}
 	first := c.in.calls[0]
 	c.in.calls = c.in.calls[1:]
+	runtime.RaftLabSetMark(first.mark)
 	return first.tag, first.data, first.isOk, nil
 }
 
@@ -138,7 +141,7 @@ func (c *raftlabConnection) WriteCall(tag raftlabTag, data []byte, isOk bool) er
 	if c.out.isClosed {
 		return io.ErrClosedPipe
 	}
-	c.out.calls = append(c.out.calls, raftlabCall{tag, data, isOk})
+	c.out.calls = append(c.out.calls, raftlabCall{tag, data, isOk, runtime.RaftLabMark()})
 	c.out.changed.Broadcast()
 	return nil
 }

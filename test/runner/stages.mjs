@@ -24,7 +24,11 @@ const oneByOne = "--test-concurrency=1";
 const oneProcess = "--test-isolation=none";
 
 /** The tests of a folder that need one more program are a stage of their own, so that the others run without it. */
-const withDelve = ["test/recorder/debugging.test.ts", "test/recorder/mac-advice.test.ts"];
+const withDelve = [
+  "test/recorder/debugging.test.ts",
+  "test/recorder/mac-advice.test.ts",
+  "test/recorder/server-labs.test.ts",
+];
 const goJourneys = [
   "test/window/answer.test.ts",
   "test/window/go-folder.test.ts",

@@ -46,7 +46,7 @@ export interface CheckedFailure {
 export interface UnwrittenPart {
   /** Such as `3C`. */
   readonly part: string;
-  /** The function that does nothing yet. */
+  /** The function that does nothing yet; empty if the lack is that a service takes no snapshots. */
   readonly function: string;
 }
 

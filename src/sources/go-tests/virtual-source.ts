@@ -27,6 +27,7 @@ import {
   countedNotice,
   harshNotice,
   lostFailureNotice,
+  memoryNotice,
   neverWaitsNotice,
   nothingFoundNotice,
   otherGoNotice,
@@ -34,6 +35,7 @@ import {
   seedPassedNotice,
 } from "./search/virtual-notices.ts";
 import { testsMatching, wholeSeedOf } from "./running/virtual-program.ts";
+import { memoryTestsAmong } from "./virtual/index.ts";
 
 export interface VirtualTask extends Pick<
   RecordOptions,
@@ -121,20 +123,31 @@ class VirtualRun {
     if (signal.aborted) return this.#ran(new SeedTally([]).passed);
     if (tests === undefined) return this.#realTime(true);
     const { aim } = this.#task;
+    const ofMemory = await memoryTestsAmong(tests, lab);
     if (aim.kind === "seed") {
       const { seed } = aim;
       const [test, other] = tests.filter((each) => each === (seed.test ?? each));
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
+      if (ofMemory.includes(test)) return this.#forMemory([test]);
       if ((seed.identity ?? program.identity) !== program.identity) this.#say(otherGoNotice);
       return this.#replay(wholeSeedOf(program, { ...seed, test }, isRace));
     }
     const [test] = tests;
     if (test === undefined) return this.#realTime(true);
+    const others = tests.filter((each) => !ofMemory.includes(each));
+    if (others.length === 0) return this.#forMemory(ofMemory);
     if (aim.kind === "once" && tests.length === 1) {
       const drawn = { number: drawnNumber(), faults: "own", test } as const;
       return this.#replay(wholeSeedOf(program, drawn, isRace));
     }
-    return this.#search({ lab, program, isRace, environment, tests }, aim);
+    const result = await this.#search({ lab, program, isRace, environment, tests: others }, aim);
+    const havePassed = result.kind === "ran" && this.#seed === null && !signal.aborted;
+    return havePassed && ofMemory.length > 0 ? this.#forMemory(ofMemory) : result;
+  }
+
+  #forMemory(tests: readonly string[]): VirtualResult {
+    this.#say(memoryNotice(tests));
+    return this.#realTime(true, `^(${tests.join("|")})$`);
   }
 
   async #search(

@@ -14,6 +14,8 @@ import {
 export interface SummedTests {
   readonly exitCode: number | null;
   readonly tests: readonly { readonly name: string; readonly outcome: string }[];
+  /** Whether the tests have run without the recorder. */
+  readonly isPlain?: boolean;
   readonly messages: number;
   readonly missing: readonly string[];
   readonly findings: readonly { readonly check: string; readonly isHint: boolean }[];
@@ -59,6 +61,12 @@ export function recordingSummary(
 function testsResult(recorded: SummedTests, say: Say): string {
   const { exitCode, tests, findings, diagnoses } = recorded;
   const failed = diagnoses.map(({ test }) => test);
+  if (recorded.isPlain === true && failed.length === 0) {
+    if (exitCode === null) return say("You stopped the run, and nothing was checked.");
+    return exitCode === 0
+      ? say("go test passed, and Raft Lab checked nothing more.")
+      : say("go test failed, and Raft Lab checked nothing more.");
+  }
   if (tests.length === 0) {
     return failed.length === 0
       ? say("No test ran, so nothing was checked.")

@@ -37,7 +37,7 @@ export function tellResult(told: RecordingResultText): void {
     const problems: Offer = { label: l10n.t("Show Problems"), command: showProblems };
     return notify("warning", recordingFailureText(told), [problems, ...explain]);
   }
-  if (exitCode !== 0 && tests.length === 0) {
+  if (exitCode !== 0 && tests.length === 0 && recorded.isPlain !== true) {
     return notify("warning", l10n.t("Go could not build or start {0}.", name), [offerTestOutput()]);
   }
   if (exitCode !== 0) return notify("warning", recordingFailureText(told), explain);

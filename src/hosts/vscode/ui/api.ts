@@ -181,6 +181,8 @@ export interface TestRecorded {
     readonly outcome: "passed" | "failed" | "unfinished";
     readonly millis: number;
   }[];
+  /** The tests have run without the recorder, so none is listed. */
+  readonly isPlain?: true;
   /** The exit code of `go test`. */
   readonly exitCode: number | null;
   /** The number of the run that failed, counted from 1. If no run failed, the number of runs. */

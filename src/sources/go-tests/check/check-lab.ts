@@ -19,19 +19,20 @@ import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly, testHeads } from "../lab/go-source.ts";
 import { labIn, type GoLab } from "../lab/lab.ts";
-import { readStudentCode } from "../lab/student-code.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
+import { isPlainInRealTime } from "../running/run-tests.ts";
 import { testsMatching } from "../running/virtual-program.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
-import { realTimeNotice } from "../search/virtual-notices.ts";
+import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
+import { memoryTestsAmong } from "../virtual/index.ts";
 import { checkLaneJob, type CheckBench, type LaneOutcome } from "./check-lane.ts";
 import { CheckPlan, type CheckOrder } from "./check-plan.ts";
 import { keepCheck, keptCheck } from "./kept-check.ts";
-import { unwrittenParts } from "./unwritten-parts.ts";
+import { unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds, too. `real` runs each test once, however long that takes. */
@@ -90,7 +91,10 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     if (signal.aborted) return { kind: "stopped" };
     if (output !== undefined) return { kind: "notBuilt", output };
     const tests = listed ?? (await testsInSource(lab));
+    const ofMemory = program === null ? [] : await memoryTestsAmong(tests, lab);
     const notes = [
+      ...(ofMemory.length > 0 ? [memoryNotice(ofMemory).text] : []),
+      ...(program === null && isPlainInRealTime(lab) ? [plainNote] : []),
       ...(build?.kind === "unavailable" ? [realTimeNotice(build.why).text] : []),
       ...(build?.kind === "ready"
         ? [...build.notices.map(({ text }) => text), ...build.program.missing]
@@ -109,6 +113,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
         isRealTime,
       },
     );
+    for (const test of ofMemory) plan.leaveVirtualTime(test);
     const bench = { lab, go: task.go, digest, program, environment, folder };
     return { kind: "checked", check: await runLanes(check, plan, bench, task, link) };
   } finally {
@@ -137,13 +142,12 @@ async function checkToGoOn(
 ): Promise<LabCheck> {
   const kept = await keptCheck(lab.folder);
   if (kept?.digest === digest) return kept;
-  const isRaft = lab.folder === lab.raftFolder;
   return {
     version: 1,
     digest,
     tests: tests.map(untriedTest),
     failures: [],
-    unwritten: isRaft ? unwrittenParts(await readStudentCode([lab.folder], lab.folder), tests) : [],
+    unwritten: await unwrittenPartsOf(lab, tests),
     before: kept === undefined ? null : bugsToFollow(kept),
     notes: [],
   };
@@ -219,5 +223,8 @@ async function runLane(
 function stuckNote(loop: string, seed: string): string {
   return `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that meets this loop runs once in real time. Even if that passes, the loop may be endless in rare runs.`;
 }
+
+const plainNote =
+  "In real time only the tester judges this lab, because each server is a process of its own.";
 
 const notKeptNote = "This answer is not kept, because your cache folder cannot be written.";

@@ -3,6 +3,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { EndedRun } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
+import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import { seedText } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
@@ -62,16 +63,33 @@ async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
   const inRealTime = async ({ test, way }: CheckOrder): Promise<OrderEnd> => {
     const broken: Diagnosis[] = [];
     const onBrokenRules = (found: readonly Diagnosis[]) => void broken.push(...found);
+    const output = new TesterOutput();
     const ran = await recordTests({
       ...options,
       run: `^${test}$`,
       isRace: way === "race",
       onBrokenRules,
+      onOutput: (text) => output.add(text),
     });
     const recorded = { ...ran, diagnoses: [...ran.diagnoses, ...broken] };
     const last = recorded.tests.findLast(({ name }) => name === test);
     // A test may fail before it has made a cluster.
     const outcome = recorded.exitCode === 0 ? "passed" : "failed";
+    if (
+      ran.isPlain &&
+      ran.exitCode !== null &&
+      outcome === "failed" &&
+      ran.diagnoses.length === 0
+    ) {
+      // A panic or a timeout has ended the program, so Go has not named the test.
+      recorded.diagnoses.push({
+        test,
+        cause: null,
+        seq: 0,
+        complaint: output.lastWords,
+        lastEvents: [],
+      });
+    }
     const run = endedRunIn({ name: test, millis: 0, ...last, outcome }, recorded, way, null);
     return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };
   };

@@ -49,7 +49,7 @@ const searching = /unreliable|figure8|crash/i;
 export class CheckPlan {
   readonly #way: Exclude<RunWay, "harsh">;
   readonly #hasHarshFaults: boolean;
-  readonly #first: Planned[];
+  #first: Planned[];
   /** The time that each test has had. A test that cannot run in virtual time is taken out. */
   readonly #spent: Map<string, Millis>;
   readonly #turns = new Map<string, number>();
@@ -102,10 +102,12 @@ export class CheckPlan {
     if (spent !== undefined) this.#spent.set(test, spent + millis);
   }
 
-  /** A loop has stopped virtual time in this test. It runs once in real time, and gets no more seeds. */
+  /** Virtual time cannot run this test. It runs once in real time, and gets no more seeds. */
   leaveVirtualTime(test: string): void {
     const way = this.#way === "race" ? "race" : "real";
-    if (this.#spent.delete(test)) this.#first.push({ test, way, isRealTime: true });
+    if (!this.#spent.delete(test)) return;
+    const others = this.#first.filter((each) => each.test !== test);
+    this.#first = [...others, { test, way, isRealTime: true }];
   }
 
   #mostTelling(check: LabCheck): Planned | undefined {

@@ -1,6 +1,17 @@
 import { partOf, type UnwrittenPart } from "../../../rules/lab-check/index.ts";
-import { isHandler, type StudentCode } from "../lab/student-code.ts";
+import type { GoLab } from "../lab/lab.ts";
+import { isHandler, readStudentCode, type StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
+
+export async function unwrittenPartsOf(
+  lab: GoLab,
+  tests: readonly string[],
+): Promise<readonly UnwrittenPart[]> {
+  const raft = await readStudentCode([lab.raftFolder], lab.folder);
+  if (lab.folder === lab.raftFolder) return unwrittenParts(raft, tests);
+  const service = await readStudentCode(lab.serviceFolders, lab.folder);
+  return unwrittenServiceParts(raft, service, tests, lab.groups.length > 0);
+}
 
 /**
  * The parts of the Raft lab that are plainly not written, in their order. A part that is only begun is not
@@ -31,11 +42,58 @@ export function unwrittenParts(
   });
 }
 
+/**
+ * The same for a lab on top of Raft. Its first part needs a Raft and a service that take commands. A lab that is
+ * not sharded has a later part for snapshots.
+ */
+export function unwrittenServiceParts(
+  raft: StudentCode,
+  service: StudentCode,
+  tests: readonly string[],
+  isSharded: boolean,
+): readonly UnwrittenPart[] {
+  const own = service.declared.filter(({ file }) => !/(?:^|\/)(?:config|test)\.go$/.test(file));
+  const parts = tests.map(partOf);
+  const [first = ""] = parts.filter((part) => part !== "").toSorted();
+  const idle = [
+    ...raft.declared.filter(
+      (each) => each.type === "Raft" && each.name === "Start" && keepsNothing(each),
+    ),
+    ...own.filter((each) => each.type === "RSM" && each.name === "Submit" && keepsNothing(each)),
+    ...own.filter((each) => isIdleHandler(each, own)),
+  ].map(({ type, name }) => `${type}.${name}`)[0];
+  if (idle !== undefined) {
+    // The tests whose names have no part need it, too.
+    const lacking = new Set([...(parts.includes("") ? [""] : []), first]);
+    return [...lacking].map((part) => ({ part, function: idle }));
+  }
+  const part = partOf(tests.find((test) => test.startsWith("TestSnapshot")) ?? "");
+  if (isSharded || part <= first) return [];
+  const empty = own.find(
+    (each) => each.type === "KVServer" && each.name === "Snapshot" && isEmpty(each),
+  );
+  const isCalled = own.some(({ statements }) =>
+    statements.some(({ calls }) => calls.some((name) => /snapshot/i.test(name))),
+  );
+  const isOfRsm = own.some(({ type }) => type === "RSM");
+  if (empty !== undefined && isOfRsm) return [{ part, function: "KVServer.Snapshot" }];
+  return isCalled ? [] : [{ part, function: "" }];
+}
+
+/** A student may have left `Get` empty, and serve all requests in another handler. */
+function isIdleHandler(handler: StudentFunction, all: readonly StudentFunction[]): boolean {
+  if (!isHandler(handler) || !["Get", "Query"].includes(handler.name)) return false;
+  return all.every((each) => each.type !== handler.type || !isHandler(each) || isEmpty(each));
+}
+
 const locking = /^R?(?:Lock|Unlock)$/;
 
 function isEmpty({ statements }: StudentFunction): boolean {
   return statements.every(({ code, calls }) => {
-    return code === "return" || (calls.length > 0 && calls.every((name) => locking.test(name)));
+    return (
+      ["return", "return nil"].includes(code) ||
+      (calls.length > 0 && calls.every((name) => locking.test(name)))
+    );
   });
 }
 

@@ -53,7 +53,7 @@ export function goFileText(path: string): Promise<string> {
   return readFile(path, "utf8").catch(() => "");
 }
 
-function importsIn(text: string): readonly string[] {
+export function importsIn(text: string): readonly string[] {
   const code = codeOnly(text);
   return [...code.matchAll(/^import\b[ \t]*(\(?)/gm)].flatMap(({ 0: head, 1: bracket, index }) => {
     const begin = index + "import".length;

@@ -1,7 +1,8 @@
 import { readdir } from "node:fs/promises";
 import { join, posix, relative, sep } from "node:path";
-import { goFileText, readPackage } from "./go-package.ts";
+import { goFileText, importsIn, readPackage } from "./go-package.ts";
 import type { GoLab } from "./lab.ts";
+import { studentFoldersAmong, studentFoldersOf } from "./student-folders.ts";
 
 /**
  * The programs of the servers that the lab's tests start, such as `kvraft1d` for main/kvraft1d.go. The tests
@@ -19,6 +20,13 @@ export async function serverProgramsOf(lab: GoLab): Promise<readonly string[]> {
     if (isNamed || (await goFileText(mainFileOf(lab, name))).includes(own)) programs.push(name);
   }
   return programs;
+}
+
+/** The folders of the student's packages from which these programs are built. */
+export async function serverFoldersOf(lab: GoLab): Promise<readonly string[]> {
+  const programs = await serverProgramsOf(lab);
+  const texts = await Promise.all(programs.map((name) => goFileText(mainFileOf(lab, name))));
+  return await studentFoldersOf(lab, studentFoldersAmong(texts.flatMap(importsIn), lab));
 }
 
 export function mainFileOf({ root }: GoLab, program: string): string {

@@ -5,21 +5,28 @@ import type { GoLab } from "./lab.ts";
 /** The packages that come with the lab, and in which the student writes nothing. */
 const ofCourse = /^(?:labgob|labrpc|raftapi|tester1|kvtest1|models1?|porcupine|linearizability)\b/;
 
-/** The folders of the student's packages that the tests use: first Raft, then the service, then the others. */
+/** The folders of the student's packages: those of `first`, and then those that they import. */
 export async function studentFoldersOf(
-  lab: Pick<GoLab, "module" | "raftFolder" | "root" | "serviceFolders">,
+  lab: GoLab,
+  first: readonly string[] = [lab.raftFolder, ...lab.serviceFolders],
 ): Promise<readonly string[]> {
-  const prefix = lab.module === "" ? "" : `${lab.module}/`;
-  const candidates = new Set([lab.raftFolder, ...lab.serviceFolders]);
+  const candidates = new Set(first);
   const folders: string[] = [];
   for (const folder of candidates) {
     const { text, imports } = await readPackage(folder);
     // Without a module, an import of Go's library looks like one of the lab.
     if (text !== "") folders.push(folder);
-    for (const path of imports.filter((each) => each.startsWith(prefix))) {
-      const inside = path.slice(prefix.length);
-      if (!ofCourse.test(inside)) candidates.add(join(lab.root, inside));
-    }
+    for (const each of studentFoldersAmong(imports, lab)) candidates.add(each);
   }
   return folders;
+}
+
+export function studentFoldersAmong(
+  imports: readonly string[],
+  { module, root }: GoLab,
+): readonly string[] {
+  const prefix = module === "" ? "" : `${module}/`;
+  return imports
+    .flatMap((path) => (path.startsWith(prefix) ? [path.slice(prefix.length)] : []))
+    .flatMap((inside) => (ofCourse.test(inside) ? [] : [join(root, inside)]));
 }

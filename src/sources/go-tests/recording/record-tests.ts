@@ -16,7 +16,13 @@ import { goEnvironment, newerGoIn } from "../running/go-environment.ts";
 import { readStackSource } from "../faults/stack-source.ts";
 import { labIn, type GoLab } from "../lab/lab.ts";
 import type { RecordedTest, RecordedTests, RecordOptions } from "../request/recording.ts";
-import { recordingName, runTests, type TestOrder, type Ran } from "../running/run-tests.ts";
+import {
+  plainRunText,
+  recordingName,
+  runTests,
+  type TestOrder,
+  type Ran,
+} from "../running/run-tests.ts";
 import { isReported, verdictOnSeed } from "../diagnosis/seed-verdict.ts";
 import { readerFor, ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
@@ -172,6 +178,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const recorded = {
       exitCode,
       tests: tests.list(output.failed),
+      ...(missing.includes(plainRunText) && { isPlain: true as const }),
       messages: reader.messages,
       missing: [...newerGoIn(output.lastWords), ...settings.missing, ...missing, ...reader.missing],
       coverage,

@@ -65,6 +65,8 @@ export interface RecordedTests {
   /** The exit code of `go test`; null if it was stopped. */
   readonly exitCode: number | null;
   readonly tests: readonly RecordedTest[];
+  /** The tests have run without the recorder, as those of this lab always do in real time. So none is listed. */
+  readonly isPlain?: true;
   readonly messages: number;
   /** Says what the recording lacks and why, in one sentence for each thing. */
   readonly missing: readonly string[];

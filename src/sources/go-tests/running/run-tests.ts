@@ -34,9 +34,11 @@ export async function runTests(
   const onOutput = (text: string): void => errors.take(text);
   const exitCode = await runOnce(lab, folder, options, overlay, { ...order, onOutput });
   const isBuilt = errors.text === "" || (await stat(join(folder, recordingName))).size > 0;
-  if (isBuilt || overlay === undefined || exitCode === null || exitCode === 0) {
+  const isPlain = isPlainInRealTime(lab);
+  if (isBuilt || isPlain || overlay === undefined || exitCode === null || exitCode === 0) {
     errors.tell();
-    return { exitCode, missing };
+    // Virtual time is no help if the code does not build.
+    return { exitCode, missing: isPlain && !isBuilt ? [] : missing };
   }
   const own = new BuildErrors(order.onOutput);
   const onOwnOutput = (text: string): void => own.take(text);
@@ -68,11 +70,16 @@ async function runOnce(
 }
 
 /** In real time, we record the servers of 2026 only in the Raft lab itself. */
+export function isPlainInRealTime(lab: GoLab): boolean {
+  return lab.shape === "processes" && lab.folder !== lab.raftFolder;
+}
+
+export const plainRunText =
+  "Nothing is recorded: each server of this lab is a process of its own, so Raft Lab records it only in virtual time. Use Find a Failure in VS Code, or --virtual in the terminal.";
+
 export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
-  if (lab.shape === "oneProcess" || lab.folder === lab.raftFolder) return writeOverlay(lab, folder);
-  const why =
-    "Nothing is recorded: in real time, each server of this lab is a process of its own. For a recording and a diagnosis, run the test in virtual time.";
-  return { path: await writePlainOverlay(lab, folder), missing: [why] };
+  if (!isPlainInRealTime(lab)) return writeOverlay(lab, folder);
+  return { path: await writePlainOverlay(lab, folder), missing: [plainRunText] };
 }
 
 /** Answers the exit code of the first build that fails, or else 0. */
@@ -109,12 +116,18 @@ export function goTest(
   const environment = { ...order.environment, ...lab.environment };
   // The lab of 2018 was written for a Go whose `go test` did not run `go vet` yet.
   const vet = lab.edition === 2018 ? ["-vet=off"] : [];
+  // The Makefile of 2026 gives the sharded lab more than Go's ten minutes.
+  const timeout = lab.edition === 2026 && lab.groups.length > 0 ? ["-timeout=15m"] : [];
   const verbose = isVerbose ? ["-v"] : [];
   // Without `-count=1`, Go may show an old result from its cache and record nothing.
-  return runGo(["test", "-count=1", "-run", run, ...vet, ...verbose, ...flags], lab.folder, {
-    ...order,
-    environment,
-  });
+  return runGo(
+    ["test", "-count=1", "-run", run, ...vet, ...timeout, ...verbose, ...flags],
+    lab.folder,
+    {
+      ...order,
+      environment,
+    },
+  );
 }
 
 export async function runGo(

@@ -7,6 +7,14 @@ export function realTimeNotice(why: string): VirtualNotice {
   return { about: "realTime", text: `${why} So the tests run in real time.` };
 }
 
+export function memoryNotice(tests: readonly string[]): VirtualNotice {
+  const [measure, run] = tests.length === 1 ? ["measures", "it runs"] : ["measure", "they run"];
+  return {
+    about: "realTime",
+    text: `${tests.join(", ")} ${measure} the memory of a server's process. In virtual time all servers share one process, so ${run} once in real time.`,
+  };
+}
+
 /** Says that `loop` has stopped virtual time in these tests, and whether they now run in real time. */
 export function neverWaitsNotice(
   loop: string,
@@ -77,7 +85,7 @@ export function nothingFoundNotice(
   const sentences = [
     ...(left.length === 0 ? [] : [`No seed has run for ${names}.`]),
     ...(hinted === undefined ? [] : [hintedText(hinted)]),
-    "A search does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
+    "A search does not show that your code is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
   ];
   return { about: "nothingFound", text: sentences.join(" ") };
 }

@@ -3,8 +3,7 @@ import { join, posix } from "node:path";
 import { goFileText, readPackage } from "../lab/go-package.ts";
 import { codeOnly, Insertions } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { mainFileOf, serverProgramsOf } from "../lab/server-programs.ts";
-import { studentFoldersOf } from "../lab/student-folders.ts";
+import { mainFileOf, serverFoldersOf, serverProgramsOf } from "../lab/server-programs.ts";
 import { goFile } from "./go-file.ts";
 
 /**
@@ -165,7 +164,7 @@ async function addOwnFlags(
   const tester = codeOnly((await readPackage(join(lab.root, "tester1"))).text);
   const declared = tester.matchAll(/\bflag\.(Bool|Float64|Int|Int64|String|Uint)Var\(&(\w+)/g);
   const types = new Map([...declared].map(([, type = "", name]) => [name, type.toLowerCase()]));
-  for (const folder of await studentFoldersOf(lab)) {
+  for (const folder of await serverFoldersOf(lab)) {
     for (const file of (await readdir(folder)).filter((each) => /(?<!_test)\.go$/.test(each))) {
       const path = join(folder, file);
       const text = await goFileText(overlay[path] ?? path);

@@ -1,4 +1,4 @@
-import { relative, sep } from "node:path";
+import { posix, relative, sep } from "node:path";
 import {
   functionsDeclaredIn,
   isMakeFunction,
@@ -10,7 +10,8 @@ import {
 import { parseFolders } from "../lab/go-package.ts";
 import { childAs, codeOf, goTokensIn, type GoFiles } from "../lab/go-syntax.ts";
 import type { GoLab } from "../lab/lab.ts";
-import { studentFoldersOf } from "../lab/student-folders.ts";
+import { serverFoldersOf } from "../lab/server-programs.ts";
+import { isPersister } from "../instrument/service-calls.ts";
 import { variableChangesIn } from "./variable-changes.ts";
 
 /** A package variable that the student's code changes while a node runs. Places read like `raft.go:12`. */
@@ -41,50 +42,58 @@ export async function sharedVariablesNotice(lab: GoLab): Promise<string | undefi
   );
 }
 
-/** The files of the student's packages, by their paths from the tests. */
+/** The student's files that run in the servers, by their paths from the tests. */
 async function studentFilesOf(lab: GoLab): Promise<GoFiles> {
-  const folders = await studentFoldersOf(lab);
+  const folders = await serverFoldersOf(lab);
   const files = await parseFolders(folders, (name) => !/(?:^|_)test\.go$/.test(name));
   const pathOf = (path: string) => relative(lab.folder, path).replaceAll(sep, "/");
   return new Map(files.map(([path, syntax]) => [pathOf(path), syntax]));
 }
 
 /**
- * The package variables that are changed after the program's initialisation. We know variables and functions
- * by name alone.
+ * The package variables that are changed after the program's initialisation. We know functions by name
+ * alone. A variable belongs to the package that changes it, unless only another one declares it.
  */
 export function changedVariablesIn(files: GoFiles): readonly ChangedVariable[] {
   const functions = [...files].flatMap(([file, { root }]) =>
     functionsDeclaredIn(root).map((each) => ({ ...each, file })),
   );
-  const declared = new Map<string, string>();
+  const declared: { name: string; folder: string; declaredAt: string; changedAt?: string }[] = [];
   const generators = new Set<string>();
   for (const [file, { root }] of files) {
     for (const spec of outsideFunctions(root).filter(({ type }) => type === "var_spec")) {
       for (const { text: name, line } of namesDeclaredBy(spec)) {
-        if (name !== "_") declared.set(name, `${file}:${line}`);
+        if (name !== "_")
+          declared.push({ name, folder: posix.dirname(file), declaredAt: `${file}:${line}` });
         if (/\brand\.(?:New|Rand)\b/.test(codeOf(spec))) generators.add(name);
       }
     }
   }
   const packages = new Set([...files.values()].flatMap(({ root }) => packageNameIn(root) ?? []));
   const known = { packages, generators, methods: changingMethodsIn(functions) };
-  const changed = new Map<string, string>();
   for (const { file, node } of runningLater(functions)) {
     for (const { text: name, line } of variableChangesIn(node, known)) {
-      if (!changed.has(name)) changed.set(name, `${file}:${line}`);
+      const named = declared.filter((each) => each.name === name);
+      const variable = named.find(({ folder }) => folder === posix.dirname(file)) ?? named[0];
+      if (variable !== undefined) variable.changedAt ??= `${file}:${line}`;
     }
   }
-  return [...declared].flatMap(([name, declaredAt]) => {
-    const changedAt = changed.get(name);
+  return declared.flatMap(({ name, declaredAt, changedAt }) => {
     return changedAt === undefined ? [] : [{ name, declaredAt, changedAt }];
   });
 }
 
-/** The methods, `Make`, and the functions that these use. The others run in `init`, if at all. */
+/**
+ * The methods, the functions that make a node or its service, and the functions that these use. The others run
+ * in `init`, if at all. The clerks share the test's process in real time, too.
+ */
 function runningLater<Each extends ParsedFunction>(functions: readonly Each[]): readonly Each[] {
   const reached = new Set(
-    functions.filter((each) => each.type !== undefined || isMakeFunction(each)),
+    functions.filter((each) =>
+      each.type === undefined
+        ? isMakeFunction(each) || each.parameters.some(({ type }) => isPersister(type))
+        : each.type !== "Clerk",
+    ),
   );
   for (const { node } of reached) {
     const words = new Set(goTokensIn(childAs(node, "body")).map(({ text }) => text));

@@ -74,7 +74,9 @@ function stateText({ state, tests, unwritten }: PartAnswer, say: Say): string {
         ? say("passes, but breaks a rule")
         : say("passes, but breaks a rule in {0} of {1} tests", having("breaksRule"), tests.length);
     case "unwritten":
-      return say("not written yet: {0} does nothing", unwritten?.function ?? "");
+      return unwritten?.function
+        ? say("not written yet: {0} does nothing", unwritten.function)
+        : say("not written yet: your service takes no snapshot");
     case "waits":
       return say("not tried, because it needs {0}", unwritten?.part ?? "");
     case "notTried":

@@ -72,6 +72,11 @@ test("the result says only what the tester and the rules have said", () => {
       "1 of 2 tests failed (TestB): 0 errors, 1 hint.",
     ],
     [{ ...failed, tests: [] }, "TestB failed, and nothing was checked."],
+    [{ tests: [], isPlain: true }, "go test passed, and Raft Lab checked nothing more."],
+    [
+      { tests: [], isPlain: true, exitCode: 1 },
+      "go test failed, and Raft Lab checked nothing more.",
+    ],
     [{ tests: [] }, "No test ran, so nothing was checked."],
     [{ exitCode: 1 }, "go test failed, but not during a test: 0 errors, 0 hints."],
     [{ exitCode: null }, "You stopped the run after TestA had begun: 0 errors, 0 hints."],

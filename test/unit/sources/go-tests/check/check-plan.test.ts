@@ -87,7 +87,19 @@ test("a test that stops virtual time runs once in real time, and gets no more se
 test("with -race, such a test keeps the race detector in real time", () => {
   const check = checkOf(tests, []);
   const plan = planFor(check, "race");
+  ordersOf(check, 3, plan);
   plan.leaveVirtualTime(b);
-  const { way, isRealTime } = ordersOf(check, 4, plan)[3] ?? assert.fail("no order");
+  const { way, isRealTime } = plan.next(check) ?? assert.fail("no order");
   assert.deepEqual([way, isRealTime], ["race", true]);
+});
+
+test("a test that virtual time cannot run gets no seed, not even its first one", () => {
+  const check = checkOf(tests, []);
+  const plan = planFor(check);
+  plan.leaveVirtualTime(b);
+  const orders = ordersOf(check, 20, plan).filter((each) => each.test === b);
+  assert.deepEqual(
+    orders.map(({ way, isRealTime }) => [way, isRealTime]),
+    [["real", true]],
+  );
 });

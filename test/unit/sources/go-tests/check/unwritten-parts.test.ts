@@ -1,6 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { unwrittenParts } from "../../../../../src/sources/go-tests/check/unwritten-parts.ts";
+import {
+  unwrittenParts,
+  unwrittenServiceParts,
+} from "../../../../../src/sources/go-tests/check/unwritten-parts.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
@@ -56,4 +59,62 @@ test("a Start that hands its command on in a literal or a goroutine is written",
 
 test("an edition without snapshots lacks no part", () => {
   assert.deepEqual(unwrittenWith({ snapshot: "" }, ["2A", "2B", "2C"]), []);
+});
+
+const service = {
+  start: written.start,
+  submit: "rsm.rf.Start(Op{Req: req})",
+  get: "reply.Value = kv.values[args.Key]",
+  snapshot: "return kv.encoded()",
+  reader: "rsm.rf.Snapshot(index, rsm.sm.Snapshot())",
+  more: "",
+};
+
+/** Such as `4B RSM.Submit`. The tester's own call of a snapshot does not count. */
+function unwrittenOfService(
+  bodies: Partial<typeof service>,
+  parts = ["4B", "4C"],
+  isSharded = false,
+) {
+  const { start, submit, get, snapshot, reader, more } = { ...service, ...bodies };
+  const raft = `package raft\nfunc (rf *Raft) Start(command any) (int, int, bool) {\n${start}\n}`;
+  const text = `package kvraft
+func (rsm *RSM) Submit(req any) (Err, any) {\n${submit}\n}
+func (rsm *RSM) read() {\n${reader}\n}
+func (kv *KVServer) Get(args *Args, reply *Reply) {\n${get}\n}
+func (kv *KVServer) Snapshot() []byte {\n${snapshot}\n}
+${more}`;
+  const tester =
+    "package kvraft\nfunc (cfg *config) size() int {\nreturn cfg.disk.SnapshotSize()\n}";
+  const found = unwrittenServiceParts(
+    new StudentCode(parsedFiles([["../raft/raft.go", raft]])),
+    new StudentCode(
+      parsedFiles([
+        ["server.go", text],
+        ["config.go", tester],
+      ]),
+    ),
+    parts.map((part, at) => `Test${at === 1 ? "Snapshot" : "Basic"}${part}`),
+    isSharded,
+  );
+  return found.map((each) => `${each.part} ${each.function}`.trim());
+}
+
+test("the first part of a service needs Start, Submit and a handler", () => {
+  assert.deepEqual(unwrittenOfService({}), []);
+  assert.deepEqual(unwrittenOfService({ start: "return -1, -1, true" }), ["4B Raft.Start"]);
+  assert.deepEqual(unwrittenOfService({ submit: "return Err, nil", get: "" }), ["4B RSM.Submit"]);
+  assert.deepEqual(unwrittenOfService({ get: "" }, ["5A", ""], true), [
+    "KVServer.Get",
+    "5A KVServer.Get",
+  ]);
+  const more = "func (kv *KVServer) Do(args *Args, reply *Reply) {\nkv.do(args)\n}";
+  assert.deepEqual(unwrittenOfService({ get: "", more }), []);
+});
+
+test("a service lacks its part for snapshots if it takes none, unless the lab has no such part", () => {
+  assert.deepEqual(unwrittenOfService({ snapshot: "return nil" }), ["4C KVServer.Snapshot"]);
+  assert.deepEqual(unwrittenOfService({ reader: "" }, ["3A", "3B"]), ["3B"]);
+  assert.deepEqual(unwrittenOfService({ reader: "" }, ["", ""]), []);
+  assert.deepEqual(unwrittenOfService({ reader: "" }, ["5A", "5B"], true), []);
 });

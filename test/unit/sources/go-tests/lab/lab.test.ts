@@ -102,6 +102,16 @@ test("a lab on top of Raft leads to its Raft, also through another package", asy
   assert.deepEqual([sharded?.raftFolder, sharded?.groups[0]], [join(root, "raft"), "1"]);
 });
 
+test("a lab that reaches the network only through the tester is found", async (t) => {
+  const files = {
+    ...serviceFiles("shardkv1"),
+    "src/shardkv1/server.go": 'package service\nimport "a/tester1"\nimport "a/raft"\n',
+    "src/main/raft1d.go": "",
+  };
+  const lab = await findLab(join(await folderWith(t, files), "src", "shardkv1"));
+  assert.deepEqual([lab?.module, lab?.shape], ["a", "processes"]);
+});
+
 test("a service without Raft is told why it is not recorded", async (t) => {
   const files = {
     ...serviceFiles("kvsrv"),

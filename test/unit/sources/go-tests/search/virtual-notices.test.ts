@@ -23,7 +23,7 @@ function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
 test("a search without a failure asks for a real run", () => {
   assert.equal(
     afterSearch({}),
-    "A search does not show that your Raft is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
+    "A search does not show that your code is free of bugs: some are much rarer in virtual time. Run the tests in real time, too.",
   );
 });
 

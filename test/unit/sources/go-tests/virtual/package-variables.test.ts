@@ -78,3 +78,17 @@ test("a variable has the line that declares it and the first that changes it, in
     { name: "Count", declaredAt: "../notes/notes.go:5", changedAt: "raft.go:4" },
   ]);
 });
+
+test("of two variables with one name, only that of the package which changes it is named", () => {
+  const files = parsedFiles([
+    ["server.go", "package kv\nvar seen int\nfunc start(disk *tester.Persister) { seen++ }"],
+    ["../raft/raft.go", "package raft\nvar seen int"],
+  ]);
+  assert.deepEqual(changedVariablesIn(files), [
+    { name: "seen", declaredAt: "server.go:2", changedAt: "server.go:3" },
+  ]);
+});
+
+test("a variable that only a clerk changes is shared in real time, too", () => {
+  assert.equal(namesIn("var seen int\nfunc (ck *Clerk) Get() { seen++ }", ""), "");
+});

@@ -64,6 +64,31 @@ for (const [reason, changes] of Object.entries(unknown)) {
   });
 }
 
+test("the tester of January, whose servers send no annotations, loses nothing", async (t) => {
+  const { edition } = await editionAfter(t, {
+    "tester1/annotator.go": () => null,
+    "tester1/daemonsrv.go": (text) => text.replace("rpcc = ds.rpcc", ""),
+  });
+  assert(edition.kind === "ready");
+  assert.deepEqual(
+    edition.notices.map(({ about }) => about),
+    ["packageVariables"],
+  );
+});
+
+test("a tester that lacks one of two anchors for speed keeps the other one as it is", async (t) => {
+  const { root, edition } = await editionAfter(t, {
+    "tester1/sockrpc/rpcsrv.go": (text) => text.replace("(b, &req)", "(b, &call)"),
+  });
+  assert(edition.kind === "ready");
+  assert.equal(
+    edition.notices[0]?.text,
+    'This tester differs from those that Raft Lab knows: tester1/sockrpc/rpcsrv.go lacks the code "labrpc.Unmarshall(b, &req)". Everything still works, but seeds take longer.',
+  );
+  const copy = edition.replaced[join(root, "tester1", "sockrpc", "rpcclnt.go")] ?? "";
+  assert.match(await readFile(copy, "utf8"), /raftlabTransport\([^]*labrpc\.Marshall\(req\)/);
+});
+
 test("without a changed package variable there is no notice", async (t) => {
   const { edition } = await editionAfter(t, {
     "raft1/server.go": (text) => text.replace("atomic.AddInt64(&pulse, 1)", ""),

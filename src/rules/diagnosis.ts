@@ -23,9 +23,9 @@ export interface Diagnosis {
 export interface ServiceDiagnosis {
   /**
    * `partlyJudged`: no rule is surely broken, but some could not judge or gave a hint. `suspect`: the cause is a
-   * hint about Raft.
+   * hint about Raft. `brokenToo`: a rule is broken, but the cause is in the service.
    */
-  readonly raft: "held" | "partlyJudged" | "suspect" | "broken";
+  readonly raft: "held" | "partlyJudged" | "suspect" | "broken" | "brokenToo";
   /** What the clients saw, if the cause is something else. */
   readonly symptom?: string | undefined;
   readonly requests: readonly RequestStory[];

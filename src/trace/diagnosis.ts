@@ -36,7 +36,7 @@ const causeSchema = v.object({
 const stepSchema = v.object({ text: v.string(), seq: v.optional(countSchema) });
 
 const serviceSchema = v.object({
-  raft: v.picklist(["held", "partlyJudged", "suspect", "broken"]),
+  raft: v.picklist(["held", "partlyJudged", "suspect", "broken", "brokenToo"]),
   symptom: v.optional(v.string()),
   requests: list(v.object({ text: v.string(), steps: list(stepSchema) })),
   notes: list(v.string()),

@@ -166,13 +166,25 @@ test("a right service is not accused, in any disguise and whatever the tester sa
   }
 });
 
-test("a broken rule of Raft comes first, and what the clients saw follows", async () => {
-  const environment = { KV_BUG: "no check for duplicates", RAFT_BREAK: "entries-are-saved" };
-  const { diagnoses } = await record("kvraft TestRetryAfterRestart4B", environment);
-  const { cause, service } = diagnoses[0] ?? {};
-  assert.deepEqual([cause?.check, service?.raft], ["entries-are-saved", "broken"]);
+test("a broken rule of Raft comes first, unless the requests show the service's own mistake", async () => {
+  const diagnosisWith = async (KV_BUG: string, RAFT_BREAK: string, name: string) =>
+    (await record(`kvraft ${name}`, { KV_BUG, RAFT_BREAK })).diagnoses[0];
+  const both = await diagnosisWith(
+    "no check for duplicates",
+    "entries-are-saved",
+    "TestRetryAfterRestart4B",
+  );
+  assert.deepEqual(
+    [both?.service?.raft, both?.cause?.check, both?.earlier?.check],
+    ["brokenToo", "answers-are-linearizable", "entries-are-saved"],
+  );
+  const ofRaft = await diagnosisWith("", "majority-holds-committed", "TestLostWrite4A");
+  assert.deepEqual(
+    [ofRaft?.service?.raft, ofRaft?.cause?.check],
+    ["broken", "only-success-is-counted"],
+  );
   assert.match(
-    service?.symptom ?? "",
-    /^clerk 1's Get returned a value that has "b;" more than once/,
+    ofRaft?.service?.symptom ?? "",
+    /^clerk 1's Get\("k"\) returned "a;", although clerk 2's Append/,
   );
 });

@@ -24,7 +24,7 @@ export type {
 } from "./model/readings.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
 export { rewordedFinding, wholeText, withoutExcludedCauses } from "./finding-parts.ts";
-export { firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
+export { endingFault, firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";

@@ -9,6 +9,8 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   readonly perhaps?: readonly string[];
   /** True if the requests show only that Raft has made no progress. */
   readonly waitsForRaft?: true;
+  /** True if a call goes on waiting, although its node knows what has become of it. */
+  readonly isAbandoned?: boolean;
   /** The requests whose stories show it. */
   readonly requests: readonly ServiceRequest[];
   /** The try that has given the wrong answer, or that waits. */

@@ -18,7 +18,7 @@ export function servingGroupsText(
     .flatMap((request) => answeredTryOf(request) ?? [])
     .filter(({ group }) => group.name !== "")
     .toSorted((one, other) => replyTime(one) - replyTime(other))
-    .filter(({ group }, at, all) => group !== all[at - 1]?.group);
+    .filter(({ group }, at, all) => group.name !== all[at - 1]?.group.name);
   const turns = firsts.slice(-mostGroups).map((tried) => {
     return `group ${tried.group.name} from ${testTimeText(replyTime(tried))}`;
   });

@@ -7,6 +7,9 @@ import { hasReturned, requestText, serverText, testTimeText } from "./story.ts";
 /** A right service may take this long to notice what has become of its entry. The tester allows a second. */
 const patience: Millis = 500;
 
+/** Up to this rank, the node of the call knows that it can end. */
+const lastAbandoned = 3;
+
 type Reason = Pick<ServiceExplanation, "fact" | "perhaps" | "advice" | "waitsForRaft"> & {
   /** Of all calls that wait, one with the lowest rank says most. */
   readonly rank: number;
@@ -38,9 +41,15 @@ export function waitingCallIn(
   });
   const [first] = found.toSorted((one, other) => one.rank - other.rank);
   if (first === undefined) return undefined;
-  const { rank: _, request, fact, ...rest } = first;
+  const { rank, request, fact, ...rest } = first;
   const whole = `${requestText(request)} ${fact}`;
-  return { ...rest, rule: "calls-return", fact: whole, requests: [request] };
+  return {
+    ...rest,
+    rule: "calls-return",
+    fact: whole,
+    isAbandoned: rank <= lastAbandoned,
+    requests: [request],
+  };
 }
 
 function reasonOfHandler(tried: RequestTry, end: Millis): Reason {

@@ -15,6 +15,7 @@ import {
   placeText,
   reasonsTexts,
   serviceTexts,
+  symptomTexts,
 } from "../wording/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./panel/link-lines.ts";
 import { eventLineText, lookOf } from "./panel/event-line.ts";
@@ -126,7 +127,7 @@ function diagnosedText(
   };
   const second = earlier === undefined ? [] : told(earlierLabel(earlier, say), earlier);
   const facts = listOf(evidenceTexts(diagnosis, say));
-  const calls = serviceTexts(diagnosis, say).map(inLine);
+  const calls = [...symptomTexts(diagnosis, say), ...serviceTexts(diagnosis)].map(inLine);
   const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts])];
   if (cause === null || !hasFact(cause)) {
     const unknown = `**${causeHeading(diagnosis, say)}**`;

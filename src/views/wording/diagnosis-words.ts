@@ -21,9 +21,9 @@ export function causeHeading(diagnosis: Diagnosis, say: Say): string {
   if (cause === null) return [say("The cause is not known."), ...sound].join(" ");
   if (!hasFact(cause)) return say("The recording does not show the cause.");
   if (sound[0] !== undefined) return sound[0];
-  if (service?.raft === "broken" && earlier === undefined && !cause.isHint) {
-    return say("The bug is in your Raft:");
-  }
+  if (service?.raft === "broken") return say("Look at your Raft first:");
+  if (service?.raft === "brokenToo")
+    return say("Your Raft broke a rule, too, but this is in the service:");
   if (earlier === undefined) {
     return cause.isHint ? say("The likely cause:") : say("The first mistake:");
   }
@@ -47,13 +47,13 @@ export function symptomTexts({ service }: Diagnosis, say: Say): readonly string[
 }
 
 /** The requests that show a failure of a service, each with its tries below it, and what was judged. */
-export function serviceTexts(diagnosis: Diagnosis, say: Say): readonly string[] {
-  const { requests = [], notes = [] } = diagnosis.service ?? {};
+export function serviceTexts({ service }: Diagnosis): readonly string[] {
+  const { requests = [], notes = [] } = service ?? {};
   const stories = requests.flatMap(({ text, steps }) => [
     text,
     ...steps.map((step) => `- ${step.text}`),
   ]);
-  return [...symptomTexts(diagnosis, say), ...stories, ...notes];
+  return [...stories, ...notes];
 }
 
 export function serviceHeading({ service }: Diagnosis, say: Say): string {

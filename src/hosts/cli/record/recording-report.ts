@@ -25,6 +25,7 @@ import {
   repeatsText,
   serviceHeading,
   serviceTexts,
+  symptomTexts,
   verdictLines,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
@@ -89,12 +90,15 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, cause, earlier, lastEvents } = diagnosis;
-  const ending = laterEndingTexts(diagnosis, inEnglish).map(indented);
+  const ending = [
+    ...laterEndingTexts(diagnosis, inEnglish),
+    ...symptomTexts(diagnosis, inEnglish),
+  ].map(indented);
   const second =
     earlier === undefined ? [] : [earlierLabel(earlier, inEnglish), ...causeLines(earlier, test)];
   const facts = evidenceTexts(diagnosis, inEnglish).map(indented);
   const evidence = facts.length === 0 ? [] : [evidenceHeading(inEnglish), ...facts];
-  const calls = serviceTexts(diagnosis, inEnglish).map(indented);
+  const calls = serviceTexts(diagnosis).map(indented);
   const service = calls.length === 0 ? [] : [`${serviceHeading(diagnosis, inEnglish)}:`, ...calls];
   if (cause === null) {
     return [

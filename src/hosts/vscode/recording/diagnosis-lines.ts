@@ -9,6 +9,7 @@ import {
   laterEndingTexts,
   placeText,
   serviceTexts,
+  symptomTexts,
 } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 
@@ -19,7 +20,8 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   return [
     ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say)),
     ...(cause?.places ?? []).map((place) => placeText(place, say)),
-    ...serviceTexts(diagnosis, say),
+    ...symptomTexts(diagnosis, say),
+    ...serviceTexts(diagnosis),
     ...lastEvents,
     ...laterEndingTexts(diagnosis, say),
     ...(earlier === undefined

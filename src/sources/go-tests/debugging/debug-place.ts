@@ -61,14 +61,17 @@ export function placeOfMoment(past: Past, moment: number): DebugPlace | undefine
   if (event.kind === "appeared") return { kind: "call", node, after: after ?? 0, method: "Make" };
   if (event.kind === "crashed" || after === undefined) return undefined;
   const call = clientCallOf(event);
-  if (call !== undefined) return { kind: "handler", node, call };
-  if (event.kind === "requested") return { kind: "call", node, after, method: "Start" };
+  // The tests of rsm call Submit without the network, and such a call has a negative number.
+  if (call !== undefined && call > 0) return { kind: "handler", node, call };
+  if (call === undefined && event.kind === "requested") {
+    return { kind: "call", node, after, method: "Start" };
+  }
   if (event.kind === "received") return placeOfArrival(past, event.id, node, after);
   if (event.step !== undefined) return { kind: "step", node, step: event.step };
   return { kind: "last", node, until: after, work: workOf(event) };
 }
 
-/** The number of the call with which a client has reached the service, or which the service has refused. */
+/** The number of the call with which a client has reached the service, or which the service has answered. */
 function clientCallOf(event: NodeEvent): number | undefined {
   const id =
     event.kind === "requested"

@@ -6,7 +6,13 @@ import {
   type ServiceDiagnosis,
   type SourcePlace,
 } from "../../../rules/index.ts";
-import { isAboutSafety, wholeText, type Coverage } from "../../../rules/observed/index.ts";
+import {
+  endingFault,
+  isAboutSafety,
+  isOnlyEffect,
+  wholeText,
+  type Coverage,
+} from "../../../rules/observed/index.ts";
 import {
   hasReturned,
   minorityAnswerIn,
@@ -41,14 +47,12 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
   const { history } = evidence.ledger;
   const explanation = history && explanationOf(diagnosis.complaint, history);
   const { cause: before, earlier } = diagnosis;
-  // A panic or a broken rule comes first. A hint about Raft gives way to requests that show the service's mistake.
-  const isCause = explanation && (before === null || (before.isHint && !explanation.waitsForRaft));
+  const isCause = explanation !== undefined && comesFirst(explanation, before, evidence.findings);
   const requests = explanation?.requests ?? lastRequestIn(diagnosis.complaint, history);
   const service: ServiceDiagnosis = {
-    raft:
-      isCause && explanation.waitsForRaft
-        ? "suspect"
-        : standingOf(evidence, isCause ? null : before),
+    raft: isCause
+      ? besideService(standingOf(evidence, null), explanation)
+      : standingOf(evidence, before),
     ...(explanation && !isCause && { symptom: explanation.fact }),
     requests: history ? requests.map((each) => requestStoryOf(each, history)) : [],
     notes: [
@@ -58,18 +62,42 @@ export function withServiceDiagnosis(diagnosis: Diagnosis, evidence: ServiceEvid
   };
   if (!isCause) return { ...diagnosis, service };
   const { exit, tried } = explanation;
-  const hint = earlier ?? (before === null ? undefined : { ...before, seq: diagnosis.seq });
+  const ofRaft = before === null ? earlier : { ...before, seq: diagnosis.seq };
   const answer = exit?.statement && {
     answer: { statement: exit.statement, place: exitPlace(exit, evidence.all) },
   };
   return {
     ...diagnosis,
     cause: causeOf(explanation, evidence),
-    ...(hint && { earlier: hint }),
+    ...(ofRaft && { earlier: ofRaft }),
     seq: tried?.seq ?? diagnosis.seq,
     lastEvents: explanation.waitsForRaft ? diagnosis.lastEvents : [],
     service: { ...service, ...answer },
   };
+}
+
+/** With these, the services get wrong entries or snapshots, so their answers say nothing about their own code. */
+const feedingRules: readonly Finding["rule"][] = [
+  "applied-in-order",
+  "snapshot-matches-index",
+  "snapshot-is-newer",
+  "save-keeps-snapshot",
+  "received-snapshot-is-applied",
+];
+
+/** Whether the requests explain the failure better than `other`, the cause that the findings have given. */
+function comesFirst(
+  explanation: ServiceExplanation,
+  other: Cause | null,
+  findings: readonly Finding[],
+) {
+  if (other === null) return true;
+  const hasEndedTest = endingFault(findings) !== undefined;
+  const isFedWrongly = findings.some(
+    (each) => isOnlyEffect(each) || feedingRules.includes(each.rule),
+  );
+  const showsOwnMistake = explanation.cause !== undefined || explanation.isAbandoned === true;
+  return showsOwnMistake && !hasEndedTest && !isFedWrongly;
 }
 
 const tooMany = "The test had too many calls, so Raft Lab has not followed them to the end.";
@@ -98,6 +126,11 @@ function standingOf(evidence: ServiceEvidence, cause: Cause | null): ServiceDiag
   return ofRaft.length > 0 || unjudgedIn(evidence.coverage).length > 0 ? "partlyJudged" : "held";
 }
 
+function besideService(raft: ServiceDiagnosis["raft"], { waitsForRaft }: ServiceExplanation) {
+  if (waitsForRaft) return "suspect";
+  return raft === "broken" ? "brokenToo" : raft;
+}
+
 function unjudgedIn({ unjudged }: Coverage) {
   return unjudged.filter(({ rules }) => rules.some((rule) => isAboutSafety({ rule })));
 }
@@ -115,8 +148,8 @@ function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
       ({ turns }) => turns.filter(({ isLeader }) => isLeader).length,
     ),
     count("applied entry", "applied entries", ({ committed }) => committed.size),
-    count("snapshot", "snapshots", ({ snapshots }) => snapshots.size),
     `${ledger.restarts} ${ledger.restarts === 1 ? "restart" : "restarts"}`,
+    groups.some(({ snapshots }) => snapshots.size > 0) ? "its snapshots" : "no snapshot",
   ];
   const gaps = unjudgedIn(coverage).slice(0, 1);
   return [

@@ -14,16 +14,19 @@ func raftlabSetLabel(label raftlabUnsafe.Pointer)
 
 // A call of a clerk or of a handler that has not returned.
 type raftlabWork struct {
-	id          int
-	isHandler   bool
-	since       raftlabTime.Time
+	id           int
+	isHandler    bool
+	since        raftlabTime.Time
 	label, outer raftlabUnsafe.Pointer
+	// The line of the return statement that has begun last, or 0.
+	exit int
 }
 
 var raftlabRequests = struct {
 	open     map[raftlabUnsafe.Pointer]*raftlabWork
 	clerks   map[interface{}]int
 	senders  map[chan replyMsg]int
+	lastID   int
 	net      *Network
 	lastLook raftlabTime.Time
 }{open: map[raftlabUnsafe.Pointer]*raftlabWork{}, senders: map[chan replyMsg]int{}}
@@ -31,7 +34,7 @@ var raftlabRequests = struct {
 func raftlabBeginWork(id int, isHandler bool) *raftlabWork {
 	// Go's profiler and a debugger read these zeros as an empty set of labels.
 	label := raftlabUnsafe.Pointer(new([4]uintptr))
-	work := &raftlabWork{id, isHandler, raftlabTime.Now(), label, raftlabLabel()}
+	work := &raftlabWork{id, isHandler, raftlabTime.Now(), label, raftlabLabel(), 0}
 	raftlabRequests.open[label] = work
 	raftlabSetLabel(label)
 	return work
@@ -100,14 +103,33 @@ func RaftLabRequest(clerk interface{}, method string, args ...interface{}) *raft
 		number := len(raftlabRequests.clerks)
 		raftlabRequests.clerks[clerk] = number
 	}
-	raftlab.count++
-	raftlabBeginRequest("asked", raftlab.count)
+	raftlabRequests.lastID--
+	raftlabBeginRequest("asked", raftlabRequests.lastID)
 	raftlabInt(raftlabRequests.clerks[clerk])
 	raftlabInt(goroutine)
 	raftlabText(method)
 	raftlabValues(args)
 	raftlabEnd()
-	return raftlabBeginWork(raftlab.count, false)
+	return raftlabBeginWork(raftlabRequests.lastID, false)
+}
+
+// RaftLabExits is called before each return statement. A deferred call may see only the end of its function.
+func RaftLabExits(line int) {
+	raftlab.Lock()
+	defer raftlab.Unlock()
+	if work := raftlabRequests.open[raftlabLabel()]; work != nil {
+		work.exit = line
+	}
+}
+
+// Adds to the record where the caller's own caller returns.
+func raftlabExit(work *raftlabWork) {
+	_, file, line, _ := raftlabRuntime.Caller(2)
+	if work.exit != 0 {
+		line, work.exit = work.exit, 0
+	}
+	raftlabText(file)
+	raftlabInt(line)
 }
 
 // RaftLabAnswer is deferred with the result of RaftLabRequest, and with the addresses of the method's results.
@@ -115,14 +137,12 @@ func RaftLabAnswer(work *raftlabWork, results ...interface{}) {
 	if work == nil {
 		return
 	}
-	_, file, line, _ := raftlabRuntime.Caller(1)
 	raftlabEndWork(work)
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	if raftlab.file != nil {
 		raftlabBeginRequest("answered", work.id)
-		raftlabText(file)
-		raftlabInt(line)
+		raftlabExit(work)
 		raftlabValues(results)
 		raftlabEnd()
 	}
@@ -165,34 +185,30 @@ func raftlabServe(req reqMsg) *raftlabWork {
 }
 
 // RaftLabEntered is called at the beginning of each handler of the service, and of Submit.
-func RaftLabEntered() int {
+func RaftLabEntered() *raftlabWork {
 	goroutine := raftlabGoroutine()
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	work := raftlabRequests.open[raftlabLabel()]
-	if work == nil || !work.isHandler || raftlab.file == nil {
-		return 0
+	if work == nil || !work.isHandler || raftlab.file == nil || goroutine == 0 {
+		return nil
 	}
-	if goroutine != 0 {
-		raftlabBeginRequest("entered", work.id)
-		raftlabInt(goroutine)
-		raftlabEnd()
-	}
-	return work.id
+	raftlabBeginRequest("entered", work.id)
+	raftlabInt(goroutine)
+	raftlabEnd()
+	return work
 }
 
 // RaftLabLeft is deferred with the result of RaftLabEntered.
-func RaftLabLeft(id int) {
-	if id == 0 || !raftlabIsWitness {
+func RaftLabLeft(work *raftlabWork) {
+	if work == nil {
 		return
 	}
-	_, file, line, _ := raftlabRuntime.Caller(1)
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	if raftlab.file != nil {
-		raftlabBeginRequest("left", id)
-		raftlabText(file)
-		raftlabInt(line)
+		raftlabBeginRequest("left", work.id)
+		raftlabExit(work)
 		raftlabEnd()
 	}
 }

@@ -110,8 +110,11 @@ async function addRaft(patched: Map<string, Patched>, folder: string, module: st
 
 /** Adds the calls that record how a test stands when it fails. They come last, on top of all others. */
 async function addWitness(patched: Map<string, Patched>, lab: GoLab): Promise<void> {
-  for (const folder of new Set([lab.raftFolder, lab.folder, ...lab.serviceFolders])) {
-    for (const name of (await readdir(folder)).filter((each) => each.endsWith(".go"))) {
+  // Since 2025, the labs on top of Raft check their clients' answers in a package that they share.
+  const shared = lab.folder === lab.raftFolder ? [] : [join(lab.root, "kvtest1")];
+  for (const folder of new Set([lab.raftFolder, lab.folder, ...lab.serviceFolders, ...shared])) {
+    const names = await readdir(folder).catch(() => []);
+    for (const name of names.filter((each) => each.endsWith(".go"))) {
       const path = join(folder, name);
       const { text: before = await readFile(path, "utf8"), missing = [] } = patched.get(path) ?? {};
       const isTesters =

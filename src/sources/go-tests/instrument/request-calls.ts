@@ -1,4 +1,11 @@
-import { closing, codeOnly, goFunctionsIn, Insertions, type GoFunction } from "../lab/go-source.ts";
+import {
+  bodyAfter,
+  closing,
+  codeOnly,
+  goFunctionsIn,
+  Insertions,
+  type GoFunction,
+} from "../lab/go-source.ts";
 import { goRequestRecorder } from "./go-request-recorder.ts";
 import { resultsOf } from "./service-calls.ts";
 
@@ -30,25 +37,43 @@ export function addRequestCalls(insertions: Insertions, code: string, isTested: 
   for (const each of goFunctionsIn(code)) {
     const isSubmit = each.type === "RSM" && each.name === "Submit";
     const isOfClerk = each.type === "Clerk" && each.hasPointer && clerkMethods.includes(each.name);
-    if (isTested && (isSubmit || isOfClerk)) addRequest(each, insertions, code);
-    else if (isSubmit || hasFormOfHandler(each)) {
-      insertions.add(each.body + 1, " defer raftlab.RaftLabLeft(raftlab.RaftLabEntered());");
+    const call =
+      isTested && (isSubmit || isOfClerk)
+        ? requestCallFor(each, insertions, code)
+        : (isSubmit || hasFormOfHandler(each)) && "RaftLabLeft(raftlab.RaftLabEntered())";
+    if (!call) continue;
+    insertions.add(each.body + 1, ` defer raftlab.${call};`);
+    for (const at of returnsOf(each, code)) {
+      insertions.add(at, `raftlab.RaftLabExits(${code.slice(0, at).split("\n").length}); `);
     }
   }
 }
 
-function addRequest(method: GoFunction, insertions: Insertions, code: string): void {
-  const { self, type, name, parameters, body } = method;
-  if (self === "_" || parameters.some((each) => each.name === "_" || each.type === "")) return;
+function requestCallFor(method: GoFunction, insertions: Insertions, code: string) {
+  const { self, type, name, parameters } = method;
+  if (self === "_" || parameters.some((each) => each.name === "_" || each.type === ""))
+    return undefined;
   const results = resultsOf(method, undefined, insertions, code);
-  if (results === undefined) return;
+  if (results === undefined) return undefined;
   const values = [
     type === "Clerk" ? self : "nil",
     `"${name}"`,
     ...parameters.map((each) => each.name),
   ];
-  const request = `raftlab.RaftLabRequest(${values.join(", ")})`;
-  insertions.add(body + 1, ` defer raftlab.RaftLabAnswer(${request}, ${results});`);
+  return `RaftLabAnswer(raftlab.RaftLabRequest(${values.join(", ")}), ${results})`;
+}
+
+/** The offsets of a function's own return statements, without those of its function literals. */
+function returnsOf({ body, end }: GoFunction, code: string): readonly number[] {
+  const found: number[] = [];
+  let literalEnd = body;
+  for (const { 0: word, index } of code.slice(body, end).matchAll(/\b(?:return|func)\b/g)) {
+    const at = body + index;
+    if (at < literalEnd) continue;
+    if (word === "return") found.push(at);
+    else literalEnd = closing(code, bodyAfter(code, closing(code, code.indexOf("(", at))));
+  }
+  return found;
 }
 
 function hasFormOfHandler({ type, name, parameters }: GoFunction): boolean {

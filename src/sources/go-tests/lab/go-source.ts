@@ -82,7 +82,7 @@ export function goFunctionsIn(code: string): readonly GoFunction[] {
 }
 
 /** Finds the brace that opens the body. Result types may have braces, too, as in `interface{}`. */
-function bodyAfter(code: string, close: number): number {
+export function bodyAfter(code: string, close: number): number {
   let brace = code.indexOf("{", close);
   while (brace !== -1 && /\b(?:interface|struct)\s?$/.test(code.slice(close, brace))) {
     brace = code.indexOf("{", closing(code, brace));

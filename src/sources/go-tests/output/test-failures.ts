@@ -39,6 +39,11 @@ export class TestFailures {
     return this.#failures;
   }
 
+  /** The tester's reason for failing a test that has not ended yet. */
+  get fatal(): string | undefined {
+    return this.#fatal;
+  }
+
   add(text: string): void {
     const lines = (this.#rest + text).split("\n");
     this.#rest = shortened(lines.pop() ?? "");

@@ -87,7 +87,9 @@ export class TesterOutput {
    */
   get lastWords(): string {
     const lines = this.#lastLines;
-    const words = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
+    const last = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
+    // If a client's goroutine fails the test, only that goroutine ends, and the test waits for it for ever.
+    const words = /^deadlock: |test timed out/.test(last) ? (this.#failures.fatal ?? last) : last;
     return words.slice(0, longestVerdict);
   }
 

@@ -3,7 +3,7 @@ import type { CodeLine } from "./insight-records.ts";
 /** A step of a request in a lab on top of Raft. `go-request-recorder.ts` writes it. */
 export type RawRequestStep = {
   readonly kind: "request";
-  /** That of a clerk's call, or of a call through the network. The two never have the same number. */
+  /** That of a call through the network. The call of a clerk has a negative number. */
   readonly id: number;
 } & (
   | {

@@ -9,9 +9,9 @@ import { diagnosisFolds, type DiagnosisFold } from "./diagnosis-folds.ts";
 import { momentLink, placeLine, type DiagnosisScene } from "./diagnosis-parts.ts";
 import { againButton, problemLine, testTitle } from "./run-head.ts";
 
-/** The name of the open fold, if one is open, and how to open another. */
+/** The fold that the user has opened, if any, and how to open another. Undefined before the first choice. */
 export interface OpenFold {
-  readonly name: string | null;
+  readonly name: string | null | undefined;
   readonly open: (name: string | null) => void;
 }
 
@@ -26,6 +26,8 @@ export function diagnosisHead(
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
   const [place] = cause?.places ?? [];
+  // The calls are the diagnosis of a service, so they are in sight at first.
+  const { name = diagnosis.service?.requests.length ? "calls" : null } = fold;
   const close = source.file === undefined ? say("Close the Test") : say("Close the Run");
   return html`<section class="scenario diagnosis" aria-label=${say("Diagnosis")}>
     <div class="diagnosis-title">
@@ -43,7 +45,7 @@ export function diagnosisHead(
     <div class="diagnosis-buttons">
       ${mainButton(nextStep(diagnosis, scene), scene)} ${againButton(source, say, scene)}
     </div>
-    ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, scene), fold)}
+    ${problemLine(source.file)} ${foldsPart(diagnosisFolds(diagnosis, scene), { ...fold, name })}
   </section>`;
 }
 

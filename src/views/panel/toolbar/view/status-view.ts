@@ -47,7 +47,8 @@ export class StatusView implements View {
   #drawn = "";
   #told = "";
   #isWaiting = false;
-  #openFold: string | null = null;
+  /** Undefined until the user has chosen. */
+  #openFold: string | null | undefined;
   #last: PanelModel | null = null;
 
   constructor(surroundings: ViewContext) {

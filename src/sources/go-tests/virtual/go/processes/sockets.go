@@ -11,6 +11,7 @@ import (
 	"net"
 	"runtime"
 	"sync"
+	"unsafe"
 )
 
 var raftlabSockets = struct {
@@ -118,7 +119,15 @@ type raftlabCall struct {
 	isOk bool
 	// By this, the debugger knows the call that a handler has, and steps back to its caller.
 	mark int
+	// By this, the recorder ties a client's call to what its handler does.
+	label unsafe.Pointer
 }
+
+//go:linkname raftlabLabel runtime/pprof.runtime_getProfLabel
+func raftlabLabel() unsafe.Pointer
+
+//go:linkname raftlabSetLabel runtime/pprof.runtime_setProfLabel
+func raftlabSetLabel(label unsafe.Pointer)
 
 func (c *raftlabConnection) ReadCall() (raftlabTag, []byte, bool, error) {
 	raftlabSockets.Lock()
@@ -132,6 +141,7 @@ func (c *raftlabConnection) ReadCall() (raftlabTag, []byte, bool, error) {
 	first := c.in.calls[0]
 	c.in.calls = c.in.calls[1:]
 	runtime.RaftLabSetMark(first.mark)
+	raftlabSetLabel(first.label)
 	return first.tag, first.data, first.isOk, nil
 }
 
@@ -141,7 +151,7 @@ func (c *raftlabConnection) WriteCall(tag raftlabTag, data []byte, isOk bool) er
 	if c.out.isClosed {
 		return io.ErrClosedPipe
 	}
-	c.out.calls = append(c.out.calls, raftlabCall{tag, data, isOk, runtime.RaftLabMark()})
+	c.out.calls = append(c.out.calls, raftlabCall{tag, data, isOk, runtime.RaftLabMark(), raftlabLabel()})
 	c.out.changed.Broadcast()
 	return nil
 }

@@ -30,10 +30,10 @@ before(async () => {
   if (delve.kind !== "found") assert.fail(delve.text);
   root = await serversLab();
   await writeFile(join(root, "main", "later1d.go"), "package main\n\nfunc main() { unfinished }\n");
-  // The other tests of virtual time have the tester that we know. This one lacks the anchors for speed.
-  const client = join(root, "tester1", "sockrpc", "rpcclnt.go");
-  const text = await readFile(client, "utf8");
-  await writeFile(client, text.replace(/(NewTransport|Marshall)\((?=socket|req)/g, "$1 ("));
+  // The other tests of virtual time have the tester that we know. This one has a transport with one more method.
+  const transport = join(root, "tester1", "demux", "transport.go");
+  const text = (await readFile(transport, "utf8")).replace("TransportI interface {", "$&\nFlush()");
+  await writeFile(transport, `${text}\nfunc (w wire) Flush() {}\n`);
   launch = { folder: join(root, "shardkv1"), go: go.path, delve: delve.path, seed };
   plain = await recordedSeed(launch, builds);
 });
@@ -64,7 +64,7 @@ test("in real time the plain test runs with fresh servers, and the result says s
     run: "Flags",
   });
   assert.deepEqual([exitCode, isPlain], [0, true]);
-  assert.match(missing.join(), /^Nothing is recorded: .* only in virtual time\./);
+  assert.match(missing.join(), /^Nothing is recorded: .* only in virtual time /);
 });
 
 test("a test that measures memory is left to real time, after the others", async () => {
@@ -76,7 +76,7 @@ test("a test that measures memory is left to real time, after the others", async
     assert.equal(result.run, "^(TestMemory5B)$");
     const texts = result.virtual.notices.map(({ text }) => text);
     const [speed, variables, memory] = [texts[0], texts[1], texts.at(-1)];
-    assert.match(speed ?? "", /rpcclnt\.go lacks .* Everything still works/);
+    assert.match(speed ?? "", /a type in tester1\/demux .* has changed\. Everything still works/);
     assert.match(variables ?? "", /variables starts \(group\/server\.go:12, [^(]*pulse \([^(]*$/);
     assert.match(memory ?? "", /^TestMemory5B measures the memory/);
   }

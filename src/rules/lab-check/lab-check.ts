@@ -67,6 +67,8 @@ export interface EndedRun {
   readonly test: string;
   readonly way: RunWay;
   readonly isJudged: boolean;
+  /** Nothing was recorded, so the rules have not judged even a failure. */
+  readonly isPlain?: true;
   readonly failure:
     | (Omit<CheckedFailure, "count" | "diagnosis" | "test" | "way"> & {
         readonly diagnosis: Diagnosis | null;
@@ -92,7 +94,7 @@ export function unwrittenFor(test: string, { unwritten }: LabCheck): UnwrittenPa
 
 export function withRun(check: LabCheck, run: EndedRun): LabCheck {
   const { test, way, failure } = run;
-  const isJudged = run.isJudged || failure !== null;
+  const isJudged = run.isJudged || (failure !== null && run.isPlain !== true);
   const tests = check.tests.map((each) => {
     if (each.name !== test) return each;
     const runs = { ...each.runs, [way]: each.runs[way] + 1 };

@@ -18,13 +18,12 @@ import {
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly, testHeads } from "../lab/go-source.ts";
-import { labIn, type GoLab } from "../lab/lab.ts";
+import { isPlainInRealTime, labIn, type GoLab } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
-import { isPlainInRealTime } from "../running/run-tests.ts";
 import { testsMatching } from "../running/virtual-program.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";

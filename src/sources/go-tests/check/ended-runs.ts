@@ -10,12 +10,17 @@ import { countedNotice } from "../search/virtual-notices.ts";
  */
 export function endedRunIn(
   { name: test, outcome, millis }: RecordedTest,
-  { coverage, diagnoses, missing }: Pick<RecordedTests, "coverage" | "diagnoses" | "missing">,
+  {
+    coverage,
+    diagnoses,
+    missing,
+    isPlain,
+  }: Pick<RecordedTests, "coverage" | "diagnoses" | "isPlain" | "missing">,
   way: RunWay,
   seed: string | null,
 ): EndedRun | undefined {
   const found = diagnoses.find((each) => each.test === test);
-  const run = { test, way, isJudged: missing.length === 0 };
+  const run = { test, way, isJudged: missing.length === 0, ...(isPlain && { isPlain }) };
   if (found === undefined) return outcome === "passed" ? { ...run, failure: null } : undefined;
   const { evidence: _, ...diagnosis } = found;
   const failure = {

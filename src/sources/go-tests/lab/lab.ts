@@ -23,6 +23,11 @@ export interface GoLab extends GoLayout {
   readonly shape: "oneProcess" | "processes";
 }
 
+/** In real time, we record the servers of 2026 only in the Raft lab itself. */
+export function isPlainInRealTime(lab: GoLab): boolean {
+  return lab.shape === "processes" && lab.folder !== lab.raftFolder;
+}
+
 /** Finds the lab whose tests are in the folder; undefined if none can be recorded. It only reads files. */
 export async function findLab(folder: string): Promise<GoLab | undefined> {
   const found = await examine(resolve(folder));

@@ -1,7 +1,7 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import { BuildErrors } from "../output/build-errors.ts";
-import type { GoLab } from "../lab/lab.ts";
+import { isPlainInRealTime, type GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay, type Overlay } from "../instrument/overlay.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess, type ProcessRun } from "../lab/run-process.ts";
@@ -69,13 +69,8 @@ async function runOnce(
   return goTest(lab, options, [...flags, ...servers.test], order);
 }
 
-/** In real time, we record the servers of 2026 only in the Raft lab itself. */
-export function isPlainInRealTime(lab: GoLab): boolean {
-  return lab.shape === "processes" && lab.folder !== lab.raftFolder;
-}
-
 export const plainRunText =
-  "Nothing is recorded: each server of this lab is a process of its own, so Raft Lab records it only in virtual time. Use Find a Failure in VS Code, or --virtual in the terminal.";
+  "Nothing is recorded: each server of this lab is a process of its own, so Raft Lab records it only in virtual time (Find a Failure in VS Code, --virtual in the terminal).";
 
 export async function realTimeOverlay(lab: GoLab, folder: string): Promise<Overlay> {
   if (!isPlainInRealTime(lab)) return writeOverlay(lab, folder);

@@ -15,6 +15,7 @@ import {
   goFile,
   harshNetworkFor,
   insightFor,
+  stillWorking,
   virtualEditionFor,
   virtualGoFor,
 } from "../virtual/index.ts";
@@ -49,18 +50,19 @@ export interface BuildAdditions {
   readonly replaced: Readonly<Record<string, string>>;
 }
 
-/** Builds the tests for virtual time into `folder`. */
+/** Builds the tests for virtual time into `folder`. `hasOtherTypes` is as in `virtualEditionFor`. */
 export async function buildVirtual(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
   added: BuildAdditions = { flags: [], replaced: {} },
+  hasOtherTypes = false,
 ): Promise<VirtualBuild> {
   const { go, isRace, environment, signal, onBuilding } = options;
   const { path: recorder, missing: ofRecorder } = await writeOverlay(lab, folder);
   const { Replace: recorded = {} }: { readonly Replace?: Readonly<Record<string, string>> } =
     recorder === undefined ? {} : JSON.parse(await readFile(recorder, "utf8"));
-  const edition = await virtualEditionFor(lab, folder, recorded);
+  const edition = await virtualEditionFor(lab, folder, recorded, hasOtherTypes);
   if (edition.kind === "unavailable") return edition;
   const found = await virtualGoFor({
     go,
@@ -94,10 +96,14 @@ export async function buildVirtual(
     const file = join(folder, "virtual.json");
     const all = { ...overlay.replaced, ...replaced, ...added.replaced };
     await writeFile(file, JSON.stringify({ Replace: all }));
-    return await compile(file, found.environment);
+    const { isBuilt, output } = await compile(file, found.environment);
+    return { isBuilt, output: withLabPaths(output, all, lab) };
   };
   let probed = overlay.hasInsight ? await probedCode(lab, overlay.replaced, folder) : noProbes;
   let built = await compileWith(probed);
+  if (!hasOtherTypes && /^# \S*tester1\/sockrpc\b/m.test(built.output)) {
+    return await buildVirtual(lab, folder, options, added, true);
+  }
   if (!built.isBuilt) {
     if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt)
       return { kind: "failed" };
@@ -106,7 +112,7 @@ export async function buildVirtual(
     built = await compileWith(probed);
   }
   if (!built.isBuilt) {
-    const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}).`;
+    const why = `This lab cannot be built for virtual time (${reasonIn(built.output)}). ${stillWorking(lab)}`;
     return { kind: "unavailable", why };
   }
   const pace = lab.folder === lab.raftFolder ? "" : await goFile("network/pace.go");
@@ -124,6 +130,21 @@ export async function buildVirtual(
 }
 
 const noProbes: ProbedCode = { replaced: {}, statements: [], missing: [] };
+
+/** Go names our copies in its errors. The user knows only the files that they stand for. */
+function withLabPaths(
+  output: string,
+  replaced: Readonly<Record<string, string>>,
+  { root }: GoLab,
+): string {
+  const paths = new Map(Object.entries(replaced).map(([path, copy]) => [basename(copy), path]));
+  const named = (line: string) => {
+    const end = line.indexOf(".go:") + ".go".length;
+    const path = paths.get(basename(line.slice(0, end)));
+    return path?.startsWith(root) === true ? relative(root, path) + line.slice(end) : line;
+  };
+  return output.split("\n").map(named).join("\n");
+}
 
 /** The first error in the output of a build. */
 function reasonIn(output: string): string {

@@ -1,7 +1,7 @@
 export { goFile } from "./go-file.ts";
 export { keepingFolder } from "./kept-patch.ts";
 export { virtualGoFor } from "./virtual-go.ts";
-export { virtualEditionFor } from "./virtual-edition.ts";
+export { stillWorking, virtualEditionFor } from "./virtual-edition.ts";
 export { memoryTestsAmong } from "./memory-tests.ts";
 export { insightFor } from "./insight-patch.ts";
 export { harshNetworkFor } from "./harsh-network.ts";

@@ -73,6 +73,8 @@ const changes: readonly Change[] = [
   },
 ];
 
+const otherTypes = "a type in tester1/demux or tester1/sockrpc has changed";
+
 /** A difference from the tester that we know reads like `tester1/daemonsrv.go lacks the code "…"`. */
 export type OneProcess =
   | {
@@ -86,15 +88,17 @@ export type OneProcess =
 
 /**
  * The files with which the servers of 2026 run inside the test's process. `overlay` names the copies that
- * already stand in place of the lab's files.
+ * already stand in place of the lab's files. With `hasOtherTypes`, the changes for speed are left out:
+ * the tester has their anchors, but does not build with them.
  */
 export async function inOneProcess(
   lab: GoLab,
   overlay: Readonly<Record<string, string>>,
+  hasOtherTypes: boolean,
 ): Promise<OneProcess> {
   const tester = join(lab.root, "tester1");
   const files = new Map<string, string>();
-  const differences: string[] = [];
+  const differences = new Set<string>();
   const add = async (folder: string, name: string) => {
     const text = await goFile(`processes/${name}`);
     const module = () => `"${posix.join(lab.module, "/")}`;
@@ -103,7 +107,7 @@ export async function inOneProcess(
   };
   for (const { edits, loss, added, otherwise } of changes) {
     const changed = new Map<string, string>();
-    const lacks: string[] = [];
+    const lacks = loss === "speed" && hasOtherTypes ? [otherTypes] : [];
     for (const [name, anchor, replacement] of edits) {
       const path = join(tester, name);
       const text =
@@ -115,7 +119,7 @@ export async function inOneProcess(
     }
     const [difference] = lacks;
     if (difference === undefined) for (const [path, text] of changed) files.set(path, text);
-    else if (loss === "speed") differences.push(difference);
+    else if (loss === "speed") differences.add(difference);
     else if (loss === "virtualTime" || changed.size > 0) return { kind: "unknown", difference };
     const own = difference === undefined ? added : otherwise;
     if (own !== undefined) await add(join(tester, "sockrpc"), own);
@@ -126,7 +130,7 @@ export async function inOneProcess(
   const difference = await addPrograms(files, lab);
   if (difference !== undefined) return { kind: "unknown", difference };
   await addOwnFlags(files, lab, overlay);
-  return { kind: "ready", files, differences };
+  return { kind: "ready", files, differences: [...differences] };
 }
 
 /**

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { GoLab } from "../lab/lab.ts";
+import { isPlainInRealTime, type GoLab } from "../lab/lab.ts";
 import type { VirtualNotice } from "../request/search.ts";
 import { inOneProcess } from "./one-process.ts";
 import { sharedVariablesNotice } from "./package-variables.ts";
@@ -26,22 +26,18 @@ export type VirtualEdition =
 /**
  * One scheduler must see all nodes. Until 2025 they run in the test's process anyway. The servers of 2026
  * are brought into it, so no program of the servers is built. The copies for that are written into `folder`.
- * `overlay` is the recorder's `Replace`.
+ * `overlay` is the recorder's `Replace`, and `hasOtherTypes` is as in `inOneProcess`.
  */
 export async function virtualEditionFor(
   lab: GoLab,
   folder: string,
   overlay: Readonly<Record<string, string>> = {},
+  hasOtherTypes = false,
 ): Promise<VirtualEdition> {
   if (lab.shape === "oneProcess") return { kind: "ready", replaced: {}, notices: [] };
-  const found = await inOneProcess(lab, overlay);
+  const found = await inOneProcess(lab, overlay, hasOtherTypes);
   if (found.kind === "unknown") {
-    const works =
-      lab.folder === lab.raftFolder
-        ? "Recording and the diagnosis still work"
-        : "The plain tests still work";
-    const why = `${unknownTester(found.difference)} ${works}, but virtual time, seeds and the debugger do not.`;
-    return { kind: "unavailable", why };
+    return { kind: "unavailable", why: `${unknownTester(found.difference)} ${stillWorking(lab)}` };
   }
   const replaced: Record<string, string> = {};
   for (const [at, [path, text]] of [...found.files].entries()) {
@@ -57,6 +53,12 @@ export async function virtualEditionFor(
   const text = await sharedVariablesNotice(lab);
   if (text !== undefined) notices.push({ about: "packageVariables", text });
   return { kind: "ready", replaced, notices };
+}
+
+/** Says what a lab keeps without virtual time. */
+export function stillWorking(lab: GoLab): string {
+  const works = isPlainInRealTime(lab) ? "The plain tests" : "Recording and the diagnosis";
+  return `${works} still work, but virtual time, seeds and the debugger do not.`;
 }
 
 function unknownTester(difference: string): string {

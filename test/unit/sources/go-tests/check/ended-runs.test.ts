@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { withRun } from "../../../../../src/rules/lab-check/index.ts";
 import { noCoverage, type Coverage } from "../../../../../src/rules/observed/index.ts";
 import { endedRunIn } from "../../../../../src/sources/go-tests/index.ts";
-import { causeIn } from "../../../rules/lab-check/checks.ts";
+import { causeIn, checkOf } from "../../../rules/lab-check/checks.ts";
 
 const name = "TestAllCrash3D";
 const outOfOrder = "apply error: server 0 apply out of order, expected index 55, got 50";
@@ -30,4 +31,12 @@ test("a complaint about the order of entries is doubtful only if the rules saw t
 test("too many messages are doubtful, and a missing agreement is not", () => {
   assert.equal(isDoubtful("too many RPCs (70) for 1 second of idleness", noCoverage), true);
   assert.equal(isDoubtful("one(1) failed to reach agreement", withRestart), false);
+});
+
+test("the rules have not judged a failure of which nothing was recorded", () => {
+  const diagnoses = [{ test: name, cause: null, seq: 0, complaint: "", lastEvents: [] }];
+  const recorded = { coverage: noCoverage, diagnoses, missing: ["all"], isPlain: true } as const;
+  const run = endedRunIn({ name, outcome: "failed", millis: 1 }, recorded, "real", null);
+  const [tried] = withRun(checkOf([name], []), run ?? assert.fail("no run")).tests;
+  assert.deepEqual([tried?.runs.real, tried?.judged.real], [1, 0]);
 });

@@ -59,10 +59,12 @@ const noList: KnownList = { bounds: [], values: [], describing: [] };
 type Known = Map<number, KnownList>;
 
 /**
- * Maps the bytes that describe a type to that type. Each blob describes its types again, with
- * the same bytes.
+ * The last types that had a number, with the bytes that describe them. Each blob describes its types again,
+ * mostly with the same bytes. Two processes may give one number to different types.
  */
-type Definitions = Map<string, GobType>;
+type Definitions = Map<number, readonly { readonly bytes: Buffer; readonly type: GobType }[]>;
+
+const mostDefinitions = 16;
 
 interface Decoded {
   readonly number: number;
@@ -134,28 +136,33 @@ class Reader {
   values(): readonly FieldValue[] {
     const values: FieldValue[] = [];
     while (this.#at < this.#bytes.length) {
-      const length = this.#uint();
-      const end = this.#at + length;
-      const begin = this.#at;
+      // The length of the message.
+      this.#uint();
       const type = this.#small();
-      if (type >= 0) {
-        values.push(this.#top(type));
-        continue;
-      }
-      const text = this.#bytes.toString("latin1", begin, end);
-      const known = this.#definitions.get(text);
-      if (known === undefined) this.#define(-type);
-      else {
-        this.#types.set(-type, known);
-        this.#at = end;
-      }
-      const defined = this.#types.get(-type);
-      if (defined !== undefined) this.#definitions.set(text, defined);
+      if (type >= 0) values.push(this.#top(type));
+      else this.#define(-type);
     }
     return values;
   }
 
   #define(id: number): void {
+    const [begin, earlier] = [this.#at, this.#definitions.get(id) ?? []];
+    let known = earlier.find(({ bytes }) => this.#goesOnWith(bytes));
+    if (known === undefined) {
+      const type = this.#described();
+      known = { type, bytes: Buffer.from(this.#bytes.subarray(begin, this.#at)) };
+      this.#definitions.set(id, [known, ...earlier].slice(0, mostDefinitions));
+    }
+    this.#at = begin + known.bytes.length;
+    this.#types.set(id, known.type);
+  }
+
+  #goesOnWith(bytes: Buffer): boolean {
+    const end = Math.min(this.#at + bytes.length, this.#bytes.length);
+    return bytes.compare(this.#bytes, this.#at, end) === 0;
+  }
+
+  #described(): GobType {
     const wire = this.#value(wireType);
     if (!isFields(wire)) throw new RangeError("no type");
     const { array, slice, struct, map } = wire;
@@ -166,13 +173,11 @@ class Reader {
         const { name, id: type } = field;
         return [typeof name === "string" ? name : "", Number(type)] as const;
       });
-      this.#types.set(id, { kind: "struct", fields: named, shape: {} });
-    } else if (isFilled(map)) {
-      const [key, element] = [Number(map["key"]), Number(map["element"])];
-      this.#types.set(id, { kind: "map", key, element });
-    } else if (isFilled(list)) {
-      this.#types.set(id, { kind: "list", element: Number(list["element"]) });
-    } else this.#types.set(id, { kind: "opaque" });
+      return { kind: "struct", fields: named, shape: {} };
+    }
+    if (isFilled(map))
+      return { kind: "map", key: Number(map["key"]), element: Number(map["element"]) };
+    return isFilled(list) ? { kind: "list", element: Number(list["element"]) } : { kind: "opaque" };
   }
 
   /** Go writes a zero before a value that is not a struct. */

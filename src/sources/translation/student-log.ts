@@ -1,5 +1,5 @@
-import type { Entry, LogIndex } from "../../raft/index.ts";
-import type { PlacedLog } from "../../rules/observed/index.ts";
+import type { Entry, LogIndex, Term } from "../../raft/index.ts";
+import { isSameCommand, type PlacedLog } from "../../rules/observed/index.ts";
 import { isBlank, type Entries, type StudentEntry } from "./entries.ts";
 
 /** How the log changes when the node saves a list of entries. */
@@ -26,6 +26,9 @@ interface Hints {
 interface Before {
   readonly list: readonly StudentEntry[];
   readonly index: LogIndex;
+  /** As in `PlacedLog`. */
+  readonly start: LogIndex;
+  readonly startTerm: Term;
   readonly numbers: readonly number[];
 }
 
@@ -42,10 +45,13 @@ export class StudentLog {
   #before: Before | undefined;
   /** True if the node has saved a list since then. */
   #isLost = false;
+  /** The first entry of the last saved list, whether or not we found its place. */
+  #head: Entry | undefined;
   /** True once the node has saved an empty list. Its solution then has no placeholders. */
   #isBare = false;
   /** The last index of the newest snapshot that a leader has sent to the node. */
   #offered: LogIndex = 0;
+  #offeredTerm: Term | undefined;
   /** The last indexes of the newest snapshots that the node has got, from its service or from a leader. */
   #snapshots: readonly LogIndex[] = [];
   readonly #hasRepeats: boolean;
@@ -69,8 +75,9 @@ export class StudentLog {
   }
 
   /** Notes that a snapshot has arrived. The node may replace its log by it. */
-  offer(lastIncludedIndex: LogIndex): void {
-    this.#offered = Math.max(this.#offered, lastIncludedIndex);
+  offer(lastIncludedIndex: LogIndex, lastIncludedTerm?: Term): void {
+    if (lastIncludedIndex >= this.#offered)
+      [this.#offered, this.#offeredTerm] = [lastIncludedIndex, lastIncludedTerm];
     this.noteSnapshot(lastIncludedIndex);
   }
 
@@ -92,17 +99,17 @@ export class StudentLog {
   ): SavedList | undefined {
     const [first] = list;
     this.#isBare ||= first === undefined;
-    const place =
-      first &&
-      (this.#hasRepeats
-        ? this.#confirmedPlaceOf(list, first, entries, hints)
-        : this.#placeOf(list, first, entries, hints));
-    this.#isLost = place === undefined;
-    if (first === undefined || place === undefined) return undefined;
-    this.#before = { list, index: place, numbers: hints.numbers };
-    const start = this.#isPlaceholder(first.entry, place) ? place : place - 1;
-    const hasStartTerm = start === place && start > 0 && !isBlank(first.entry);
-    const startTerm = (hasStartTerm ? first.entry : this.entryAt(start))?.term ?? 0;
+    const place = this.#hasRepeats
+      ? this.#confirmedPlaceOf(list, entries, hints)
+      : first && this.#placeOf(list, first, entries, hints);
+    const headBefore = this.#head;
+    [this.#isLost, this.#head] = [place === undefined, first?.entry];
+    if (place === undefined) return undefined;
+    const isHeld = first !== undefined && this.#isPlaceholder(first.entry, place, entries);
+    const start = isHeld ? place : place - 1;
+    const isKept = first?.entry === headBefore;
+    const startTerm = this.#termAt(start, isHeld && !isKept ? first.entry : undefined);
+    this.#before = { list, index: place, start, startTerm, numbers: hints.numbers };
     const saved = list.slice(start + 1 - place).map(({ entry }) => entry);
     const change = this.replace(start + 1, saved);
     // A leader saves a repeated command before it sends it. From then on, the command shows no index.
@@ -112,25 +119,63 @@ export class StudentLog {
     return { placed: { start, startTerm, entries: saved }, change };
   }
 
-  /** A repeated command may suggest a wrong index. So a list must begin where a snapshot ends. */
+  /** The term at the end of the snapshot. A `placeholder` that the node has just made may have it. */
+  #termAt(start: LogIndex, placeholder: Entry | undefined): Term {
+    if (start === 0) return 0;
+    if (placeholder !== undefined && !isBlank(placeholder)) return placeholder.term;
+    if (start === this.#before?.start) return this.#before.startTerm;
+    const offered = start === this.#offered ? this.#offeredTerm : undefined;
+    return offered ?? this.entryAt(start)?.term ?? 0;
+  }
+
+  /**
+   * A repeated command may suggest a wrong index. So the place needs other evidence, too: a snapshot ends there,
+   * or further entries agree. If the saved index of the snapshot says otherwise, the list has no place.
+   */
   #confirmedPlaceOf(
     list: readonly StudentEntry[],
-    first: StudentEntry,
     entries: Entries,
     hints: Hints,
   ): LogIndex | undefined {
+    const [first] = list;
     const before = this.#isLost ? undefined : this.#before;
+    const end = entries.isOwnCount ? undefined : this.#newEndAmong(hints.numbers);
+    const isInstalling = this.#offered > this.lastIndex;
+    if (first === undefined) {
+      if (end !== undefined) return end + 1;
+      return before?.list.length === 0 && !isInstalling ? before.index : undefined;
+    }
     const isContinued = before?.list.every(({ entry }, at) => entry === list[at]?.entry) === true;
     if (isContinued && before.list.length > 1) return before.index;
-    const isFirstEntry = isContinued && list.length > 1;
+    const isFirstEntry = isContinued && list.length > 1 && !isInstalling;
     const place = isFirstEntry ? before.index : this.#placeOf(list, first, entries, hints);
+    if (end !== undefined) {
+      // The list begins with a placeholder if the last one did.
+      const named = this.#before?.index === this.#before?.start ? end : end + 1;
+      return [end, end + 1].find((each) => each === (place ?? named));
+    }
+    if (place === undefined) return undefined;
+    // While we have the place of each list, we know every repeated command, and it gives no index.
+    const places = placesOf(list, entries, false);
+    const isWitnessed =
+      places.length >= (before === undefined ? 3 : 1) && places.every((each) => each === place);
+    if (isWitnessed) return place;
     // Such a solution may also count the indexes of its snapshots in its own way.
-    if (place === undefined || (entries.isOwnCount && place > 1)) return undefined;
+    if (entries.isOwnCount && place > 1) return undefined;
     if (place === first.index) return place;
     if (place === before?.index && first.entry === before.list[0]?.entry) return place;
     const ends = [...this.#snapshots, ...hints.numbers.filter((number) => number > 0)];
     if (this.#before === undefined) ends.push(0);
     return ends.includes(place) || ends.includes(place - 1) ? place : undefined;
+  }
+
+  /** The end of a newer snapshot, if it is saved where the end of the last one was. */
+  #newEndAmong(numbers: readonly number[]): LogIndex | undefined {
+    const { start = 0, numbers: old = [] } = this.#before ?? {};
+    // Two numbers are only the term and the vote.
+    if (start === 0 || numbers.length <= 2) return undefined;
+    const [end, other] = new Set(numbers.filter((each, at) => old[at] === start && each > start));
+    return other === undefined ? this.#snapshots.find((each) => each === end) : undefined;
   }
 
   #placeOf(
@@ -139,8 +184,11 @@ export class StudentLog {
     entries: Entries,
     { numbers, hasPlaceholder }: Hints,
   ): LogIndex | undefined {
-    const places = placesOf(list, entries);
     const before = this.#before;
+    // A placeholder may keep the command that it had before a snapshot. That command shows the old index.
+    const mayHaveMoved = this.#snapshots.some((end) => end > (before?.start ?? 0));
+    const isStale = mayHaveMoved && isSameCommand(first.entry, this.#head);
+    const places = placesOf(list, entries, !isStale);
     if (before === undefined) {
       // Before the first snapshot, a list begins with entry 1, or with a placeholder before entry 1.
       const usual = hasPlaceholder || first.entry.term === 0 ? 0 : 1;
@@ -181,10 +229,13 @@ export class StudentLog {
    * Whether the first entry of a list is only a placeholder. Some students put one for the snapshot at
    * the index of the last entry that the snapshot replaces.
    */
-  #isPlaceholder(entry: Entry, place: LogIndex): boolean {
-    if (isBlank(entry)) return true;
-    if (place <= 1) return place === 0;
-    const known = this.entryAt(place);
+  #isPlaceholder(entry: Entry, place: LogIndex, { isOwnCount }: Entries): boolean {
+    if (isBlank(entry) || place === 0) return true;
+    const [before, known] = [this.#before, this.entryAt(place)];
+    if (place === before?.index && entry === before.list[0]?.entry) return before.start === place;
+    const end = this.#snapshots.findLast((each) => each === place || each === place - 1);
+    if (end === place && !isOwnCount && !this.#isBare) return true;
+    if (place === 1 || (end === place - 1 && !isOwnCount && entry === known)) return false;
     return known === undefined ? entry.kind === "noOp" : known.term === entry.term;
   }
 
@@ -222,13 +273,17 @@ export class StudentLog {
  * At which indexes the list may begin. Each of its last entries gives one answer: from the index that the
  * student stores in it, or from its index in AppendEntries.
  */
-function placesOf(list: readonly StudentEntry[], entries: Entries): readonly LogIndex[] {
+function placesOf(
+  list: readonly StudentEntry[],
+  entries: Entries,
+  isFirstTelling: boolean,
+): readonly LogIndex[] {
   const places: LogIndex[] = [];
   for (let at = list.length - 1; at >= Math.max(0, list.length - mostLookedAt); at--) {
     const each = list[at];
     if (each === undefined) continue;
     // An empty first entry may be a placeholder that the node itself has made for a snapshot.
-    if (at === 0 && each.entry.kind === "noOp") continue;
+    if (at === 0 && (each.entry.kind === "noOp" || !isFirstTelling)) continue;
     const index = entries.placeOf(each);
     if (index !== undefined && index >= at) places.push(index - at);
   }

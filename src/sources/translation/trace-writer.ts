@@ -104,7 +104,7 @@ export class TraceWriter {
       case "arrived": {
         const { to, shown } = fact.call;
         if (shown.kind === "InstallSnapshot")
-          this.#states.of(to).log.offer(shown.lastIncludedIndex ?? 0);
+          this.#states.of(to).log.offer(shown.lastIncludedIndex ?? 0, shown.lastIncludedTerm);
         this.#node(to, { kind: "received", id: idsOf(fact.call).request });
         return;
       }

@@ -126,3 +126,71 @@ test("a log that a bug has emptied is no snapshot, although the term equals its 
   assert.equal(startAfter([1, 0]), undefined);
   assert.equal(startAfter([1, 1]), 1);
 });
+
+/** A leader of term 1 has sent the commands a to z at the indexes 1 to 26. `_` is a placeholder without one. */
+function belowService() {
+  const [entries, log] = [new Entries(), new StudentLog(true)];
+  const listOf = (text: string) => {
+    const values = text.split("").map((each) => {
+      return each === "_" ? { Term: 0, Command: null } : { Term: 1, Command: each };
+    });
+    return entries.list(values, "save") ?? assert.fail();
+  };
+  for (const [at, { entry }] of listOf("abcdefghijklmnopqrstuvwxyz").entries())
+    entries.place(entry, at + 1);
+  /** Saves a term, a vote and further numbers with the list. */
+  const save = (text: string, ...more: readonly number[]) =>
+    log.save(listOf(text), entries, { numbers: [1, -1, ...more], hasPlaceholder: false })?.placed;
+  save("_abcdef", 0);
+  return { log, save };
+}
+
+test("a placeholder that keeps an old command does not hold the log at the old snapshot", () => {
+  const { log, save } = belowService();
+  log.noteSnapshot(4);
+  assert.equal(save("def", 4)?.start, 4);
+  log.offer(20, 3);
+  assert.deepEqual(save("d", 20), { start: 20, startTerm: 3, entries: [] });
+  assert.deepEqual([save("du", 20)?.start, save("duv", 20)?.startTerm, log.lastIndex], [20, 3, 22]);
+});
+
+test("such a placeholder alone has no place if no saved number names the snapshot", () => {
+  const { log, save } = belowService();
+  log.noteSnapshot(4);
+  save("def");
+  log.offer(20);
+  assert.deepEqual([save("d")?.start, save("du")?.start], [undefined, 20]);
+});
+
+test("a list without a placeholder begins after its snapshot, even if it is empty", () => {
+  const { log, save } = belowService();
+  log.noteSnapshot(3);
+  assert.deepEqual([save("def", 3)?.start, save("defg", 3)?.entries.length], [3, 4]);
+  log.noteSnapshot(7);
+  assert.deepEqual(save("", 7), { start: 7, startTerm: 1, entries: [] });
+});
+
+test("the saved index of the snapshot places a list of repeated commands", () => {
+  const { log, save } = belowService();
+  log.noteSnapshot(4);
+  save("def", 4);
+  save("defee", 4);
+  log.noteSnapshot(7);
+  assert.equal(save("ee", 7)?.start, 7);
+});
+
+test("a list has no place if its entries and the saved index of its snapshot disagree", () => {
+  const { log, save } = belowService();
+  log.noteSnapshot(2);
+  save("bcdefghi", 2);
+  log.noteSnapshot(4);
+  assert.equal(save("ghi", 4), undefined);
+});
+
+test("entries that agree place the log of a solution that counts only commands", () => {
+  const { entries, all } = sent(12);
+  const log = new StudentLog(true);
+  log.save(saved(entries, [0, 0], ...all), entries);
+  log.noteSnapshot(7);
+  assert.equal(log.save(saved(entries, [1, 0], ...all.slice(8)), entries)?.placed.start, 8);
+});

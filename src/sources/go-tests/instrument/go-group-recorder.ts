@@ -50,6 +50,10 @@ func RaftLabReceive(message interface{}, channel interface{}) {
 	if from.Kind() != raftlabReflect.Chan || raftlabReflect.ValueOf(message).Kind() != raftlabReflect.Struct {
 		return
 	}
+	// A closed channel gives a message whose fields are all zero.
+	if raftlabReflect.ValueOf(message).IsZero() {
+		return
+	}
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	if life, ok := raftlab.nodes[raftlabService.channels[from.Pointer()]]; ok && raftlab.file != nil {

@@ -13,18 +13,24 @@ export interface SeedCost {
   readonly reading: Millis;
 }
 
+/** Which seeds of a test the rules read. */
+interface Plan {
+  /** The parts of the test's time that go to the seeds that are read: to the harsh ones, and to all together. */
+  readonly shares: { readonly harsh: number; readonly all: number };
+  /** Most bugs break a rule in nearly every run, so this many seeds of each kind are read whatever they cost. */
+  readonly firstSeeds: number;
+  /** To leave seeds with fewer messages unread would save little. */
+  readonly fewMessages: number;
+}
+
 /**
- * The parts of a test's time that go to the seeds that the rules read: to the harsh ones, and to all together.
  * Bugs that the tester misses mostly need harsh faults. If all seeds were read, the harsh ones would get half the
  * time. They keep that half, and more for their variables, so that such a bug is found as soon.
  */
-const shares = { harsh: 0.65, all: 0.7 };
+const ofRaft: Plan = { shares: { harsh: 0.65, all: 0.7 }, firstSeeds: 3, fewMessages: 1000 };
 
-/** Most bugs break a rule in nearly every run, so this many seeds are read whatever they cost. */
-const firstSeeds = 3;
-
-/** To leave seeds with fewer messages unread would save little. */
-const fewMessages = 1000;
+/** The rules judge only the Raft below a service. The tester finds the bugs of the service, so it gets the time. */
+const ofService: Plan = { shares: { harsh: 0.15, all: 0.2 }, firstSeeds: 1, fewMessages: 300 };
 
 /** The variables make a seed cost about twice as much, so only one in this many read seeds has them. */
 const variablesEvery = 4;
@@ -51,11 +57,18 @@ type Kind = Pick<RunnableSeed, "faults" | "test">;
  */
 export class ReadingBudget {
   readonly #accounts = new Map<string, Account>();
+  readonly #plan: Plan;
+
+  /** `isOfService` is true for a lab on top of Raft. */
+  constructor(isOfService = false) {
+    this.#plan = isOfService ? ofService : ofRaft;
+  }
 
   /** How deep the next seed of this kind is read. */
   depthOf(kind: Kind): Depth {
     const { spent, read } = this.#accountOf(kind.test);
     const { seeds, messages, running, reading } = read[kind.faults];
+    const { shares, firstSeeds, fewMessages } = this.#plan;
     const isAmongFirst = seeds < firstSeeds;
     const isCheap = messages < fewMessages * seeds || reading < running / 4;
     const isWithinShare =

@@ -78,7 +78,7 @@ export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
     // `all` and `tests` only name the line of a print, and a search shows no print.
     source: { raft, all: raft, tests: "", statements: program.statements },
   };
-  const budget = new ReadingBudget();
+  const budget = new ReadingBudget(lab.folder !== lab.raftFolder);
   const tryAt = async (seed: WholeSeed, depth: Depth) => {
     const folder = await mkdtemp(join(bench.folder, "seed-"));
     const begin = performance.now();

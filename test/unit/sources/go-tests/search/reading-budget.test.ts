@@ -72,3 +72,13 @@ test("a seed that must be read is read beyond the budget", () => {
   searched(6, costly, budget);
   assert.deepEqual([budget.depthOf(kind), budget.readDepthOf(kind)], ["nothing", "variables"]);
 });
+
+test("in a lab on top of Raft, the first two seeds are read, and then a fifth of the time goes to reading", () => {
+  const seeds = searched(1000, costly, new ReadingBudget(true));
+  assert.deepEqual(
+    seeds.slice(0, 4).map(({ isRead }) => isRead),
+    [true, true, false, false],
+  );
+  const share = millisOf(seeds.filter(({ isRead }) => isRead)) / millisOf(seeds);
+  assert.equal(share.toFixed(1), "0.2");
+});

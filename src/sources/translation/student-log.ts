@@ -234,7 +234,7 @@ export class StudentLog {
     const [before, known] = [this.#before, this.entryAt(place)];
     if (place === before?.index && entry === before.list[0]?.entry) return before.start === place;
     const end = this.#snapshots.findLast((each) => each === place || each === place - 1);
-    if (end === place && !isOwnCount && !this.#isBare) return true;
+    if (end === place && !isOwnCount) return true;
     if (place === 1 || (end === place - 1 && !isOwnCount && entry === known)) return false;
     return known === undefined ? entry.kind === "noOp" : known.term === entry.term;
   }

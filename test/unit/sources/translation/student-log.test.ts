@@ -194,3 +194,12 @@ test("entries that agree place the log of a solution that counts only commands",
   log.noteSnapshot(7);
   assert.equal(log.save(saved(entries, [1, 0], ...all.slice(8)), entries)?.placed.start, 8);
 });
+
+test("a log that began empty may have a placeholder after a leader's snapshot", () => {
+  const [entries, log] = [new Entries(), new StudentLog(true)];
+  log.save([], entries);
+  log.save(saved(entries, [1, 1], [1, 2], [1, 3]), entries);
+  log.offer(2);
+  const list = entries.list([{ Term: 2, CommandIndex: 2, Command: null }], "save") ?? [];
+  assert.equal(log.save([...list, ...saved(entries, [2, 3])], entries)?.placed.start, 2);
+});

@@ -10,6 +10,11 @@
  * With `--find TEST=BUG`, it measures the processor time until a search fails, as the median of `--runs` searches.
  * The lab gets BUG in the variable RAFT_BREAK, as test/recorder/lab does. The option may be repeated.
  *
+ * With `--seeds N`, it makes a table for the labs on top of Raft: for each test that `--run` matches, the processor
+ * time of one plain test, and of one of N seeds: in a search, and with the tester alone. Each `--bug BUG`
+ * makes rows with that RAFT_BREAK. Failures are counted for each minute of the processor, so a folder with a planted
+ * bug shows which way finds it sooner.
+ *
  * With `--failures [--suites N] [--churn N]`, the tester alone runs all tests with N seeds, and the failures are
  * listed. Only the first `--churn` seeds have the churn tests, which take most of the time.
  */
@@ -21,6 +26,7 @@ import { parseArgs } from "node:util";
 import { addToGroup } from "../src/platform/index.ts";
 import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
 import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
+import { isUnsafeVerdict } from "../src/sources/go-tests/output/tester-output.ts";
 import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
 import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
 import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
@@ -49,6 +55,8 @@ const { values, positionals } = parseArgs({
     seconds: { type: "string", default: "60" },
     runs: { type: "string", default: "3" },
     find: { type: "string", multiple: true },
+    seeds: { type: "string" },
+    bug: { type: "string", multiple: true, default: [""] },
     failures: { type: "boolean", default: false },
     suites: { type: "string", default: "3" },
     churn: { type: "string", default: "3" },
@@ -67,6 +75,7 @@ try {
   for (const folder of positionals) solutions.push(await built(folder, solutions.length + 1));
   if (values.failures) for (const each of solutions) await listFailures(each);
   else if (values.find) await findBugs(solutions, values.find);
+  else if (values.seeds !== undefined) await tabulate(solutions, countIn(values.seeds));
   else await compare(solutions);
 } finally {
   await rm(scratch, { recursive: true, force: true });
@@ -78,8 +87,7 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
     const { number, lab, own, others } = solution;
     const [test = "", other] = own.tests;
     if (other !== undefined) refuse(`--run must match one test, but matches ${other}, too`);
-    const plainRuns = Array.from({ length: runs }, () => plainSeconds(solution));
-    const plain = median(await Promise.all(plainRuns));
+    const plain = median((await plainRuns(solution, test)).map((each) => each.seconds));
     console.log(`${number} (${lab.edition}) plain test: ${plain.toFixed(2)} s a run`);
     await warmUp([own, ...others], test);
     const search = await searchWay(own, test);
@@ -101,6 +109,34 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
   }
   console.log("times as many runs as the plain test in the same processor time, by the median");
   for (const [name, all] of ratios) console.log(`${median(all).toFixed(1)} ${name}`);
+}
+
+async function tabulate(solutions: readonly Solution[], seeds: number): Promise<void> {
+  console.log("seconds of the processor for one run (part of the plain test), and failed runs");
+  for (const solution of solutions) {
+    const { number, lab, own, others } = solution;
+    await warmUp([own, ...others], own.tests[0] ?? "");
+    for (const [test, bug] of own.tests.flatMap((each) =>
+      values.bug.map((one) => [each, one] as const),
+    )) {
+      const more = { RAFT_BREAK: bug };
+      const outcomes = await plainRuns(solution, test, more);
+      const spent = outcomes.reduce((sum, each) => sum + each.seconds, 0);
+      const ways = await Promise.all([own, ...others].map((each) => searchWay(each, test, more)));
+      ways.push(aloneWay(own, test, more));
+      for (let at = 0; at < seeds; at++) for (const way of ways) await step(way);
+      console.log(`${number} (${lab.edition}) ${test} ${bug}`);
+      for (const way of [{ name: "plain test", outcomes, seconds: spent }, ...ways]) {
+        const each = way.seconds / way.outcomes.length;
+        const failed = way.outcomes.filter(({ hasFailed }) => hasFailed).length;
+        const cost = `${each.toFixed(2).padStart(6)} (${((each * runs) / spent).toFixed(2)})`;
+        const rate = `${((60 * failed) / way.seconds).toFixed(1)} a minute`;
+        console.log(
+          `  ${way.name.padEnd(14)}${cost}, ${failed} of ${way.outcomes.length}: ${rate}`,
+        );
+      }
+    }
+  }
 }
 
 async function findBugs(solutions: readonly Solution[], asked: readonly string[]): Promise<void> {
@@ -170,23 +206,29 @@ async function built(named: string, number: number) {
   return { number, lab, options, own, others };
 }
 
+function plainRuns(solution: Solution, test: string, more = {}) {
+  return Promise.all(Array.from({ length: runs }, () => plainRun(solution, test, more)));
+}
+
 /** The processor time of one plain test. Go starts the test program through a script that notes it. */
-async function plainSeconds({ lab, options }: Solution): Promise<number> {
-  const order = { ...options, onOutput() {} };
+async function plainRun({ lab, options }: Solution, test: string, more: object) {
+  const order = { ...options, environment: { ...environment, ...more }, onOutput() {} };
   const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
   for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, order);
   const timer = join(plain, "timer");
   const move = servers === undefined ? "" : `cd '${servers.testFolder}'`;
-  const script = `#!/usr/bin/env bash\n${move}\n"$@"\nLC_ALL=C\ntimes > "$0.out"\n`;
+  const script = `#!/usr/bin/env bash\n${move}\n"$@"\ncode=$?\nLC_ALL=C\ntimes > "$0.out"\nexit $code\n`;
   await writeFile(timer, script, { mode: 0o755 });
   const overlay = await writePlainOverlay(lab, plain);
   const flags = overlay === undefined ? [] : ["-overlay", overlay];
-  await goTest(lab, options, [...flags, "-timeout=20m", "-exec", timer], order);
+  flags.push("-vet=off", "-timeout=20m", "-exec", timer);
+  const exitCode = await goTest(lab, { ...options, run: `^${test}$` }, flags, order);
   // The shell writes the time of the programs in its second line, like `0m1.250s 0m0.310s`.
   const [, line = ""] = (await readFile(`${timer}.out`, "utf8")).split("\n");
   const times = line.split(" ").map((time) => time.split("m").map(Number.parseFloat));
-  return times.reduce((sum, [minutes = 0, rest = 0]) => sum + 60 * minutes + rest, 0);
+  const spent = times.reduce((sum, [minutes = 0, rest = 0]) => sum + 60 * minutes + rest, 0);
+  return { seconds: spent, hasFailed: exitCode !== 0 };
 }
 
 /** As in a search, every second seed has harsh faults. */
@@ -208,13 +250,17 @@ async function warmUp(builds: readonly Build[], test: string): Promise<void> {
   for (const build of builds) await step(await searchWay(build, test));
 }
 
-/** A tester that fails a harsh seed may only have given up, so that is not counted. */
-function aloneWay(build: Build, test: string): Way {
+/** A tester that fails a harsh seed may only have given up, so its words decide whether that counts. */
+function aloneWay(build: Build, test: string, more = {}): Way {
   const { runSeed, lab, program, folder } = build;
   const attempt = async (number: number) => {
     const seed = seedOf(build, test, number);
-    const ran = await runSeed(program, lab, seed, folder, { environment, onOutput() {} });
-    return { hasFailed: ran.exitCode !== 0 && seed.faults === "own", isJudged: false };
+    let output = "";
+    const onOutput = (text: string) => void (output = (output + text).slice(-10_000));
+    const order = { environment: { ...environment, ...more }, onOutput };
+    const ran = await runSeed(program, lab, seed, folder, order);
+    const counts = seed.faults === "own" || isUnsafeVerdict(output);
+    return { hasFailed: ran.exitCode !== 0 && counts, isJudged: false };
   };
   return { name: "tester alone", attempt, outcomes: [], seconds: 0 };
 }

@@ -17,6 +17,8 @@ export interface ServiceExplanation extends Pick<FindingParts, "fact" | "cause" 
   readonly tried: RequestTry | undefined;
   /** Where the wrong answer was given. */
   readonly exit?: CodeExit | undefined;
+  /** True if the servers have answered rightly, and the clerk has made the mistake. */
+  readonly isOfClerk?: true;
   /** The goroutine that waits. */
   readonly goroutine?: number | undefined;
   /** The job in the service at which to look first. */

@@ -89,6 +89,7 @@ function retriedPut(part: Part): Insight | undefined {
       advice:
         "After a try that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
       exit: wrong.answer?.exit,
+      isOfClerk: true,
     };
   }
   return undefined;

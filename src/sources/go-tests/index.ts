@@ -15,6 +15,10 @@
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
 //    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
 //
+// In a lab on top of Raft, `records/request-ledger.ts` follows each call of a client to its entries. If the tester
+// fails the test, `rules/service` finds the calls that show why, and `diagnosis/service-diagnosis.ts` weighs them
+// against the findings about Raft.
+//
 // Check My Lab is `check/`: it runs many seeds of all tests, and keeps their diagnoses. `rules/lab-check` makes
 // one answer from them.
 //

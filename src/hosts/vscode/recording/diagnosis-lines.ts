@@ -16,9 +16,11 @@ import { say } from "../ui/say.ts";
 /** A diagnosis without its test: the cause, its places or the last events, the complaint, an earlier mistake, the evidence. */
 export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   const { cause, earlier, lastEvents } = diagnosis;
+  const isOfService =
+    cause !== null && ["held", "partlyJudged"].includes(diagnosis.service?.raft ?? "");
   const facts = evidenceTexts(diagnosis, say);
   return [
-    ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say)),
+    ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say), isOfService),
     ...(cause?.places ?? []).map((place) => placeText(place, say)),
     ...symptomTexts(diagnosis, say),
     ...serviceTexts(diagnosis),
@@ -32,7 +34,11 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   ];
 }
 
-/** The editor shows only the first line beside the code, so the label has no line of its own. */
-function labelled(label: string, [first = "", ...others]: readonly string[]): readonly string[] {
-  return [`${label} ${first}`, ...others];
+/** The editor shows only the first line beside the code. So the label begins that line, unless it `isAfter` it. */
+function labelled(
+  label: string,
+  [first = "", ...others]: readonly string[],
+  isAfter = false,
+): readonly string[] {
+  return isAfter ? [first, label, ...others] : [`${label} ${first}`, ...others];
 }

@@ -102,7 +102,7 @@ export class Inspection {
     }
     // These are the results that have no name in the student's code.
     variables = variables.filter(
-      ({ name }) => !name.startsWith("raftlab") && !name.startsWith("~"),
+      ({ name }) => !["raftlab", "(raftlab", "~"].some((ours) => name.startsWith(ours)),
     );
     const frame = this.#frameOfReference.get(reference);
     for (const each of variables) this.#frameOfReference.set(each.variablesReference, frame);

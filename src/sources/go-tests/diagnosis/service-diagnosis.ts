@@ -169,7 +169,7 @@ function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Ca
     isHint: waitsForRaft,
     section: book[rule].section,
     method: null,
-    node: tried?.seq === undefined ? null : tried.node,
+    node: tried?.seq === undefined || explanation.isOfClerk ? null : tried.node,
     seconds: time / 1000,
     repeats: 0,
     places: placesOf(explanation, evidence),

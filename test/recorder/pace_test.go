@@ -52,13 +52,24 @@ func TestCounts(t *testing.T) {
 	}
 }
 
-// No node leads during the first 100 ms.
-func TestSpins(t *testing.T) {
+// No node leads during the first 50 ms.
+func spinGet(t *testing.T) {
 	ends, count := kvtest.MakeCluster(t, startServer).Ends(-1), 0
-	for begin := time.Now(); time.Since(begin) < 100*time.Millisecond; count++ {
+	for begin := time.Now(); time.Since(begin) < 50*time.Millisecond; count++ {
 		ends[count%3].Call("Server.Serve", &Order{}, &Receipt{})
 	}
 	fmt.Println("count", count)
+}
+
+func TestSpins(t *testing.T) {
+	for {
+		spinGet(t)
+		return
+	}
+}
+
+func TestSpinsWithoutRounds(t *testing.T) {
+	spinGet(t)
 }
 
 // The service reads a closed channel in each form. Before that, it may get one message without a flag.

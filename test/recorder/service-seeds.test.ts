@@ -46,9 +46,9 @@ test("the clients of a test that demands enough operations never rest", async ()
   assert(count > 50, String(count));
 });
 
-test("a client that retries without a pause is slowed down", async () => {
-  const { count } = await ran("TestSpins");
-  assert(count < 50, String(count));
+test("a client that retries without a pause is slowed down, but only in a test whose clients may rest", async () => {
+  const [slow, fast] = [await ran("TestSpins"), await ran("TestSpinsWithoutRounds")];
+  assert(slow.count < 50 && fast.count > 50, `${slow.count} ${fast.count}`);
 });
 
 test("a closed applyCh is no message, but an ApplyMsg without a flag is one", async () => {

@@ -122,7 +122,7 @@ func raftlabNextBurst(now time.Duration) (next time.Duration, isTestAsleep bool)
 
 // Is called before the network looks at a request. Many clerks try one server after the other without a
 // pause, thousands of times during one election. An operation that goes through the log makes Raft send,
-// so it is not delayed.
+// so it is not delayed. A test whose clients have no rounds may measure speed, and keeps its run as it is.
 func raftlabSlowsRetries(req reqMsg) {
 	pace := &raftlabPace
 	pace.Lock()
@@ -133,7 +133,7 @@ func raftlabSlowsRetries(req reqMsg) {
 	} else {
 		pace.retries[req.endname]++
 	}
-	isSpinning := pace.retries[req.endname] > raftlabFreeRetries
+	isSpinning := pace.rounds != 0 && pace.retries[req.endname] > raftlabFreeRetries
 	pace.Unlock()
 	if isSpinning {
 		time.Sleep(time.Duration(raftlabPaceBelow(raftlabRetryMillis*1000)) * time.Microsecond)

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
-import { changedLab } from "./changed-lab.ts";
+import { changedLab, inRaft } from "./changed-lab.ts";
 
 const builds = new Builds();
 let [root, go] = ["", ""];
@@ -14,7 +14,11 @@ before(async () => {
   const found = await findGo();
   assert(found !== undefined, "there is no Go on this machine");
   go = found.path;
-  root = await changedLab([], []);
+  const keeps = `if broken == "keeps-the-snapshot" && rf.lastApplied < rf.start {
+    rf.lastApplied = rf.start
+    continue
+  }\n$&`;
+  root = await changedLab(inRaft([["message := ApplyMsg{}", keeps]]), []);
   await cp(join(import.meta.dirname, "kv"), root, { recursive: true });
 });
 
@@ -186,5 +190,16 @@ test("a broken rule of Raft comes first, unless the requests show the service's 
   assert.match(
     ofRaft?.service?.symptom ?? "",
     /^clerk 1's Get\("k"\) returned "a;", although clerk 2's Append/,
+  );
+});
+
+test("a Raft that keeps a snapshot from its service is suspected, although the snapshot could fill the gap", async () => {
+  const diagnosisWith = async (RAFT_BREAK: string) =>
+    (await record("kvraft TestLaggard4B", { RAFT_BREAK })).diagnoses[0];
+  const [wrong, right] = [await diagnosisWith("keeps-the-snapshot"), await diagnosisWith("")];
+  assert.deepEqual([wrong?.service?.raft, right?.service?.raft], ["suspect", "held"]);
+  assert.match(
+    wrong?.cause?.text ?? "",
+    /^node \d applies entry \d+ before the snapshot up to entry/,
   );
 });

@@ -1,11 +1,5 @@
 import type { LogIndex, Millis } from "../../raft/index.ts";
-import type {
-  ProposedEntry,
-  RequestTry,
-  RoleTurn,
-  ServiceGroup,
-  ServiceRequest,
-} from "./history.ts";
+import type { ProposedEntry, RequestTry, ServiceGroup, ServiceRequest } from "./history.ts";
 
 /** `open`: no node has applied its index. `unknown`: the commands do not show which entry was applied there. */
 export type EntryFate = "committed" | "replaced" | "open" | "unknown";
@@ -57,9 +51,9 @@ export function appliedTimeOf({ life }: RequestTry, index: LogIndex): Millis | u
 }
 
 /** When the try's node learnt that it no longer leads in the entry's term. */
-export function stepDownOf({ group, node, time }: RequestTry, { term }: ProposedEntry) {
-  return group.turns.find((turn): turn is RoleTurn => {
+export function stepDownOf({ group, node, time, life }: RequestTry, { term }: ProposedEntry) {
+  return group.turns.find((turn) => {
     const isOver = turn.term > term || (turn.term === term && !turn.isLeader && turn.time > time);
-    return turn.node === node && isOver;
+    return turn.node === node && isOver && turn.time < (life?.until ?? Infinity);
   });
 }

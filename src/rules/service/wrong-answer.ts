@@ -188,8 +188,13 @@ function unbacked(request: ServiceRequest, history: ServiceHistory) {
   if (answer === undefined || tried?.reply === undefined) return undefined;
   const [node, entry] = [serverText(tried), tried.entries.at(-1)];
   if (entry === undefined) {
-    if (!tries.every((each) => isWithoutEntry(each, history))) return undefined;
-    const cause = `${node} answered this ${method}, but it became no entry`;
+    // A right service answers a retry from its table of duplicates, if an earlier try is committed.
+    const isLost = (each: RequestTry) =>
+      isWithoutEntry(each, history) ||
+      (each.entries.length > 0 &&
+        each.entries.every((own) => ["open", "replaced"].includes(entryFateOf(own, each.group))));
+    if (!isWithoutEntry(tried, history) || !tries.every(isLost)) return undefined;
+    const cause = `${node} answered this ${method}, but it became no ${tries.some(({ entries }) => entries.length > 0) ? "committed " : ""}entry`;
     const advice =
       "A leader may be cut off without knowing it, so a read needs the log or a majority, too";
     return { cause, ...(method === "Get" && { advice }) };
@@ -217,7 +222,7 @@ function forgottenWrite(part: Part, wrong: ServiceRequest): Insight | undefined 
     .flatMap(committedEntriesOf)
     .filter(({ entry, tried }) => tried.group === reader.group && entry.index <= load.index);
   if (covered.length === 0) return undefined;
-  const loaded = `at ${testTimeText(load.time)}, ${serverText(reader)} had to load a snapshot that covers ${entriesText(covered)}`;
+  const loaded = `at ${testTimeText(load.time)}, ${serverText(reader)} loaded a snapshot that covers ${entriesText(covered)}`;
   return {
     wrong,
     perhaps: [`the service has lost a part of its state: ${loaded}`],

@@ -45,6 +45,8 @@ export type UntimedFact<OwnCall = Call, OwnState = PersistedState> =
       readonly command: string;
       /** True if `command` can be compared with other applied commands, but not with an entry. */
       readonly isSummary?: boolean;
+      /** True if a snapshot reaches the service in a form that we see, as in all labs since 2021. */
+      readonly showsSnapshots?: boolean;
     }
   | {
       readonly kind: "restored";

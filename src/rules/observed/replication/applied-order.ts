@@ -64,7 +64,10 @@ export const observedAppliedInOrder: ObservedDetector = {
           ),
         };
         if (skipsFirstCommand(fact, sinceStart, commands, cluster)) found(finding);
-        if (isSummary === true && skipsCommand(node, index, sinceStart, cluster)) {
+        const isSkipping =
+          skipsCommand(node, index, sinceStart, cluster) ||
+          skipsSnapshot(fact, sinceStart, commands, cluster);
+        if (isSummary === true && isSkipping) {
           skipped ??= { ...finding, certainty: "likely" };
         }
         const isInSnapshot = sinceStart.last !== "entry" && index <= lastApplied;
@@ -161,6 +164,20 @@ function skipsCommand(
   const snapshotMayFillGap = (sinceStart.received?.index ?? 0) >= next;
   if (!leavesGap || snapshotMayFillGap) return false;
   return cluster.logOf(node)?.entryAt(next)?.kind === "command";
+}
+
+/** Whether the service lacks commands that the node has got in a snapshot, but has not passed on. */
+function skipsSnapshot(
+  { node, index, showsSnapshots = false }: Applied,
+  { last, received }: SinceStart,
+  commands: AppliedIndexes,
+  cluster: ObservedCluster,
+): boolean {
+  const next = cluster.services.of(node).lastApplied + 1;
+  // After a restart, we may not know the index of the snapshot that the service has read itself.
+  const leavesGap = last !== "nothing" && index > next;
+  const isInSnapshot = (received?.index ?? 0) >= next;
+  return showsSnapshots && leavesGap && isInSnapshot && commands.byAnyNode.get(next) === true;
 }
 
 const applies = { kind: "apply", mentions: ["lastApplied"] } as const;

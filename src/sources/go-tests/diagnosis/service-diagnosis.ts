@@ -181,9 +181,13 @@ const jobMarks = { apply: /\.Command\b/, snapshot: /\bNewEncoder\(/ };
 
 function placesOf({ job, exit, goroutine }: ServiceExplanation, evidence: ServiceEvidence) {
   const { all, raft, ledger, stackSource } = evidence;
-  const own = all.declared.filter(
-    ({ file }) => !raft.files.includes(file) && !file.startsWith("../shardc"),
-  );
+  // The server in rsm belongs to the tester, and a controller is another service.
+  const own = all.declared
+    .filter(
+      ({ file }) =>
+        !raft.files.includes(file) && !/rsm\/server\.go$|shardctrler|shardmaster/.test(file),
+    )
+    .toSorted((one, other) => Number(one.file.includes("/")) - Number(other.file.includes("/")));
   const doer = job && own.find(({ code }) => jobMarks[job].test(code));
   const { frames = [] } =
     (goroutine && goroutinesIn(ledger.stacks).find(({ id }) => id === goroutine)) || {};

@@ -20,7 +20,7 @@ export function readerFor(
 ): RecordingReader {
   if (lab.raftFolder === lab.folder) return new RecordingReader(options);
   const [first] = lab.groups;
-  return new ServiceReader(options, first && (group ?? first));
+  return new ServiceReader(options, first && (group ?? first), lab.edition >= 2021);
 }
 
 interface ServiceTest {
@@ -37,6 +37,7 @@ export class ServiceReader extends RecordingReader {
   readonly #common: Pick<ReaderOptions, "corrections" | "verdictOf">;
   readonly #faults: FaultFinder;
   readonly #shown: string | undefined;
+  readonly #showsSnapshots: boolean;
   readonly #others: OtherFindings;
   readonly #names = new Set<string>();
   readonly #missing = new Set<string>();
@@ -53,6 +54,7 @@ export class ServiceReader extends RecordingReader {
   constructor(
     options: ReaderOptions & { readonly faults: FaultFinder },
     shown: string | undefined,
+    showsSnapshots = false,
   ) {
     const others = new OtherFindings(options.onFinding);
     const ledgers = new Map<number, ServiceTest>();
@@ -67,7 +69,7 @@ export class ServiceReader extends RecordingReader {
       },
       onFinding: (found) => options.onFinding(shown === undefined ? found : named(found, shown)),
     });
-    this.#ledgers = ledgers;
+    [this.#ledgers, this.#showsSnapshots] = [ledgers, showsSnapshots];
     const { corrections, verdictOf } = options;
     this.#common = { verdictOf, ...(corrections && { corrections }) };
     [this.#shown, this.#others, this.#faults] = [shown, others, options.faults];
@@ -121,7 +123,8 @@ export class ServiceReader extends RecordingReader {
     for (const { group, happening } of this.#test.groups.take(record)) {
       const isInsight = isRawInsight(happening);
       if (!isInsight) this.#names.add(group);
-      const own = { ...happening, process, micros };
+      const seen = happening.kind === "applied" && { showsSnapshots: this.#showsSnapshots };
+      const own = { ...happening, process, micros, ...seen };
       if (group === (this.#shown ?? "")) super.takeRecord(own);
       else if (!isInsight) this.#readerOf(group, this.#test.began).takeRecord(own);
     }

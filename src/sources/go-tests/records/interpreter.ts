@@ -153,7 +153,8 @@ export class Interpreter {
         const { node, index, command, snapshot } = record;
         if (this.#lifeOf(node) <= 0) return [];
         if (command !== null && record.isSummary === true) {
-          return [{ kind: "applied", node, index, command, isSummary: true }];
+          const seen = record.showsSnapshots === true && { showsSnapshots: true };
+          return [{ kind: "applied", node, index, command, isSummary: true, ...seen }];
         }
         if (command !== null) this.#conventions.applied(node, index, command);
         else if (snapshot !== null) this.#conventions.restored(node, snapshot.index);

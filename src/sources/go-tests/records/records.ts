@@ -80,6 +80,8 @@ export interface RawApplied {
   readonly command: string | null;
   /** True in a lab on top of Raft, where `command` has only the plain fields of the command. */
   readonly isSummary?: boolean;
+  /** As in the fact. Only `ServiceReader` sets it. */
+  readonly showsSnapshots?: boolean;
   readonly index: number;
   readonly snapshot: {
     readonly index: number;

@@ -79,3 +79,20 @@ func TestLostWrite4A(t *testing.T) {
 		t.Fatalf("0 missing element b; in Append result %v", value)
 	}
 }
+
+// A follower needs a snapshot to catch up. The test fails whatever happens, so that it has a diagnosis.
+func TestLaggard4B(t *testing.T) {
+	c := kvtest.MakeCluster(t, startServer)
+	ck := makeClerk(c.Ends(-1))
+	for round, laggard := 0, -2; round < 6; round++ {
+		c.Isolate(laggard)
+		ck.Append("k", "a;")
+		if time.Sleep(50 * time.Millisecond); round == 0 {
+			laggard = (c.Leader() + 1) % 3
+		} else if round == 3 {
+			laggard = -2
+		}
+	}
+	time.Sleep(500 * time.Millisecond)
+	t.Fatal("history is not linearizable")
+}

@@ -82,6 +82,13 @@ test("the last words of a test that virtual time has ended are the reason, and n
   assert.equal(output.lastWords, "deadlock: the test has waited for 35 s");
 });
 
+test("a test that hangs after a client has failed it ends with that client's complaint", () => {
+  const fatal = "Fatal: Unreliable: Wrong number of puts\n";
+  const hang = "\nRaft Lab: deadlock: the test has waited for 120 s.\n";
+  assert.equal(outputOf(fatal, hang).lastWords, "Unreliable: Wrong number of puts");
+  assert.match(outputOf(fatal, "--- FAIL: TestA (1.00s)\n", hang).lastWords, /^deadlock/);
+});
+
 test("a print without a line end hides neither a failure nor its reason", () => {
   const output = outputOf(
     "node 1 votes--- FAIL: TestCount2B (1.00s)\n    config.go:9: too many RPCs\n",

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
+  minorityAnswerIn,
   requestStoryOf,
   servingGroupsText,
   waitingCallIn,
@@ -151,4 +152,15 @@ test("the groups that have served a key are named in their order", () => {
     servingGroupsText(requests.slice(-1), historyOf(...requests)),
     'The key "k" was served by group 100 from 1.000 s, then by group 101 from 3.000 s.',
   );
+});
+
+test("an answer without an entry is wrong only if no earlier try was committed", () => {
+  const causeWith = (applied?: string) => {
+    const request = put([led], applied);
+    request.tries.push(...put([led], applied, refused).tries);
+    const answer = { time: 1001, order: 1, values: [], exit: { file: "", line: 0, statement: 0 } };
+    return minorityAnswerIn(historyOf({ ...request, answer }), "Put")?.cause;
+  };
+  assert.equal(causeWith(), "node 0 answered this Put, but it became no committed entry");
+  assert.equal(causeWith("{own}"), undefined);
 });

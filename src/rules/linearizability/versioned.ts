@@ -19,10 +19,12 @@ type Part = readonly VersionedOperation[];
 /** A few operations that cannot all be true, in the order of their calls; undefined if we find none. */
 export function versionedViolation(history: Part, budget: SearchBudget): Part | undefined {
   const keys = [...grouped(history, ({ key }) => key).values()];
+  // The search can show these, too, but it needs more operations for that.
   const part =
     firstFound(keys, wrongValueIn) ??
-    wrongOrderIn(history, budget) ??
-    firstFound(keys, wrongMaybeIn);
+    firstFound(keys, olderVersionIn) ??
+    firstFound(keys, skippedPutIn) ??
+    wrongOrderIn(history, budget);
   return part?.toSorted((one, other) => one.call - other.call);
 }
 
@@ -45,6 +47,22 @@ function wrongValueIn(operations: Part): Part | undefined {
   return undefined;
 }
 
+/** A version never falls. */
+function olderVersionIn(operations: Part): Part | undefined {
+  const seen = operations.filter(isSeen);
+  const after = (each: VersionedOperation) => each.version + Number(each.outcome === "written");
+  const byReturn = seen.toSorted((one, other) => (one.ret ?? 0) - (other.ret ?? 0));
+  let newest: VersionedOperation | undefined;
+  let at = 0;
+  for (const later of seen.toSorted((one, other) => one.call - other.call)) {
+    for (let each = byReturn[at]; each && (each.ret ?? 0) < later.call; each = byReturn[++at]) {
+      if (newest === undefined || after(each) > after(newest)) newest = each;
+    }
+    if (newest !== undefined && after(newest) > later.version) return [newest, later];
+  }
+  return undefined;
+}
+
 /** With the values set aside, a put is a compare-and-set of the version. */
 function wrongOrderIn(history: Part, budget: SearchBudget): Part | undefined {
   const origins = new Map(history.map((each) => [onVersions(each), each]));
@@ -62,14 +80,14 @@ function onVersions({ client, key, call, ret, version, outcome }: VersionedOpera
 }
 
 /**
- * `ErrMaybe` says that the put has taken effect, or that another one was faster. Either way the version has
- * moved on by then. So the key cannot have the put's version both before and after it.
+ * A put that names the key's version takes effect. So the key cannot have that version both before and after it.
+ * This holds for `ErrMaybe`, too: either the put has taken effect, or another one was faster.
  */
-function wrongMaybeIn(operations: Part): Part | undefined {
+function skippedPutIn(operations: Part): Part | undefined {
   const byVersion = grouped(operations, ({ version }) => version);
   return firstFound(operations, (put) => {
-    const { outcome, version, call, ret } = put;
-    if (outcome !== "maybe" || ret === null) return undefined;
+    const { version, call, ret } = put;
+    if (isSeen(put) || ret === null) return undefined;
     const seen = (byVersion.get(version) ?? []).filter(isSeen);
     const made = (byVersion.get(version - 1) ?? []).filter((each) => each.outcome === "written");
     const before = [...made, ...seen].find((each) => (each.ret ?? Infinity) < call);

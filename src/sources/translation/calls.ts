@@ -93,6 +93,14 @@ function snapshotSizeIn(values: Fields): { readonly size?: number } {
   return data === undefined || other !== undefined ? {} : { size: Number.parseInt(data, 10) };
 }
 
+/** Some solutions have no InstallSnapshot. The entries then follow the snapshot, whatever prevLogIndex says. */
+export function carriesSnapshot(values: Fields): boolean {
+  return Object.keys(values).some((name) => {
+    const value = values[name] ?? null;
+    return /snap/i.test(name) && isBytes(value) && Number.parseInt(value, 10) > 0;
+  });
+}
+
 /** gob.ts gives only the length of a `[]byte`. */
 function isBytes(value: FieldValue): value is string {
   return typeof value === "string" && /^\d+ bytes$/.test(value);

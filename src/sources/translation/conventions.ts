@@ -9,7 +9,7 @@ import type {
 } from "../../rules/observed/index.ts";
 import { AnswerFlag, type Caller } from "./answer-flag.ts";
 import { CallForms, type CallForm } from "./call-forms.ts";
-import { absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
+import { carriesSnapshot, absentFields, hidesField, requestOf, subjectsOf } from "./calls.ts";
 import {
   adviceFor,
   correctionsName,
@@ -149,6 +149,12 @@ export class Conventions {
       opened === body ? body : Object.assign(Object.create(form.shape), opened);
     const term = numberFieldOf(values, "term", names);
     if (term !== undefined) this.#forms.learn(form, route, term);
+    if (form.choice === "AppendEntries" && carriesSnapshot(values)) {
+      const text = `Some calls of ${method} carry a snapshot, and Raft Lab cannot tell what they do to the log.`;
+      const mayBe = ["AppendEntries", "InstallSnapshot", "successes", "otherMessage"] as const;
+      this.#readings.skip({ name: method, mayBe, example: exampleOf(method, values), text });
+      return undefined;
+    }
     const store = { entries: this.#entries, stream };
     const unnamed = this.#unnamedIn(form, values, names);
     const all = { ...names, ...unnamed?.namesIn(values, route.from) };
@@ -334,11 +340,10 @@ export class Conventions {
   #skip(method: string, values: Fields): undefined {
     this.#unread.set(method, (this.#unread.get(method) ?? 0) + 1);
     const subjects = subjectsOf(values, (kind) => this.#forms.has(kind));
-    const fields = shortFields(values).map(([name, value]) => `${name}: ${value}`);
     this.#readings.skip({
       name: method,
       mayBe: [...subjects, "otherMessage"],
-      example: `${method} {${fields.join(", ")}}`,
+      example: exampleOf(method, values),
       text: `${method} does not look like a message of the paper with a term.`,
       advice: `Say what it is in ${correctionsPlace}, such as "methods": { "${method}": { "is": "other" } }.`,
     });
@@ -379,4 +384,9 @@ export class Conventions {
 /** The replies to AppendEntries mean the same whichever flags the request has set. A trial's replies may not. */
 function flagKeyOf({ choice, key, keyWithoutFlags }: CallForm): string {
   return choice === "AppendEntries" ? keyWithoutFlags : key;
+}
+
+function exampleOf(method: string, values: Fields): string {
+  const fields = shortFields(values).map(([name, value]) => `${name}: ${value}`);
+  return `${method} {${fields.join(", ")}}`;
 }

@@ -51,12 +51,17 @@ const cases: readonly (readonly [name: string, lines: readonly string[], part?: 
   [
     "a get never goes back",
     [first, "put 3-4 written b 1", "new 5-6 read b 2", "old 7-8 read a 1"],
-    "first put old",
+    "put old",
   ],
   [
     "a version rises only by a put that is not refused",
     [first, "put 3-4 refused b 1", "next 5-6 written c 2"],
     "put next",
+  ],
+  [
+    "a put with the right version is not refused",
+    [first, "put 3-4 refused b 1", "get 5-6 read a 1"],
+    "first put get",
   ],
   [
     "after ErrMaybe the version has moved on",

@@ -496,3 +496,13 @@ test("a correction that names no field of the struct is reported", () => {
   assert.deepEqual(vote(0, 0), [0, undefined]);
   assert.match(missing(), /names the field toString, but the request of RequestVote has only Term/);
 });
+
+test("an AppendEntries that carries a snapshot is not read, and the rules are told", () => {
+  const { send, conventions } = solution();
+  const values = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: [], LeaderCommit: 0 };
+  appendOf(send("AppendEntries", { ...values, Snapshot: "0 bytes" }).request);
+  conventions.takeNews();
+  assert.equal(send("AppendEntries", { ...values, Snapshot: "9 bytes" }).request, undefined);
+  const [news] = conventions.takeNews();
+  assert(news?.kind === "unread" && news.message.mayBe.includes("AppendEntries"));
+});

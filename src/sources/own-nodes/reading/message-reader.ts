@@ -379,6 +379,7 @@ export class MessageReader {
       isVote && isYes && (fields.texts.get("candidate") ?? this.#idOf(to)) !== this.#idOf(to);
     // A refusal may repeat the term of the request, although the node has not taken it over.
     const ownTerm = isVote && !isYes && term === shown.term ? undefined : term;
+    if (isYes && term !== undefined) this.#voteForms.grant(pair.asked.form, request, term);
     const said = { term: ownTerm, isGranted: isYes };
     const call = this.#exchanges.replied(pair, said, isSure && !isForOther && !isToBeat);
     if (!isSure) this.#verdicts.noteLoosePair();

@@ -1,5 +1,5 @@
 import type { Term } from "../../../raft/index.ts";
-import type { NodeNumber, ReadingFact } from "../../../rules/observed/index.ts";
+import type { Call, NodeNumber, ReadingFact } from "../../../rules/observed/index.ts";
 import { isJsonObject } from "../is-json-object.ts";
 import { messageAdvice } from "./gaps.ts";
 import type { Guesses } from "./guesses.ts";
@@ -9,12 +9,16 @@ import type { ReadRequest } from "./requests.ts";
 import type { SeenMessage } from "./seen.ts";
 import type { MessageVerdicts } from "./verdicts.ts";
 
-/** The requests for votes that have one name, and the same flags set. */
+/** The requests for votes that have one name, and the same flags with the same values. */
 export interface VoteForm {
   readonly key: string;
   readonly name: string;
   kind: "RequestVote" | "PreVote";
   isGuess: boolean;
+  /** `name`: the rules have got it as a real vote, by its plain name alone. `mixed`: it seems to serve for both. */
+  basis: "none" | "name" | "mixed" | "sure";
+  /** For each candidate and voter: the last term for which the voter has said yes without entering it. */
+  readonly unbound: Map<string, Term>;
   /** Its requests that the rules have not got yet. */
   held: ReadRequest[];
 }
@@ -56,7 +60,7 @@ export class VoteForms {
     const marks = [
       ...(name.includes(type) ? [] : [type]),
       ...parts,
-      ...flags.filter((field) => payload[field]),
+      ...flags.map((field) => (payload[field] ? field : `${field}: false`)),
     ];
     const own = [name, ...marks.toSorted()].join(" with ").slice(0, longestKey);
     const key = this.#forms.has(own) || this.#forms.size < mostForms ? own : "…";
@@ -71,7 +75,8 @@ export class VoteForms {
       (each) => !each.isGuess && each.kind === "RequestVote",
     );
     const kind = isGuess && hasReal ? "PreVote" : "RequestVote";
-    const form: VoteForm = { key, name, kind, isGuess, held: [] };
+    const basis = isCorrected ? "sure" : isGuess ? "none" : "name";
+    const form: VoteForm = { key, name, kind, isGuess, basis, unbound: new Map(), held: [] };
     this.#forms.set(key, form);
     if (isGuess) this.#verdicts.hold(readingOf(form, false));
     return form;
@@ -86,6 +91,20 @@ export class VoteForms {
     this.#used.set(from, used.set(form, Math.max(term, used.get(form) ?? term)));
   }
 
+  /** A voter says yes, and names `term`. A real vote puts it into the request's term, and a trial does not. */
+  grant(key: string, { from, to, request }: Call, term: Term): void {
+    const form = this.#forms.get(key);
+    if (form === undefined || form.basis === "sure") return;
+    const link = `${from} ${to}`;
+    // If the voter says yes again and now enters the term, an unknown field may have marked a trial.
+    if (term === request.term && form.unbound.get(link) === term) form.basis = "mixed";
+    if (term >= request.term) return;
+    form.unbound.set(link, request.term);
+    if (form.isGuess) return;
+    form.isGuess = true;
+    this.#verdicts.hold(readingOf(form, false));
+  }
+
   /** The node sends AppendEntries in this term. */
   lead(node: NodeNumber, term: Term): void {
     const used = [...(this.#used.get(node) ?? [])];
@@ -93,9 +112,12 @@ export class VoteForms {
     if (real === undefined) return;
     this.#used.delete(node);
     const readings = used.flatMap(([form]) => {
+      if (form === real && form.basis === "mixed") return [readingOf(form, false)];
+      const hasMisled = form.basis === "name" || !this.#verdicts.isHolding;
+      if (form === real || form.isGuess) form.basis = "sure";
       if (!form.isGuess) return [];
       const kind = form === real ? "RequestVote" : "PreVote";
-      const isRevised = kind !== form.kind && !this.#verdicts.isHolding;
+      const isRevised = kind !== form.kind && hasMisled;
       for (const { request, shown } of form.held) {
         Object.assign(request, { kind });
         Object.assign(shown, { kind });
@@ -111,9 +133,11 @@ export class VoteForms {
   }
 }
 
-function readingOf({ key, name, kind, isGuess }: VoteForm, isRevised: boolean): ReadingFact {
+function readingOf({ key, name, kind, isGuess, basis }: VoteForm, isRevised: boolean): ReadingFact {
   const text = `${key} asks for a ${kind === "PreVote" ? "trial vote, which binds nobody" : "real vote, and not for a trial one"}.`;
-  const advice = key === name ? { advice: messageAdvice(name, { is: kind }) } : {};
+  // The file can only say what all messages of a name are.
+  const advice =
+    key === name && basis !== "mixed" ? { advice: messageAdvice(name, { is: kind }) } : {};
   const strength = isGuess ? "guessed" : "confirmed";
   return {
     kind: "read",

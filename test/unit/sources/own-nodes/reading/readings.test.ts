@@ -34,6 +34,50 @@ test("an election that a winner has held before its last one is a trial, whateve
   }
 });
 
+/** Two nodes get a yes in a trial, `ann` wins the real election, and `bob` tries again in vain. */
+function trialAndReal(trial: object, real: object): Talk {
+  const talk = twoYeses(new Talk(), "request_vote", trial);
+  const id = talk.say(0, 2, "request_vote", { term: 1, ...emptyLog, ...real });
+  talk.say(2, 0, "request_vote_reply", { term: 1, vote_granted: true }, id);
+  talk.copy(0, 2, appendOf(1, [0, 0], []));
+  talk.lose(1, 2, "request_vote", { term: 2, ...emptyLog, ...trial });
+  talk.copy(0, 1, appendOf(1, [0, 0], []));
+  talk.reader.end();
+  return talk;
+}
+
+test("a flag that is false in a trial and missing in a real election tells them apart", () => {
+  const talk = trialAndReal({ binding: false }, {});
+  assert.deepEqual([talk.broken, guessesIn(talk)], [[], []]);
+  assert.doesNotMatch(talk.missing, /corrected its reading/);
+});
+
+test("a trial accuses nobody if only the real election has a flag", () => {
+  const talk = trialAndReal({}, { binding: true });
+  assert.deepEqual(talk.broken, []);
+  assert.match(talk.missing, /corrected its reading.{1,60}request_vote asks for a trial vote/);
+});
+
+test("a trial that only a word or a number marks gives no error, and the guess is shown", () => {
+  for (const [trial, real] of [
+    ["probe", "ballot"],
+    [0, 1],
+  ]) {
+    const talk = trialAndReal({ phase: trial }, { phase: real });
+    assert.deepEqual(
+      talk.findings.filter(({ certainty }) => certainty === "proved"),
+      [],
+    );
+    assert.match(guessesIn(talk).join(), /^request_vote asks for a real vote/);
+  }
+});
+
+test("a double vote is still an error if the voter answers with the term that it had before", () => {
+  const talk = twoYeses(new Talk(), "request_vote");
+  talk.copy(0, 2, appendOf(1, [0, 0], []));
+  assert.deepEqual(talk.broken, ["one-vote-per-term"]);
+});
+
 test("a double vote under an unknown name is a hint that shows the guess, and an error once it makes a leader", () => {
   const [open, won] = [twoYeses(new Talk(), "canvass"), twoYeses(new Talk(), "canvass")];
   won.copy(0, 2, appendOf(1, [0, 0], []));

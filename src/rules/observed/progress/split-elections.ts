@@ -52,14 +52,17 @@ export const electionsAreApart: ObservedDetector = {
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       const areMostSplit = split > candidates.size / 2;
       if (split < leastSplit || !areMostSplit) return;
-      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
+      // A voter that refuses because of a split vote is in that term already.
+      const areVotersBehind = refusedEarly.size > split / 2;
+      const behind = `. In ${refusedEarly.size} terms, a voter refused while it was still in an older term`;
+      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat${areVotersBehind ? behind : ""}`;
       const keepsVote = maybe(
         "a voter does not take over the newer term of a request, and so keeps its old vote",
         handlerClue(last, ["term", "voted"]),
       );
+      const timeouts = callerClue(last, ["rand", "timeout"]);
       const possibleCauses = [
-        ...(refusedEarly.size > split / 2 ? [keepsVote] : []),
-        maybe("their election timeouts are too similar", callerClue(last, ["rand", "timeout"])),
+        areVotersBehind ? keepsVote : maybe("their election timeouts are too similar", timeouts),
       ];
       const at = last.requestEvent;
       found({

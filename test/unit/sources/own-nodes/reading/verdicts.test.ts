@@ -274,7 +274,7 @@ test("split votes get a hint, but not if a slow machine brings no reply in time"
   }
 });
 
-test("voters that refuse while still in an older term are named before the timeouts", () => {
+test("voters that refuse while still in an older term are named, and the timeouts are not", () => {
   for (const isBehind of [false, true]) {
     const talk = new Talk();
     for (let term = 1; term <= 8; term++) {
@@ -289,6 +289,8 @@ test("voters that refuse while still in an older term are named before the timeo
       hint?.text ?? "",
       isBehind ? /Perhaps a voter does not/ : /Perhaps their election/,
     );
+    assert.equal(hint?.text.includes("too similar"), !isBehind);
+    assert.equal(hint?.text.includes("In 8 terms, a voter refused while"), isBehind);
   }
 });
 

@@ -62,13 +62,14 @@ const cases: readonly Case[] = [
   },
   {
     name: "a leader that exits with 1 at its twelfth entry breaks a rule, and its last line is shown",
-    setup: maelstrom("leader-falls"),
+    setup: { ...maelstrom("leader-falls"), copy: true },
     seconds: 120,
     until: ({ history }) => history.findings.length > 0,
     verify(text, ended) {
       assert.ok(isBroken(ended));
       assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
-      assert.match(text, /^\d of 3 nodes died .*\nExercised: /m);
+      assert.match(text, /^\n\d of 3 nodes died .*\nExercised: .*\n\nThe first mistake:\nerror /);
+      assert.match(text, /twelfth entry, in <n\d's copy>$/m);
     },
   },
   {
@@ -86,9 +87,10 @@ const cases: readonly Case[] = [
     setup: maelstrom("sounds-out"),
     seconds: 60,
     until: hasLeader,
-    verify(text, { findings }) {
+    verify(text, { findings, result }) {
       assert.deepEqual(findings, []);
-      assert.match(text, /canvass +PreVote /);
+      assert.equal(result.guesses.find(({ name }) => name === "canvass")?.kind, "PreVote");
+      assert.doesNotMatch(text, /What the messages seem to be/);
     },
   },
   {
@@ -130,6 +132,18 @@ const cases: readonly Case[] = [
     seconds: 120,
     until: ({ history }) => history.findings.length > 0,
     verify: (text) => assert.match(text, /^error .*confirmed the write/m),
+  },
+  {
+    name: "the complaint of a leader that rejects each write is quoted",
+    setup: {
+      ...http("choosy"),
+      client: { write: { call: "PUT /kv/{key}", request: { value: "{value}" } } },
+    },
+    seconds: 60,
+    until: ({ history }) =>
+      history.events(history.start.seq, history.count).some(({ kind }) => kind === "unanswered"),
+    verify: (text) =>
+      assert.match(text, /To a write, node\d answered status 400, .*amount is missing/),
   },
   {
     name: "a receipt in the program's own words is learned to confirm a write",

@@ -50,6 +50,8 @@ export class ClientJudge {
   readonly #closed = new Map<string, "broken" | "forgotten">();
   readonly #gaps = new Set<keyof typeof gapTexts>();
   readonly #counts = { writes: 0, reads: 0, refused: 0, unanswered: 0 };
+  /** The last reply of a leader that was no success. A follower's reply only says that it does not lead. */
+  readonly #complaints = { read: "", write: "" };
   /** Orders questions and answers exactly, also within one millisecond. */
   #ticks = 0;
   #findings = 0;
@@ -83,6 +85,9 @@ export class ClientJudge {
     this.#recordOf(question.key)?.exchanges.push(exchange);
     this.#counts.unanswered++;
     return (outcome, at) => {
+      const [, reply] = /^The node (answered.*)/s.exec(outcome.reason ?? "") ?? [];
+      if (reply !== undefined && this.#hasLed(node, at))
+        this.#complaints[question.kind] = ` To a ${question.kind}, ${this.#nameOf(node)} ${reply}`;
       if (outcome.kind === "unknown") return;
       this.#counts.unanswered--;
       const differs = outcome.kind === "differs";
@@ -119,7 +124,8 @@ export class ClientJudge {
         : this.#counts.writes === 0
           ? "no write was confirmed"
           : "no read of a written key was answered";
-    return `What clients are told cannot be judged, because ${reason}.`;
+    const complaint = this.#complaints[this.#counts.writes === 0 ? "write" : "read"];
+    return `What clients are told cannot be judged, because ${reason}.${complaint}`;
   }
 
   #recordOf(key: string): KeyRecord | undefined {

@@ -12,6 +12,7 @@ import { openCallsWire } from "./wires/calls/index.ts";
 import { openMaelstromWire } from "./wires/maelstrom/index.ts";
 import { openRaftosWire } from "./wires/raftos/index.ts";
 import { openUdpWire } from "./wires/udp/index.ts";
+import { withNodeNames } from "./with-node-names.ts";
 
 /**
  * Opens the wire of a setup, or rejects with a `StartFailure`. The nodes start with the run, and only its end
@@ -33,7 +34,7 @@ async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyN
   return {
     wireName: setup.wire,
     wire,
-    launcher: launcherOf(launches),
+    launcher: launcherOf(launches, setup, wire),
     readerFor: (run) => new MessageReader(run, setup.messages, code),
     async close() {
       await wire.close();
@@ -58,7 +59,7 @@ async function openWire(setup: Setup, switchboard: Switchboard, hasCas: boolean)
   }
 }
 
-function launcherOf({ nodes, scratchFolders }: Launches): Launcher {
+function launcherOf({ nodes, scratchFolders }: Launches, setup: Setup, wire: Wire): Launcher {
   const prepared = Date.now();
   const launchOf = (node: number) => {
     const launch = nodes[node];
@@ -67,6 +68,7 @@ function launcherOf({ nodes, scratchFolders }: Launches): Launcher {
   };
   return {
     start: (node, listener) => new NodeProcess(launchOf(node), listener),
+    named: (text) => withNodeNames(text, setup, wire.nodes, scratchFolders),
     hasSavedNothing: (node) =>
       isUnchangedSince(
         [...scratchFolders.slice(node, node + 1), launchOf(node).folder],

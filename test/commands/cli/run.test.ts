@@ -52,7 +52,7 @@ test("the nodes of raft-nodes.jsonc run, and their saved run becomes a report", 
   );
   assert.deepEqual([code, err], [0, ""], out);
   assert.match(out, /^Starting 3 nodes on the wire maelstrom, with the seed \d+:\n.*fixed-leader/);
-  assert.match(out, /^ {2}append_entries +AppendEntries +\d+ messages?$/m);
+  assert.doesNotMatch(out, /What the messages seem to be/);
   assert.match(out, /^Leaders: \S+ in term 1\.$/m);
   assert.match(out, /^Only elections .*: 0 errors, .*\nExercised: .* \d+ writes? confirmed/m);
   assert.match(out, /^What the nodes save and apply is not seen.*\n.* only with --faults\.\n$/m);
@@ -138,6 +138,10 @@ test("a run in which no node has led is no all-clear", async (t) => {
   assert.equal(code, 3);
   assert.match(out, /^ +\| process \d+$/m);
   assert.match(out, /^No node was seen to lead, [^]*^The run ended early, /m);
+  assert.match(
+    out,
+    /^The run ended [^]*^What the messages seem to be.*\n {2}request_vote +RequestVote +\d+ messages?$/m,
+  );
 });
 
 test("without the file, a proposal is printed, and nothing is written", async (t) => {

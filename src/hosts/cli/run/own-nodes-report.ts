@@ -27,12 +27,17 @@ export function isUnjudged({ leaders }: EndedNodes): boolean {
   return leaders.length === 0;
 }
 
-/** The text that follows the steps. The end of a long output is read first, so the diagnosis comes late. */
+/** The text that follows the steps. It begins with the result and the finding. */
 export function ownNodesText(ended: EndedNodes): string {
+  const summary = summaryLines(ended);
+  // The result never stands without what was exercised. Without a message, nothing was.
+  const headLength = ended.result.messages === 0 ? 1 : 2;
   const parts = [
-    [...guessLines(ended), ...leaderLines(ended), ...learnedLines(ended)],
+    summary.slice(0, headLength),
     ...findingParts(ended),
-    summaryLines(ended),
+    [...leaderLines(ended), ...summary.slice(headLength)],
+    learnedLines(ended),
+    guessLines(ended),
   ];
   const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
   return `\n${texts.join("\n\n")}\n`;
@@ -74,12 +79,17 @@ function section(heading: string, lines: readonly string[]): readonly string[] {
   return lines.length === 0 ? [] : [heading, ...lines.map((line) => `  ${oneLine(line)}`)];
 }
 
-function guessLines({ result }: EndedNodes): readonly string[] {
-  const rows = result.guesses.map(({ name, kind, count, isCorrected }) => [
-    oneLine(name, 60),
-    `${kind}${isCorrected ? ", as the file says" : ""}`,
-    counted(count, "message"),
-  ]);
+/** Only the guesses that the run has not confirmed. It confirms none before a node leads. */
+function guessLines(ended: EndedNodes): readonly string[] {
+  const { guesses, coverage } = ended.result;
+  const isInDoubt = (name: string) =>
+    isUnjudged(ended) ||
+    coverage.unread.some((each) => each.name === name) ||
+    coverage.guesses.some((each) => each.name === "message" && each.subject?.startsWith(name)) ||
+    coverage.unjudged.some(({ text }) => text.split(/[.,]? /).includes(name));
+  const rows = guesses
+    .filter(({ name, isCorrected }) => !isCorrected && isInDoubt(name))
+    .map(({ name, kind, count }) => [oneLine(name, 60), kind, counted(count, "message")]);
   const heading = `What the messages seem to be ("messages" in ${setupName} corrects a guess):`;
   return section(heading, aligned(rows));
 }
@@ -115,12 +125,12 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
     .filter(({ check, isHint }) => check !== cause?.check || isHint !== cause.isHint)
     .flatMap((listed) => [...listedLines(listed), ...lastLinesOf(listed)]);
   if (diagnosis === undefined || cause === null) return [others];
+  const [first = "", ...rest] = causeLines(cause, "");
+  // The result above has counted it as a hint.
+  const head = cause.isHint ? `hint   ${first.trimStart()}` : first;
   return [
+    [causeHeading(diagnosis, inEnglish), head, ...lastLinesOf(cause), ...rest],
     others.length === 0 ? [] : ["Other findings:", ...others],
-    [
-      causeHeading(diagnosis, inEnglish),
-      ...causeLines(cause, "").toSpliced(1, 0, ...lastLinesOf(cause)),
-    ],
   ];
 }
 

@@ -12,6 +12,8 @@ import type { Warnings } from "./warnings.ts";
 /** Starts the processes of the nodes. */
 export interface Launcher {
   start(node: number, listener: ProcessListener): RunningNode;
+  /** Names the nodes in an error, in place of the ports and folders of this run. */
+  named(this: void, text: string): string;
   /** True if the node has written no file, as far as we can see. Never rejects. */
   hasSavedNothing(node: number): Promise<boolean>;
 }
@@ -121,7 +123,8 @@ export class NodeProcesses {
       line: (line: string) => (isCurrent() ? hear?.(line) : undefined),
       tooLong: () => this.#tellTooLong(node),
     };
-    const tracebacks = new Tracebacks((lines) => this.#tellTraceback(node, lines));
+    const { named } = launcher;
+    const tracebacks = new Tracebacks((lines) => this.#tellTraceback(node, lines.map(named)));
     this.#tracebacks.set(node, tracebacks);
     const running = launcher.start(node, {
       printed: (line) => {
@@ -131,7 +134,7 @@ export class NodeProcesses {
         const text = wire.explain?.(line);
         if (text === undefined) return;
         tracebacks.forget();
-        warnings.tellOnce("explained", { kind: "traceback", node: null, text }, [line]);
+        warnings.tellOnce("explained", { kind: "traceback", node: null, text }, [named(line)]);
       },
       stdout: wire.readsStdout === true ? stdout : undefined,
     });
@@ -153,8 +156,9 @@ export class NodeProcesses {
     onDown(node);
   }
 
-  #exited(node: number, { kind, sentence, lastLines, death }: ProcessEnd): void {
-    const { members, wire, backlog, warnings, hasBegun, onFailure } = this.#options;
+  #exited(node: number, { kind, death, ...end }: ProcessEnd): void {
+    const { members, wire, launcher, backlog, warnings, hasBegun, onFailure } = this.#options;
+    const [sentence, lastLines] = [launcher.named(end.sentence), end.lastLines.map(launcher.named)];
     const { id = null, name = "" } = members[node] ?? {};
     this.#tracebacks.get(node)?.forget();
     // A saved run has no warnings, so the node's output keeps the reason.

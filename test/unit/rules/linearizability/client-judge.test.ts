@@ -151,6 +151,25 @@ test("without clients, confirmed writes or reads, nothing can be judged", () => 
   );
 });
 
+test("if nothing can be judged, the last reply of a leader is quoted, and not that of a follower", () => {
+  const at: TraceEvent = { seq: 1, time: 0, node: "n0", kind: "woke" };
+  const write = { kind: "write", key: "x", value: "1" } as const;
+  for (const question of [write, { kind: "read", key: "x" } as const]) {
+    const judge = new ClientJudge(
+      (node) => `n${node}`,
+      () => {},
+      (node) => node === 0,
+    );
+    if (question !== write) judge.asked(0, write)({ kind: "ok" }, at);
+    judge.asked(0, question)({ kind: "refused", reason: "The node answered: not ready" }, at);
+    judge.asked(0, question)({ kind: "unknown", reason: "The node answered: no amount" }, at);
+    judge.asked(1, question)({ kind: "refused", reason: "The node answered: ask n0" }, at);
+    judge.asked(0, question)({ kind: "unknown", reason: "The node did not answer." }, at);
+    const [, quote] = judge.end().missing.join().split(". ");
+    assert.equal(quote, `To a ${question.kind}, n0 answered: no amount`);
+  }
+});
+
 test("old keys are judged and forgotten, and one that is used again cannot be judged", () => {
   const ending = (isUsedAgain: boolean) => {
     const { judge, write, read } = clients();

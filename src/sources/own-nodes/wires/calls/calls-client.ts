@@ -13,7 +13,7 @@ import {
 } from "./client-answer.ts";
 import { portOfCall, type ClientCall, type ClientCalls } from "./client-calls.ts";
 import { CallsLearning } from "./calls-learning.ts";
-import { receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
+import { answerWithStatus, receiptGuessOf, unseenWriteGuessOf } from "./client-reading.ts";
 import {
   askByGrpc,
   askByHttp,
@@ -101,7 +101,7 @@ export class CallsClient implements WireClient {
     const { answer } = result;
     const success = successIn(answer, call);
     const leader = this.#leaderIn(answer, node);
-    const reason = `The node answered: ${quotedAnswer(answer.values)}`;
+    const reason = `The node ${answerWithStatus(answer)}`;
     const { found } = this.learning;
     const form = found && formOf(answer, { key, value }, this.#callees.ids);
     const isKnownRefusal = form !== undefined && form === found?.refusal;

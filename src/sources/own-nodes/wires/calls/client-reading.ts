@@ -82,9 +82,13 @@ function okOf({ call, answer }: TrialReply): string | undefined {
 }
 
 function exampleText({ call, answer }: TrialReply): string {
+  return `${call.name} ${answerWithStatus(answer)}`;
+}
+
+export function answerWithStatus(answer: WireAnswer): string {
   const status =
     answer.status === "ok" || answer.code === undefined ? "" : `status ${answer.code}, `;
-  return `${call.name} answered ${status}${replyText(answer)}`;
+  return `answered ${status}${replyText(answer)}`;
 }
 
 function replyText({ values }: WireAnswer): string {

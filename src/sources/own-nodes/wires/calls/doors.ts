@@ -185,11 +185,12 @@ export class Doors {
   #receiver(from: number, address: string): ListeningPort | undefined {
     const place = this.placeAt(address);
     if (place !== undefined) return place;
-    const ports = this.#callees.places.map(({ port }) => port).join(", ");
+    const { ids, places } = this.#callees;
+    const ports = places.map(({ node, port }) => `${port} (${ids[node]})`).join(", ");
     this.#switchboard.warn(
       from,
       "no node",
-      `${this.#callees.ids[from]} called ${address.slice(0, 100)}, and was refused: the nodes of this run have the ports ${ports}. If your program expects a node there, correct "nodes" or "address".`,
+      `${ids[from]} called ${address.slice(0, 100)}, and was refused: the nodes of this run have the ports ${ports}. If your program expects a node there, correct "nodes" or "address".`,
     );
     return undefined;
   }

@@ -103,6 +103,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
             processes[node]?.push(started);
             return started;
           },
+          named: (text) => text,
           hasSavedNothing: () => nextTurn(savesNothing),
         },
         readerFor: (run) => new MessageReader(run, noCorrections),

@@ -1,6 +1,7 @@
 import type { Chapter, History } from "../../run/history/index.ts";
 import {
   invariant,
+  majorityOf,
   type LogIndex,
   type Millis,
   type NodeId,
@@ -27,6 +28,14 @@ export interface Election {
   readonly leader: Deed | null;
   /** The number of gaps before the last part in which the winner is known to be the newest leader. */
   readonly gaps: number;
+}
+
+/** Candidates of one term and one run that are part of no `Election`. */
+export interface OtherElection {
+  readonly term: Term;
+  readonly candidates: readonly Deed[];
+  /** True if another election won this term. If false, a gap may hide a winner. */
+  readonly isLost: boolean;
 }
 
 /** A node went down. */
@@ -59,6 +68,7 @@ export interface Story extends Pick<ToldPart, "history" | "from" | "to"> {
   readonly test: Chapter | undefined;
   /** In order of their terms. If a node leads already when the story begins, its term comes first. */
   readonly elections: readonly Election[];
+  readonly attempts: readonly OtherElection[];
   readonly falls: readonly Fall[];
   /** Each start of a node, in order. */
   readonly starts: readonly Deed[];
@@ -121,6 +131,10 @@ class Reader {
   readonly #roles = new Map<NodeId, Role["kind"]>();
   /** The term in which each node last became leader. */
   readonly #led = new Map<NodeId, Term>();
+  /** Each time that a node became a candidate, by term. */
+  readonly #candidacies = new Map<Term, Deed[]>();
+  /** For a term that certainly had no leader in an earlier gap: the number of those gaps. */
+  readonly #openAfter = new Map<Term, number>();
   readonly #falls: Fall[] = [];
   readonly #starts: Deed[] = [];
   readonly #incidents: Incident[] = [];
@@ -195,14 +209,27 @@ class Reader {
       })
       .toSorted((one, other) => one.term - other.term);
     // A term without a winner may have had one in a gap.
-    const elections = all.filter(({ leader }, at) => {
+    const elections = all.filter(({ term, leader }, at) => {
       if (leader !== null || gaps === 0) return true;
       const before = all.slice(0, at).findLast((each) => each.leader !== null);
       const next = all.slice(at).find((each) => each.leader !== null);
-      return (before?.gaps ?? 0) === (next?.leader?.part.gaps ?? gaps);
+      const gapsBefore = this.#openAfter.get(term) ?? before?.gaps ?? 0;
+      return gapsBefore === (next?.leader?.part.gaps ?? gaps);
+    });
+    const inElections = new Set(elections.flatMap(({ candidates }) => candidates));
+    const attempts = [...this.#candidacies].flatMap(([term, deeds]) => {
+      const others = deeds.filter((deed) => !inElections.has(deed));
+      const winner = this.#elections.get(term)?.leader?.node;
+      // If a gap lies within the winner's election, its own candidacy is left over, too.
+      const losers = others.filter(({ node }) => node !== winner);
+      return [...new Set(losers.map(({ part }) => part.run))].map((run): OtherElection => {
+        const candidates = losers.filter(({ part }) => part.run === run);
+        return { term, candidates, isLost: winner !== undefined };
+      });
     });
     return {
       elections,
+      attempts,
       falls: this.#falls,
       starts: this.#starts,
       incidents: this.#incidents,
@@ -222,10 +249,22 @@ class Reader {
       case "received":
         this.#hear(event.id);
         return;
-      case "roleChanged":
+      case "roleChanged": {
+        // The only voter of a cluster becomes a candidate and the leader in one step.
+        const winsAtOnce =
+          event.role === "leader" &&
+          this.#roles.get(event.node) === "follower" &&
+          this.#part.history.moment(deed.seq).view.nodes.get(event.node)?.configuration.voters
+            .length === 1;
         this.#roles.set(event.node, event.role);
-        if (event.role === "candidate") this.#stand(event.term, deed);
+        if (event.role === "candidate" || winsAtOnce) this.#stand(event.term, { ...deed });
         if (event.role === "leader") this.#elect(event.term, deed);
+        return;
+      }
+      case "voted":
+        // If a candidate of another program starts its next election, only its vote shows that.
+        if (event.candidate === event.node && this.#roles.get(event.node) === "candidate")
+          this.#stand(event.term, deed);
         return;
       case "crashed":
       case "failed": {
@@ -288,8 +327,13 @@ class Reader {
 
   /** A node that was down may stand in a term that others have long decided. It was no rival then. */
   #stand(term: Term, candidate: Deed): void {
+    const earlier = this.#candidacies.get(term) ?? [];
+    if (earlier.some(({ node }) => node === candidate.node)) return;
+    this.#candidacies.set(term, [...earlier, candidate]);
     const { leader, candidates } = this.#election(term);
     if (leader === null) candidates.push(candidate);
+    const { gaps } = candidate.part;
+    if (gaps > 0 && isNewToMajority(term, candidate)) this.#openAfter.set(term, gaps);
   }
 
   #elect(term: Term, leader: Deed): void {
@@ -327,6 +371,15 @@ class Reader {
     }
     return election;
   }
+}
+
+/** Whether most nodes are still in an older term. Then no node can have won this one yet. */
+function isNewToMajority(term: Term, { part, seq }: PartMoment): boolean {
+  const { history, members } = part;
+  if (history.isObserved) return false;
+  const nodes = [...history.moment(seq).view.nodes.values()];
+  const older = nodes.filter(({ currentTerm }) => currentTerm < term);
+  return older.length >= majorityOf(Math.max(nodes.length, members.length));
 }
 
 const incidentKinds: ReadonlySet<TraceEvent["kind"]> = new Set<TraceEvent["kind"]>([

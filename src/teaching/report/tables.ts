@@ -6,7 +6,7 @@ import { entryText, type Words } from "../../views/wording/sentences/index.ts";
 import { roleText, timeText } from "../../views/wording/index.ts";
 import type { Block, Table } from "./model.ts";
 import { namesText } from "./names.ts";
-import { runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
+import { orderOf, runCell, whenText, type KnownCommit, type ToldPart } from "./parts.ts";
 import { findingsOf, type Election, type Story } from "./story.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
@@ -48,13 +48,22 @@ export function membersTable(story: Story, members: readonly Member[], words: Wo
   return withoutEmptyColumns({ kind: "table", caption, columns, rows });
 }
 
-/** One row for each term in which a node stood for election. */
-export function electionsTable({ elections }: Story, words: Words): readonly Block[] {
+/** One row for each election, in order of time. */
+export function electionsTable({ elections, attempts }: Story, words: Words): readonly Block[] {
   const { say } = words;
-  const held = elections.filter(
-    ({ candidates, leader }) => candidates.length > 0 || leader !== null,
-  );
-  // If there are too many terms, only those with a winner are shown.
+  const held = [
+    ...elections.map((each) => ({ ...each, without: say("none") })),
+    ...attempts.map(({ isLost, ...each }) => {
+      const without = isLost ? say("not elected") : say("unknown");
+      return { ...each, leader: null, votes: [], without };
+    }),
+  ]
+    .flatMap((each) => {
+      const deed = each.leader ?? each.candidates[0];
+      return deed === undefined ? [] : [{ ...each, deed }];
+    })
+    .toSorted((one, other) => orderOf(one.deed) - orderOf(other.deed));
+  // If there are too many elections, only those with a winner are shown.
   const won = held.filter(({ leader }) => leader !== null);
   const told = held.length <= mostRows ? held : won.slice(-mostRows);
   if (told.length === 0) return [];
@@ -70,16 +79,16 @@ export function electionsTable({ elections }: Story, words: Words): readonly Blo
         { title: say("Start"), looks: "number" },
         { title: say("Duration"), looks: "number" },
       ],
-      rows: told.map((election) => electionRow(election, words)),
+      rows: told.map((election) => electionRow(election, election.without, words)),
     },
-    told.map(({ candidates, leader }) => (leader ?? candidates[0])?.part),
+    told.map(({ deed }) => deed.part),
     words,
   );
   if (told.length === held.length) return [table];
   const count = held.length - told.length;
   const text =
     told.length === won.length && count > 1
-      ? words.say("The table leaves out {0} terms in which no node was elected.", count)
+      ? words.say("The table leaves out {0} elections without a known winner.", count)
       : leftOutText(count, words);
   return [table, { kind: "paragraph", text }];
 }
@@ -101,11 +110,16 @@ export function withRuns(
 
 function leftOutText(count: number, { say }: Words): string {
   return count === 1
-    ? say("The table leaves out one term.")
-    : say("The table leaves out {0} terms.", count);
+    ? say("The table leaves out one election.")
+    : say("The table leaves out {0} elections.", count);
 }
 
-function electionRow({ term, candidates, votes, leader }: Election, words: Words): string[] {
+/** `without` stands in the place of the leader if the election has none. */
+function electionRow(
+  { term, candidates, votes, leader }: Omit<Election, "gaps">,
+  without: string,
+  words: Words,
+): string[] {
   const [first] = candidates;
   const standing = namesText(
     candidates.map(({ node }) => node),
@@ -114,7 +128,7 @@ function electionRow({ term, candidates, votes, leader }: Election, words: Words
   // If the start of the election was not recorded, we do not know how long it took.
   const isWhole = first !== undefined && first !== leader;
   const begins = isWhole ? timeText(first.time, 10) : "";
-  if (leader === null) return [String(term), standing, words.say("none"), "", begins, ""];
+  if (leader === null) return [String(term), standing, without, "", begins, ""];
   const millis = isWhole ? leader.time - first.time : 0;
   const takes = isWhole ? timeText(millis, millis < 100 ? 1 : 10) : "";
   const count = votes.length === 0 ? "" : String(votes.length);

@@ -66,11 +66,35 @@ test("a node that was down while others elected a leader is no candidate of that
   run.act({ kind: "restart", node: first }).act({ kind: "restart", node: second }).elect(second);
   const table = blocksOf(run.report(), "table").find(({ caption }) => caption === "Elections");
   for (const [term, candidates = "", leader = "", , , takes = ""] of table?.rows ?? []) {
-    if (leader === "none") continue;
+    if (!leader.startsWith("node")) continue;
     assert.equal(candidates, leader, `the candidates of term ${term}`);
     assert.match(takes, /^[0-3]\.\d+ s$/);
   }
-  assert.equal(table?.rows.filter(([, , leader]) => leader !== "none").length, 3);
+  assert.equal(table?.rows.filter(([, , leader]) => leader?.startsWith("node")).length, 3);
+  const [, candidate] = table?.rows.find(([, , leader]) => leader === "not elected") ?? [];
+  assert.equal(candidate, nameOf(third));
+});
+
+const electionsIn = (report: Report) =>
+  blocksOf(report, "table").find(({ caption }) => caption === "Elections")?.rows ?? [];
+
+test("the election of a single node has a start, too", () => {
+  const [row] = electionsIn(new ToldRun(1, 9).elect().report());
+  assert.match(row?.join("|") ?? "", /^1\|node1\|node1\|1\|[\d.]+ s\|0/);
+});
+
+test("a candidate's next election is shown, even if only its vote tells of it", () => {
+  const run = new ToldRun(3, 9).act({ kind: "partition", groups: [["n1"], ["n2"], ["n3"]] });
+  run.run(10_000).act({ kind: "healAll" }).elect();
+  // The messages of another program show no change of the role when a candidate tries again.
+  const seen = new History();
+  for (const event of run.history.events(0, run.history.count)) {
+    const role = event.node === null ? undefined : seen.view.nodes.get(event.node)?.role;
+    if (event.kind !== "roleChanged" || event.role !== role) seen.take(event);
+    else seen.take({ ...event, kind: "termChanged" });
+  }
+  assert(electionsIn(run.report()).length > 2);
+  assert.deepEqual(electionsIn(run.report({ history: seen })), electionsIn(run.report()));
 });
 
 test("it says how long the cluster had no leader", () => {
@@ -121,9 +145,9 @@ test("if many elections fail, those with a winner are shown, and the others are 
   run.act({ kind: "partition", groups: [[one], [other], [third]] }).run(120_000);
   const report = run.act({ kind: "healAll" }).run(20_000).report();
   const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
-  assert(table?.rows.every(([, , leader]) => leader !== "none"));
+  assert(table?.rows.every(([, , leader]) => leader?.startsWith("node")));
   const texts = blocksOf(report, "paragraph").map(({ text }) => text);
-  assert(texts.some((text) => /leaves out \d+ terms in which no node was elected/.test(text)));
+  assert(texts.some((text) => /leaves out \d+ elections without a known winner/.test(text)));
 });
 
 test("without their folder, the files of the nodes are those that the nodes have written", () => {

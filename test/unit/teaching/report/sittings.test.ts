@@ -463,7 +463,7 @@ longTest(
       const elections = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
       const winners = (elections?.rows ?? [])
         .map((row) => row.at(-4))
-        .filter((name) => name !== "none");
+        .filter((name) => name?.startsWith("node"));
       assert.deepEqual(
         winners,
         leaders.map(({ node }) => node),
@@ -514,3 +514,43 @@ test("a crash just before a reload has its next leader in the next run", async (
   );
   assert.doesNotMatch(text, /takes over|had no leader for/);
 });
+
+for (const isCutOff of [false, true]) {
+  test(`the table has the lost elections after a run that ${isCutOff ? "is cut off" : "stops"}`, async (context) => {
+    const lab = await Sittings.open(context, 9);
+    await lab.start();
+    const crashed = await lab.elect();
+    await lab.run(1, { kind: "crash", node: crashed });
+    await lab.elect(crashed);
+    await lab.stop();
+    const [first = ""] = await partsOf(lab);
+    const text = await readFile(first, "utf8");
+    if (isCutOff) await writeFile(first, text.replace('"stopped"', '"other"'));
+    await lab.start();
+    // The old leader tries a term that is decided already. Then each node tries a new one.
+    await lab.run(5000, { kind: "partition", groups: [["n1"], ["n2"], ["n3"]] });
+    await lab.run(1, { kind: "healAll" });
+    await lab.elect();
+    await lab.stop();
+    const { report } = await lab.report();
+    assert.equal(report.summary.includes("past is missing"), isCutOff);
+    const { rows = [] } =
+      blocksOf(report, "table").find(({ caption }) => caption === "Elections") ?? {};
+    const shown = rows.flatMap(([run, term, names = ""]) =>
+      names.split(/, | and /).map((name) => `${run} ${term} ${name}`),
+    );
+    const held = lab.runs.flatMap((history, at) =>
+      history
+        .events(0, history.count)
+        .flatMap((event) =>
+          event.kind === "roleChanged" && event.role === "candidate"
+            ? `${at + 1} ${event.term} ${named(event.node)}`
+            : [],
+        ),
+    );
+    assert.deepEqual(shown.toSorted(), held.toSorted());
+    const lost = rows.flatMap(([, , , leader = ""]) => (leader.startsWith("node") ? [] : leader));
+    assert.deepEqual(new Set(lost), new Set(["not elected", "none"]));
+    assert(rows.every((row) => row[5] !== ""));
+  });
+}

@@ -5,7 +5,7 @@ import { launchChromium } from "./chromium.mjs";
 import { root } from "./npm.mjs";
 
 const patienceMillis = 60_000;
-const readme = "Preview README.md";
+const panel = "Raft Cluster";
 
 /**
  * Checks that a server opens only with its token.
@@ -44,20 +44,23 @@ async function expectStatus(browser, expected, how, address) {
 }
 
 /**
- * Checks that a window shows the lab's README and the list, even in a browser that remembers nothing.
+ * Checks that a window shows the panel and the list, even in a browser that remembers nothing.
  *
  * @param {string} address
  * @param {"first" | "later"} time
  */
 export async function checkSight(address, time) {
   await inWindow(address, async (page) => {
-    const inPage = (/** @type {string} */ kind) =>
-      page.frameLocator(`iframe.webview[src*="extensionId=${kind}"]`).frameLocator("#active-frame");
-    await inPage("vscode.markdown")
-      .getByRole("heading", { name: "The Raft lab" })
+    const webviews = page.locator('iframe.webview[src*="extensionId=raft-lab"]');
+    await webviews.nth(1).waitFor({ state: "attached", timeout: patienceMillis });
+    const inPage = (/** @type {string} */ purpose) =>
+      webviews.and(page.locator(purpose)).contentFrame().frameLocator("#active-frame");
+    const isView = '[src*="purpose=webviewView"]';
+    await inPage(`:not(${isView})`)
+      .getByRole("button", { name: "Start Raft Cluster" })
       .waitFor({ timeout: patienceMillis });
-    const start = inPage("raft-lab").getByRole("button", { name: "Start Raft Cluster" });
-    await expectSight(time, page, start, [readme]);
+    const tour = inPage(isView).getByRole("button", { name: "Take the Guided Tour" });
+    await expectSight(time, page, tour, [panel]);
   });
 }
 

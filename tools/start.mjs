@@ -60,12 +60,12 @@ async function prepareLab(folder) {
 }
 
 /**
- * Asks the extension to show the README. The server has another port at each start, so a browser
+ * Asks the extension to show the panel and the list. The server has another port at each start, so a browser
  * does not remember which files were open.
  *
  * @param {string} lab
  */
-async function askForReadme(lab) {
+async function askForFirstScreen(lab) {
   if (!existsSync(join(lab, startFile))) await writeFile(join(lab, startFile), "again");
 }
 
@@ -85,7 +85,7 @@ async function openInDesktop(program, lab) {
 
 /** @param {string} lab */
 async function openServer(lab) {
-  await askForReadme(lab);
+  await askForFirstScreen(lab);
   const server = await startWithExtension(join(root, ".vscode-test", "start"));
   console.log(`
 VS Code with Raft Lab runs here. Everybody who has this address can use it:
@@ -142,7 +142,7 @@ async function check() {
         await another.stop();
       }
       await checks.checkSight(address, "first");
-      await askForReadme(lab);
+      await askForFirstScreen(lab);
       await checks.checkSight(address, "later");
     } finally {
       await server.stop();

@@ -10,7 +10,17 @@ const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 function item(id: string, state: Item["state"], text = "", isPrimary?: boolean): Item {
   const button = isPrimary === undefined ? null : { key: id, label: `Do ${id}`, isPrimary };
-  return { id, title: `Step ${id}`, state, stateText: state, text, button };
+  const question = id === "crash" ? { text: "Who leads now?", answer: "" } : null;
+  return {
+    id,
+    title: `Step ${id}`,
+    state,
+    stateText: state,
+    hint: "Watch.",
+    question,
+    text,
+    button,
+  };
 }
 
 const hostile = '<img src=x onerror="alert(1)">127.0.0.1_8001.state_machine';
@@ -22,6 +32,8 @@ const sample: Checklist = {
     item("entries", "open", "You have not submitted an entry yet.", false),
     item("agree", "broken", hostile, false),
   ],
+  current: "crash",
+  labels: { next: "Next", answer: "Your answer" },
 };
 
 let server: PreviewServer;
@@ -58,11 +70,19 @@ test("when a step is done, the focus goes from its button to the next", async ()
   const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
   await tell(sample);
   await drawn(page);
-  for (const key of ["Tab", "Enter"]) await page.keyboard.press(key);
-  await tell({ note: null, items: [item("crash", "done"), item("entries", "open", "", true)] });
+  // Only the current step and a broken one have more than their line.
+  assert.deepEqual(await page.locator("button:not(.title)").allInnerTexts(), [
+    "Do crash",
+    "Do agree",
+  ]);
+  for (const key of ["Tab", "Tab", "Tab", "a", "Tab", "Enter"]) await page.keyboard.press(key);
+  const items = [item("crash", "done"), item("entries", "open", "", true)];
+  await tell({ ...sample, items, current: "entries" });
   await drawn(page);
-  await page.keyboard.press("Enter");
+  assert.equal(await page.getByLabel("Who leads now?").inputValue(), "a");
+  for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
   assert.deepEqual((await requests()).slice(1), [
+    { kind: "typed", question: "Who leads now?", answer: "a" },
     { kind: "press", key: "crash" },
     { kind: "press", key: "entries" },
   ]);

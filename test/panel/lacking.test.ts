@@ -15,6 +15,7 @@ import { answering, drawn, PreviewServer, showSample, type Preview } from "./pre
 interface Scene {
   readonly sample: string;
   readonly source?: Partial<Source>;
+  readonly limits?: HostLimits;
   /** What the user clicks, to bring more buttons into the page. */
   readonly clicks?: readonly string[];
 }
@@ -22,6 +23,7 @@ interface Scene {
 const ownNodes = { kind: "ownNodes", name: "my-raft", wire: "udp" } as const;
 const scenes: readonly Scene[] = [
   { sample: "empty" },
+  { sample: "empty", limits: { lacking: ["startCluster"] } },
   { sample: "fresh" },
   { sample: "fresh", source: { state: "ended" } },
   { sample: "fresh", source: { about: ownNodes, isObserved: true } },
@@ -76,7 +78,7 @@ async function pressEverything(preview: Preview, sample: Sample, clicks: readonl
 async function sampleOf(scene: Scene, limits: HostLimits, run: string): Promise<Sample> {
   const sample = await loadSample(scene.sample, null);
   if (sample.opened.kind === "closed")
-    return { ...sample, opened: { ...sample.opened, ...limits } };
+    return { ...sample, opened: { ...sample.opened, ...scene.limits, ...limits } };
   const whole = pictureOf(sample.opened);
   const source = { ...whole.source, ...scene.source, ...limits };
   const picture = { ...whole, source };

@@ -299,7 +299,7 @@ test("without a cluster it says whether there was one, and offers to start it", 
           title,
           hadCluster ? /not running in this window/ : /No cluster in this window yet/,
         );
-        await preview.page.locator(".button.primary:visible").click();
+        await preview.page.getByRole("button", { name: "Start Raft Cluster" }).click();
         assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startCluster" });
       },
       { state: { selection: null, hadCluster } },

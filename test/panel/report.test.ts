@@ -30,7 +30,8 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   const out = join(folder, "lab.html");
   const request = { source, folder: null, out, replaces: false, strings: {} };
   assert.equal((await writeReport(request)).kind, "written");
-  const page = (await browser?.newPage()) ?? assert.fail();
+  const page =
+    (await browser?.newPage({ viewport: { width: 1280, height: 2000 } })) ?? assert.fail();
   const [asked, errors]: [string[], string[]] = [[], []];
   page.on("request", (each) => void asked.push(each.url().slice(0, 30)));
   page.on("console", (message) => void errors.push(message.text()));

@@ -283,6 +283,18 @@ export class Workbench {
     return await this.#frameWith("main.checklist li", "list");
   }
 
+  /** Presses the button of the list with this label. It leaves the questions on the way unanswered. */
+  async pressInList(label: string | RegExp): Promise<void> {
+    const list = await this.checklist();
+    const wanted = list.locator("button:not(.title)", { hasText: label }).first();
+    const next = list.getByRole("button", { name: "Next", exact: true });
+    for (;;) {
+      await wanted.or(next).first().waitFor({ timeout: 60_000 });
+      if (await wanted.isVisible()) return await wanted.click();
+      await next.click();
+    }
+  }
+
   /** Waits for the page of a report's editor. */
   async report(): Promise<Frame> {
     return await this.#frameWith(".report-bar .tools", "report");

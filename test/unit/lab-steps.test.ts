@@ -6,6 +6,7 @@ import * as v from "valibot";
 import { stepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
 import { extraStep, labStepsOf, stepGuides, titleOf } from "../../src/teaching/checklist/steps.ts";
 import { usualTask } from "../../src/teaching/marking/index.ts";
+import { labQuestions } from "../../src/teaching/report/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 
 // The walkthrough and the numbered steps of two pages come from src/teaching/checklist/steps.ts.
@@ -19,9 +20,10 @@ const readTexts = () =>
 const steps = labStepsOf(usualTask).map((id) => ({
   id,
   title: titleOf(id, usualTask, false, sayIn({})),
+  question: labQuestions(sayIn({}))[id],
   ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
 }));
-const allSteps = [...steps, { id: "extra", ...extraStep }];
+const allSteps = [...steps, { id: "extra", question: undefined, ...extraStep }];
 
 /** VS Code remembers a tick by the name of its step, so these names of a release stay. */
 const releasedNames: Readonly<Record<string, string>> = { entries: "files", extra: "break" };

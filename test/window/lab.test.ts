@@ -9,7 +9,9 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import type { Frame } from "playwright-core";
+import { typedIn } from "../../src/teaching/report/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -54,11 +56,18 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   });
   after(() => workbench.close());
 
-  test("the first screen shows the list, and the tour ticks off its first step", async () => {
+  test("the first screen is quiet, and the tour ticks off its first step", async () => {
     list = await workbench.checklist();
-    await workbench.picture("lab-first-screen");
-    await goOn("Take the Guided Tour");
     const panel = await workbench.panel();
+    await panel.getByText("No cluster in this window yet").waitFor();
+    await workbench.page.getByText("start your own nodes").waitFor();
+    await workbench.picture("lab-first-screen");
+    const { words, primaryButtons } = await onScreen(workbench.page);
+    assert(words.length <= 120, `${words.length} words: ${words.join(" ")}`);
+    // The count has the list, the view of the nodes and the panel.
+    assert.match(words.join(" "), /^(?=.*Write the report)(?=.*own nodes)(?=.*No cluster)/);
+    assert.deepEqual(primaryButtons, ["Take the Guided Tour"]);
+    await goOn("Take the Guided Tour");
     await panel.locator(".beat-next").click();
     // A key plays to the next beat, and a second key goes there at once.
     await until(
@@ -78,8 +87,12 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await goOn("Start Raft Cluster");
     await workbench.choose("3 nodes");
     await isDone("leader");
+    await step("leader").getByRole("textbox").fill(plainAnswer);
+    await workbench.picture("lab-question");
+    await goOn("Next");
     await goOn(/Crash node\d/);
     await isDone("crash");
+    await goOn("Next");
     await step("entries").getByText("You have not submitted an entry yet.").waitFor();
     await goOn("Submit Entry");
     await workbench.answer("x=1");
@@ -94,15 +107,42 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   });
 
   test("the name and the answers are still in the report after a reload", async () => {
+    for (const id of ["entries", "agree", "rules"]) {
+      await step(id)
+        .getByRole("textbox")
+        .fill(id === "rules" ? answer : plainAnswer);
+      await goOn("Next");
+    }
     await goOn("Write Lab Report");
     const fields = await fieldsOf(await workbench.report());
-    await step("report").getByText("Your name is missing.").waitFor();
-    assert(fields.answers.length >= 3, `only ${fields.answers.length} questions`);
-    await fields.name.fill(name);
-    await fields.answers[0]?.fill(answer);
-    for (const field of fields.answers.slice(1)) await field.fill(plainAnswer);
+    await step("report").getByText("Your name is missing. 1 question has no answer.").waitFor();
+    assert.deepEqual(await Promise.all(fields.answers.map((field) => field.inputValue())), [
+      plainAnswer,
+      "",
+      plainAnswer,
+      plainAnswer,
+      answer,
+    ]);
+    await fields.name.fill("Ann Example");
+    await fields.answers[1]?.fill(plainAnswer);
     await isDone("report");
     await workbench.picture("lab-done");
+    await fields.name.fill(name);
+
+    // The list and the report show one answer, wherever it is changed.
+    await step("crash").locator(".title").click();
+    const box = step("crash").getByRole("textbox");
+    assert.equal(await box.inputValue(), plainAnswer);
+    await box.fill("Changed");
+    await until(
+      "the report to follow",
+      async () => (await fields.answers[1]?.inputValue()) === "Changed" || undefined,
+    );
+    await box.fill(plainAnswer);
+    await until("the answer in the file", async () => {
+      const html = await readFile(join(workbench.workspace, "lab-report.html"), "utf8");
+      return typedIn(html)?.answers[1]?.answer === plainAnswer || undefined;
+    });
 
     await workbench.reload();
     list = await workbench.checklist();
@@ -114,7 +154,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     const values = [kept.name, ...kept.answers].map((field) => field.inputValue());
     assert.deepEqual(await Promise.all(values), [
       name,
-      ...fields.answers.map((_, at) => (at === 0 ? answer : plainAnswer)),
+      ...fields.answers.map((_, at) => (at === 4 ? answer : plainAnswer)),
     ]);
   });
 

@@ -26,8 +26,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
     const list = await workbench.checklist();
     const isDone = (id: string) =>
       list.locator(`[data-item="${id}"].is-done`).waitFor({ timeout: 60_000 });
-    const offered = (label: string | RegExp) =>
-      list.locator("button", { hasText: label }).first().click({ timeout: 60_000 });
+    const offered = (label: string | RegExp) => workbench.pressInList(label);
 
     await page.getByText("start your own nodes").click();
     await workbench.choose("Try the sample");

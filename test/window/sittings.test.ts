@@ -28,8 +28,7 @@ async function labWith(
   const item = (id: string) => list.locator(`[data-item="${id}"]`);
   const isDone = (id: string) =>
     item(id).and(list.locator(".is-done")).waitFor({ timeout: 60_000 });
-  const press = (label: string | RegExp) =>
-    list.locator("button", { hasText: label }).click({ timeout: 60_000 });
+  const press = (label: string | RegExp) => workbench.pressInList(label);
   const after = async (step: Step, goesOn: boolean): Promise<void> => {
     if (!steps.includes(step)) return;
     await newestLeaderHasCommitted(workbench);
@@ -41,9 +40,12 @@ async function labWith(
     await workbench.choose("continue with 3 nodes");
   };
 
+  // This student skips the tour.
+  await item("leader").locator(".title").click();
   await press("Start Raft Cluster");
   await workbench.choose("3 nodes");
   await isDone("leader");
+  await item("leader").getByRole("textbox").fill("Its timer ran out first.");
   await after("leader", true);
   await press(/Crash node\d/);
   await isDone("crash");
@@ -60,7 +62,8 @@ async function labWith(
   await after("restart", false);
   await press("Write Lab Report");
   const report = await workbench.report();
-  await report.locator(".questions").waitFor();
+  const answer = report.locator(".questions").getByRole("textbox").first();
+  assert.equal(await answer.inputValue(), "Its timer ran out first.");
   await report
     .getByRole("heading", { name: /catches up/ })
     .evaluate((heading) => heading.scrollIntoView());

@@ -56,8 +56,10 @@ export class Features {
     this.panel = panel;
     this.nodeOutput = new NodeOutputView(extension, lab, panel, channel);
     this.#parts = { ...window, host, panel, lastRun: new LastRun(window) };
-    this.checklist = new ChecklistView(this.#parts, inWorkspace, walkthrough);
     this.reports = new ReportEditors(this.#parts);
+    this.checklist = new ChecklistView(this.#parts, inWorkspace, walkthrough, (file, write) =>
+      this.reports.replace(file, write),
+    );
     this.practice = new Practice(this.#parts, course);
     this.#commands = allCommands({
       language,

@@ -2,11 +2,12 @@ import { invariant } from "../../raft/index.ts";
 import type { Button, Checklist, Item, Note, Project } from "../../views/checklist/index.ts";
 import type { Say } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
+import { labQuestions } from "../report/index.ts";
 import { missingText, reasonForStudent } from "./missing-text.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
-import { labStepsOf, titleOf, type LabStepId } from "./steps.ts";
+import { hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
 import { labelOf } from "./move-label.ts";
 
 export interface LabChecklist {
@@ -52,14 +53,29 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
   const items = steps.map(({ id, state, text, move }): Item => {
     const title = titleOf(id, task, isOwnProgram, say);
-    return { id, title, state, stateText: stateTexts[state], text, button: buttonOf(move) };
+    const guide = { hint: hintOf(id, isOwnProgram, say), question: questionOf(id, progress, say) };
+    return {
+      id,
+      title,
+      state,
+      stateText: stateTexts[state],
+      text,
+      button: buttonOf(move),
+      ...guide,
+    };
   });
   const heading = isOwnProgram ? say("The lab, with your nodes") : say("Learn Raft with a cluster");
   const note = noteOf(progress, buttonOf, say);
-  return {
-    checklist: { ...(projects.length > 0 && { lead: { projects, heading } }), note, items },
-    moves,
-  };
+  const lead = projects.length > 0 && { lead: { projects, heading } };
+  const labels = { next: say("Next"), answer: say("Your answer, for the report") };
+  return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, moves };
+}
+
+/** A teacher's questions replace ours. They belong to no step, so only the report asks them. */
+function questionOf(id: LabStepId, { task, answers }: LabProgress, say: Say): Item["question"] {
+  const text = labQuestions(say)[id];
+  if (text === undefined || task.questions.length > 0) return null;
+  return { text, answer: answers.find(({ question }) => question === text)?.answer ?? "" };
 }
 
 function noteOf(

@@ -12,8 +12,10 @@ export interface LabProgress {
   /** False if no node has written a file yet. */
   readonly hasBegun: boolean;
   readonly requirements: readonly MarkedRequirement[];
-  /** Null if there is no report yet. */
+  /** Null if there is no report yet, or only a draft. */
   readonly report: ReportProgress | null;
+  /** The answers in the report or its draft. */
+  readonly answers: readonly { readonly question: string; readonly answer: string }[];
 }
 
 /**
@@ -27,7 +29,7 @@ export function needsSecondLook(
   return !isOwnProgram && requirements.some(isFinding);
 }
 
-export interface ReportProgress {
+interface ReportProgress {
   readonly name: string;
   /** The points that the report gets if it is handed in alone. */
   readonly points: number;

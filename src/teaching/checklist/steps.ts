@@ -23,7 +23,7 @@ export function titleOf(
     case "leader":
       return say("Elect a leader");
     case "crash":
-      return say("Crash the leader, get a new one");
+      return say("Crash the leader");
     case "partition":
       return say("Partition the network, heal it");
     case "entries":
@@ -46,11 +46,38 @@ export function titleOf(
   }
 }
 
+/** What the list says of the open step. It must be true before the step is done, and after. */
+export function hintOf(id: LabStepId, isOwnProgram: boolean, say: Say): string {
+  switch (id) {
+    case "tour":
+      return say("New to Raft? The tour takes about seven minutes.");
+    case "leader":
+      return say("The nodes elect a leader within seconds. It is the square with the crown.");
+    case "crash":
+      return say("When the leader crashes, the other nodes elect a new one. Watch the term.");
+    case "partition":
+      return say("Cut the leader off from the other nodes. Then heal the network.");
+    case "entries":
+      return say("Submit an entry while a node is down. Restart that node, and watch its log.");
+    case "agree":
+      return isOwnProgram
+        ? say("Raft Lab compares the logs of your nodes.")
+        : say(
+            "Each node keeps its entries in a .log file, and its term and vote in a .storage file.",
+          );
+    case "rules":
+      return say("Raft Lab checks the rules while the nodes run.");
+    case "practice":
+    case "report":
+      return "";
+    default:
+      return unreachable(id);
+  }
+}
+
 /** How a step is explained to a student who reads it in advance. The texts are Markdown. */
 export interface StepGuide {
   readonly text: string;
-  /** Something to think about. */
-  readonly question?: string;
   /** The commands of the walkthrough's buttons. */
   readonly buttons: readonly { readonly command: string; readonly argument?: object }[];
 }
@@ -63,23 +90,18 @@ export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
   },
   leader: {
     text: "**Start Raft Cluster** with three nodes. Each has its own socket and files on this computer. Within a few seconds one is elected: the square with the crown.",
-    question: "Which node becomes the leader, and in which term?",
     buttons: [{ command: "raftLab.startCluster" }],
   },
   crash: {
     text: "Choose **Crash Node** for the leader, and watch the election timers of the others run out.",
-    question: "How long does it take to elect a new leader? What happens to the term?",
     buttons: [{ command: "raftLab.crashNode" }],
   },
   entries: {
     text: "**Submit Entry**, such as `x=1`, while the old leader is down. Then choose **Restart Node** for it, and watch it catch up.",
-    question:
-      "Why is the entry committed with one node down? How does the old leader get the entry that it missed?",
     buttons: [{ command: "raftLab.submitEntry" }, { command: "raftLab.restartNode" }],
   },
   agree: {
     text: "Raft Lab compares the files in the folder `raft-lab`, and ticks this step for you. **Open Replicated Log** shows the `.log` of a node.",
-    question: "What is in `.storage`, and what is in `.state_machine`?",
     buttons: [{ command: "raftLab.openReplicatedLog" }],
   },
   rules: {
@@ -87,7 +109,7 @@ export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
     buttons: [{ command: "raftLab.checkCluster" }],
   },
   report: {
-    text: "**Write Lab Report**, type your name and your answers into it, and hand in `lab-report.html`. If your teacher wants paper, choose **Save as PDF**.",
+    text: "**Write Lab Report**, add your name and any missing answers, and hand in `lab-report.html`. If your teacher wants paper, choose **Save as PDF**.",
     buttons: [{ command: "raftLab.writeReport", argument: { lab: true } }],
   },
 };

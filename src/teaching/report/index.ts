@@ -2,11 +2,12 @@ export type { Report } from "./model.ts";
 export { fieldsIn, typedIn } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
-export { asAsked } from "./questions.ts";
+export { asAsked, labQuestions } from "./questions.ts";
 export { findBrowser } from "./node/find-browser.ts";
 export { printPdf } from "./node/print-pdf.ts";
 export { readSource } from "./node/read-source.ts";
 export { ReportFile } from "./node/report-file.ts";
+export { isDraftReport, saveAnswers } from "./node/save-answers.ts";
 export { whyNotWritten } from "./node/disk.ts";
 export {
   reportExtensions,

@@ -3,7 +3,6 @@ import { clusterCommit } from "../../run/history/index.ts";
 import type { FolderView, LabFolder } from "../../sources/files/index.ts";
 import type { Problem, Severity } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
-import { lastIndex } from "../../raft/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
 import { leadersInLogs, leadersTable, outputIn } from "./file-output.ts";
@@ -29,7 +28,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     draw,
   });
   const sections: readonly Section[] = [
-    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
+    questionsSection(questions, say),
     {
       heading: say("The nodes"),
       blocks: [paragraph(limitsText(view, words)), ...nodesTable(view, words)],
@@ -46,8 +45,8 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     filesSection(filesIn(view), words),
     contradictionsSection(lab, words),
     ...(options.practice === undefined ? [] : [options.practice]),
+    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     leftOutSection(leftOut, words),
-    questionsSection(questions.length > 0 ? questions : questionsOf(lab, words), words),
   ];
   return {
     title: title ?? say("Raft lab report"),
@@ -170,36 +169,4 @@ function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
     { kind: "table", caption: say("What Raft Lab found"), columns, rows },
     ...(left > 0 ? [paragraph(say("The table leaves out {0} more.", left))] : []),
   ];
-}
-
-function questionsOf(lab: LabFolder, { say }: Words): readonly string[] {
-  const view = lab.view();
-  const logs = lab.logs();
-  const questions: string[] = [];
-  const ends = logs.map(({ log }) => lastIndex(log));
-  const [longest, shortest] = [Math.max(0, ...ends), Math.min(...ends)];
-  const behind = logs.find(({ log }) => lastIndex(log) === shortest);
-  if (view.nodeOutputs.length > 0)
-    questions.push(say("Which node became leader first, and which line shows it?"));
-  const ahead = view.storages.find(({ node, storage }) => {
-    return (storage?.term ?? 0) > (view.logOf.get(node)?.shape.lastTerm ?? Infinity);
-  });
-  if (ahead?.storage !== undefined) {
-    const { node, storage } = ahead;
-    questions.push(
-      say(
-        "{0} is in term {1}, but its last entry is from an earlier term. What happened in between?",
-        nameOf(node, view),
-        storage.term,
-      ),
-    );
-  }
-  if (behind !== undefined && shortest < longest) {
-    questions.push(say("Why is entry {1} missing from the log of {0}?", behind.node, shortest + 1));
-  }
-  if (longest > 0)
-    questions.push(say("Which entries are certainly committed, and how can you tell?"));
-  questions.push(say("Why does each node store its term and its vote?"));
-  // The files do not say which nodes are voting members, so this question counts none.
-  return [...questions, say("What can a client still do if a majority of the nodes is down?")];
 }

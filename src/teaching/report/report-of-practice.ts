@@ -7,8 +7,8 @@ export function reportOfPractice(options: ReportOptions): Report {
   const { title, name, say, practice, questions = [] } = options;
   const own = say("What surprised you most, and which rule of Raft explains it?");
   const sections = [
+    questionsSection(questions.length > 0 ? questions : [own], say),
     ...(practice === undefined ? [] : [practice]),
-    questionsSection(questions.length > 0 ? questions : [own], { say }),
   ];
   return {
     title: title ?? say("Raft lab report"),

@@ -11,7 +11,7 @@ import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
 import { startsWithPast, whenText, type RunPart, type ToldPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
-import { questionsOf, questionsSection } from "./questions.ts";
+import { questionsSection } from "./questions.ts";
 import {
   clusterSection,
   entriesSection,
@@ -81,7 +81,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
-    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
+    questionsSection(questions, say),
     clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
     successionSection(telling),
@@ -93,8 +93,8 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
     ...(kept?.contradictions ?? []),
     ...(options.practice === undefined ? [] : [options.practice]),
+    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
-    questionsSection(questions.length > 0 ? questions : questionsOf(story, words), words),
   ] satisfies readonly Section[];
   return {
     title: title ?? say("Raft lab report"),

@@ -91,9 +91,16 @@ function answerMark({ answer }: Labels): string {
 }
 
 /** Whether somebody has written anything after a question of this Markdown report. */
-export function hasAnswers(markdown: string, labels: Labels): boolean {
+export function hasAnswers(markdown: string, { labels, sections }: Report): boolean {
   const [, ...afterMarks] = markdown.split(answerMark(labels));
-  return afterMarks.some((text) => !/^(?:\d{1,3}\. .*)?$/.test(text.trim()));
+  // The last answer ends at our next heading. Any other heading may be part of the answer.
+  const headings = new Set(sections.map(({ heading }) => `## ${inline(heading)}`));
+  return afterMarks.some((text) => {
+    const lines = text.split("\n");
+    const end = lines.findIndex((line) => headings.has(line.trimEnd()));
+    const answer = end === -1 ? text : lines.slice(0, end).join("\n");
+    return !/^(?:\d{1,3}\. .*)?$/.test(answer.trim());
+  });
 }
 
 /** The lines of a typed text. Spaces at the start of a line would make it code, or a part of a list. */

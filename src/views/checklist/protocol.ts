@@ -5,6 +5,9 @@ export interface Checklist {
   /** A sentence above the list: whose task this is, or what is wrong with it. */
   readonly note: Note | null;
   readonly items: readonly Item[];
+  /** The id of the step that is to be done next. */
+  readonly current: string;
+  readonly labels: { readonly next: string; readonly answer: string };
 }
 
 export interface Project {
@@ -26,6 +29,10 @@ export interface Item {
   readonly state: "done" | "open" | "broken";
   /** The state in words, for screen readers. */
   readonly stateText: string;
+  /** What the step is about; empty if the title says enough. */
+  readonly hint: string;
+  /** The step's question, and its answer in the report. */
+  readonly question: { readonly text: string; readonly answer: string } | null;
   /** What is missing, or what was seen; empty if the title says enough. */
   readonly text: string;
   readonly button: Button | null;

@@ -35,6 +35,7 @@ import { isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
+import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterNow } from "./cluster-now.ts";
 import { makeMove } from "./make-move.ts";
 import { Refresher } from "./refresher.ts";
@@ -72,18 +73,29 @@ export class ChecklistView implements Disposable {
   readonly #parts: Parts;
   readonly #inWorkspace: WorkspaceContexts;
   readonly #walkthrough: Walkthrough;
+  readonly #answers: AnswerSaver;
   readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
   #shown: (LabChecklist & { readonly places: LabPlaces }) | undefined;
   #hasSubmitted = false;
+  #hasNewAnswers = false;
   #isDisposed = false;
 
-  constructor(parts: Parts, inWorkspace: WorkspaceContexts, walkthrough: Walkthrough) {
+  constructor(
+    parts: Parts,
+    inWorkspace: WorkspaceContexts,
+    walkthrough: Walkthrough,
+    changeReport: ChangeReport,
+  ) {
     this.#parts = parts;
     this.#inWorkspace = inWorkspace;
     this.#walkthrough = walkthrough;
+    this.#answers = new AnswerSaver(
+      () => labReportOf(parts.extension),
+      (file, write) => changeReport(file, write).then(() => this.refresh()),
+    );
     this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
@@ -115,6 +127,7 @@ export class ChecklistView implements Disposable {
 
   dispose(): void {
     this.#isDisposed = true;
+    void this.#answers.save();
     this.#refresher.dispose();
     this.#submitting.dispose();
     this.#listening?.dispose();
@@ -150,12 +163,18 @@ export class ChecklistView implements Disposable {
   async #do(request: ChecklistRequest): Promise<void> {
     const shown = this.#shown;
     if (request.kind === "ready") {
-      if (shown !== undefined) this.#post(shown.checklist);
+      // A new page must not get an older answer than the one that was typed into the last page.
+      if (shown !== undefined && !this.#hasNewAnswers) this.#post(shown.checklist);
       return this.refresh();
+    }
+    if (request.kind === "typed") {
+      this.#hasNewAnswers = true;
+      return this.#answers.type(request.question, request.answer);
     }
     const move = shown?.moves.get(request.key);
     if (shown === undefined || move === undefined) return;
     try {
+      await this.#answers.save();
       await makeMove(move, shown.places);
     } finally {
       this.refresh();
@@ -182,6 +201,10 @@ export class ChecklistView implements Disposable {
         files?.settled(),
         places.isOwnProgram ? lastRun.keep() : lastRun.settled(),
       ]);
+      const unsaved = Array.from(this.#answers.unsaved, ([question, answer]) => {
+        return { question, answer: answer.trim() };
+      });
+      this.#hasNewAnswers = false;
       const progress = await runInThread<never, LabProgress>(
         threadFor("checklist", extension),
         places,
@@ -193,7 +216,8 @@ export class ChecklistView implements Disposable {
         needsSecondLook(progress, places.isOwnProgram)
       )
         return;
-      this.#shown = { ...checklistOf(progress, situation, say), places };
+      const answers = [...unsaved, ...progress.answers];
+      this.#shown = { ...checklistOf({ ...progress, answers }, situation, say), places };
       const { checklist } = this.#shown;
       this.#post(checklist);
       this.#walkthrough.tick(doneIn(checklist));
@@ -230,7 +254,8 @@ export class ChecklistView implements Disposable {
 
   #showProblem(text: string): void {
     this.#shown = undefined;
-    this.#post({ note: { text, isProblem: true, button: null }, items: [] });
+    const note = { text, isProblem: true, button: null };
+    this.#post({ note, items: [], current: "", labels: { next: "", answer: "" } });
   }
 
   #post(checklist: Checklist): void {

@@ -1,6 +1,8 @@
 import { Uri, workspace } from "vscode";
+import { textOfUserFile } from "../../../cluster/index.ts";
 import { storyIn } from "../../../sources/saved/index.ts";
 import { answersFileName } from "../../../teaching/answers/index.ts";
+import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
@@ -33,7 +35,8 @@ export async function labSubject(parts: Parts): Promise<ReportSubject | undefine
   if (answers === undefined || !(await isThere(answers))) return undefined;
   // The student may have brought a report from another computer. It keeps its run then.
   const report = labReportOf(extension);
-  return { kind: "file", uri: (await isThere(report)) ? report : answers };
+  const html = await workspace.fs.readFile(report).then(textOfUserFile, () => undefined);
+  return { kind: "file", uri: html === undefined || isDraftReport(html) ? answers : report };
 }
 
 /** Where the user's moves and answers are, if they are in a file. */

@@ -7,6 +7,7 @@ import { ReportEditor } from "./report-editor.ts";
 export class ReportEditors {
   readonly #parts: Parts;
   readonly #open = new Set<ReportEditor>();
+  #turn: Promise<unknown> = Promise.resolve();
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -31,14 +32,16 @@ export class ReportEditors {
     await commands.executeCommand("vscode.openWith", file, reportEditor, options);
   }
 
-  /** Lets `write` replace a file. If it is open, nothing that the user types there gets lost. */
+  /** Lets `write` replace a file, after each earlier one has ended. If it is open, nothing that the user types there gets lost. */
   replace<Result>(file: Uri, write: () => Promise<Result>): Promise<Result> {
-    return this.#of(file)?.replace(write) ?? write();
+    const done = this.#turn.then(() => this.#of(file)?.replace(write) ?? write());
+    this.#turn = done.catch(() => {});
+    return done;
   }
 
   /** Saves the last keys that were typed. */
   async close(): Promise<void> {
-    await Promise.all(Array.from(this.#open, (editor) => editor.close()));
+    await Promise.all([this.#turn, ...Array.from(this.#open, (editor) => editor.close())]);
   }
 
   #of({ fsPath }: Uri): ReportEditor | undefined {

@@ -2,8 +2,8 @@ import { commands, Uri, window, workspace } from "vscode";
 import { checklistViewId, startFile } from "../ui/manifest.ts";
 
 /**
- * Shows the user where to begin after `npm start`, and does nothing after any other start. It opens the lab's
- * README, and the list in the side bar. It leaves a later window alone if that has an open editor.
+ * Shows the user where to begin after `npm start`, and does nothing after any other start. It opens the
+ * panel, and the list in the side bar. It leaves a later window alone if that has an open editor.
  */
 export async function showWhereToBegin(): Promise<void> {
   const folder = workspace.workspaceFolders?.[0]?.uri;
@@ -12,7 +12,7 @@ export async function showWhereToBegin(): Promise<void> {
   if (isFirst === undefined) return;
   const isEmpty = window.tabGroups.all.every(({ tabs }) => tabs.length === 0);
   if (!isFirst && !isEmpty) return;
-  await commands.executeCommand("markdown.showPreview", Uri.joinPath(folder, "README.md"));
+  await commands.executeCommand("raftLab.showPanel");
   await commands.executeCommand(`${checklistViewId}.focus`, { preserveFocus: true });
 }
 

@@ -16,8 +16,8 @@ import {
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
-import { asAsked, readSource, typedIn } from "../../report/index.ts";
-import type { LabProgress, ReportProgress } from "../progress.ts";
+import { asAsked, isDraftReport, readSource, typedIn } from "../../report/index.ts";
+import type { LabProgress } from "../progress.ts";
 
 /** The paths of a student's work. None of them has to exist. */
 export interface LabPlaces {
@@ -51,8 +51,8 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     ...judgeEvidence({ lab, folder: "", run, story }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
-  const report = await reportAt(places.report, task);
-  return { task, taskFile, hasBegun: lab !== null || run !== null, requirements, report };
+  const written = await reportAt(places.report, task);
+  return { task, taskFile, hasBegun: lab !== null || run !== null, requirements, ...written };
 }
 
 async function practiceIn(
@@ -86,20 +86,25 @@ async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task
   return usual(`${name}, line ${first?.line}: ${first?.text}`);
 }
 
-async function reportAt(path: string, task: Task): Promise<ReportProgress | null> {
+async function reportAt(
+  path: string,
+  task: Task,
+): Promise<Pick<LabProgress, "report" | "answers">> {
   const bytes = await readRegular(path, carryLimits.fileBytes).catch(unlessAbsent);
-  const typed = bytes ? typedIn(textOfUserFile(bytes)) : null;
-  if (typed === null) return null;
+  const html = bytes ? textOfUserFile(bytes) : "";
+  const typed = typedIn(html);
+  if (typed === null || isDraftReport(html)) return { report: null, answers: typed?.answers ?? [] };
   const asked = new Set(typed.answers.map(({ question }) => question));
   // A report that could not carry its run is marked by hand and has no total, but its practice earns points.
   const { requirements } = await markSubmission(path, task);
-  return {
+  const report = {
     name: basename(path),
     points: requirements.reduce((sum, { points }) => sum + points, 0),
     hasName: typed.name.trim() !== "",
     unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
     hasQuestions: task.questions.every((question) => asked.has(asAsked(question))),
   };
+  return { report, answers: typed.answers };
 }
 
 function unlessAbsent(error: unknown): null {

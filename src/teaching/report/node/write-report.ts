@@ -246,7 +246,7 @@ async function writeMarkdown(report: Report, out: string): Promise<ReportOutcome
   const folder = picturesFolder(out);
   const { text, pictures } = toMarkdown(report, basename(folder));
   const old = textOfUserFile((await readReportFile(out)) ?? Buffer.alloc(0));
-  const keptAs = old !== text && hasAnswers(old, report.labels) ? await keepBeside(out) : null;
+  const keptAs = old !== text && hasAnswers(old, report) ? await keepBeside(out) : null;
   if (!(await pathExists(folder))) await mkdir(folder);
   for (const { name, picture } of pictures) await writeAtomically(join(folder, name), picture.svg);
   // The text is written last. So if it exists, all of its pictures exist, too.

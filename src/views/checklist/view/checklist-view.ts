@@ -1,12 +1,38 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
+import { keepUndo } from "../../frame/view/index.ts";
+import type { ListState } from "../list-state.ts";
 import type { Button, Checklist, Item, Project } from "../protocol.ts";
 
 type Press = (key: string) => void;
 
+export interface ListActions {
+  readonly press: Press;
+  readonly open: (id: string) => void;
+  /** Leaves a step that is done. */
+  readonly pass: (id: string) => void;
+  readonly type: (id: string, question: string, answer: string) => void;
+}
+
 const icons = { done: "pass-filled", open: "circle-large", broken: "error" } as const;
 
-export function checklistView({ lead, note, items }: Checklist, press: Press): TemplateResult {
+/** Draws one step in full, and a line for each other one. */
+export function checklistView(
+  checklist: Checklist,
+  state: ListState,
+  actions: ListActions,
+): TemplateResult {
+  const { lead, note, items } = checklist;
+  const { press } = actions;
+  const opened = state.openIn(checklist);
+  const more = (item: Item) => {
+    if (item === opened) return stepView(item, checklist, state.answerAt(item), actions);
+    // A fault must not hide behind a click.
+    if (item.state !== "broken") return nothing;
+    return html`<p class="text">${item.text}</p>
+      ${buttonView(item.button, press)}`;
+  };
   return html`<h1 class="visually-hidden">${document.title}</h1>
     ${lead?.projects.map((project) => projectView(project, press))}
     ${lead && html`<h2>${lead.heading}</h2>`}
@@ -22,7 +48,7 @@ export function checklistView({ lead, note, items }: Checklist, press: Press): T
       ${repeat(
         items,
         ({ id }) => id,
-        (item) => itemView(item, press),
+        (item) => itemView(item, item === opened, more(item), actions),
       )}
     </ol>`;
 }
@@ -41,16 +67,50 @@ function projectView({ title, text, buttons }: Project, press: Press) {
   </section>`;
 }
 
-function itemView({ id, title, state, stateText, text, button }: Item, press: Press) {
-  return html`<li data-item=${id} class="is-${state}">
+function itemView(
+  { id, title, state, stateText }: Item,
+  isOpened: boolean,
+  more: unknown,
+  { open }: ListActions,
+) {
+  return html`<li data-item=${id} class="is-${state} ${isOpened ? "is-opened" : ""}">
     <span class="codicon codicon-${icons[state]}" aria-hidden="true"></span>
     <div>
-      <p class="title" aria-live="polite" aria-atomic="true">
+      <button
+        class="title"
+        title=${title}
+        aria-expanded=${isOpened}
+        aria-live="polite"
+        aria-atomic="true"
+        @click=${() => open(id)}
+      >
         ${title}<span class="visually-hidden">: ${stateText}</span>
-      </p>
-      ${text === "" ? nothing : html`<p class="text">${text}</p>`} ${buttonView(button, press)}
+      </button>
+      ${more}
     </div>
   </li>`;
+}
+
+function stepView(
+  item: Item,
+  { lead, current, labels }: Checklist,
+  answer: string,
+  actions: ListActions,
+) {
+  const { id, state, hint, question, text, button } = item;
+  const isPrimary = !lead?.projects.some(({ buttons }) => buttons.some((each) => each.isPrimary));
+  const typed = ({ target }: Event): void => {
+    if (question !== null && target instanceof HTMLTextAreaElement)
+      actions.type(id, question.text, target.value);
+  };
+  return html`${hint === "" ? nothing : html`<p class="text">${hint}</p>`}
+  ${question && html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepUndo}></textarea></label>`}
+  ${text === "" ? nothing : html`<p class="text">${text}</p>`}
+  ${
+    state === "done" && id !== current && button === null
+      ? buttonView({ key: id, label: labels.next, isPrimary }, actions.pass)
+      : buttonView(button && { ...button, isPrimary }, actions.press)
+  }`;
 }
 
 function buttonView(button: Button | null, press: Press) {

@@ -38,20 +38,18 @@ export class ClosedView implements View {
     // A simulation leaves no files behind.
     const hadCluster = model.hadCluster && isReal;
     const hasLastRun = model.hasLastRun && hostHas(model, "openLastRun");
-    const hasLessons = hostHas(model, "playScenario");
-    const started = isReal
-      ? say("runs nodes with real sockets and real files.")
-      : say("runs nodes that you can crash, cut off and send commands to.");
+    // Where a real cluster can run, the list Your Lab leads, and offers the tour.
+    const hasLessons = !isReal && hostHas(model, "playScenario");
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
         <h1>${titleOf(why, hadCluster, say)}</h1>
-        <p class="muted">${textOf(why, hadCluster, say)}</p>
+        <p class="muted">${textOf(why, hadCluster, isReal, say)}</p>
         <div class="buttons" ?hidden=${!isIdle}>
-          <button class="button primary" @click=${() => this.#run(start.command)}>
+          <button class="button ${isReal ? "" : "primary"}" @click=${() => this.#run(start.command)}>
             <i class="codicon codicon-play" aria-hidden="true"></i>${start.title}
           </button>
-          <button class="button" @click=${() => this.#run("startTour")}>
+          <button class="button" ?hidden=${isReal} @click=${() => this.#run("startTour")}>
             <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${say("Take the Guided Tour")}
           </button>
           <button class="button" ?hidden=${!hasLessons} @click=${() => this.#run("playScenario")}>
@@ -61,12 +59,6 @@ export class ClosedView implements View {
             <i class="codicon codicon-history" aria-hidden="true"></i>${say("Open the Last Run")}
           </button>
         </div>
-        <ul class="muted" ?hidden=${!isIdle}>
-          <li><b>${start.title}</b> ${started}</li>
-          <li><b>${say("The guided tour")}</b> ${say("shows what Raft is for, and how it works.")}</li>
-          <li ?hidden=${!hasLessons}><b>${say("A lesson")}</b> ${say("shows why a rule of the paper is needed, or what can go wrong in a cluster.")}</li>
-          <li ?hidden=${!hasLastRun}><b>${say("The last run")}</b> ${say("of your cluster was saved, so you can replay it.")}</li>
-        </ul>
         ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
       </div>`;
   }
@@ -93,14 +85,16 @@ function titleOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
   }
 }
 
-function textOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
+function textOf(why: ClosedBecause, hadCluster: boolean, isReal: boolean, say: Say): string {
   switch (why) {
     case "noCluster":
       return hadCluster
         ? say(
             "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
           )
-        : say("Start one, or take the guided tour first.");
+        : isReal
+          ? say("The list Your Lab in the side bar leads you through the lab.")
+          : say("Start one, or take the guided tour first.");
     case "starting":
       return say("The nodes are reading their files and opening their sockets.");
     case "stopping":

@@ -1,3 +1,4 @@
+import { keepUndo } from "../../frame/view/index.ts";
 import type { FieldName, ShownReport } from "../protocol.ts";
 
 interface Box {
@@ -77,12 +78,6 @@ export class ReportSheet {
     element.addEventListener("keydown", keepUndo);
     return { key, element };
   }
-}
-
-/** VS Code would take these keys for its own Undo and Redo, which know nothing of a text box. */
-function keepUndo(event: Event): void {
-  if (!(event instanceof KeyboardEvent) || !(event.ctrlKey || event.metaKey)) return;
-  if (["z", "y"].includes(event.key.toLowerCase())) event.stopPropagation();
 }
 
 function isAnswer({ kind }: FieldName): boolean {

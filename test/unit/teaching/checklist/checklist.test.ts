@@ -8,7 +8,8 @@ import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
-import { writeReport } from "../../../../src/teaching/report/index.ts";
+import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
+import { ListState } from "../../../../src/views/checklist/list-state.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { fileOf } from "../../../marking/practice-class.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
@@ -46,6 +47,10 @@ async function student(files: Readonly<Record<string, string>> = {}) {
       const { run: source, folder, report: out } = places;
       const request = { source, folder, out, replaces: true, strings: {}, questions };
       assert.equal((await writeReport(request)).kind, "written");
+    },
+    async list() {
+      const now = { isTourTaken: true, cluster };
+      return checklistOf(await judgeLab(places), now, sayIn({})).checklist;
     },
     /** The note, and each step that says or offers something. The button that leads on has a `!`. */
     async sees(situation: Partial<WindowSituation> = {}) {
@@ -94,6 +99,45 @@ test("a student who skips the tour is led on all the same", async () => {
     "entries: You have not submitted an entry yet. [Submit Entry]",
     "report: [Write Lab Report]",
   ]);
+});
+
+const asked = labQuestions(sayIn({}));
+
+test("a step that is done stays open until its question is answered or passed", async () => {
+  const one = await student();
+  await one.does("crash n1");
+  const list = await one.list();
+  const state = new ListState([]);
+  assert.equal(state.openIn(list)?.id, "leader");
+  state.type("leader", "node1");
+  assert.equal(state.openIn(list)?.id, "leader");
+  state.pass("leader");
+  assert.equal(state.openIn(list)?.id, "crash");
+  state.pass("crash");
+  // The files agree already, but that step comes later.
+  assert.equal(state.openIn(list)?.id, "entries");
+
+  // After a reload, the page knows only the draft of the report.
+  await saveAnswers(one.places.report, new Map([[asked["leader"] ?? "", "node1"]]), sayIn({}));
+  const reloaded = await one.list();
+  assert.deepEqual(reloaded.items[1]?.question, { text: asked["leader"], answer: "node1" });
+  assert.equal(new ListState([]).openIn(reloaded)?.id, "crash");
+  assert.equal((await one.sees()).lines.at(-1), "report: [Write Lab Report]");
+
+  await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
+  assert.equal(new ListState([]).openIn(await one.list())?.id, "entries");
+});
+
+test("a typed answer gives way to a later one in the report, but never to an older one", async () => {
+  const list = await (await student()).list();
+  const state = new ListState([]);
+  const shownWith = (answer: string) => {
+    const items = list.items.map((item) => ({ ...item, question: { text: "?", answer } }));
+    state.take({ ...list, items }, false);
+    return state.answerAt(items[1] ?? assert.fail());
+  };
+  state.type("leader", "node1 ");
+  assert.deepEqual(["no", "node1", "node2"].map(shownWith), ["node1 ", "node1 ", "node2"]);
 });
 
 test("a node that is still down is named with its button, for the cause that the marks give", async () => {

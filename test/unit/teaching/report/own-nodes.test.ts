@@ -18,7 +18,7 @@ async function reportOf(plan: OwnRunPlan) {
 test("the report of own nodes names the program, and says what was not judged", async () => {
   const { summary, sections } = await reportOf({ entries: 1, missing: ["No client asked."] });
   assert.match(summary, /n0 crashes as leader, and n1 .* Not everything could be judged\.$/);
-  assert.match(JSON.stringify(sections[0]), /the program “my-raft”, on the wire udp/);
+  assert.match(JSON.stringify(sections[1]), /the program “my-raft”, on the wire udp/);
   const leftOut = sections.find(({ heading }) => heading === "What this report leaves out");
   assert.deepEqual(leftOut?.blocks, [
     { kind: "paragraph", text: `No client asked. ${unseenText(inEnglish)}` },

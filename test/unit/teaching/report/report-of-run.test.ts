@@ -4,6 +4,7 @@ import { observedRun } from "../../../support/observed-run.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
+import { labQuestions } from "../../../../src/teaching/report/index.ts";
 import { tourPoints } from "../../../../src/teaching/tour/index.ts";
 import type { ReaderGuess } from "../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
@@ -281,12 +282,13 @@ test("a node with a conflicting entry has caught up only when that entry is repl
   assert.match(text, /deletes its conflicting entries, from index 2 on.*appends entry 2/);
 });
 
-test("the end of the tour comes first, if it was taken", () => {
+test("the questions come first, and the end of the tour after the student's own work", () => {
   const report = usual.report({}, [], { showsTour: true });
   const figures = blocksOf(report, "figure");
-  assert.equal(report.sections[0]?.heading, "The end of the guided tour");
+  assert.equal(report.sections[0]?.heading, "Questions");
+  assert.match(figures[0]?.caption ?? "", /starts an election in term 1/);
   assert.match(
-    figures[0]?.caption ?? "",
+    figures.at(-1)?.caption ?? "",
     /^The tour's five nodes, after the network was repaired\. .* All logs are the same/,
   );
   assert.deepEqual(
@@ -298,7 +300,8 @@ test("the end of the tour comes first, if it was taken", () => {
 
 test("the tour's section lists what the reader now knows, and their guesses if they made any", () => {
   const blocksWith = (tourGuesses: readonly ReaderGuess[]) =>
-    usual.report({}, [], { showsTour: true, tourGuesses }).sections[0]?.blocks ?? [];
+    usual.report({}, [], { showsTour: true, tourGuesses }).sections.find(({ isTour }) => isTour)
+      ?.blocks ?? [];
   assert.deepEqual(
     blocksWith([]).map(({ kind }) => kind),
     ["paragraph", "list", "figure"],
@@ -328,20 +331,6 @@ test("the questions stay the same when the student submits more", () => {
   assert.deepEqual(blocksOf(run.submit("more=1").report(), "questions"), before);
 });
 
-test("the question about a majority counts only voting members, and both sides of a change", () => {
-  const run = new ToldRun(3, 9).elect();
-  const last = () => blocksOf(run.report(), "questions")[0]?.questions.at(-1) ?? "";
-  const known = () =>
-    run.history.moment(run.history.count).view.nodes.get(run.leader ?? "")?.configuration;
-  assert.match(last(), /if 2 of the 3 nodes are down/);
-  run.act({ kind: "addNode", as: "voter" }).run(20_000, () => known()?.learners.length === 1);
-  assert.match(last(), /if 2 of the 3 voting members are down/);
-  run.run(20_000, () => known()?.outgoing.length === 3);
-  assert.match(last(), /changing from 3 to 4 voting members/);
-  run.run(10_000).act({ kind: "removeNode", node: "n4" }).run(10_000);
-  assert.match(last(), /if 2 of the 3 nodes are down/);
-});
-
 test("a log that begins with a snapshot of the leader stands beside the others entry by entry", () => {
   const run = new ToldRun(3, 9).elect().submit("a=1");
   const leader = run.leader ?? "";
@@ -366,13 +355,11 @@ test("a log that begins with a snapshot of the leader stands beside the others e
   );
 });
 
-test("questions are about this run, and none is answered", () => {
-  const [asked] = blocksOf(usual.report(), "questions");
-  const first = nameOf(crash.node);
-  assert(
-    asked?.questions.some((text) => text.startsWith(`${first} was down when entry 4 was written.`)),
-  );
-  assert(asked?.questions.every((text) => text.endsWith("?")));
+test("every run gets the questions of the lab, and none is answered", () => {
+  const questions = Object.values(labQuestions(inEnglish));
+  for (const run of [usual, new ToldRun(3, 4).run(100)])
+    assert.deepEqual(blocksOf(run.report(), "questions"), [{ kind: "questions", questions }]);
+  assert(questions.every((text) => text.endsWith("?")));
 });
 
 test("of a run whose beginning was not kept, the first leader is known, and its crash", () => {
@@ -392,7 +379,6 @@ test("a run in which nobody crashes says so, and a run without a leader, too", (
   assert.match(calm, /The leader does not change for the rest of the run\./);
   const none = textOf(new ToldRun(3, 4).run(100).report());
   assert.match(none, /No leader was elected in this run\./);
-  assert.match(none, /Why was no leader elected\?/);
 });
 
 test("a crash after which nobody can be elected is told as that", () => {

@@ -366,10 +366,7 @@ function claimsAbout(
       String.raw`"The first election","blocks":\[\{"kind":"figure".*?in term (\d+)`,
       (term) => leaders[0]?.term === Number(term),
     ],
-    [
-      String.raw`No leader (?:is elected\.|was elected)|Why was no leader`,
-      () => leaders.length === 0,
-    ],
+    [String.raw`No leader (?:is elected\.|was elected)`, () => leaders.length === 0],
     [
       String.raw`The leader does not change|No other leader is elected`,
       () => leaders.length === 1 && crashes.length === 0,
@@ -394,7 +391,7 @@ function claimsAbout(
     ],
     [String.raw`Before (node\d) crashes`, (node) => crashes.some((each) => each.node === node)],
     [
-      String.raw`(?:nobody win the election in|are candidates in) term (\d+)`,
+      String.raw`are candidates in term (\d+)`,
       (term) => !leaders.some((each) => each.term === Number(term)),
     ],
     [
@@ -421,11 +418,7 @@ function claimsAbout(
     [String.raw`No entry is committed`, () => commit === 0],
     [String.raw`One entry is committed`, () => commit === 1],
     [String.raw`(\d+) entries are committed`, (count) => commit === Number(count)],
-    [
-      String.raw`(?:committed at least up to index|could commit entry) (\d+)`,
-      (index) => commit >= Number(index),
-    ],
-    [String.raw`Why is entry (\d+) not committed`, (index) => commit < Number(index)],
+    [String.raw`committed at least up to index (\d+)`, (index) => commit >= Number(index)],
   ];
 }
 

@@ -15,6 +15,11 @@ import { carry } from "../../../../../src/teaching/report/node/carry.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import {
+  isDraftReport,
+  labQuestions,
+  saveAnswers,
+} from "../../../../../src/teaching/report/index.ts";
 import { ToldRun } from "../told-run.ts";
 
 const folder = await mkdtemp(join(tmpdir(), "report-"));
@@ -144,6 +149,42 @@ test("an answer stays under its question, or else is kept with it at the end", a
   assert.deepEqual([answersIn(third.text), third.earlierAnswers], [["A? a", "B? b"], 0]);
 });
 
+test("answers from the list reach the first report, and stay in each later one", async () => {
+  const out = join(folder, "not-yet", "listed.html");
+  const [first = "", second = "", ...others] = Object.values(labQuestions(inEnglish));
+  await saveAnswers(out, new Map([[second, "<b>two</b>\nlines"]]), inEnglish);
+  assert(isDraftReport(await readFile(out, "utf8")));
+  const { text, keptAs, earlierAnswers } = await write("not-yet/listed.html");
+  assert.deepEqual([isDraftReport(text), keptAs, earlierAnswers], [false, null, 0]);
+  assert.deepEqual(answersIn(text), [first, `${second} <b>two</b>\nlines`, ...others]);
+  // A report with other questions keeps the answer, too.
+  await write("not-yet/listed.html", { questions: ["A?"] });
+  await saveAnswers(out, new Map([[first, "one"]]), inEnglish);
+  assert.deepEqual(answersIn((await write("not-yet/listed.html")).text), [
+    `${first} one`,
+    `${second} <b>two</b>\nlines`,
+    ...others,
+  ]);
+});
+
+test("an answer from the list never replaces a file that is no report", async () => {
+  const out = join(folder, "foreign.html");
+  await writeFile(out, "<p>Mine</p>");
+  await assert.rejects(
+    saveAnswers(out, new Map([["A?", "a"]]), inEnglish),
+    /no longer a lab report/,
+  );
+  assert.equal(await readFile(out, "utf8"), "<p>Mine</p>");
+});
+
+test("Markdown is kept beside the new report only if its last question has an answer", async () => {
+  await write("last.md", { questions: ["A?"] });
+  const { out, text, keptAs } = await write("last.md", { questions: ["B?"] });
+  assert.equal(keptAs, null);
+  await writeFile(out, text.replace("**Answer:**", "**Answer:**\n\n## My heading"));
+  assert.notEqual((await write("last.md")).keptAs, null);
+});
+
 test("a report has the guesses that the student made in the tour", async () => {
   const tourGuesses = [{ question: "Who is next?", chosen: "Client A", answer: "Client B" }];
   const { text } = await write("guesses.html", { hasTakenTour: true, tourGuesses });
@@ -190,7 +231,10 @@ test("what was typed stays text, in HTML and in the Markdown that is made from i
   assert(!html.includes("<img src=x"));
   const { text } = await write("text.md", { source: out });
   assert.match(text, /^# Lab 4\n\n\*\*Name:\*\* \\<b\\>Ann/);
-  assert(text.endsWith(" \\$\\& 👩‍🔬\\\n   \\\n   \\# \\[a\\](b)\\\\u202e\n"), text.slice(-99));
+  assert(
+    text.includes(" \\$\\& 👩‍🔬\\\n   \\\n   \\# \\[a\\](b)\\\\u202e\n\n## The cluster\n"),
+    text.slice(0, 500),
+  );
   assert.match((await write("text.md")).keptAs ?? "", /text\.md\.bak$/);
   assert.equal((await write("text.md", { title: "Other" })).keptAs, null);
 });

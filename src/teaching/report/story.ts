@@ -249,18 +249,11 @@ class Reader {
       case "received":
         this.#hear(event.id);
         return;
-      case "roleChanged": {
-        // The only voter of a cluster becomes a candidate and the leader in one step.
-        const winsAtOnce =
-          event.role === "leader" &&
-          this.#roles.get(event.node) === "follower" &&
-          this.#part.history.moment(deed.seq).view.nodes.get(event.node)?.configuration.voters
-            .length === 1;
+      case "roleChanged":
         this.#roles.set(event.node, event.role);
-        if (event.role === "candidate" || winsAtOnce) this.#stand(event.term, { ...deed });
+        if (event.role === "candidate") this.#stand(event.term, deed);
         if (event.role === "leader") this.#elect(event.term, deed);
         return;
-      }
       case "voted":
         // If a candidate of another program starts its next election, only its vote shows that.
         if (event.candidate === event.node && this.#roles.get(event.node) === "candidate")

@@ -79,11 +79,6 @@ test("a node that was down while others elected a leader is no candidate of that
 const electionsIn = (report: Report) =>
   blocksOf(report, "table").find(({ caption }) => caption === "Elections")?.rows ?? [];
 
-test("the election of a single node has a start, too", () => {
-  const [row] = electionsIn(new ToldRun(1, 9).elect().report());
-  assert.match(row?.join("|") ?? "", /^1\|node1\|node1\|1\|[\d.]+ s\|0/);
-});
-
 test("a candidate's next election is shown, even if only its vote tells of it", () => {
   const run = new ToldRun(3, 9).act({ kind: "partition", groups: [["n1"], ["n2"], ["n3"]] });
   run.run(10_000).act({ kind: "healAll" }).elect();

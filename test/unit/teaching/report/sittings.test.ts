@@ -462,6 +462,7 @@ longTest(
         leaders.map(({ node }) => node),
         `seed ${seed}`,
       );
+      for (const row of elections?.rows ?? []) assert.notEqual(row.at(-2), "", `seed ${seed}`);
       if (points["crash"] === 2) assert.match(text, /"The crash of node\d/, `seed ${seed}`);
       if (crashes.length === 0) assert.doesNotMatch(text, /"The crash of/, `seed ${seed}`);
       assert.equal(text.includes("cannot reach"), points["partition"] !== 0, `seed ${seed}`);

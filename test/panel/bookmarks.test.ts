@@ -83,6 +83,6 @@ test("the menu sets one, and leads from one to the next", async () => {
   await withPage("normal", 1000, async ({ page }) => {
     await page.locator(".toolbar .more").click();
     const next = page.locator(".menu .item", { hasText: "Go to the Next Bookmark" });
-    assert.equal(await next.isDisabled(), true);
+    assert.equal(await next.count(), 0);
   });
 });

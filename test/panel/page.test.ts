@@ -123,8 +123,8 @@ test("a branch says where it comes from and where it differs, and leads to both"
     await tabs.first().focus();
     await page.keyboard.press("Enter");
     assert.deepEqual(await lastOf(preview, "showRun"), { kind: "showRun", id: 1 });
-    const offered = await page.locator(".toolbar [data-command='openNodeAccount']").isEnabled();
-    assert.equal(offered, false, "a simulation has no files");
+    const offered = await page.locator(".toolbar [data-command='openNodeAccount']").count();
+    assert.equal(offered, 0, "a simulation has no files");
   });
 });
 
@@ -164,7 +164,7 @@ test("a button runs its command, on the selected node where that matters", async
       command: "crashNode",
       node: "n3",
     });
-    assert(await page.locator(".toolbar [data-command='goLive']").isDisabled());
+    assert.equal(await page.locator(".toolbar [data-command='goLive']").count(), 0);
   });
 });
 

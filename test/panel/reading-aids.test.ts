@@ -117,8 +117,8 @@ test("the toolbar has the buttons of the lab, each with a word", async () => {
     assert.deepEqual(
       await page.locator(".toolbar .tool[data-command]:visible").allInnerTexts(),
       [
-        ["Previous", "Resume", "Next", "1×"],
-        ["Submit", "Crash", "Restart", "Partition"],
+        ["Previous", "Resume", "1×"],
+        ["Submit", "Crash", "Partition"],
         ["Node Output", "Report"],
       ].flat(),
     );

@@ -14,7 +14,7 @@ export interface StagePlan {
   /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
   readonly inspector: InspectorPlace;
-  /** The height of the ring and the log table, if the plan sets it. In a column, that of the ring. */
+  /** The height of the ring and the log table, if the plan sets it. If the ring is above the table, that of the ring. */
   readonly pictureHeight?: number;
 }
 
@@ -25,7 +25,7 @@ export type InspectorPlace =
   | "events"
   /** Over the ring. The rows of the log table still show every node. */
   | "ring"
-  /** Below the log table of a page without a ring. */
+  /** Below the log table of a narrow page, or of one without a ring. */
   | "below"
   /** Beside the events, below the ring and the log table. */
   | "split"
@@ -63,7 +63,7 @@ export const railWidth = 312;
  * has one only while something is selected.
  */
 const [widthForRail, leastForRail] = [1280, 720];
-/** Below this width there is no ring, and the log table is drawn small. */
+/** Below this width the log table is drawn small. */
 export const narrowBelow = 520;
 /**
  * From the first width on, a ring fits beside the log table. From the second width on, the ring always
@@ -79,7 +79,7 @@ const lowerBeside = 20;
 const splitHeight = { least: 130, enough: 190, good: 280 };
 /** The height of a flat ring, and of a round one with room for its messages. */
 const ringHeight = { low: 190, full: 344 };
-const [oneEvent, leastEvents, leastInspector] = [40, 96, 210];
+const [oneEvent, leastEvents, lowInspector, leastInspector] = [40, 96, 170, 210];
 
 /** Ways to save height, from the best page to the lowest one. */
 const savings = [
@@ -111,14 +111,15 @@ export function stagePlan(room: StageRoom): StagePlan {
     width: hasRail ? width - railWidth : width,
     inspector: hasRail ? "rail" : hasSelection ? "events" : "none",
   };
-  if (width < narrowBelow || nodes > mostInRing) return withoutRing(parts);
+  if (nodes > mostInRing) return withoutRing(parts);
   if (room.isLog === true) {
     const withRing = beside(parts);
     return withRing?.hasLanes === true ? withRing : withoutRing(parts);
   }
+  if (width < narrowBelow) return narrow(parts) ?? withoutRing(parts);
   const ofLesson = room.isLesson === true && !isWide ? forLesson(parts) : undefined;
   const stacked = isWide || parts.inspector === "events" ? undefined : above(parts);
-  return ofLesson ?? stacked ?? beside(parts) ?? withoutRing(parts);
+  return ofLesson ?? stacked ?? beside(parts) ?? narrow(parts) ?? withoutRing(parts);
 }
 
 interface Parts extends StageRoom {
@@ -205,6 +206,22 @@ function above(parts: Parts): StagePlan | undefined {
   if (saving === undefined) return undefined;
   const hasLegend = left(saving) >= good + legendHeight;
   return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: parts.inspector };
+}
+
+/** In a narrow page the ring stays above the log table, even at the cost of the timeline. */
+function narrow(parts: Parts): StagePlan | undefined {
+  if (parts.nodes > mostFullRows) return undefined;
+  const isRead = parts.inspector === "events";
+  const least = heightOfRing(parts.nodes).least - lowerBeside;
+  const left = (saving: Saving) =>
+    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow);
+  const withTimeline = parts.hasBeats === true ? [] : savings.slice(isRead ? 3 : 2);
+  const needed = least + (isRead ? lowInspector : 0);
+  const saving = [...withTimeline, withoutTimeline].find((each) => left(each) >= needed);
+  if (saving === undefined) return undefined;
+  const plan = { ring: "above", ...saving, hasLegend: false, hasEvents: false } as const;
+  if (!isRead) return { ...plan, inspector: parts.inspector };
+  return { ...plan, inspector: "below", pictureHeight: Math.max(least, 0.4 * left(saving)) };
 }
 
 function beside(parts: Parts): StagePlan | undefined {

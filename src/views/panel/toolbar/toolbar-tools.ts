@@ -40,8 +40,8 @@ export interface Toolbar {
 }
 
 /**
- * The tools of the usual lab are buttons, as far as a page of this width has room for them. `node` is the
- * selected node.
+ * The tools that can do something now. Those of the usual lab are buttons, as far as a page of this width has
+ * room for them. `node` is the selected node.
  */
 export function toolbarOf(
   picture: Picture,
@@ -51,6 +51,10 @@ export function toolbarOf(
 ): Toolbar {
   // Nobody can act on the nodes of a scenario, a recording or a saved run.
   const hasCluster = !isOnlyWatched(picture.source);
+  const isButton = ({ button }: Tool) => button !== undefined && width >= button.from[0];
+  // A button that is pressed again and again keeps its place at the end of the run, or the next click would hit another.
+  const fits = (each: Tool) =>
+    each.isEnabled || (isButton(each) && (!hasCluster || each.command === "previousEvent"));
   const groups = [
     timeTools(picture, say),
     canBeDebugged(picture.source) ? [debug(picture, say)] : [],
@@ -61,16 +65,21 @@ export function toolbarOf(
       ...(hasCluster ? fileTools(picture, node, say) : []),
       report(picture, say),
     ],
-    [...keepingTools(say), ...(isLive(picture.source) ? [stop(say)] : [])],
-  ].map((tools) => offeredBy(picture.source, tools));
-  const isButton = ({ button }: Tool) => button !== undefined && width >= button.from[0];
+    [
+      tool("saveRun", "save", say("Save Run…")),
+      tool("exportPicture", "file-media", say("Export Picture…")),
+      tool("stopCluster", "debug-stop", say("Stop the Cluster"), {
+        isEnabled: isLive(picture.source),
+      }),
+    ],
+  ].map((tools) => offeredBy(picture.source, tools.filter(fits)));
   const wordsOf = ({ button }: Tool) => (button && width >= button.from[1] ? button.words : "");
   return {
     buttons: groups
-      .map((tools) => tools.filter(isButton).map((tool) => ({ ...tool, words: wordsOf(tool) })))
+      .map((tools) => tools.filter(isButton).map((each) => ({ ...each, words: wordsOf(each) })))
       .filter((tools) => tools.length > 0),
     menu: groups
-      .map((tools) => tools.filter((tool) => !isButton(tool)))
+      .map((tools) => tools.filter((each) => !isButton(each)))
       .filter((tools) => tools.length > 0),
   };
 }
@@ -86,64 +95,48 @@ function timeTools({ clock, source }: Picture, say: Say): readonly Tool[] {
   // The clocks of another program cannot be stopped or slowed down. Only its past is played.
   const hasClock = isPast || isPlayed || !source.isObserved;
   const tools: readonly Tool[] = [
-    {
-      command: "previousEvent",
-      icon: "debug-reverse-continue",
-      title: say("Go to the Previous Major Event"),
+    tool("previousEvent", "debug-reverse-continue", say("Go to the Previous Major Event"), {
       key: "Shift+E",
       isEnabled: hasPast,
       button: { words: say("Previous"), from: [0, 1100] },
-    },
-    {
-      command: "stepBack",
-      icon: "debug-step-back",
-      title: say("Step Back"),
+    }),
+    tool("stepBack", "debug-step-back", say("Step Back"), {
       key: ",",
       isEnabled: hasPast,
       ...step(say("Step Back")),
-    },
-    {
-      command: "playOrPause",
-      icon,
-      title,
+    }),
+    tool("playOrPause", icon, title, {
       key: "Space",
       isEnabled: isPast || isPlayed || isLive(source),
       button: { words, from: [0, 740] },
-    },
-    {
-      command: "stepForward",
-      icon: "debug-step-over",
-      title: say("Step Forward"),
+    }),
+    tool("stepForward", "debug-step-over", say("Step Forward"), {
       key: ".",
       isEnabled: isPast,
       ...step(say("Step")),
-    },
-    {
-      command: "nextEvent",
-      icon: "debug-continue",
-      title: say("Go to the Next Major Event"),
+    }),
+    tool("nextEvent", "debug-continue", say("Go to the Next Major Event"), {
       key: "E",
       isEnabled: isPast,
       button: { words: say("Next"), from: [0, 1100] },
-    },
-    {
-      command: "setSpeed",
-      icon: "dashboard",
-      title: say("Set Speed…"),
+    }),
+    tool("setSpeed", "dashboard", say("Set Speed…"), {
       key: "S",
       isEnabled: isLive(source) || isPlayed || source.isObserved,
       button: { words: `${Number(clock.speed.toPrecision(2))}×`, from: [560, 560] },
-    },
-    {
-      command: "goLive",
-      icon: "broadcast",
-      title: isGoingOn(source) ? say("Return to Live") : say("Go to the End"),
+    }),
+    tool("goLive", "broadcast", isGoingOn(source) ? say("Return to Live") : say("Go to the End"), {
       key: "L",
       isEnabled: isPast,
-    },
-    { command: "runUntil", icon: "target", title: say("Run Until…"), key: "U", isEnabled: true },
+    }),
+    tool("runUntil", "target", say("Run Until…"), { key: "U" }),
     // We cannot run the nodes of a recording, so a recording has no branches.
-    ...(source.isObserved ? [] : [branch(isPast, say)]),
+    tool("goOnFromHere", "git-branch", say("Branch From Here"), {
+      key: "H",
+      isEnabled: !source.isObserved,
+      ...(isPast &&
+        !source.isObserved && { button: { words: say("Branch From Here"), from: [480, 980] } }),
+    }),
   ];
   return tools.filter(({ command }) => hasClock || !["playOrPause", "setSpeed"].includes(command));
 }
@@ -160,49 +153,14 @@ function playing({ clock, source }: Pick<Picture, "clock" | "source">, say: Say)
     : { ...pause, title: say("Pause the Cluster") };
 }
 
-function branch(isPast: boolean, say: Say): Tool {
-  const title = say("Branch From Here");
-  return {
-    command: "goOnFromHere",
-    icon: "git-branch",
-    title,
-    key: "H",
-    isEnabled: true,
-    ...(isPast && { button: { words: title, from: [480, 980] } }),
-  };
-}
-
 function bookmarkTools({ bookmarks }: Picture, say: Say): readonly Tool[] {
-  const isEnabled = bookmarks.length > 0;
+  const add = tool("addBookmark", "bookmark", say("Set Bookmark…"), { key: "M" });
+  if (bookmarks.length === 0) return [add];
   return [
-    {
-      command: "addBookmark",
-      icon: "bookmark",
-      title: say("Set Bookmark…"),
-      key: "M",
-      isEnabled: true,
-    },
-    {
-      command: "nextBookmark",
-      icon: "arrow-right",
-      title: say("Go to the Next Bookmark"),
-      key: "J",
-      isEnabled,
-    },
-    {
-      command: "previousBookmark",
-      icon: "arrow-left",
-      title: say("Go to the Previous Bookmark"),
-      key: "Shift+J",
-      isEnabled,
-    },
-    {
-      command: "goToBookmark",
-      icon: "list-unordered",
-      title: say("Go to Bookmark…"),
-      key: "",
-      isEnabled,
-    },
+    add,
+    tool("nextBookmark", "arrow-right", say("Go to the Next Bookmark"), { key: "J" }),
+    tool("previousBookmark", "arrow-left", say("Go to the Previous Bookmark"), { key: "Shift+J" }),
+    tool("goToBookmark", "list-unordered", say("Go to Bookmark…")),
   ];
 }
 
@@ -215,174 +173,94 @@ function clusterTools(
   const hasUp = nodes.some(({ life }) => life === "running");
   const isUp = node?.life === "running";
   return [
-    {
-      command: "submitEntry",
-      icon: "add",
-      title: say("Submit Entry…"),
+    tool("submitEntry", "add", say("Submit Entry…"), {
       key: "C",
       isEnabled: hasUp,
       button: { words: say("Submit"), from: [0, 340] },
-    },
-    {
-      command: "crashNode",
-      icon: "zap",
-      title: say("Crash Node"),
+    }),
+    tool("crashNode", "zap", say("Crash Node"), {
       key: "X",
       isEnabled: hasUp,
       ...of(isUp ? node : undefined),
       button: { words: say("Crash"), from: [0, 340] },
-    },
-    {
-      command: "restartNode",
-      icon: "debug-restart",
-      title: say("Restart Node"),
+    }),
+    tool("restartNode", "debug-restart", say("Restart Node"), {
       key: "X",
       isEnabled: nodes.some(({ life }) => life !== "running"),
       ...of(isUp ? undefined : node),
       button: { words: say("Restart"), from: [0, 480] },
-    },
-    {
-      command: "partition",
-      icon: "split-horizontal",
-      title: say("Partition Network…"),
+    }),
+    tool("partition", "split-horizontal", say("Partition Network…"), {
       key: "P",
       isEnabled: nodes.length > 1,
       button: { words: say("Partition"), from: [840, 840] },
-    },
+    }),
     ...(isOfOwnNodes(source) ? [faultSeries(say)] : []),
-    {
-      command: "readValue",
-      icon: "eye",
-      title: say("Read Value…"),
-      key: "",
-      isEnabled: hasUp,
-      ...of(node),
-    },
-    {
-      command: "addNode",
-      icon: "server-environment",
-      title: say("Add Node"),
-      key: "",
-      isEnabled: hasUp,
-    },
+    tool("readValue", "eye", say("Read Value…"), { isEnabled: hasUp, ...of(node) }),
+    tool("addNode", "server-environment", say("Add Node"), { isEnabled: hasUp }),
   ];
 }
 
 function faultSeries(say: Say): Tool {
-  return {
-    command: "runFaultSeries",
-    icon: "beaker",
-    title: say("Test with Faults: cut, delay and crash while clients write and read"),
-    key: "",
-    isEnabled: true,
-    button: { words: say("Test with Faults"), from: [0, 660] },
-  };
+  return tool(
+    "runFaultSeries",
+    "beaker",
+    say("Test with Faults: cut, delay and crash while clients write and read"),
+    { button: { words: say("Test with Faults"), from: [0, 660] } },
+  );
 }
 
 function nodeOutput(say: Say): Tool {
-  return {
-    command: "followAccounts",
-    icon: "output",
-    title: say("Follow Node Output"),
+  return tool("followAccounts", "output", say("Follow Node Output"), {
     key: "F",
-    isEnabled: true,
     button: { words: say("Node Output"), from: [400, 650] },
-  };
+  });
 }
 
 function debug({ clock }: Picture, say: Say): Tool {
-  return {
-    command: "debugMoment",
-    icon: "debug-alt",
-    title: say("Debug the Moment That Is Shown"),
-    key: "",
+  return tool("debugMoment", "debug-alt", say("Debug the Moment That Is Shown"), {
     isEnabled: clock.seq > 0,
     button: { words: say("Debug"), from: [0, 1100] },
-  };
+  });
 }
 
+/** Below a diagnosis, the way back to its moment needs the room of this button. */
 function report({ source }: Picture, say: Say): Tool {
-  return {
-    command: "writeReport",
-    icon: "notebook",
-    title: say("Write Lab Report"),
-    key: "",
-    isEnabled: true,
-    // Below a diagnosis, the way back to its moment needs the room.
-    ...(!hasDiagnosis(source) && { button: { words: say("Report"), from: [0, 380] } }),
-  };
+  const button = { words: say("Report"), from: [0, 380] } as const;
+  return tool(
+    "writeReport",
+    "notebook",
+    say("Write Lab Report"),
+    hasDiagnosis(source) ? {} : { button },
+  );
 }
 
 function fileTools({ source }: Picture, node: NodePicture | undefined, say: Say): readonly Tool[] {
-  const hasFiles = isWithFiles(source);
+  const file = { isEnabled: isWithFiles(source), ...of(node) };
   return [
-    {
-      command: "openNodeAccount",
-      icon: "note",
-      title: say("Open Node Output"),
-      key: "A",
-      isEnabled: hasFiles,
-      ...of(node),
-    },
-    {
-      command: "openReplicatedLog",
-      icon: "list-ordered",
-      title: say("Open Replicated Log"),
-      key: "G",
-      isEnabled: hasFiles,
-      ...of(node),
-    },
-    {
-      command: "checkCluster",
-      icon: "checklist",
-      title: say("Check Cluster Now"),
+    tool("openNodeAccount", "note", say("Open Node Output"), { key: "A", ...file }),
+    tool("openReplicatedLog", "list-ordered", say("Open Replicated Log"), { key: "G", ...file }),
+    tool("checkCluster", "checklist", say("Check Cluster Now"), {
       key: "K",
       isEnabled: isLive(source),
-    },
-  ];
-}
-
-/** The tools that save the run, or a picture of it. */
-function keepingTools(say: Say): readonly Tool[] {
-  return [
-    { command: "saveRun", icon: "save", title: say("Save Run…"), key: "", isEnabled: true },
-    {
-      command: "exportPicture",
-      icon: "file-media",
-      title: say("Export Picture…"),
-      key: "",
-      isEnabled: true,
-    },
+    }),
   ];
 }
 
 function start(source: Picture["source"], say: Say): Tool {
   const { command, title } = wayToStart(source, say);
-  return {
-    command,
-    icon: "debug-start",
-    title,
-    key: "",
-    isEnabled: true,
-    button: { words: title, from: [0, 340] },
-  };
+  return tool(command, "debug-start", title, { button: { words: title, from: [0, 340] } });
 }
 
 function startAgain(say: Say): Tool {
-  return {
-    command: "startOwnNodes",
-    icon: "debug-start",
-    title: say("Start My Own Nodes Again"),
-    key: "",
+  return tool("startOwnNodes", "debug-start", say("Start My Own Nodes Again"), {
     isAgain: true,
-    isEnabled: true,
     button: { words: say("Start Again"), from: [0, 340] },
-  };
+  });
 }
 
-function stop(say: Say): Tool {
-  const title = say("Stop the Cluster");
-  return { command: "stopCluster", icon: "debug-stop", title, key: "", isEnabled: true };
+function tool(command: PanelCommand, icon: string, title: string, more?: Partial<Tool>): Tool {
+  return { command, icon, title, key: "", isEnabled: true, ...more };
 }
 
 /** Tells the command which node is selected. */

@@ -94,7 +94,7 @@ export class StageView implements View {
       changed();
     });
     const measured = [this.element, ...this.#heads, ...Object.values(this.#regions)];
-    for (const region of measured) this.#resized.observe(region);
+    for (const region of [...measured, this.#legend.element]) this.#resized.observe(region);
   }
 
   /** The part of the run that the lanes of the timeline show, if there are any. */

@@ -27,7 +27,8 @@ export function clusterPicture(model: PanelModel, picture: Picture, width: numbe
   ring.draw(model, picture.clock.time);
   const legend = new LegendView();
   legend.draw(model);
-  const items = [...legend.element.children].map((row) => [...row.children].map(legendItemOf));
+  const filled = [...legend.element.children].filter(({ children }) => children.length > 0);
+  const items = filled.map((row) => [...row.children].map(legendItemOf));
   const rows = legendRows(items, { top: height, width });
   const [drawn] = ring.element.children;
   const inside = svg(

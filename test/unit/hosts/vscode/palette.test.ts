@@ -137,11 +137,13 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
   assertShown({}, ["practise"]);
 });
 
-test("in every state of a cluster the palette has at most 30 commands, and only one of them pauses", () => {
+test("with a cluster the palette has at most 19 commands, and 2 more to heal and to close; only one of them pauses", () => {
   const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
   for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
-    assert(shown(contexts).length <= 30, `${state}: ${shown(contexts).join()}`);
+    const most = contexts["raftLab.running"] === true ? 21 : 30;
+    assert(shown(contexts).length <= most, `${state}: ${shown(contexts).join()}`);
   }
+  assert(shown(running).length <= 19, shown(running).join());
   assert.deepEqual(
     shown(running).filter((id) => /pause|resume/i.test(id)),
     ["playOrPause"],
@@ -163,7 +165,7 @@ test("what the palette hides while a cluster runs has a key, a button or a menu 
   ];
   const isReached = (id: string) =>
     items.some(({ command }) => command === `raftLab.${id}`) ||
-    ["command", "kind"].some((field) => buttons.includes(`${field}: "${id}"`)) ||
+    ["command: ", "kind: ", "tool("].some((start) => buttons.includes(`${start}"${id}"`)) ||
     Object.values(titles).some((text) => text.includes(`(command:raftLab.${id})`));
   const never = menus.commandPalette.filter(({ when }) => when === "false");
   const hidden = [

@@ -44,10 +44,12 @@ const page = readdirSync(folder, { recursive: true, encoding: "utf8" })
   .map((file) => readFileSync(join(folder, file), "utf8"))
   .join("\n");
 
+const withKey = /\b(?:command: |tool\(\s*)"(\w+)"(?:(?!tool\()[^}])*?\bkey: "([^"]*)"/g;
 /** Each button of the page, with the key that its tooltip shows. */
-const buttons = [...page.matchAll(/\bcommand: "(\w+)"[^}]*?\bkey: "([^"]*)"/g)].map(
-  ([, command = "", key = ""]) => ({ command: `raftLab.${command}`, key: key.toLowerCase() }),
-);
+const buttons = [...page.matchAll(withKey)].map(([, command = "", key = ""]) => ({
+  command: `raftLab.${command}`,
+  key: key.toLowerCase(),
+}));
 
 test("the tooltips tell the keys that package.json binds", () => {
   assert(buttons.length > 10, `only ${buttons.length} buttons`);

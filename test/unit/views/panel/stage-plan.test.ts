@@ -34,7 +34,8 @@ function left({ nodes, width, height, timeline }: StageRoom, plan: StagePlan): n
   const main = width - (plan.inspector === "rail" ? railWidth : 0);
   const isNarrow = main < narrowBelow;
   const shape = logTableShape(nodes, { isNarrow, isLow: plan.isLow });
-  return height - (plan.hasLanes ? timeline.lanes : timeline.run) - logTableHeight(shape, nodes);
+  const taken = plan.hasLanes ? timeline.lanes : plan.hasTimeline ? timeline.run : 0;
+  return height - taken - logTableHeight(shape, nodes);
 }
 
 test("up to nine nodes and all their rows are in sight at every size, whatever is selected", () => {
@@ -167,5 +168,19 @@ test("a slide has the ring and the logs, and neither events nor an inspector", (
       room(5, width, height, { isSlide: true, hasSelection: true }),
     );
     assert.deepEqual([ring, inspector, hasEvents], [place, "none", false]);
+  }
+});
+
+test("in half an editor the ring stays: alone, above what is selected, and in a lesson", () => {
+  for (const width of [333, 504, 560]) {
+    const parts = (nodes: number, height: number, more: Partial<StageRoom>) => {
+      const { ring, inspector } = stagePlan(room(nodes, width, height, more));
+      return `${ring} ${inspector}`;
+    };
+    for (const nodes of [3, 5]) {
+      assert.equal(parts(nodes, 550, {}), "above none");
+      assert.equal(parts(nodes, 550, { hasSelection: true }), "above below");
+      assert.equal(parts(nodes, 360, { isLesson: true, hasBeats: true }), "above none");
+    }
   }
 });

@@ -53,8 +53,14 @@ function hasTexts(picture: DrawnPicture, wanted: readonly string[]): void {
   for (const text of wanted) assert(texts.includes(text), `no "${text}" in ${texts.join(", ")}`);
 }
 
-longTest("the ring has every node with its role, and tells what its signs mean", () => {
-  hasTexts(pictureOf("normal"), ["node1", "node5", "leader", "follower", "crashed", "RequestVote"]);
+longTest("the ring has every node with its role, and explains only the signs that it has", () => {
+  const [normal, election] = [pictureOf("normal"), pictureOf("election")];
+  hasTexts(normal, ["node1", "node5", "leader", "follower", "crashed", "AppendEntries"]);
+  hasTexts(election, ["candidate", "RequestVote"]);
+  assert.deepEqual(
+    textsIn(normal).filter((text) => ["candidate", "RequestVote"].includes(text)),
+    [],
+  );
 });
 
 test("the sides of a partition are named, even if their nodes were no neighbours", () => {
@@ -67,7 +73,11 @@ test("the logs are as wide as the picture, and end with the newest entry", () =>
   const { last } = opened.picture.logTable;
   const wide = pictureOf("normal", { kind: "logs", opened, width: 900 });
   const narrow = pictureOf("normal", { kind: "logs", opened, width: 420 });
-  hasTexts(wide, ["1", String(last), "commitIndex", "not durable"]);
+  hasTexts(wide, ["1", String(last), "commitIndex", "uncommitted"]);
+  assert(!textsIn(wide).includes("not durable"), "every entry is saved");
+  const nodes = opened.picture.nodes.map((node) => ({ ...node, savedIndex: 1 }));
+  const unsaved = { ...opened, picture: { ...opened.picture, nodes } };
+  hasTexts(pictureOf("", { kind: "logs", opened: unsaved, width: 900 }), ["not durable"]);
   hasTexts(narrow, [String(last)]);
   assert(!textsIn(narrow).includes("4"), "the first entries have no room");
   for (const { svg, width } of [wide, narrow]) assert(Math.max(...placesIn(svg)) <= width);

@@ -1,4 +1,4 @@
-import type { LogTableModel } from "../model.ts";
+import { isEmpty, type LogTableModel } from "../model.ts";
 import type { LogTableShape } from "../shape.ts";
 import type { Say } from "../../../wording/index.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
@@ -6,7 +6,7 @@ import { html } from "../../drawing/view/html.ts";
 import { logTableHatch } from "./cell.ts";
 import { svg, termColour } from "../../drawing/view/svg.ts";
 
-/** Explains the signs in the log table. */
+/** Explains the signs that are in the log table. */
 export class LogTableLegend {
   readonly element = html("div", "log-table-legend");
   #drawn = "";
@@ -18,28 +18,33 @@ export class LogTableLegend {
     say: Say,
   ): void {
     const term = leader?.currentTerm ?? 0;
-    // For a recorded program, we may not know the leader's nextIndex and matchIndex for the others.
-    const hasBeliefs = leader !== null && leader.peers !== null;
     const isLog = rows.some(({ node }) => node.logged !== undefined);
     const isBare = isLog && last === 0;
-    const key = `${isLog} ${isBare} ${density} ${term} ${width > 400} ${hasBeliefs}`;
+    const isFull = density === "full";
+    const cells = rows.flatMap((row) => row.cells).filter((cell) => !isEmpty(cell));
+    const has = {
+      commit: rows.some(({ node, commitIndex }) => node.life === "running" && commitIndex > 0),
+      match: isFull && rows.some(({ matchIndex }) => matchIndex !== null),
+      next: density !== "grouped" && rows.some(({ nextIndex }) => nextIndex !== null),
+      applied: isFull && cells.some(({ isApplied }) => isApplied),
+      striped: cells.some(({ kind }) => kind === "uncommitted" || kind === "conflicting"),
+      unsaved: isFull && !isLog && cells.some(({ isSaved }) => !isSaved),
+    };
+    const key = JSON.stringify([isLog, isBare, density, term, width < 400, has]);
     if (key === this.#drawn) return;
     this.#drawn = key;
     this.element.hidden = density === "narrow" || width < 400 || isBare;
     this.element.style.setProperty("--leader", termColour(term));
     this.element.style.setProperty("--term", termColour(term));
-    const isFull = density === "full";
     const entries = [
-      item("commit", "commitIndex", "M5 0.5v11"),
-      ...(hasBeliefs && isFull ? [item("match", "matchIndex", dot(3.4))] : []),
-      ...(hasBeliefs && density !== "grouped"
-        ? [item("next", "nextIndex", "M5 2l4.3 7.4h-8.6z")]
-        : []),
-      ...(isFull ? [item("cell-applied", say("applied"), "M2 2h7v7z")] : []),
-      striped(term, isLog ? say("no commit seen") : say("uncommitted")),
-      ...(isFull && !isLog ? [item("cell-unsaved", say("not durable"), dot(3.1))] : []),
+      has.commit && item("commit", "commitIndex", "M5 0.5v11"),
+      has.match && item("match", "matchIndex", dot(3.4)),
+      has.next && item("next", "nextIndex", "M5 2l4.3 7.4h-8.6z"),
+      has.applied && item("cell-applied", say("applied"), "M2 2h7v7z"),
+      has.striped && striped(term, isLog ? say("no commit seen") : say("uncommitted")),
+      has.unsaved && item("cell-unsaved", say("not durable"), dot(3.1)),
     ];
-    this.element.replaceChildren(...entries);
+    this.element.replaceChildren(...entries.filter((each) => each !== false));
   }
 }
 

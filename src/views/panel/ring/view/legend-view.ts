@@ -1,5 +1,6 @@
 import type { PanelModel } from "../../model.ts";
-import { isPlayedByHand, isPlayedLog, type FlightPicture } from "../../protocol/protocol.ts";
+import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
+import { isPlayedByHand, isPlayedLog } from "../../protocol/source.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { html } from "../../drawing/view/html.ts";
@@ -7,33 +8,32 @@ import { arc, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg, termColour } from "../../drawing/view/svg.ts";
 import type { View } from "../../drawing/view/view.ts";
 
-/** Explains the shapes on the ring. */
+/** A meaning, and a function that draws its sign. */
+type Meaning = readonly [text: string, sign: () => SVGElement];
+
+/** Explains the shapes that are on the ring. */
 export class LegendView implements View {
   readonly element = html("div", "legend");
   #drawn = "";
 
   draw({ picture, strings }: PanelModel): void {
     if (picture === null) return;
+    const say = sayIn(strings);
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
-    const hasTimers = !picture.source.isObserved && !isPlayedByHand(picture.source);
-    const isLog = isPlayedLog(picture.source);
-    const key = `${term} ${hasTimers} ${isLog} ${JSON.stringify(strings)}`;
+    const rows = [messages(picture, term, say), nodes(picture, term, say)];
+    const key = JSON.stringify([term, rows]);
     if (key === this.#drawn) return;
     this.#drawn = key;
-    const say = sayIn(strings);
-    this.element.replaceChildren(
-      html("div", "legend-row", ...(isLog ? doubts(term, say) : messages(term, say))),
-      html(
-        "div",
-        "legend-row",
-        ...nodes(term, isLog, say),
-        ...(hasTimers ? [timerLeft(term, say)] : []),
-      ),
-    );
+    this.element.replaceChildren(...rows.map((row) => html("div", "legend-row", ...row.map(item))));
   }
 }
 
-function messages(term: number, say: Say): readonly Node[] {
+function messages(picture: Picture, term: number, say: Say): readonly Meaning[] {
+  const { clock, timing } = picture;
+  // While time goes on, a kind stays from one heartbeat to the next. Otherwise the legend would flicker.
+  const since = clock.runs ? clock.time - 2 * timing.heartbeatMillis : Infinity;
+  const recent = picture.messages.filter(({ sent }) => sent >= since && sent <= clock.time);
+  const seen = new Set([...picture.flights, ...recent].map(signOf));
   const plain: FlightPicture = {
     id: 0,
     kind: "AppendEntries",
@@ -53,62 +53,68 @@ function messages(term: number, say: Say): readonly Node[] {
     [say("RequestVote"), { ...plain, kind: "RequestVote" }],
     [say("reply"), { ...plain, kind: "AppendEntriesReply", success: true }],
   ];
-  return kinds.map(([text, flight]) => {
-    const mark = new FlightMark();
-    const middle = { x: 10, y: 9 };
-    const degrees = flight.kind === "RequestVote" ? -90 : 0;
-    const lane = { from: middle, to: middle, degrees, along: { x: 1, y: 0 } };
-    const still = { isSmall: false, isStepped: false, isSelected: false, fadeMillis: 1 };
-    mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, say }, 0);
-    for (const name of ["data-flight", "tabindex", "role", "aria-label"]) {
-      mark.element.removeAttribute(name);
-    }
-    mark.element.classList.add("is-legend");
-    return item(mark.element, text);
-  });
+  return kinds
+    .filter(([, flight]) => seen.has(signOf(flight)))
+    .map(([text, flight]) => [text, () => flightSign(flight, say)]);
 }
 
-function nodes(term: number, isLog: boolean, say: Say): readonly Node[] {
-  const looks: readonly (readonly [string, NodeLook])[] = [
-    [say("follower"), { role: "follower", isDown: false, isStale: false, term }],
-    [say("candidate"), { role: "candidate", isDown: false, isStale: false, term }],
-    [say("leader"), { role: "leader", isDown: false, isStale: false, term }],
-    [
-      isLog ? say("stopped") : say("crashed"),
-      { role: "follower", isDown: true, isStale: false, term },
-    ],
+function signOf({ kind, success, entries }: FlightPicture): string {
+  return success === null ? `${kind} ${entries > 0}` : "reply";
+}
+
+function flightSign(flight: FlightPicture, say: Say): SVGElement {
+  const mark = new FlightMark();
+  const middle = { x: 10, y: 9 };
+  const degrees = flight.kind === "RequestVote" ? -90 : 0;
+  const lane = { from: middle, to: middle, degrees, along: { x: 1, y: 0 } };
+  const still = { isSmall: false, isStepped: false, isSelected: false, fadeMillis: 1 };
+  mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, say }, 0);
+  for (const name of ["data-flight", "tabindex", "role", "aria-label"]) {
+    mark.element.removeAttribute(name);
+  }
+  mark.element.classList.add("is-legend");
+  return mark.element;
+}
+
+function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonly Meaning[] {
+  const up = all.filter(({ life }) => life === "running");
+  const has = (role: NodeLook["role"]) =>
+    up.some((node) => node.role === role && node.logged?.hasRole !== false);
+  const sign = (look: Partial<NodeLook>) => () =>
+    nodeSign({ role: "follower", isDown: false, isStale: false, term, ...look });
+  const doubt = (isHearsay: boolean) => sign({ logged: { hasRole: isHearsay, isHearsay } });
+  const down = isPlayedLog(source) ? say("stopped") : say("crashed");
+  const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
+  const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
+  const hasTimers = !source.isObserved && !isPlayedByHand(source) && up.length > 0;
+  const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [
+    [has("follower"), say("follower"), sign({})],
+    [has("candidate"), say("candidate"), sign({ role: "candidate" })],
+    [has("leader"), say("leader"), sign({ role: "leader" })],
+    [up.length < all.length, down, sign({ isDown: true })],
+    [isUnknown, say("role unknown"), doubt(false)],
+    [isHearsay, say("hearsay: its own log is missing"), doubt(true)],
+    [hasTimers, say("time left"), () => timerSign(term)],
   ];
-  return looks.map(([text, look]) => nodeItem(text, look));
+  return meanings.filter(([isShown]) => isShown).map(([, ...meaning]) => meaning);
 }
 
-/** The shapes for what a played log does not show. */
-function doubts(term: number, say: Say): readonly Node[] {
-  const look = { role: "follower", isDown: false, isStale: false, term } as const;
-  return [
-    nodeItem(say("role unknown"), { ...look, logged: { hasRole: false, isHearsay: false } }),
-    nodeItem(say("hearsay: its own log is missing"), {
-      ...look,
-      logged: { hasRole: true, isHearsay: true },
-    }),
-  ];
-}
-
-function nodeItem(text: string, look: NodeLook): Node {
+function nodeSign(look: NodeLook): SVGElement {
   const sign = new NodeSign(7);
   sign.draw(look);
   move(sign.element, 10, 9);
-  return item(sign.element, text);
+  return sign.element;
 }
 
-function timerLeft(term: number, say: Say): Node {
+function timerSign(term: number): SVGElement {
   const timer = svg("path", { class: "timer", d: arc(6.5, 0.65) });
   move(timer, 10, 9);
   timer.style.setProperty("--term", termColour(term));
-  return item(timer, say("time left"));
+  return timer;
 }
 
-function item(sign: SVGElement, text: string): HTMLElement {
+function item([text, sign]: Meaning): HTMLElement {
   const box = { width: 16, height: 15, viewBox: "0 0 20 18", "aria-hidden": "true" };
-  const picture = svg("svg", box, sign);
+  const picture = svg("svg", box, sign());
   return html("span", "legend-item", picture, text);
 }

@@ -64,6 +64,7 @@ export class ToolbarView implements View {
     if (key === this.#drawn) return;
     this.#drawn = key;
     this.element.setAttribute("aria-label", say("Cluster"));
+    const focused = this.element.querySelector(":focus");
     render(
       template`${buttons.map((tools) => this.#buttons(tools))}
         <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
@@ -78,6 +79,8 @@ export class ToolbarView implements View {
         ${back === undefined ? nothing : this.#backButton(back)}`,
       this.element,
     );
+    // Restart leaves the toolbar once it has been pressed.
+    if (focused?.isConnected === false) this.#enabled(".more")[0]?.focus();
   }
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
@@ -112,7 +115,7 @@ export class ToolbarView implements View {
 
   #item(tool: Tool): TemplateResult {
     return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
-      ?disabled=${!tool.isEnabled} @click=${() => this.#run(tool)}
+      @click=${() => this.#run(tool)}
     ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}<kbd>${tool.key}</kbd></button>`;
   }
 

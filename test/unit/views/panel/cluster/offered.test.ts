@@ -10,7 +10,7 @@ import { node, picture } from "../pictures.ts";
 const say = sayIn({});
 const about = { kind: "ownNodes", name: "raft", wire: "grpc" } as const;
 const source: Source = { ...liveSource, about, isObserved: true };
-const live = picture([node("n1"), node("n2")], { source });
+const live = picture([node("n1"), node("n2", { life: "crashed" })], { source });
 
 function tools(shown: Picture): readonly string[] {
   const { buttons, menu } = toolbarOf(shown, undefined, 1200, say);
@@ -33,4 +33,22 @@ test("their past can be played, and after a stop the button starts them and not 
   assert(past.includes("playOrPause") && past.includes("setSpeed"));
   const stopped = tools({ ...live, source: { ...source, state: "ended" } });
   assert(stopped.includes("startOwnNodes") && !stopped.includes("startCluster"));
+});
+
+test("the toolbar of a cluster has only the tools that can do something now", () => {
+  const own = picture([node("n1"), node("n2")]);
+  const wanted = ["restartNode", "nextEvent", "stepForward", "goLive", "nextBookmark"];
+  const offered = (shown: Picture) => wanted.filter((command) => tools(shown).includes(command));
+  assert.deepEqual(offered(own), []);
+  assert.deepEqual(offered({ ...own, nodes: live.nodes }), ["restartNode"]);
+  const past = { ...own, clock: { ...own.clock, position: "past" } } as const;
+  assert.deepEqual(offered(past), ["nextEvent", "stepForward", "goLive"]);
+  // With the button for the menu, and the item for the rules, there are 9 and 13.
+  const { buttons, menu } = toolbarOf(
+    { ...own, clock: { ...own.clock, seq: 1 } },
+    undefined,
+    1200,
+    say,
+  );
+  assert.deepEqual([buttons.flat().length, menu.flat().length], [8, 12]);
 });

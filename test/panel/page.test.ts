@@ -220,7 +220,7 @@ test("in the past one chip says so and leads back, and live one says that", asyn
     await withPage(sample, async ({ page }) => {
       const chips = await page.locator(".chip").allInnerTexts();
       const told = chips.map((text) => text.replaceAll(/\s+/g, " ").trim());
-      assert.deepEqual(told, [...first, "no findings"]);
+      assert.deepEqual(told, [...first, "no rule broken"]);
     });
   }
 });

@@ -139,7 +139,7 @@ export class Workbench {
     return this.#pick("F1", `>${title}`, title);
   }
 
-  /** Starts a cluster in the folder of the workspace. Continues the one that is there, if it has this size. */
+  /** Starts a cluster in the folder of the workspace. If one of this size is there, starts all its nodes. */
   async startCluster(nodes: number): Promise<void> {
     const size = nodes === 1 ? "1 node" : `${nodes} nodes`;
     const [wanted, startOver] = [this.#row(size), this.#row("Start Over…")];
@@ -147,8 +147,11 @@ export class Workbench {
       await this.palette("Raft Lab: Start Raft Cluster");
       try {
         await wanted.or(startOver).first().waitFor({ timeout: listMillis });
-        if ((await wanted.count()) === 0) await this.#clickPlaceOf("Start Over…");
-        await this.#clickPlaceOf(size);
+        const isNew = (await wanted.count()) === 0;
+        if (isNew) await this.#clickPlaceOf("Start Over…");
+        const every = "Start Every Node";
+        const hasCrashed = !isNew && (await this.#row(every).count()) > 0;
+        await this.#clickPlaceOf(hasCrashed ? every : size);
         return true;
       } catch {
         // A window that has just been loaded still moves the focus, and that closes the list. We ask again.

@@ -261,6 +261,11 @@ suite(`a journey in VS Code ${version}`, () => {
     const another = new RegExp(logs.filter((log) => log !== name).join("|"));
     await related.filter({ hasText: another }).first().dblclick();
     await page.locator(".tab.active", { hasText: another }).waitFor({ timeout: 40_000 });
+
+    // When one of the nodes' files is saved, the panel compares them all.
+    await workbench.palette("File: Save without Formatting");
+    await workbench.palette("Raft Lab: Show Cluster Panel");
+    await (await workbench.panel()).locator(".chip", { hasText: "1 file differs" }).waitFor();
   });
 
   test("the files of a cluster that was stopped are opened by their commands, at their end", async () => {

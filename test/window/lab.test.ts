@@ -174,5 +174,6 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     // The command fails unless everybody has full marks.
     const { stdout } = await promisify(execFile)(process.execPath, command);
     assert.match(stdout, /^ann .* 10\/10$/m);
+    assert.match(stdout, /report\.html: name "[^"]+", (\d) of \1 answered\./);
   });
 });

@@ -52,12 +52,11 @@ async function labWith(
   await after("crash", true);
   await press("Submit Entry");
   await workbench.answer("x=1");
-  // A new start brings the crashed node back.
-  if (!steps.includes("crash")) {
-    await item("entries").getByText("is still down").waitFor({ timeout: 60_000 });
-    await after("submit", true);
-    if (!steps.includes("submit")) await press(/Restart node\d/);
-  }
+  const isStillDown = () => item("entries").getByText("is still down").waitFor({ timeout: 60_000 });
+  await isStillDown();
+  await after("submit", true);
+  await isStillDown();
+  await press(/Restart node\d/);
   await isDone("entries");
   await after("restart", false);
   await press("Write Lab Report");
@@ -111,6 +110,8 @@ suite(`the lab in several sittings in VS Code ${version}`, () => {
         assert.match(text, /node\d wins the first election/);
         assert.match(text, new RegExp(`The crash of ${crashed} and the next election`));
         assert.match(text, new RegExp(`${crashed} catches up in`));
+        const isKeptDown = steps.includes("crash") || steps.includes("submit");
+        assert.equal(text.includes(`starts again, and ${crashed} stays down`), isKeptDown);
         // VS Code gives an extension only a few seconds to end, so a reload may cut off a run, too.
         const earlier = (await storyTexts(workbench)).slice(0, -1);
         const killed = earlier.filter((part) => !/"text":"(?:stopped|goesOn)"/.test(part)).length;

@@ -8,6 +8,7 @@ import {
   type PanelCommand,
   type PanelRequest,
   type PanelUpdate,
+  type Source,
   type Target,
 } from "../../views/panel/index.ts";
 import { PanelPump, PanelSession, sessionOptionsOf } from "../../views/presenter/index.ts";
@@ -42,6 +43,7 @@ export abstract class Panel {
   readonly #sessions = new WeakMap<Run, PanelSession>();
   readonly #guides = new WeakMap<Run, Guide>();
   readonly #scenarioEnds = new WeakMap<Run, () => void>();
+  readonly #edited = new WeakMap<Run, Pick<Source, "edited">>();
   readonly #diagnosed = new WeakSet<Run>();
   /** The run that the session shows. */
   #sessionRun: Run | undefined;
@@ -127,6 +129,12 @@ export abstract class Panel {
   /** Gives a guide to the run of a cluster, on which the user can still act. */
   lead(run: Run, guide: Guide): void {
     this.#guides.set(run, guide);
+    this.refresh();
+  }
+
+  /** Says which files of a run's nodes do not hold what the nodes wrote. */
+  showEdited(run: Run, edited: readonly string[]): void {
+    this.#edited.set(run, { edited });
     this.refresh();
   }
 
@@ -224,7 +232,7 @@ export abstract class Panel {
     const limits = limitsOf(this.#host);
     const session = new PanelSession({
       ...options,
-      source: () => ({ ...options.source(), ...limits }),
+      source: () => ({ ...options.source(), ...limits, ...this.#edited.get(run) }),
       guided: (own) => this.guideOf(run)?.picture(own) ?? own,
       say: this.#host.say,
       strings: this.strings(),

@@ -13,6 +13,7 @@ import type { WalkthroughContexts } from "./tour/walkthrough-contexts.ts";
 import { vscodeHost } from "./ui/host.ts";
 import type { CommandId } from "./ui/manifest.ts";
 import type { Contexts } from "./window/contexts.ts";
+import { followEditedFiles } from "./window/edited-files.ts";
 import { LastRun } from "./window/last-run.ts";
 import { writeOutput } from "./window/output.ts";
 import { ClusterPanel } from "./window/panel.ts";
@@ -84,6 +85,7 @@ export class Features {
       this.practice,
       failedLines,
       announce(this.#parts),
+      followEditedFiles(this.#parts),
     );
   }
 

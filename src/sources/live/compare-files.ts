@@ -14,6 +14,8 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import { isAbsence, errorText, readRegular } from "../../platform/node/index.ts";
+import { readClusterFile } from "./cluster-file.ts";
+import { Roster } from "./roster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
 import { Pace } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
@@ -102,6 +104,17 @@ export async function compareFiles(options: CompareOptions): Promise<readonly Fi
   }
   found.push(...(await compareLogs(logs, options.folder, pace)));
   return found;
+}
+
+/** The names of the files in a cluster's folder that do not hold what their nodes wrote. */
+export async function editedIn(folder: string): Promise<readonly string[]> {
+  const found = await readClusterFile(folder);
+  if (found.kind !== "cluster") return [];
+  const { members, addressOf } = new Roster(folder, found.file);
+  const nodes = members.map((member) => ({ member, running: null }));
+  const { signal } = new AbortController();
+  const options = { folder, cluster: found.file.cluster, nodes, addressOf, signal };
+  return (await compareFiles(options)).map(({ file }) => file);
 }
 
 interface NodeComparison {

@@ -16,7 +16,7 @@ class NotAFolder extends Error {
 
 /** The names of the files that a cluster writes into its folder. We never move any other file. */
 const ours =
-  /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
+  /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|crashed|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
 
 /**
  * Moves the files and the runs of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is

@@ -1,7 +1,8 @@
 // A node's wal is the truth, and its other files are written from it. If a user has changed one of these files,
 // the user's version is kept under another name.
 
-export type { Difference } from "./compare-files.ts";
+export { editedIn, type Difference } from "./compare-files.ts";
+export { crashedIn } from "./crash-marks.ts";
 export { FolderInUse, FolderLost, hasHolderToAsk } from "./folder-lock/folder-lock.ts";
 export { clustersWithin, type FoundCluster } from "./clusters-within.ts";
 export type { LiveCluster } from "./live-cluster.ts";

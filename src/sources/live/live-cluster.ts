@@ -161,9 +161,11 @@ export class LiveCluster implements Cluster {
     return Math.max(0, ...[...this.#nodes.values()].map(({ driver }) => driver?.logTime ?? 0));
   }
 
-  /** Starts every node. Resolves when each node is up or has failed to start. The events say which. */
-  async start(): Promise<void> {
-    await Promise.all([...this.#nodes.values()].map((node) => node.start(null)));
+  /** Starts all nodes but `down`. Resolves when each is up or has failed to start. The events say which. */
+  async start(down: readonly Member[]): Promise<void> {
+    const waiting = new Map(this.#nodes);
+    for (const { id } of down) if (waiting.delete(id)) await this.#nodes.get(id)?.start(null, true);
+    await Promise.all([...waiting.values()].map((node) => node.start(null)));
   }
 
   act(id: ActionId, action: Action): void {

@@ -1,8 +1,10 @@
+import { basename } from "node:path";
 import type { Member } from "../../cluster/index.ts";
 import type { Driver } from "../../driver/index.ts";
 import type { LogIndex, NodeId, RaftState } from "../../raft/index.ts";
 import type { ActionId, Failure } from "../../trace/index.ts";
 import { clusterFileName } from "./cluster-file.ts";
+import { crashMarkOf, markCrash } from "./crash-marks.ts";
 import { errorText } from "../../platform/node/index.ts";
 import { openNodeFiles } from "./node-files.ts";
 import type { LiveSurroundings } from "./surroundings.ts";
@@ -58,12 +60,12 @@ export class LiveNode {
 
   /**
    * Starts the node from its files. Resolves when the node is up or has failed to start; the trace says
-   * which. Never rejects.
+   * which. Never rejects. A node that `staysDown` crashes before its first step, so the trace has its log.
    */
-  start(action: ActionId | null): Promise<void> {
+  start(action: ActionId | null, staysDown = false): Promise<void> {
     if (this.#phase.kind !== "down" || this.#closed) return this.#starting;
     this.#phase = { kind: "starting" };
-    this.#starting = this.#start(action);
+    this.#starting = this.#start(action, undefined, staysDown);
     return this.#starting;
   }
 
@@ -77,8 +79,9 @@ export class LiveNode {
     return this.#starting;
   }
 
-  async #start(action: ActionId | null, joining?: Joining): Promise<void> {
+  async #start(action: ActionId | null, joining?: Joining, staysDown = false): Promise<void> {
     await this.#ending;
+    if (!staysDown) await this.#mark(false);
     const begun = await this.#begin(joining?.prepare);
     if (this.#closed) {
       if (begun.kind === "begun") await begun.life.end();
@@ -95,6 +98,7 @@ export class LiveNode {
         this.#phase = { kind: "up", life: begun.life };
         begun.life.begin(action, this.#imported);
         this.#imported = false;
+        if (staysDown) this.crash(null);
       }
     });
   }
@@ -103,7 +107,7 @@ export class LiveNode {
   crash(action: ActionId | null): void {
     if (this.#phase.kind !== "up") return;
     this.#phase.life.driver?.crash(action);
-    this.#lifeEnded();
+    this.#lifeEnded(true);
   }
 
   /** Crashes the node in the middle of the current write to its wal, or of the next one. */
@@ -166,7 +170,7 @@ export class LiveNode {
     let life: NodeLife | undefined;
     const opened = await openNodeFiles(member, this.#around, (notice) => life?.notice(notice));
     if (opened.kind === "failed") return opened;
-    life = new NodeLife(member, this.#around, opened.files, () => this.#lifeEnded());
+    life = new NodeLife(member, this.#around, opened.files, (isCrash) => this.#lifeEnded(isCrash));
     try {
       await life.listen();
       return { kind: "begun", life };
@@ -177,9 +181,18 @@ export class LiveNode {
     }
   }
 
-  #lifeEnded(): void {
+  /** The node does not need its mark, so a failure is only reported. */
+  #mark(isCrashed: boolean): Promise<void> {
+    const { folder, fileFailed } = this.#around;
+    const path = crashMarkOf(folder, this.member);
+    return markCrash(path, isCrashed).catch((error: unknown) =>
+      fileFailed(this.member.id, basename(path), error),
+    );
+  }
+
+  #lifeEnded(isCrash = false): void {
     if (this.#phase.kind !== "up") return;
-    this.#ending = this.#phase.life.end();
+    this.#ending = this.#phase.life.end().then(() => (isCrash ? this.#mark(true) : undefined));
     this.#phase = { kind: "down" };
     this.#around.network.nodeDown(this.member.id);
   }

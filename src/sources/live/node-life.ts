@@ -28,12 +28,14 @@ import { TornWrite } from "./wal/wal-file.ts";
  */
 const snapshotPolicy = { characters: 4 * 1024 * 1024, keep: usualLimits.message.entries };
 
+type Ended = (isCrash: boolean) => void;
+
 /** One life of a node: its driver, its sockets, its open files. */
 export class NodeLife implements World {
   readonly #member: Member;
   readonly #around: LiveSurroundings;
   readonly #files: NodeFiles;
-  readonly #ended: () => void;
+  readonly #ended: Ended;
   readonly peers: Peers;
   /** The newest connection of each peer to this node. */
   readonly #incoming = new Map<NodeId, Connection>();
@@ -45,7 +47,7 @@ export class NodeLife implements World {
   /** The action that asked for a crash in the middle of the next write. */
   #plannedCrash: ActionId | null = null;
 
-  constructor(member: Member, around: LiveSurroundings, files: NodeFiles, ended: () => void) {
+  constructor(member: Member, around: LiveSurroundings, files: NodeFiles, ended: Ended) {
     this.#member = member;
     this.#around = around;
     this.#files = files;
@@ -159,7 +161,7 @@ export class NodeLife implements World {
   #crashMidWrite(): void {
     if (this.driver?.isRunning !== true) return;
     this.driver.crash(this.#plannedCrash, true);
-    this.#ended();
+    this.#ended(true);
   }
 
   work<T>(steps: Generator<void, T>, done: (result: T) => void): void {
@@ -202,7 +204,7 @@ export class NodeLife implements World {
   }
 
   stopped(): void {
-    this.#ended();
+    this.#ended(false);
   }
 
   #lost(connection: Connection): void {

@@ -15,6 +15,7 @@ import {
   writeClusterFile,
   type ClusterFile,
 } from "./cluster-file.ts";
+import { crashedIn } from "./crash-marks.ts";
 import { moveToEarlier } from "./earlier.ts";
 import { lockFolder, type FolderLost } from "./folder-lock/folder-lock.ts";
 import { freePorts } from "./sockets/free-ports.ts";
@@ -46,6 +47,8 @@ export interface OpenOptions {
   readonly size: number;
   /** If true, we first move the files of the old cluster to `earlier/`, and then begin a new one. */
   readonly startAnew: boolean;
+  /** If true, the nodes that were crashed stay down. By default every node starts. */
+  readonly keepsCrashes?: boolean;
   /** How fast the cluster runs: the name of one of our presets, or a preset of your own. */
   readonly preset: PresetName | Preset;
   /** What the nodes do beyond Figure 2. By default nothing. */
@@ -180,7 +183,7 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     });
     const opening = cluster;
     signal.addEventListener("abort", () => void opening.close(), { once: true });
-    await cluster.start();
+    await cluster.start(options.keepsCrashes === true ? await crashedIn(folder) : []);
     signal.throwIfAborted();
     if (lost !== undefined) throw lost;
     isOpen = true;

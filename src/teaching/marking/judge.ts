@@ -1,5 +1,6 @@
 import type { LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
+import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
 import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
 import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
@@ -17,16 +18,18 @@ export interface Evidence {
   readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
   /** The runs that the cluster has kept with its node files, oldest first. */
   readonly story?: readonly RunInFile[];
+  /** Files that are known to be edited. If two logs contradict each other, the reason names such a file. */
+  readonly edited?: readonly string[];
 }
 
 export type JudgedSubmission = Pick<MarkedSubmission, "requirements" | "uncounted">;
 
 /** Compares a submission with what the task asks of a cluster. */
 export function judgeEvidence(
-  { lab, folder, run, story = [] }: Evidence,
+  { lab, folder, run, story = [], edited = [] }: Evidence,
   task: Task,
 ): JudgedSubmission {
-  const ofFiles = lab === null ? undefined : foundInFiles(lab, task);
+  const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
   const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
@@ -67,12 +70,14 @@ function together(
 function foundInFiles(
   lab: LabFolder,
   task: Task,
+  edited: readonly string[],
 ): {
   readonly found: Readonly<Record<ClusterRequirementId, RequirementEvidence>>;
   readonly uncounted: readonly string[];
 } {
   const view = lab.view();
-  const problems = [...lab.allProblems().values()].flat();
+  const rank = ({ at }: Problem) => (edited.includes(at.file) ? 0 : 1);
+  const problems = [...lab.allProblems().values()].flat().toSorted((a, b) => rank(a) - rank(b));
   return {
     found: {
       leader: leaderEvidenceIn(view),

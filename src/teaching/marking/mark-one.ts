@@ -9,6 +9,7 @@ import {
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
+import { remarksOnReports } from "./name-remarks.ts";
 import { UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
@@ -39,7 +40,12 @@ export interface MarkedOne {
 /** Marks one submission. It never rejects: whatever goes wrong becomes the problem of this submission. */
 export async function markOne(handIn: StoredHandIn, standard: Standard): Promise<MarkedOne> {
   try {
-    return await withSubmission(handIn, (listing) => markListed(handIn, listing, standard));
+    return await withSubmission(handIn, async (listing) => {
+      const { submission, traits } = await markListed(handIn, listing, standard);
+      // This comes last, because it reads the reports again, and that counts for the limits.
+      const remarks = [...submission.remarks, ...(await remarksOnReports(listing.files))];
+      return { submission: { ...submission, remarks }, traits };
+    });
   } catch (error) {
     return unmarked(handIn, standard.task, problemText(error));
   }

@@ -62,8 +62,9 @@ export function catchUpSection(telling: Telling): Section {
 
 /** If the node starts with the whole cluster, the moment at which the last node has started. */
 function allStartedAt({ part, seq }: Deed, { starts }: Story): number {
-  const together = part.from === 0 ? starts.filter((each) => each.part === part) : [];
-  return Math.max(seq, together[part.members.length - 1]?.seq ?? 0);
+  const isLast = (each: Deed) =>
+    each.part === part && part.history.moment(each.seq).view.nodes.size >= part.members.length;
+  return Math.max(seq, (part.from === 0 ? starts.find(isLast)?.seq : 0) ?? 0);
 }
 
 function stillDownSection({ story, words: { say, nameOf } }: Telling): Section {

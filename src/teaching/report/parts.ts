@@ -1,6 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import { lastIndex, termAt, type LogIndex, type Millis, type Term } from "../../raft/index.ts";
 import { clusterCommit, type History } from "../../run/history/index.ts";
+import type { TraceEvent } from "../../trace/index.ts";
 import { timeText, type Say } from "../../views/wording/index.ts";
 
 /** A run, or a piece of a long one. A cluster that is started again begins a new run, at the time 0. */
@@ -75,6 +76,17 @@ export function startsWithPast(history: History): boolean {
     started.add(event.node);
   }
   return false;
+}
+
+/** Whether an event is the start or the crash of a node that Continue has kept down. Both are at the same time. */
+export function isKeptDown(history: History, { kind, node, time, seq }: TraceEvent): boolean {
+  // These nodes come first in their run.
+  if (seq >= 64 || (kind !== "started" && kind !== "crashed")) return false;
+  const kinds = history
+    .events(0, 64)
+    .filter((each) => each.node === node && each.time === time)
+    .flatMap((each) => ("action" in each && each.action === null ? each.kind : []));
+  return kinds.join() === "started,crashed";
 }
 
 /** A number by which the moments of all parts are in order. */

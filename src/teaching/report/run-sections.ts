@@ -358,6 +358,8 @@ type Group = readonly [Incident, ...Incident[]];
 
 function groupText(group: Group, words: Words): string {
   const [{ event, isFreshStart }] = group;
+  if (isFreshStart && event.kind === "crashed")
+    return words.say("The cluster starts again, and {0} stays down", words.nameOf(event.node));
   if (isFreshStart) return words.say("The cluster starts again, with all its nodes and links");
   const events = group.map((each) => each.event);
   const text = isOfLinks(events) ? linksText(events, words) : eventText(event, words);

@@ -9,7 +9,14 @@ import {
   type Term,
 } from "../../raft/index.ts";
 import { leaderIn, type Failure, type MessageId, type TraceEvent } from "../../trace/index.ts";
-import { orderOf, toldParts, type PartMoment, type RunPart, type ToldPart } from "./parts.ts";
+import {
+  isKeptDown,
+  orderOf,
+  toldParts,
+  type PartMoment,
+  type RunPart,
+  type ToldPart,
+} from "./parts.ts";
 import { partsOf } from "./reach.ts";
 
 /** Something that happened at a node; `seq` is the first moment that shows it. */
@@ -51,7 +58,7 @@ export interface Fall extends Deed {
 export interface Incident {
   readonly part: ToldPart;
   readonly event: TraceEvent;
-  /** True if the event stands for a start of the whole cluster, which ends all faults of the run before. */
+  /** True if the event stands for a start of the whole cluster, which ends all faults but a crash that it names. */
   readonly isFreshStart?: true;
 }
 
@@ -244,6 +251,7 @@ class Reader {
       this.#takeOfCluster(event);
       return;
     }
+    if (isKeptDown(this.#part.history, event)) return this.#keepDown(event.node, event);
     const deed = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
     switch (event.kind) {
       case "received":
@@ -291,6 +299,14 @@ class Reader {
         return;
       default:
     }
+  }
+
+  /** This is neither a restart nor a new crash. Its row takes the place of the one that says that all nodes start. */
+  #keepDown(node: NodeId, event: TraceEvent): void {
+    this.#roles.set(node, "follower");
+    if (event.seq === 0 && this.#incidents.at(-1)?.part === this.#part) this.#incidents.pop();
+    if (event.kind === "crashed")
+      this.#incidents.push({ part: this.#part, event, isFreshStart: true });
   }
 
   #takeOfCluster(event: Extract<TraceEvent, { node: null }>): void {

@@ -9,6 +9,7 @@ import {
 import type { NodeId } from "../../../raft/index.ts";
 import {
   clustersWithin,
+  crashedIn,
   FolderInUse,
   FolderLost,
   hasHolderToAsk,
@@ -91,7 +92,7 @@ interface Plan extends Choice {
 }
 
 async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused | undefined> {
-  const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false } = plan;
+  const { size, startAnew, folder, tuning, wasAsked, stopsHolder = false, keepsCrashes } = plan;
   const left = parts.panel.isOpen ? [] : leftTabs();
   const isFirst = parts.lab.run === undefined;
   const started = await start(parts, folder, {
@@ -99,6 +100,7 @@ async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused
     startAnew,
     ...tuning,
     stopsHolder,
+    keepsCrashes: keepsCrashes === true,
     askedToStop: () =>
       stopForOtherWindow(folder, parts).catch((error) => void refuseFailed(error, parts.channel)),
     folder: folder.path,
@@ -111,6 +113,11 @@ async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused
     return refuseUsed(folder, started, wasAsked ? () => void startHere(plan, parts) : null);
   }
   if (started === undefined || "refused" in started) return started;
+  for (const { name } of keepsCrashes ? await crashedIn(folder.path) : []) {
+    const label = l10n.t("Restart {0}", name);
+    const restart: Offer = { label, command: "raftLab.restartNode", argument: name };
+    notify("information", l10n.t("{0} is still down, as you left it.", name), [restart]);
+  }
   if (parts.panel.isOpen) await closeUnseen(left);
   // The first time, the user learns where the tree of the nodes is. Later it would only take room again
   // that the user has given to something else.
@@ -180,6 +187,8 @@ interface Choice {
   readonly folder: ClusterFolder;
   /** True if the user has chosen Stop It and Start Here. */
   readonly stopsHolder?: boolean;
+  /** True if the user has chosen to continue. */
+  readonly keepsCrashes?: boolean;
 }
 
 async function chosenSize(
@@ -192,7 +201,9 @@ async function chosenSize(
   if (size !== null) return { size, startAnew: startAnew || startsAnew(contents, size), folder };
   const title = l10n.t("Start Raft Cluster");
   const isHeld = contents.kind === "cluster" && (await hasHolderToAsk(folder.path));
-  const first = startAnew ? [] : firstChoices(contents, folder.shown, { elsewhere, isHeld });
+  const down =
+    contents.kind === "cluster" ? (await crashedIn(folder.path)).map(({ name }) => name) : [];
+  const first = startAnew ? [] : firstChoices(contents, folder.shown, { elsewhere, isHeld, down });
   if (first.length > 0) {
     const placeholder = isHeld
       ? l10n.t("Another window, or a tab that was closed, is still running this cluster")
@@ -200,9 +211,10 @@ async function chosenSize(
     const choice = await pickOne({ title, placeholder, items: first, active: first[0] });
     if (choice === undefined) return undefined;
     if (choice.size !== null) {
-      const { elsewhere: found } = choice;
+      const { elsewhere: found, startsAll = false } = choice;
       const chosen = found === undefined ? folder : { path: found.path, shown: found.name };
-      return { size: choice.size, startAnew: false, folder: chosen, stopsHolder: isHeld };
+      const how = { startAnew: false, stopsHolder: isHeld, keepsCrashes: !startsAll };
+      return { size: choice.size, folder: chosen, ...how };
     }
   }
   const hasFiles = contents.kind !== "nothing";

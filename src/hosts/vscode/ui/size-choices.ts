@@ -12,11 +12,14 @@ export interface FirstChoice {
   readonly size: number | null;
   /** The cluster to continue, if it is not in the lab's folder. */
   readonly elsewhere?: FoundCluster;
+  /** True if the crashed nodes start, too. */
+  readonly startsAll?: true;
 }
 
 /**
  * The ways to continue, and then Start Over; empty if there is nothing to continue. The clusters `elsewhere`
- * are offered only if the lab's folder holds no files of nodes. `isHeld` says that another window runs the cluster.
+ * are offered only if the lab's folder holds no files of nodes. `isHeld` says that another window runs the cluster,
+ * and `down` names its crashed nodes.
  */
 export function firstChoices(
   contents: FolderContents,
@@ -24,7 +27,8 @@ export function firstChoices(
   {
     elsewhere = [],
     isHeld = false,
-  }: { elsewhere?: readonly FoundCluster[]; isHeld?: boolean } = {},
+    down = [],
+  }: { elsewhere?: readonly FoundCluster[]; isHeld?: boolean; down?: readonly string[] } = {},
 ): readonly FirstChoice[] {
   const hasFiles = contents.kind !== "nothing";
   const present = hasFiles
@@ -34,7 +38,10 @@ export function firstChoices(
   const description = hasFiles
     ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
     : l10n.t("a new cluster in {0}", folder);
-  return [...present, { label: l10n.t("Start Over…"), description, size: null }];
+  return [
+    ...present.flatMap((each) => withDown(each, down)),
+    { label: l10n.t("Start Over…"), description, size: null },
+  ];
 }
 
 /** An answer to the question how many nodes a new cluster has. */
@@ -89,6 +96,16 @@ function presentChoice(
     default:
       return unreachable(contents);
   }
+}
+
+function withDown(choice: FirstChoice, down: readonly string[]): readonly FirstChoice[] {
+  if (down.length === 0) return [choice];
+  const names = down.join(", ");
+  const all = { label: l10n.t("Start Every Node"), description: l10n.t("restarts {0}", names) };
+  return [
+    { ...choice, description: l10n.t("{0}; still down: {1}", choice.description, names) },
+    { ...choice, ...all, startsAll: true },
+  ];
 }
 
 function takenOver(size: number): FirstChoice {

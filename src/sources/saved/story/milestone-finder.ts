@@ -43,7 +43,8 @@ export class MilestoneFinder {
         return event.answer.kind === "committed" ? "commit" : undefined;
       case "started": {
         const moment = this.#history.moment(event.seq + 1);
-        const ends = [...moment.view.nodes.values()].map(({ log }) => lastIndex(log));
+        const up = [...moment.view.nodes.values()].filter(({ life }) => life.kind === "running");
+        const ends = up.map(({ log }) => lastIndex(log));
         // When the whole cluster starts, no node knows yet what is committed.
         const isBehind =
           event.action === null

@@ -3,11 +3,13 @@ import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
+import { editedIn } from "../../../sources/live/index.ts";
 import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
 import { readAnswersAt } from "../../answers/node/index.ts";
 import {
   findTask,
+  isFinding,
   judgeEvidence,
   judgePractice,
   markSubmission,
@@ -47,8 +49,9 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     needsRuns && story.length === 0 && task.requirements.some(({ id }) => id === "partition");
   const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
+  const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
   const requirements = [
-    ...judgeEvidence({ lab, folder: "", run, story }, task).requirements,
+    ...judgeEvidence({ lab, folder: "", run, story, edited }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
   const written = await reportAt(places.report, task);

@@ -39,6 +39,8 @@ export interface Source extends HostLimits {
   readonly story?: LogStory;
   /** What went wrong with a student's own nodes, oldest first. */
   readonly warnings?: readonly WarningPicture[];
+  /** The names of the nodes' files that the user has changed. */
+  readonly edited?: readonly string[];
   /** Only while a debugger runs the seed of this run. */
   readonly debugging?: DebuggingPicture;
 }

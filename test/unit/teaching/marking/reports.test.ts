@@ -8,6 +8,7 @@ import {
   readFileIn,
   usualTask,
 } from "../../../../src/teaching/marking/index.ts";
+import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { Lab, lab } from "../../../marking/class-of-30.ts";
 import {
@@ -119,4 +120,24 @@ longTest("a report that somebody else's files or report repeat is a hint at a co
   const [first, second] = [await simulated(1e12), await simulated(1e12 + 1)];
   const pages = { "a.html": first, "b.html": second, "c.html": first };
   assert.deepEqual(await alike(pages), ["a.html,c.html"]);
+});
+
+test("the marks give a report's name and count its answers, and neither changes the points", async (t) => {
+  const page = (name: string, ...answers: readonly string[]) => {
+    const questions = answers.map((answer, at) => questionHtml(`Why ${at}?`, answer)).join("");
+    const earlier = `<ol class="questions earlier">${questionHtml("Gone?", "Yes.")}</ol>`;
+    return `${report}${fieldHtml("Name", name)}<ol class="questions">${questions}</ol>${earlier}`;
+  };
+  const { submissions } = await marked(t, {
+    "anna.html": page(" ", "", "", " ", "", ""),
+    // The files alone earn all points, so the judge does not open this report.
+    ...prefixed("ben/", { ...files, "r.html": page("Ben\nOde", "Because.", "") }),
+  });
+  assert.deepEqual(
+    submissions.map(({ name, points, remarks }) => [name, points, ...remarks]),
+    [
+      ["anna", 10, "anna.html: no name, 0 of 5 answered."],
+      ["ben", 10, 'r.html: name "Ben Ode", 1 of 2 answered.'],
+    ],
+  );
 });

@@ -20,6 +20,7 @@ import { shownDiagnosis } from "../../cluster/failure.ts";
 import { diagnosisHead } from "../../heads/view/diagnosis-head.ts";
 import type { Diagnosis } from "../../../../rules/index.ts";
 import { headlineOf, sayIn, withFullStop, type Say } from "../../../wording/index.ts";
+import { isWithFiles } from "../../inspector/model.ts";
 import { faultsChip } from "./faults-chip.ts";
 import { html } from "../../drawing/view/html.ts";
 import { ownNodesHead } from "../../heads/view/own-nodes-head.ts";
@@ -152,7 +153,7 @@ export class StatusView implements View {
       isPast ? this.#pastChip(source, say) : sourceChip(source, say),
       ...faultsChip(picture, say, this.#surroundings),
       first === undefined
-        ? quietChip(picture, say)
+        ? (this.#editedChip(source, say) ?? quietChip(picture, say))
         : template`<button class="chip has-findings" title=${say("Go to the first finding")} @click=${() => this.#goTo(first)}>
             <i class="codicon codicon-error" aria-hidden="true"></i>${
               isLikely
@@ -164,6 +165,16 @@ export class StatusView implements View {
                   : say("{0} findings", count)
             }</button>`,
     ];
+  }
+
+  #editedChip(source: Picture["source"], say: Say): TemplateResult | undefined {
+    const count = source.edited?.length ?? 0;
+    if (count === 0) return undefined;
+    const text = count === 1 ? say("1 file differs") : say("{0} files differ", count);
+    if (!isGoingOn(source)) return chip("warning", text, "chip has-findings");
+    return template`<button class="chip has-findings" title=${say("Check {0}", source.edited?.join(", ") ?? "")}
+      @click=${() => this.#surroundings.send({ kind: "run", command: "checkCluster" })}
+    ><i class="codicon codicon-warning" aria-hidden="true"></i>${text}</button>`;
   }
 
   /**
@@ -198,6 +209,8 @@ function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
     return chip("question", say("nothing to judge yet"));
   }
+  // The run says nothing about the files, which another program may have changed.
+  if (isWithFiles(source)) return chip("check", say("no rule broken"));
   // The answer above may warn of something that breaks no rule.
   return chip("check", isPlayedLog(source) ? say("no broken rule seen") : say("no findings"));
 }

@@ -156,3 +156,48 @@ test("a user can stop the cluster of another window, or learns what to do; a pro
   await until("the cluster", () => lab.running);
   await lab.stopStarted();
 });
+
+test("Continue keeps a crashed node down and says so; every other start brings it back", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
+  // The stand-in presses the button of the notification, too.
+  const pressed: unknown[] = [];
+  Object.assign(vscode.commands, {
+    executeCommand: (...given: unknown[]) => Promise.resolve(pressed.push(given)),
+  });
+  const lives = () =>
+    [...(lab.view?.nodes.values() ?? [])].map(({ id, life }) => `${id} ${life.kind}`).toSorted();
+  const [allUp, oneDown] = [
+    ["n1 running", "n2 running"],
+    ["n1 running", "n2 crashed"],
+  ];
+  const crash = () =>
+    lab.running?.perform({ kind: "crash", node: "n2" }, new AbortController().signal);
+  const again = async (row: number, argument?: unknown) => {
+    await lab.stopStarted();
+    calls.press(row);
+    await start(argument);
+    return lives();
+  };
+  await start({ size: 2 });
+  await crash();
+  assert.deepEqual(await again(0), oneDown);
+  const [asked, told] = calls.shown.slice(-2);
+  assert.deepEqual(asked?.choices, ["Continue with 2 nodes", "Start Every Node", "Start Over…"]);
+  assert.deepEqual(
+    [told?.text, told?.choices],
+    ["node2 is still down, as you left it.", ["Restart node2"]],
+  );
+  assert.deepEqual(await again(0), oneDown, "also the second time");
+  assert.deepEqual(pressed[0], ["raftLab.restartNode", "node2"]);
+  assert.deepEqual(await again(1), allUp);
+  assert.deepEqual(await again(0), allUp);
+  await crash();
+  assert.deepEqual(await again(0, { size: 2 }), allUp);
+
+  // An older release left no mark of the crash.
+  await crash();
+  await lab.stopStarted();
+  const mark = (await readdir(join(root, "raft-lab"))).find((name) => name.endsWith(".crashed"));
+  await rm(join(root, "raft-lab", mark ?? assert.fail("no mark")));
+  assert.deepEqual(await again(0), allUp);
+});

@@ -1,0 +1,26 @@
+import { Disposable, Uri, workspace } from "vscode";
+import type { Parts } from "./parts.ts";
+
+/** Tells the panel which of the nodes' files the user has changed in an editor. The run does not show that. */
+export function followEditedFiles({ lab, panel, channel }: Parts): Disposable {
+  let comparing = new AbortController();
+  let hasEdits = false;
+  const compare = async (): Promise<void> => {
+    comparing.abort();
+    const { signal } = (comparing = new AbortController());
+    const { files, run } = lab.latestStarted ?? {};
+    const found = await files?.compareFiles(signal).catch((error: unknown) => {
+      if (!signal.aborted) channel.error(String(error));
+    });
+    if (run === undefined || found === undefined || signal.aborted) return;
+    hasEdits = found.length > 0;
+    panel.showEdited(run, [...new Set(found.map(({ file }) => file))]);
+  };
+  const saving = workspace.onDidSaveTextDocument(({ uri }) => {
+    const folder = lab.latestStarted?.files?.folder;
+    if (folder && Uri.joinPath(uri, "..").fsPath === Uri.file(folder).fsPath) void compare();
+  });
+  // A node says so when it has written an edited file again.
+  const noticing = lab.onDidHappen(({ what }) => hasEdits && what.kind === "noticed" && compare());
+  return Disposable.from(saving, noticing, { dispose: () => comparing.abort() });
+}

@@ -1,0 +1,24 @@
+import { lstat, rm } from "node:fs/promises";
+import { join } from "node:path";
+import type { Member } from "../../cluster/index.ts";
+import { find, holdOver, writeAtomically } from "../../platform/node/index.ts";
+import { fileStem, readClusterFile } from "./cluster-file.ts";
+
+/** The nodes of a folder's cluster that were crashed, and have not started since. */
+export async function crashedIn(folder: string): Promise<readonly Member[]> {
+  const found = await readClusterFile(folder);
+  const members = found.kind === "cluster" ? found.file.members : [];
+  const marks = await Promise.all(members.map((each) => find(lstat(crashMarkOf(folder, each)))));
+  return members.filter((_, at) => marks[at]?.kind === "found");
+}
+
+/** Makes or removes the mark of a crash. Rejects if the folder is no longer ours. */
+export async function markCrash(path: string, isCrashed: boolean): Promise<void> {
+  await holdOver(path)?.look();
+  await (isCrashed ? writeAtomically(path, "") : rm(path, { force: true }));
+}
+
+/** An empty file, which exists while the node is crashed. */
+export function crashMarkOf(folder: string, member: Member): string {
+  return join(folder, `${fileStem(member)}.crashed`);
+}

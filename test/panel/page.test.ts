@@ -460,3 +460,14 @@ async function placesOf({ page }: Preview, clock: ClockPicture): Promise<Readonl
   assert(places.length > 0, "the message is nowhere to be seen");
   return new Set(places);
 }
+
+test("when Restart leaves the toolbar, the focus stays in the toolbar", async () => {
+  const { opened } = openSample("normal", null);
+  assert(opened.kind === "opened");
+  const nodes = opened.picture.nodes.map((node) => ({ ...node, life: "running" as const }));
+  await withPage("normal", async ({ page, tell }) => {
+    await page.locator(".toolbar [data-command='restartNode']").focus();
+    await tell({ kind: "changed", change: { nodes } });
+    await page.locator(".toolbar .more:focus").waitFor();
+  });
+});

@@ -137,13 +137,13 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
   assertShown({}, ["practise"]);
 });
 
-test("with a cluster the palette has at most 19 commands, and 2 more to heal and to close; only one of them pauses", () => {
+test("with a cluster the palette has at most 20 commands, and 2 more to heal and to close; only one of them pauses", () => {
   const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
   for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
-    const most = contexts["raftLab.running"] === true ? 21 : 30;
+    const most = contexts["raftLab.running"] === true ? 22 : 30;
     assert(shown(contexts).length <= most, `${state}: ${shown(contexts).join()}`);
   }
-  assert(shown(running).length <= 19, shown(running).join());
+  assert(shown(running).length <= 20, shown(running).join());
   assert.deepEqual(
     shown(running).filter((id) => /pause|resume/i.test(id)),
     ["playOrPause"],

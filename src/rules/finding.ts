@@ -166,8 +166,12 @@ export function detailsOf({ rule, code, details }: Finding): string {
   if (details !== undefined) return details;
   if (rule === null || code !== rule) return "";
   const { foundIn, otherwise }: BookRule = book[rule];
-  return foundIn.includes("trace") || foundIn.includes("clients") ? otherwise : "";
+  const hasReason = foundIn.some((each) => ["trace", "clients", "processes"].includes(each));
+  return hasReason ? otherwise : "";
 }
+
+/** A run has this among its `missing` sentences if raftos broke a rule. The marking looks for these very words. */
+export const raftosExcuse = "raftos itself broke a rule. That costs no points if the logs agree.";
 
 /**
  * A finding without its places, as released formats have it: saved runs, the JSON of `raft-lab record`, and

@@ -9,6 +9,7 @@ export {
 export {
   cite,
   detailsOf,
+  raftosExcuse,
   exportedFinding,
   importedFinding,
   type Certainty,

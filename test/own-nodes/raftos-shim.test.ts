@@ -61,4 +61,13 @@ test("the shim sends the messages of an unchanged program through the router", a
     const { name, replyTo } = await until("the reply", () => board.passed[2]);
     assert.deepEqual([name, replyTo], ["answer", 1]);
   });
+
+  await t.test("the error of raftos at each applied entry takes one line", async () => {
+    const before = b.lines.length;
+    a.process.write("apply\n");
+    await until("the message", () => board.passed[3]);
+    board.deliver(3);
+    await b.printed("AttributeError: module 'asyncio.futures'");
+    assert.equal(b.lines.length, before + 1);
+  });
 });

@@ -106,6 +106,7 @@ export const layerTable: readonly Layer[] = [
       "platform",
       "rules",
       "run",
+      "sources/text",
       "sources/translation",
       "sources/simulator",
       "sources/settings",

@@ -118,6 +118,11 @@ function asClient(kind: "submit" | "read", command: ClusterCommand): CommandHand
   return onCluster((raw, running, host, panel) => {
     const isKnown = !running.isOwnProgram || running.run.description.offered?.includes(kind);
     if (isKnown === true) return command(raw, running, host, panel);
+    const { about } = running.run.description;
+    if (about?.kind === "ownNodes" && about.wire === "raftos")
+      return host.refuse(
+        host.say("raftos has no clients. Your script writes and reads the values."),
+      );
     return host.refuse(refusalText({ kind: "noClient" }, running.words), {
       label: host.say("Open raft-nodes.jsonc"),
       command: "raftLab.openNodesFile",

@@ -24,6 +24,7 @@ export {
   type Access,
 } from "./regular-file.ts";
 export { pathExists } from "./path-exists.ts";
+export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
 export { keepOld } from "./keep-old.ts";
 export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";

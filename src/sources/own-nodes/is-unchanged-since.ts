@@ -1,14 +1,16 @@
 import { opendir, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { runFoldersName } from "../../platform/node/index.ts";
 
 /** Tools write into these folders. A node does not keep its state there. */
-const foreignFolders: ReadonlySet<string> = new Set([
+export const foreignFolders: ReadonlySet<string> = new Set([
   ".git",
   ".venv",
   ".vscode",
   "__pycache__",
   "node_modules",
   "venv",
+  runFoldersName,
 ]);
 
 const mostEntries = 5000;

@@ -23,6 +23,10 @@ export interface OwnNodesControl extends Control {
   readonly operations: readonly OperationName[];
   /** True until the trial calls, which begin with the first leader, have shown how a client asks. */
   readonly isLearningClient?: boolean;
+  /** True if the student's program writes the entries, and no client can. */
+  readonly isScripted?: boolean;
+  /** True once a node has printed that its library cannot start. Waiting is then of no use. */
+  readonly cannotStart?: boolean;
   /** The running node that has led the newest term, as its messages show. */
   leader(): NodeId | null;
   isUp(node: NodeId): boolean;
@@ -61,6 +65,8 @@ export interface OwnNodesWarning {
   readonly lastLines: readonly string[];
   /** The node has ended with an error, so a finding is about the same end. */
   readonly hasDied?: true;
+  /** The student's script has ended its node on purpose. */
+  readonly isPlanned?: true;
 }
 
 export interface OwnNodesOptions {
@@ -69,6 +75,17 @@ export interface OwnNodesOptions {
   /** Decides which messages a disturbance loses, and how long it delays them. */
   readonly seed: number;
   readonly onWarning?: (warning: OwnNodesWarning) => void;
+  /** Gets the path of the run's folder, when the nodes have written their first file. */
+  readonly onFolder?: (folder: string) => void;
+}
+
+/** What the nodes wrote. It is plain data. */
+export interface KeptFiles {
+  /** The path of the run's folder from the project; null if nothing could be kept. */
+  readonly folder: string | null;
+  readonly files: number;
+  /** Sentences about what was not kept. */
+  readonly problems: readonly string[];
 }
 
 /** What is known when the nodes have ended. The findings and diagnoses are in the run. It is plain data. */
@@ -87,4 +104,6 @@ export interface OwnNodesResult {
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
   readonly clientReading?: ClientReading | undefined;
   readonly coverage: Coverage;
+  /** Missing if the nodes wrote no file that is kept. */
+  readonly kept?: KeptFiles | undefined;
 }

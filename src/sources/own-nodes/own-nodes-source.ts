@@ -1,5 +1,6 @@
 import { errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
+import { FileKeeper } from "./file-keeper.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
@@ -19,10 +20,14 @@ import { withNodeNames } from "./with-node-names.ts";
  * closes the wire. So the caller must start a run with this source.
  */
 export function openOwnNodes(setup: Setup, options: OwnNodesOptions): Promise<OwnNodesSource> {
-  return openRoutedSource((switchboard) => makeReady(setup, switchboard), options);
+  return openRoutedSource((switchboard) => makeReady(setup, switchboard, options), options);
 }
 
-async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyNodes> {
+async function makeReady(
+  setup: Setup,
+  switchboard: Switchboard,
+  { onFolder }: OwnNodesOptions,
+): Promise<ReadyNodes> {
   const code = await readProjectCode(setup.project, setup.nodes[0]?.command);
   const wire = await openWire(setup, switchboard, code.hasCas);
   const launches = await prepareLaunches(setup, wire.nodes).catch(async (error: unknown) => {
@@ -31,6 +36,8 @@ async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyN
       cause: error,
     });
   });
+  const keeper = new FileKeeper(setup, launches.scratchFolders, onFolder);
+  await keeper.start();
   return {
     wireName: setup.wire,
     wire,
@@ -38,7 +45,9 @@ async function makeReady(setup: Setup, switchboard: Switchboard): Promise<ReadyN
     readerFor: (run) => new MessageReader(run, setup.messages, code),
     async close() {
       await wire.close();
+      const kept = await keeper.close();
       await launches.remove();
+      return kept;
     },
   };
 }

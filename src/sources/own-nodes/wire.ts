@@ -13,8 +13,10 @@ export interface Wire {
   readonly client?: WireClient;
   /** What to check if the nodes run and no message comes, in whole sentences. */
   readonly silenceAdvice: string;
-  /** Says in whole sentences what is wrong, if a node has printed a known error of the wire's library. */
-  explain?(line: string): string | undefined;
+  /** True if the student's script writes the entries. It may then end its node, which stands for a crash. */
+  readonly isScripted?: boolean;
+  /** Says what is wrong, if a node has printed a known error of the wire's library. */
+  explain?(line: string): LibraryError | undefined;
   /** True if the wire reads the nodes' stdout itself. Otherwise its lines are node output. */
   readonly readsStdout?: boolean;
   /** The node's old process has ended, and a new one starts when this resolves. Never rejects. */
@@ -25,6 +27,13 @@ export interface Wire {
   ended(node: number): void;
   /** Closes all ports and connections, after the processes have ended. Never rejects. */
   close(): Promise<void>;
+}
+
+export interface LibraryError {
+  /** Whole sentences. */
+  readonly text: string;
+  /** Only if no node can run: the reason, as it stands after "because". */
+  readonly prevents?: string;
 }
 
 export interface WireNode {

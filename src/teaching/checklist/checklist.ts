@@ -35,8 +35,9 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
     steps.find(({ id, state }) => state === "open" && !(id === "tour" && isUnderWay)) ??
     steps.at(-1);
   const offers = kinds.map((kind) => offerFor(kind, situation, say));
-  // A teacher's task, or a lab with our nodes, is what the student is working on.
-  const isLabMeant = taskFile !== null || (isUnderWay && !isOwnProgram);
+  // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
+  const isLabMeant =
+    taskFile !== null || (isUnderWay && (!isOwnProgram || now.isScripted === true));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
   const next = nextOffered ?? nextStep?.move;
   const moves = new Map<string, Move>();

@@ -36,10 +36,12 @@ export function reasonForStudent({ reason }: MarkedRequirement): string {
 function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
-  { hasSubmitted = false, isOwnProgram = false }: WindowSituation,
+  { hasSubmitted = false, isOwnProgram = false, isScripted = false }: WindowSituation,
   say: Say,
 ): string {
   const { shortfall, verdict } = requirement;
+  if (isScripted && verdict === "notJudged")
+    return say("Your script sets a value when its node leads. No value is on every node yet.");
   if (shortfall === undefined) {
     return isOwnProgram && verdict === "notJudged"
       ? say("The messages do not show a submitted entry on every node yet.")

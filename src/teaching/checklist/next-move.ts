@@ -30,15 +30,21 @@ export type Move =
 /** The move that brings a requirement closer; null if the student only has to wait. */
 export function nextMove(
   requirement: MarkedRequirement,
-  { cluster, isOwnProgram = false }: WindowSituation,
+  { cluster, isOwnProgram = false, isScripted = false }: WindowSituation,
 ): Move | null {
   const { id, place, shortfall } = requirement;
   if (id === "practice") return { kind: "practise" };
-  if (isFinding(requirement)) return isOwnProgram ? null : place && { kind: "showFault", ...place };
+  if (isFinding(requirement)) {
+    // A finding in the messages of own nodes has no line.
+    return isOwnProgram && place?.line == null ? null : place && { kind: "showFault", ...place };
+  }
   if (cluster === "busy") return null;
   if (cluster === "none") return { kind: isOwnProgram ? "startOwnNodes" : "start" };
   if (cluster === "hidden") return { kind: "closeSimulation" };
-  if (isOwnProgram) return moveOnOwnNodes(requirement, cluster);
+  if (isOwnProgram) {
+    const move = moveOnOwnNodes(requirement, cluster);
+    return isScripted && move?.kind === "submit" ? null : move;
+  }
   return cluster.isPaused ? { kind: "resume" } : moveOnCluster(id, shortfall, cluster);
 }
 

@@ -47,6 +47,8 @@ export interface WindowSituation {
   readonly isTourTaken: boolean;
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;
+  /** True if the student's script writes the entries, so that nobody can submit one. */
+  readonly isScripted?: boolean;
   readonly projects?: readonly ProjectKind[];
   /** True if a node of the latest cluster got an entry from a client. */
   readonly hasSubmitted?: boolean;

@@ -2,10 +2,10 @@ import type { LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
-import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
+import { agreementIn, isOfRaftLab, rulesIn, uncountedIn } from "./evidence/findings.ts";
 import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
 import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
-import { foundInRuns, type RunInFile } from "./evidence/run.ts";
+import { foundInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
 import type { MarkedRequirement, MarkedSubmission } from "./marked.ts";
 import type { ClusterRequirementId, Task } from "./task.ts";
 
@@ -32,11 +32,17 @@ export function judgeEvidence(
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
   const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
+  const isOfOwnFiles =
+    saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !isOfRaftLab(lab.view());
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);
     const ofCluster = file === undefined ? ofStory?.[id] : together(id, file, ofStory?.[id]);
-    const { share, reason, place, shortfall } = together(id, ofCluster, ofRun?.[id]);
+    const ofSaved = ofRun?.[id];
+    const { share, reason, place, shortfall } =
+      isOfOwnFiles && ofSaved !== undefined && outweighsFiles(id, ofSaved, ofCluster)
+        ? ofSaved
+        : together(id, ofCluster, ofSaved);
     return {
       id,
       verdict: share === null ? "notJudged" : share >= 1 ? "met" : "missed",
@@ -65,6 +71,17 @@ function together(
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
   return better(first, run);
+}
+
+/** The files of own nodes cannot excuse their messages. In a tie, only the run knows which nodes are down. */
+function outweighsFiles(
+  id: ClusterRequirementId,
+  run: RequirementEvidence,
+  files: RequirementEvidence | undefined,
+): boolean {
+  if (id === "agree" || id === "rules")
+    return run.share === 0 || (id === "rules" && run.share === files?.share);
+  return (run.share ?? 0) >= (files?.share ?? 0);
 }
 
 function foundInFiles(

@@ -11,7 +11,7 @@ import type { Block, Report, Section, Table } from "./model.ts";
 import { filesIn, nameOfNode as nameOf } from "./node-files.ts";
 import { Figures } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
-import { labelsIn, type ReportOptions } from "./report-of-run.ts";
+import { labelsIn, type ReportOptions, type RunToReport } from "./report-of-run.ts";
 import { filesSection, leftOutSection, paragraph } from "./run-sections.ts";
 import { entriesTable } from "./tables.ts";
 import { tourSection } from "./tour-section.ts";
@@ -130,6 +130,17 @@ function withoutMirrored(all: readonly Problem[]): readonly Problem[] {
 
 export function contradictionsSection(lab: LabFolder, { say }: Pick<Words, "say">): Section {
   return { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, say) };
+}
+
+/** The messages of own nodes say nothing about their files, so the report says how those compare. */
+export function ownContradictions(
+  { about }: Pick<RunToReport, "about">,
+  lab: LabFolder,
+  words: Pick<Words, "say">,
+): readonly Section[] {
+  const { logs } = lab.view();
+  const areCompared = logs.length > 1 && logs.every(({ shape }) => !shape.isPacked);
+  return about?.run?.kind === "ownNodes" && areCompared ? [contradictionsSection(lab, words)] : [];
 }
 
 export function hasContradictions(lab: LabFolder): boolean {

@@ -19,6 +19,7 @@ import {
   firstElectionSection,
   historySection,
   leftOutSection,
+  notesSection,
   outputSection,
   successionSection,
   type Telling,
@@ -44,12 +45,13 @@ export interface RunToReport {
   readonly problem: string | null;
   /** Sentences about what the source of the run could not read or judge. */
   readonly missing?: readonly string[];
+  /** What a comparison of the files has found. */
+  readonly contradictions?: readonly Section[];
   /** All runs that the cluster has kept in its folder. The fields above are then those of the last part. */
   readonly kept?: {
     readonly parts: readonly RunPart[];
     /** True if something came after the last part. */
     readonly lacksEnd: boolean;
-    readonly contradictions: readonly Section[];
   };
 }
 
@@ -87,11 +89,14 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     successionSection(telling),
     catchUpSection(telling),
     outputSection(telling, run.files),
+    ...(about?.run?.kind === "ownNodes" && run.files !== null
+      ? [notesSection(run.files, words)]
+      : []),
     historySection(telling),
     entriesSection(telling),
     filesSection(files, words),
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
-    ...(kept?.contradictions ?? []),
+    ...(run.contradictions ?? []),
     ...(options.practice === undefined ? [] : [options.practice]),
     ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
@@ -160,7 +165,7 @@ function gapTexts({ parts, last, gaps }: Story, say: Words["say"]): readonly str
 
 /** Says what the run contains that the report does not show, and where to find it. */
 function leftOutTexts(
-  { about, problem, missing = [] }: RunToReport,
+  { about, problem, missing = [], contradictions = [] }: RunToReport,
   { story, nodeOutputs, words }: Telling,
 ): readonly string[] {
   const { say } = words;
@@ -168,7 +173,7 @@ function leftOutTexts(
   const texts: string[] = [];
   if (problem !== null) texts.push(problem);
   texts.push(...missing);
-  if (about?.run?.kind === "ownNodes") texts.push(unseenText(say));
+  if (about?.run?.kind === "ownNodes" && contradictions.length === 0) texts.push(unseenText(say));
   const { start } = story.history;
   texts.push(...gapTexts(story, say));
   if (story.gaps === 0 && story.parts.length === 1 && start.seq > 0 && story.from === start.seq) {

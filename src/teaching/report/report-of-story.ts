@@ -19,10 +19,10 @@ export function reportOfStory(story: OpenedStory, lab: LabFolder, options: Repor
     parts,
     lacksEnd:
       story.lacksEnd || goesFurther(lab, history, history.membersAt(history.count, members)),
-    contradictions: hasContradictions(lab) ? [contradictionsSection(lab, options)] : [],
   };
+  const contradictions = hasContradictions(lab) ? [contradictionsSection(lab, options)] : [];
   const run = { history, members, about, verdicts, files: lab.view(), problem: null, kept };
-  return reportOfRun(run, options);
+  return reportOfRun({ ...run, contradictions }, options);
 }
 
 /** Whether the node files have a term or an entry that the last run lacks. Then a later run is missing. */

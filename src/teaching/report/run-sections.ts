@@ -289,7 +289,7 @@ export function outputSection(
     ];
     return { heading, blocks };
   }
-  if (files !== null && showsCrash(files, words)) {
+  if (files !== null && !story.history.isObserved && showsCrash(files, words)) {
     const text =
       parts.length === 1 && story.gaps === story.last.gaps
         ? say("This output comes from the node files, which go further back than the run.")
@@ -303,6 +303,11 @@ export function outputSection(
     heading,
     blocks: [...ofRun(first), ...(first.run === story.last.run ? [] : ofRun(story.last))],
   };
+}
+
+/** The lines that the scripts of a student's own nodes wrote into files, such as `LEADER => None`. */
+export function notesSection(files: FolderView, words: Words): Section {
+  return { heading: words.say("What the scripts wrote"), blocks: outputIn(files, words) };
 }
 
 const mostReasons = 6;

@@ -36,7 +36,15 @@ export interface SummedNodes {
       readonly node: NodeId | null;
       readonly text: string;
       readonly hasDied?: true;
+      readonly isPlanned?: true;
     }[];
+    readonly kept?:
+      | {
+          readonly folder: string | null;
+          readonly files: number;
+          readonly problems: readonly string[];
+        }
+      | undefined;
   };
   /** Missing if the user has only acted by hand. */
   readonly series?:
@@ -51,7 +59,7 @@ export interface SummedNodes {
 /** The summary of a run of a student's own nodes. It never says that they are correct. */
 export function ownNodesSummary(nodes: SummedNodes, say: Say): VerdictSummary {
   const { result, series } = nodes;
-  const remarks = [...endTexts(nodes, say), ...(series?.remarks ?? [])];
+  const remarks = [...endTexts(nodes, say), ...(series?.remarks ?? []), ...keptTexts(nodes, say)];
   if (result.messages === 0) {
     const sentence = say("The nodes sent no message to each other, so nothing was checked.");
     return { result: sentence, exercised: [], gaps: [], notes: remarks };
@@ -150,20 +158,27 @@ function clientGaps({ result }: SummedNodes, say: Say): readonly VerdictGap[] {
 /** What has happened to the run and its processes, apart from the findings. */
 function endTexts({ result, series }: SummedNodes, say: Say): readonly string[] {
   const { warnings, leaderlessSeconds } = result;
-  const ends = warnings.filter(({ kind, hasDied }) => kind === "exited" && !hasDied);
+  const ends = warnings.filter((one) => one.kind === "exited" && !one.hasDied && !one.isPlanned);
   const errors = warnings.filter(({ kind }) => kind === "traceback");
   return [
     series?.ending === "cancelled" && say("You stopped the run before its end."),
     series?.ending === "nodesEnded" && say("The run ended early, because no node was running."),
     ends[0]?.text,
     ends.length > 1 && say("Nodes ended in this way {0} times.", ends.length),
-    errors[0]?.text,
+    // An error that names no node is one of the library, with its explanation.
+    ...errors.filter(({ node }, at) => at === 0 || node === null).map(({ text }) => text),
     leaderlessSeconds !== undefined &&
       say(
         "Your nodes were without a leader for {0} s, although a majority was running and connected.",
         leaderlessSeconds,
       ),
   ].filter((text) => typeof text === "string");
+}
+
+function keptTexts({ result: { kept } }: SummedNodes, say: Say): readonly string[] {
+  if (kept?.folder == null) return kept?.problems ?? [];
+  const files = kept.files === 1 ? say("1 file") : say("{0} files", kept.files);
+  return [say("What the nodes wrote is kept in {0}: {1}.", kept.folder, files), ...kept.problems];
 }
 
 /** The sentences of the run that neither the result nor a gap has said. */

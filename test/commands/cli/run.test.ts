@@ -151,3 +151,39 @@ test("without the file, a proposal is printed, and nothing is written", async (t
   assert.match(err, /^raft-lab: this folder has no raft-nodes\.jsonc, so nothing was started/);
   assert.match(out, /"command":/);
 });
+
+test("the course's lab keeps its files, and check, report and mark read them", async (t) => {
+  const folder = await emptyFolder(t);
+  const command = [process.execPath, join(import.meta.dirname, "lab-script.ts"), "{number}"];
+  const setup = { wire: "raftos", command, copy: true };
+  await writeFile(join(folder, "raft-nodes.jsonc"), JSON.stringify(setup));
+  const does = (line: string) => raftLab(folder, line.split(" "));
+  const { code, out } = await does("run --seconds 1 --out a.rafttrace");
+  assert.equal(code, 0, out);
+  assert.match(out, /^What the nodes wrote is kept in raft-lab-runs.run-1: 12 files\.$/m);
+  assert.equal(out.match(/The script of node1 has ended/g)?.length, 1);
+  assert.doesNotMatch(out, /must keep running|no client asked/);
+  // What `run` has printed looks like a log.
+  await writeFile(join(folder, "run.out"), out);
+  assert.match((await does("check .")).out, /^12 files in 1 folder: 0 errors/m);
+
+  assert.equal((await does("report a.rafttrace --out a.md")).code, 0);
+  const report = await readFile(join(folder, "a.md"), "utf8");
+  assert.equal(report.match(/^#### 127\.0\.0\.1_800\d\./gm)?.length, 9);
+  assert.match(report, /## What the scripts wrote[^#]*`LEADER -> 1` \| `LEADER => 127.0.0.1:8000`/);
+  assert.match(report, /found no contradictions between the files/);
+
+  const log = join(folder, "raft-lab-runs/run-1/127.0.0.1_8002.log");
+  await writeFile(log, (await readFile(log, "utf8")).replace('"data_id":1', '"data_id":7'));
+  assert.equal((await does("report . --out a.html")).code, 0);
+  const marks = (await does("mark a.html")).out;
+  assert.match(marks, /^✓ node1 crashed as leader in the saved run, and node2 was elected next/m);
+  assert.match(marks, /^✗ 127\.0\.0\.1_8002\.log: [^]*^8 of 10 points/m);
+});
+
+test("the empty file that a shell makes for the proposal counts as none", async (t) => {
+  const folder = await emptyFolder(t);
+  await writeFile(join(folder, "raft-nodes.jsonc"), "");
+  const { code, out } = await raftLab(folder, ["run"]);
+  assert.deepEqual([code, out.includes('"wire":')], [2, true]);
+});

@@ -5,6 +5,7 @@ import {
   findInFolder,
   findInFolders,
   findNamed,
+  folderWithFiles,
   standardInput,
   oneLine,
 } from "../../../sources/files/node/index.ts";
@@ -67,7 +68,10 @@ export const checkSubcommand = subcommand({
     const form = isJsonFormat(format) ? "json" : all ? "whole" : "folded";
     const areFolders = await Promise.all(paths.map(isFolderAt));
     const areFiles = paths.length > 1 ? !areFolders.includes(true) : areFolders[0] === false;
-    if (!areFiles) return checkFolders(folderIn(paths), recursive, form, terminal);
+    if (!areFiles) {
+      const folder = recursive ? folderIn(paths) : await folderToCheck(paths, terminal);
+      return checkFolders(folder, recursive, form, terminal);
+    }
     if (recursive) throw new UsageError("--recursive needs a FOLDER");
     return checkNamed(paths, form, terminal);
   },
@@ -78,7 +82,7 @@ export const checksSubcommand = subcommand({
   options: checkOptions,
   help: checksHelp,
   async run({ values: { recursive, format }, positionals }, terminal) {
-    const folder = folderIn(positionals);
+    const folder = await folderToCheck(positionals, terminal);
     if (recursive || format !== "text")
       throw new UsageError("checks takes a FOLDER and no options");
     const problem = await whyNoFolder(folder);
@@ -95,6 +99,12 @@ export const checksSubcommand = subcommand({
 
 function folderIn(paths: readonly string[]): string {
   return onlyPath(paths, "name a FOLDER", "name one FOLDER only");
+}
+
+async function folderToCheck(paths: readonly string[], { err }: Terminal): Promise<string> {
+  const folder = await folderWithFiles(folderIn(paths));
+  if (folder !== paths[0]) err(`Checking the newest run, in ${oneLine(folder)}.\n`);
+  return folder;
 }
 
 async function whyNoFolder(folder: string): Promise<string | undefined> {

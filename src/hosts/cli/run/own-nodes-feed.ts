@@ -61,7 +61,9 @@ export async function feedOwnNodes(
 ): Promise<EndedNodes> {
   const { name, seed, seconds, hasFaults } = asked;
   const sayNow = (text: string) => say(`${secondsText(control.readTime())}  ${oneLine(text)}\n`);
-  const onWarning = ({ text, lastLines, hasDied }: OwnNodesWarning) => {
+  const onWarning = ({ kind, node, text, lastLines, hasDied }: OwnNodesWarning) => {
+    // The summary explains a known error of the library.
+    if (kind === "traceback" && node === null) return;
     sayNow(text);
     // The finding shows the last lines of a node that has died.
     if (hasDied) return;
@@ -69,7 +71,8 @@ export async function feedOwnNodes(
   };
   const source = await openOwnNodes(setup, { name, seed, onWarning });
   const { control, members } = source;
-  const run = new Run(source, { retention: asked.out === undefined ? { keep: fewEvents } : {} });
+  const isSaved = asked.out !== undefined || control.isScripted === true;
+  const run = new Run(source, { retention: isSaved ? {} : { keep: fewEvents } });
   const nameOf = (node: NodeId) => members.find(({ id }) => id === node)?.name ?? node;
   const [steps, findings, leaders]: [EndedNodes["steps"][number][], Finding[], SeenLeader[]] = [
     [],

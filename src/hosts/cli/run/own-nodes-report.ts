@@ -67,6 +67,7 @@ export function ownNodesJson(ended: EndedNodes): string {
     coverage,
     aims: series.aims ?? [],
     clientReading: clientReading ?? null,
+    kept: result.kept ?? null,
     leaderlessSeconds: result.leaderlessSeconds ?? null,
   });
 }

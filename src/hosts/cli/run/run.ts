@@ -1,4 +1,4 @@
-import { basename } from "node:path";
+import { basename, join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
@@ -13,6 +13,7 @@ import {
   type Setup,
   type SetupFlags,
 } from "../../../sources/own-nodes/index.ts";
+import { carriedRun } from "../../../sources/saved/index.ts";
 import { shownJsonText } from "../../../sources/text/index.ts";
 import { UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
@@ -30,6 +31,7 @@ run starts your own Raft nodes, in any language, reads the messages between them
 reports which rules of Raft they break. Clients write and read, if their protocol is known.
 ${setupName} in the current folder says how to start a node. Without this file and
 without a COMMAND, run starts nothing and prints a proposal for the file.
+What the nodes write in their copies of the project is kept in raft-lab-runs.
 
   --wire W       how the nodes talk: ${wireNames.join(", ")}
   --nodes N      the number of nodes
@@ -92,6 +94,10 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
     return exitCodes.wrong;
   }
   terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended));
+  const folder = ended.result.kept?.folder;
+  // With the run beside them, the files of raftos are all that a report needs.
+  if (setup.wire === "raftos" && folder != null)
+    await saveOut(ended.run, join(setup.project, folder, carriedRun), terminal, ended.steps);
   if (asked.out !== undefined && !(await saveOut(ended.run, asked.out, terminal, ended.steps))) {
     return exitCodes.wrong;
   }
@@ -108,6 +114,9 @@ async function setupFor(
 ): Promise<Setup | number> {
   const project = process.cwd();
   let reading = await loadSetup(project, flags);
+  // In `raft-lab run > raft-nodes.jsonc`, the shell makes an empty file before we start.
+  const isEmpty = reading?.kind === "mistaken" && reading.isEmpty === true;
+  if (isEmpty) reading = undefined;
   if (reading === undefined && flags.command !== undefined) {
     if (flags.wire === undefined) {
       throw new UsageError(`say how the nodes talk: --wire ${wireNames.join("|")}`);
@@ -118,7 +127,9 @@ async function setupFor(
   if (reading !== undefined) throw new UsageError(...reading.mistakes.map(setupMistakeText));
   const { text } = await proposeSetup(project);
   terminal.err(
-    `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a guess at it.\nCheck it, save it under that name, and run the command again.\n\n`,
+    isEmpty
+      ? `raft-lab: ${setupName} was empty, so nothing was started, and a guess at it is printed.\nCheck that guess in the file, and run the command again.\n`
+      : `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a guess at it.\nCheck it, save it under that name, and run the command again.\n\n`,
   );
   (isJson ? terminal.err : terminal.out)(shownJsonText(text));
   return exitCodes.wrong;

@@ -31,7 +31,7 @@ import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
-import { isLastRunOfOwnProgram } from "../window/last-run.ts";
+import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
@@ -189,9 +189,11 @@ export class ChecklistView implements Disposable {
     const files = lab.latestStarted?.files;
     const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
     if (folder === null) return this.#showProblem(settings.kind === "bad" ? settings.text : "");
+    const runFolder = lastRunFolder(extension);
     const places = {
       workspace: workspaceOnDisk()?.fsPath ?? null,
-      folder,
+      folder: runFolder ?? folder,
+      hasOwnFiles: runFolder !== undefined,
       run: keptRuns(extension).last.fsPath,
       report: labReportOf(extension).fsPath,
       isOwnProgram: isLastRunOfOwnProgram(extension),
@@ -231,10 +233,12 @@ export class ChecklistView implements Disposable {
 
   #situation(): WindowSituation {
     const { lab, extension } = this.#parts;
+    const about = lab.latestStarted?.run.description.about;
     const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
       hasSubmitted: this.#hasSubmitted,
+      isScripted: about?.kind === "ownNodes" && about.wire === "raftos",
       cluster,
     });
     const { started, running } = lab;

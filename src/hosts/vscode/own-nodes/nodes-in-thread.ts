@@ -22,6 +22,8 @@ import type { OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.
 
 export interface NodesListener {
   readonly onWarning: (warning: OwnNodesWarning) => void;
+  /** Gets the path of the folder that keeps what the nodes write. */
+  readonly onFolder?: (folder: string) => void;
   /** The run has ended by itself, for example because no node keeps running. */
   readonly onBreak: (text: string, lastLines: readonly string[]) => void;
 }
@@ -197,6 +199,8 @@ export class NodesInThread implements RunSource, HostedCluster {
       case "warning":
         this.#warn(news.warning);
         return this.#listener.onWarning(news.warning);
+      case "folder":
+        return this.#listener.onFolder?.(news.folder);
       case "seriesStep":
         return this.#series?.onStep(news.step);
       case "seriesEnded":
@@ -221,7 +225,11 @@ export class NodesInThread implements RunSource, HostedCluster {
       series: this.#lastSeries,
     };
     this.#summary = ownNodesSummary(nodes, say);
-    this.#describe({ summary: verdictLines(this.#summary, say) });
+    // The summary explains a known error of the library.
+    const told = result.warnings.filter(({ kind, node }) => kind === "traceback" && node === null);
+    const isTold = (text: string) => told.some((each) => each.text === text);
+    const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isTold(text));
+    this.#describe({ summary: verdictLines(this.#summary, say), warnings });
   }
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {

@@ -30,6 +30,7 @@ export type OwnNodesNews =
   /** All events up to this time have been sent. The first one says that the wire is open. */
   | { readonly kind: "time"; readonly time: Millis }
   | { readonly kind: "warning"; readonly warning: OwnNodesWarning }
+  | { readonly kind: "folder"; readonly folder: string }
   | { readonly kind: "seriesStep"; readonly step: SeriesStep }
   | { readonly kind: "seriesEnded"; readonly result: SeriesResult }
   | { readonly kind: "ended"; readonly result: OwnNodesResult };
@@ -42,7 +43,8 @@ const guessMillis = 500;
 export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, string | null>(
   async ({ setup, name, seed }, tell, link) => {
     const onWarning = (warning: OwnNodesWarning) => tell({ kind: "warning", warning });
-    const source = await openOwnNodes(setup, { name, seed, onWarning }).catch(reasonOf);
+    const onFolder = (folder: string) => tell({ kind: "folder", folder });
+    const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
     if (typeof source === "string") return failed(source);
     const { description, members, control } = source;
     link.onOrder(obeying(control, tell, link.signal));

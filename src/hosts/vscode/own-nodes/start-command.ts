@@ -14,6 +14,7 @@ import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { say } from "../ui/say.ts";
+import { rememberRunFolder } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
@@ -68,6 +69,10 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
   };
   const listener = {
     onWarning: warningTeller(channel, () => panel.isVisible && panel.otherRun === undefined),
+    onFolder: (folder: string) => {
+      rememberRunFolder(extension, folder);
+      channel.info(l10n.t("What your nodes write is kept in {0}.", folder));
+    },
     onBreak: (text: string, lastLines: readonly string[]) => {
       channel.error([text, ...lastLines].join("\n"));
       // Most programs end with the line that names their error.
@@ -76,6 +81,7 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
     },
   };
   const open = async (signal: AbortSignal) => {
+    rememberRunFolder(extension, undefined);
     const thread = threadFor("ownNodes", extension);
     return runningCluster(await NodesInThread.open(thread, task, listener, signal), null, say);
   };

@@ -7,7 +7,7 @@ import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
-import { isLastRunOfOwnProgram } from "../window/last-run.ts";
+import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import type { ReportSubject } from "./report-source.ts";
 
@@ -48,8 +48,10 @@ export function ownAnswers(): Uri | undefined {
 /** The lab's folder, if it has files of nodes. */
 async function labFolder({ extension }: Parts): Promise<Uri | undefined> {
   const settings = readSettings(extension);
-  if (settings.kind === "bad" || isLastRunOfOwnProgram(extension)) return undefined;
-  const folder = Uri.file(settings.folder.path);
+  const usual = settings.kind === "bad" ? undefined : settings.folder.path;
+  const path = isLastRunOfOwnProgram(extension) ? lastRunFolder(extension) : usual;
+  if (path === undefined) return undefined;
+  const folder = Uri.file(path);
   const entries = await workspace.fs.readDirectory(folder).then(undefined, () => []);
   return entries.some(([name]) => /\.(?:log|storage)$/.test(name)) ? folder : undefined;
 }

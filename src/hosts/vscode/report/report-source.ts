@@ -6,7 +6,7 @@ import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
 import { keptRuns } from "../window/keep-run.ts";
-import { hasLastRun } from "../window/last-run.ts";
+import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
@@ -46,10 +46,12 @@ export async function sourceOf(
   try {
     // Only the cluster that the user started has files. They are as new as its run.
     const { latestStarted } = lab;
-    const files = latestStarted?.run === run ? latestStarted.files : null;
+    const isStarted = latestStarted?.run === run;
+    const files = isStarted ? latestStarted.files : null;
+    const ofOwnNodes = isStarted ? lastRunFolder(extension) : undefined;
     await write(run.history, path, aboutOf(run), { signal });
     await files?.settled();
-    return { path, folder: files?.folder ?? null, release };
+    return { path, folder: files?.folder ?? ofOwnNodes ?? null, release };
   } catch (error) {
     await release();
     throw error;
@@ -82,7 +84,9 @@ export async function chooseSubject(
     detail: l10n.t("The most recent cluster in this workspace"),
     choose: async () => {
       await lastRun.settled();
-      return { kind: "file", uri: keptRuns(extension).last } as const;
+      const folder = lastRunFolder(extension);
+      const files = folder !== undefined && { folder: Uri.file(folder) };
+      return { kind: "file", uri: keptRuns(extension).last, ...files } as const;
     },
   };
   const { previous } = keptRuns(extension);

@@ -1,6 +1,6 @@
-import { l10n, Uri, type ExtensionContext, type LogOutputChannel } from "vscode";
+import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
-import { RunKeeper, StoryKeeper } from "../../../sources/saved/index.ts";
+import { carriedRun, RunKeeper, StoryKeeper } from "../../../sources/saved/index.ts";
 import { errorText } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
@@ -21,14 +21,17 @@ export function keepRun(
   { cluster, history, run }: RunningCluster,
   { extension, channel }: Keeping,
   before: Promise<void> = Promise.resolve(),
+  folderOfFiles: () => string | undefined = () => undefined,
 ): KeptRun {
   const { last, previous } = keptRuns(extension);
+  const { about, date } = run.description;
   const keeper = new RunKeeper({
     cluster,
     history,
     path: last.fsPath,
     previousPath: previous.fsPath,
-    about: { members: cluster.members, date: Date.now(), run: run.description.about },
+    // By its date, a report finds the files of a run of own nodes.
+    about: { members: cluster.members, date: date ?? Date.now(), run: about },
     remarks: () => {
       const { diagnoses = [], missing = [] } = run.description;
       return { diagnoses, missing };
@@ -37,7 +40,20 @@ export function keepRun(
   });
   // The file of the run before must be complete before it makes room for this one.
   void before.then(() => keeper.keep());
-  return keeper;
+  if (about?.kind !== "ownNodes" || about.wire !== "raftos") return keeper;
+  return {
+    keep: () => keeper.keep(),
+    keepForgotten: () => keeper.keepForgotten(),
+    settled: () => keeper.settled(),
+    // With the run beside them, the files of raftos are all that a report needs.
+    async close() {
+      const folder = folderOfFiles();
+      await keeper.close();
+      if (folder === undefined) return;
+      const copied = workspace.fs.copy(last, Uri.joinPath(Uri.file(folder), carriedRun));
+      await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));
+    },
+  };
 }
 
 /** Adds the run to the story in the cluster's folder. Undefined for a cluster without files. */

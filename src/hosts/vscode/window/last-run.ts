@@ -5,6 +5,7 @@ import { keepRun, keepStory, type Keeping, type KeptRun } from "./keep-run.ts";
 
 const rememberedRun = "raftLab.hasLastRun";
 const rememberedKind = "raftLab.isLastRunOfOwnProgram";
+const rememberedFolder = "raftLab.lastRunFolder";
 
 /** Saves the run of each cluster that is started, until the cluster is stopped: as the last run, and in its story. */
 export class LastRun implements Disposable {
@@ -20,7 +21,7 @@ export class LastRun implements Disposable {
     if (started.kind === "idle") this.dispose();
     if (started.kind !== "running" || this.#kept !== undefined) return;
     const { running } = started;
-    this.#kept = keepRun(running, parts, this.#closing);
+    this.#kept = keepRun(running, parts, this.#closing, () => lastRunFolder(parts.extension));
     this.#story = keepStory(running, parts);
     void mementoOf(parts.extension).update(rememberedRun, true);
     void mementoOf(parts.extension).update(rememberedKind, running.isOwnProgram);
@@ -75,6 +76,16 @@ export function hasLastRun(extension: ExtensionContext): boolean {
 /** True if the last run here was one of a student's own nodes. The files of our nodes say nothing about it. */
 export function isLastRunOfOwnProgram(extension: ExtensionContext): boolean {
   return mementoOf(extension).get(rememberedKind) === true;
+}
+
+/** The folder that keeps what the student's own nodes wrote in the last run, if they wrote something. */
+export function lastRunFolder(extension: ExtensionContext): string | undefined {
+  const folder = mementoOf(extension).get(rememberedFolder);
+  return isLastRunOfOwnProgram(extension) && typeof folder === "string" ? folder : undefined;
+}
+
+export function rememberRunFolder(extension: ExtensionContext, folder: string | undefined): void {
+  void mementoOf(extension).update(rememberedFolder, folder);
 }
 
 /** The memento that lives as long as the files in the extension's storage. */

@@ -2,6 +2,7 @@ import { createReadStream } from "node:fs";
 import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { runFoldersIn } from "../../../platform/node/index.ts";
 import {
   hasTwinAmong,
   isLogOfRaft,
@@ -97,6 +98,13 @@ export async function findInFolder(folder: string, options: FindOptions = {}): P
   if (found.texts.size === 0 && found.logs.length === 0)
     await addNodeFolders(found, folder, options);
   return found;
+}
+
+/** The folder itself, or else that of its newest run of own nodes, if it has no node files. Never rejects. */
+export async function folderWithFiles(folder: string): Promise<string> {
+  const [newest] = await runFoldersIn(folder);
+  if (newest === undefined) return folder;
+  return (await readdir(folder).catch(() => [])).some(isOfLab) ? folder : newest;
 }
 
 /** The paths of the logs in the folders that each hold one node of a cluster, from the folder above them. */

@@ -15,6 +15,7 @@ export {
   findInFolder,
   findInFolders,
   findNamed,
+  folderWithFiles,
   logsOfNodeFolders,
   standardInput,
   startOf,

@@ -2,7 +2,7 @@ import type { Member } from "../../../cluster/index.ts";
 import type { ActionId } from "../../../trace/index.ts";
 import type { OwnNodesWarning } from "../own-nodes-run.ts";
 import type { NodeProcess, ProcessEnd, ProcessListener } from "../processes/index.ts";
-import { messageBytesLimit, StartFailure, type Wire } from "../wire.ts";
+import { messageBytesLimit, StartFailure, type LibraryError, type Wire } from "../wire.ts";
 import type { Backlog } from "./backlog.ts";
 import type { SightedDeath } from "./death-finding.ts";
 import { megabytes } from "./limits.ts";
@@ -52,9 +52,15 @@ export class NodeProcesses {
   readonly #untold: OwnNodesWarning[] = [];
   #earlyTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
+  #obstacle: LibraryError | undefined;
 
   constructor(options: LivesOptions) {
     this.#options = options;
+  }
+
+  /** The error of the wire's library that keeps the nodes from running, if one was printed. */
+  get obstacle(): LibraryError | undefined {
+    return this.#options.hasBegun() ? undefined : this.#obstacle;
   }
 
   lifeOf(node: number): "up" | "starting" | "down" {
@@ -131,10 +137,12 @@ export class NodeProcesses {
         if (!isCurrent()) return;
         backlog.addLine(node, line);
         tracebacks.add(line);
-        const text = wire.explain?.(line);
-        if (text === undefined) return;
+        const error = wire.explain?.(line);
+        if (error === undefined) return;
         tracebacks.forget();
-        warnings.tellOnce("explained", { kind: "traceback", node: null, text }, [named(line)]);
+        if (error.prevents !== undefined) this.#obstacle = error;
+        const { text } = error;
+        warnings.tellOnce(text, { kind: "traceback", node: null, text }, [named(line)]);
       },
       stdout: wire.readsStdout === true ? stdout : undefined,
     });
@@ -161,6 +169,12 @@ export class NodeProcesses {
     const [sentence, lastLines] = [launcher.named(end.sentence), end.lastLines.map(launcher.named)];
     const { id = null, name = "" } = members[node] ?? {};
     this.#tracebacks.get(node)?.forget();
+    if (wire.isScripted === true && kind === "exited" && death === undefined && hasBegun()) {
+      backlog.add({ kind: "printed", node, line: "Raft Lab: The script has ended." });
+      this.#down(node, null);
+      const text = `The script of ${name} has ended. For the other nodes, that is a crash.`;
+      return warnings.tell({ kind, node: id, text, lastLines: [], isPlanned: true });
+    }
     // A saved run has no warnings, so the node's output keeps the reason.
     backlog.add({ kind: "printed", node, line: `Raft Lab: ${sentence}` });
     // A follower may die of its first message, before it has sent one.
@@ -179,7 +193,7 @@ export class NodeProcesses {
     }
     const [first = warning] = this.#earlyExits.values();
     this.#untold.length = 0;
-    onFailure(new StartFailure(failureText(first)));
+    onFailure(new StartFailure(failureText(first, this.#obstacle)));
   }
 
   #tellEarlyExits(): void {
@@ -201,7 +215,8 @@ export class NodeProcesses {
   }
 }
 
-function failureText({ text, lastLines }: OwnNodesWarning): string {
+function failureText({ text, lastLines }: OwnNodesWarning, obstacle?: LibraryError): string {
+  if (obstacle !== undefined) return `None of the nodes keeps running. ${obstacle.text}`;
   const lines = lastLines.map((line) => `\n  ${line}`).join("");
   return `None of the nodes keeps running. ${text}${lines === "" ? "" : ` Its last lines:${lines}`}`;
 }

@@ -1,5 +1,5 @@
 import { observedKinds } from "../../../rules/checks/index.ts";
-import type { OwnNodesOptions, OwnNodesSource } from "../own-nodes-run.ts";
+import type { KeptFiles, OwnNodesOptions, OwnNodesSource } from "../own-nodes-run.ts";
 import type { Switchboard } from "../wire.ts";
 import { routerLimits, type RouterLimits } from "./limits.ts";
 import { Router, type RouterOptions } from "./router.ts";
@@ -8,8 +8,8 @@ import { Warnings } from "./warnings.ts";
 /** Nodes that are ready to start, with their open wire. */
 export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "readerFor"> {
   readonly wireName: string;
-  /** Closes the wire, and removes what was made for the nodes. Never rejects. */
-  close(): Promise<void>;
+  /** Closes the wire, keeps what the nodes wrote, and removes what was made for them. Never rejects. */
+  close(): Promise<KeptFiles | undefined | void>;
 }
 
 /** A source whose nodes `open` makes ready. Only the end of its run closes them. */
@@ -46,11 +46,15 @@ export async function openRoutedSource(
     control: router,
     bringsFindings: true,
     async feed(into, signal) {
-      try {
-        return await router.run(into, signal);
-      } finally {
+      const result = await router.run(into, signal).catch(async (error: unknown) => {
         await nodes.close();
-      }
+        throw error;
+      });
+      const kept = await nodes.close();
+      if (kept === undefined) return result;
+      // The report must not pass a part of the files off as all.
+      into.describe({ missing: [...result.missing, ...kept.problems] });
+      return { ...result, kept };
     },
   };
 }

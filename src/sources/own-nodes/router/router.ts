@@ -6,6 +6,7 @@ import {
   type Situation,
 } from "../../../cluster/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
+import { raftosExcuse, type Finding } from "../../../rules/index.ts";
 import { Outcomes, stopped, type ActionOutcome, type RunInput } from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
@@ -77,6 +78,7 @@ export class Router implements Switchboard, OwnNodesControl {
   #origin: number | undefined;
   #isStopped = false;
   #actions = 0;
+  #excuses: readonly string[] = [];
 
   constructor(options: RouterOptions) {
     const { wire, launcher, warnings, seed, limits } = options;
@@ -108,7 +110,7 @@ export class Router implements Switchboard, OwnNodesControl {
     });
     this.#writer = new RunWriter(
       nodes,
-      { take: (event) => this.#take(event), note: (finding) => this.#into?.note(finding) },
+      { take: (event) => this.#take(event), note: (finding) => this.#note(finding) },
       options.readerFor,
     );
   }
@@ -119,6 +121,14 @@ export class Router implements Switchboard, OwnNodesControl {
 
   get isLearningClient(): boolean {
     return this.#options.wire.client?.learning?.isPending ?? false;
+  }
+
+  get isScripted(): boolean {
+    return this.#options.wire.isScripted ?? false;
+  }
+
+  get cannotStart(): boolean {
+    return this.#lives.obstacle !== undefined;
   }
 
   get offered(): readonly Action["kind"][] {
@@ -157,7 +167,7 @@ export class Router implements Switchboard, OwnNodesControl {
     if (failure !== undefined) throw failure;
     const { clients, diagnoses } = this.#writer.end(this.#backlog.readTime);
     if (diagnoses.length > 0) into.describe({ diagnoses });
-    const missing = this.#describe(clients.missing);
+    const missing = this.#describe(this.isScripted ? [] : clients.missing);
     const { kept: warnings } = this.#options.warnings;
     return {
       messages: this.#network.count,
@@ -318,6 +328,12 @@ export class Router implements Switchboard, OwnNodesControl {
     this.#backlog.add({ kind: "acted", happening: { kind: "refused", action, reason } });
   }
 
+  #note(finding: Finding): void {
+    const isOfMessages = finding.certainty === "proved" && finding.rule !== "node-keeps-running";
+    if (this.isScripted && isOfMessages) this.#excuses = [raftosExcuse];
+    this.#into?.note(finding);
+  }
+
   #take(event: TraceEvent): void {
     this.#into?.take(event);
     this.#outcomes.take(event);
@@ -352,7 +368,7 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   #tellSilence(): void {
-    if (this.#network.count > 0) return;
+    if (this.#network.count > 0 || this.cannotStart) return;
     const { wire, launcher, warnings } = this.#options;
     const seconds = Math.max(1, Math.round(this.#now() / 1000));
     const text = `No node has sent a message to another in ${seconds} s. ${wire.silenceAdvice}`;
@@ -366,11 +382,12 @@ export class Router implements Switchboard, OwnNodesControl {
     const gap = this.#backlog.gapText;
     if (gap !== undefined)
       this.#options.warnings.tellOnce("backlog", { kind: "limit", node: null, text: gap });
+    const silence = this.#lives.obstacle?.prevents ?? "no node has sent a message to another";
     const aboutMessages =
       this.#network.count === 0
-        ? ["No rule can be judged, because no node has sent a message to another."]
+        ? [`No rule can be judged, because ${silence}.`]
         : this.#writer.reader.missing;
-    const missing = [...(gap === undefined ? [] : [gap]), ...aboutMessages, ...aboutClients];
+    const missing = [gap ?? [], aboutMessages, aboutClients, this.#excuses].flat();
     this.#into?.describe({ missing });
     return missing;
   }

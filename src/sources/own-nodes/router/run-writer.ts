@@ -88,8 +88,9 @@ export class RunWriter {
       }
       case "ended": {
         const { node, action, death } = sighting;
-        const at = this.#atNode(this.#idOf(node), { kind: "crashed", unsaved: 0, action });
-        if (death !== undefined) this.#noteDeath(deathFinding(death, node, this.#idOf(node), at));
+        const id = this.#idOf(node);
+        const at = this.#atNode(id, { kind: "crashed", unsaved: 0, action });
+        if (death) this.#noteDeath(deathFinding(death, node, id, at, this.#firstLed.has(id)));
         return reader.note(at);
       }
       case "printed":

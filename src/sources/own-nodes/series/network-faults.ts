@@ -24,7 +24,7 @@ export async function cutLeader(stage: SeriesStage): Promise<NodeId | undefined>
   }
   clients.hush();
   const node = await stage.workingLeader(", so no leader was cut off");
-  if (node === undefined) return undefined;
+  if (node === undefined || !stage.canSpareNode) return undefined;
   clients.hush(node);
   await stage.begin({ kind: "cutLeader", node }, stage.apart(node));
   const next = await stage.awaitLeader(` after ${stage.nameOf(node)} was cut off`, node);

@@ -8,6 +8,10 @@ import { startPatience, type SeriesStage } from "./stage.ts";
  */
 export async function restartOne(stage: SeriesStage): Promise<boolean> {
   const { control, messages } = stage;
+  // Otherwise no other node could take over, and chance would decide whether the leader changes.
+  for (const { id: node } of stage.canSpareNode ? [] : control.members) {
+    if (!control.isUp(node)) await stage.begin({ kind: "revive", node }, { kind: "restart", node });
+  }
   const node = await stage.workingLeader(", so no node was restarted");
   if (node === undefined) return false;
   const [name, hasSuccessor] = [stage.nameOf(node), stage.canSpareNode];
@@ -32,7 +36,9 @@ export async function restartAll(stage: SeriesStage): Promise<void> {
   const { control, clients, running } = stage;
   const crashes = running.map((node) => ({ kind: "crash", node }) as const);
   await stage.begin({ kind: "restartAll" }, ...crashes);
-  await Promise.all(running.map((node) => control.perform({ kind: "restart", node })));
+  await Promise.all(
+    control.members.map(({ id }) => control.perform({ kind: "restart", node: id })),
+  );
   const before = stage.messages.count;
   await stage.until(() => stage.messages.count > before, startPatience);
   if ((await stage.awaitLeader(" after all nodes were restarted")) === undefined) return;

@@ -43,6 +43,9 @@ const electionPatience = { least: 10_000, most: 30_000 };
 /** The first commits show how a program counts its entries. A fault before them would be misread. */
 const warmUp = { writes: 8, most: 5000, withoutClients: 500 };
 
+/** The scripts of the course's lab notice after 5 seconds that they lead, and write 5 seconds later. */
+const scriptPatience: Millis = 12_000;
+
 /** Another round begins only if the time is enough for it and for the restarts, which take this share of one. */
 const restartsShare = 0.7;
 
@@ -98,9 +101,15 @@ async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
 }
 
 async function runCalm(stage: SeriesStage, seconds: number): Promise<void> {
-  const { clients } = stage;
+  const { clients, control } = stage;
+  const first = control.leader();
   const probe = async () => (await clients.confirm()) && clients.readBack();
   await Promise.all([probe(), stage.until(() => false, 1000 * seconds)]);
+  if (control.isScripted !== true || first === null) return;
+  // The lab is about the election after the leader's end. Chance must not decide whether it fits into the time.
+  if (control.isUp(first) || !stage.hasMajority) return;
+  const next = await stage.awaitLeader(` after ${stage.nameOf(first)} had ended`, first);
+  if (next !== undefined) await stage.until(() => !control.isUp(next), scriptPatience);
 }
 
 async function runFaults(stage: SeriesStage, seconds: number | undefined): Promise<void> {
@@ -116,6 +125,9 @@ async function runFaults(stage: SeriesStage, seconds: number | undefined): Promi
     stage.remarks.add(`The ${seconds} s were over before the last steps of the series.`);
     return false;
   };
+  // Chance must not decide whether a script stores its first entry before the first fault.
+  const hasWritten = () => control.members.some(({ id }) => stage.messages.acceptedFrom(id) > 0);
+  if (control.isScripted === true) await stage.until(hasWritten, Math.min(scriptPatience, allowed));
   for (let isLast = false; !isLast && !stage.isOver;) {
     const [before, writes] = [left(), clients.confirmed + warmUp.writes];
     const calm = clients.canWrite ? warmUp.most : warmUp.withoutClients;

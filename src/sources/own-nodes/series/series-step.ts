@@ -13,6 +13,7 @@ export type SeriesStep =
         | "cutFollower"
         | "letAsk"
         | "repeat"
+        | "revive"
         | "killLeader"
         | "restart";
       readonly node: NodeId;
@@ -43,6 +44,8 @@ export function seriesStepText(step: SeriesStep, nameOf: (node: NodeId) => strin
       return `Deliver an old request to ${nameOf(step.node)} again`;
     case "restart":
       return `Restart ${nameOf(step.node)}, cut off from the others`;
+    case "revive":
+      return `Restart ${nameOf(step.node)}, which has ended`;
     case "restartAll":
       return "Kill all nodes, and restart them";
     case "cutFollower":

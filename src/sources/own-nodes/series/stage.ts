@@ -33,6 +33,7 @@ export class SeriesStage {
   /** The longest time that the nodes have needed to replace a leader. */
   #slowestElection: Millis = 0;
   #isWhole = true;
+  #hasHadLeader = false;
   /** No leader came although the network was whole, so no later step would get one. */
   #isStuck = false;
 
@@ -48,7 +49,12 @@ export class SeriesStage {
   }
 
   get isOver(): boolean {
-    return this.#options.signal.aborted || this.#isStuck || this.running.length === 0;
+    const isHopeless = this.#isStuck || this.control.cannotStart === true;
+    return this.#options.signal.aborted || isHopeless || this.running.length === 0;
+  }
+
+  get hasMajority(): boolean {
+    return this.running.length > this.control.members.length / 2;
   }
 
   /** Whether the running nodes are a majority without one of them. */
@@ -113,8 +119,15 @@ export class SeriesStage {
     const began = control.readTime();
     const leader = await this.until(() => {
       const newest = control.leader();
-      return newest !== null && newest !== old && newest;
+      if (newest !== null && newest !== old) return newest;
+      // The restarts at the end of the series bring the missing nodes back.
+      return this.#hasHadLeader && !this.hasMajority ? null : undefined;
     }, patience);
+    if (leader === null) {
+      this.remarks.add("For a while, too few nodes were running to elect a leader.");
+      return undefined;
+    }
+    this.#hasHadLeader ||= leader !== undefined;
     if (leader === undefined && !this.isOver) this.#missLeader(patience, ending, old);
     if (leader !== undefined && old !== undefined)
       this.#slowestElection = Math.max(this.#slowestElection, control.readTime() - began);

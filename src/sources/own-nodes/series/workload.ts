@@ -10,6 +10,8 @@ export type SeriesControl = Pick<
   | "members"
   | "operations"
   | "isLearningClient"
+  | "isScripted"
+  | "cannotStart"
   | "readTime"
   | "guesses"
   | "leader"

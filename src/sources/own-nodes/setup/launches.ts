@@ -1,6 +1,6 @@
 import { lstat, mkdir, rm, writeFile, copyFile, readdir, stat, symlink } from "node:fs/promises";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
-import { makeTemporaryFolder } from "../../../platform/node/index.ts";
+import { makeTemporaryFolder, runFoldersName } from "../../../platform/node/index.ts";
 import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
@@ -111,7 +111,7 @@ async function copyProject(project: string, target: string): Promise<void> {
     for (const entry of await readdir(from, { withFileTypes: true })) {
       const [source, copy] = [join(from, entry.name), join(to, entry.name)];
       const found = await stat(source).catch(() => undefined);
-      if (found === undefined || entry.name === ".git") continue;
+      if (found === undefined || [".git", runFoldersName].includes(entry.name)) continue;
       files++;
       bytes += found.size;
       if (files > mostFiles || bytes > mostBytes) {

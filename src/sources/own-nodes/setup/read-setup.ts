@@ -18,7 +18,11 @@ import {
 
 export type SetupReading =
   | { readonly kind: "read"; readonly setup: Setup }
-  | { readonly kind: "mistaken"; readonly mistakes: readonly SetupMistake[] };
+  | {
+      readonly kind: "mistaken";
+      readonly mistakes: readonly SetupMistake[];
+      readonly isEmpty?: true;
+    };
 
 export interface SetupMistake {
   /** The line of the file, from 1. A mistake in the flags has none. */
@@ -51,6 +55,10 @@ export async function loadSetup(
 ): Promise<SetupReading | undefined> {
   try {
     const bytes = await readRegular(join(project, setupName), mostBytes);
+    if (bytes !== undefined && textOfUserFile(bytes).trim() === "") {
+      const mistakes = [{ line: 1, sentence: "The file is empty. Delete it to get a proposal." }];
+      return { kind: "mistaken", mistakes, isEmpty: true };
+    }
     if (bytes !== undefined) return readSetup(textOfUserFile(bytes), project, flags);
     return mistaken({ line: 1, sentence: `The file is larger than ${mostBytes / 1000} kB.` });
   } catch (error) {

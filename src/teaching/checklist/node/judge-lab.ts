@@ -30,15 +30,17 @@ export interface LabPlaces {
   /** The newest run in this workspace. It counts only if the folder has kept no runs of its own. */
   readonly run: string;
   readonly report: string;
-  /** True if the run is one of a student's own nodes. Then it is the only evidence. */
+  /** True if the run is one of a student's own nodes. Then `folder` counts only with `hasOwnFiles`. */
   readonly isOwnProgram?: boolean;
+  /** True if `folder` has what the student's own nodes wrote in that run. */
+  readonly hasOwnFiles?: boolean;
 }
 
 /** Judges a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
 export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   const { task, taskFile } = await taskIn(places.workspace);
   const { isOwnProgram = false } = places;
-  const lab = isOwnProgram ? null : await labIn(places.folder);
+  const lab = isOwnProgram && places.hasOwnFiles !== true ? null : await labIn(places.folder);
   const ofFiles = judgeEvidence({ lab, folder: "", run: null }, task).requirements;
   // As in the marking, the runs are read only if they can add something, because that takes longer.
   const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");

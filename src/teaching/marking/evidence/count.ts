@@ -18,8 +18,9 @@ export function countFound(
   { count, lacking }: Counted,
   wanted: number,
   place: SubmissionPlace,
+  state: "committed" | "stored" = "committed",
 ): RequirementEvidence {
-  const text = `${countText(count, wanted)} committed on every node`;
+  const text = `${countText(count, wanted)} ${state} on every node`;
   if (count >= wanted) return met(`${text}.`, place);
   const [first] = lacking?.nodes ?? [];
   if (lacking === undefined || first === undefined) {

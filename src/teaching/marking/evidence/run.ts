@@ -1,5 +1,5 @@
 import { emptyLog, entryAt, lastIndex, type Entry, type NodeId } from "../../../raft/index.ts";
-import type { BookRuleId } from "../../../rules/index.ts";
+import { raftosExcuse, type BookRuleId } from "../../../rules/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
@@ -46,7 +46,7 @@ export function foundInRuns(
   return {
     leader:
       leaders.first === null
-        ? missed("No leader was elected in the saved run.", placeOf())
+        ? missed(`No leader was elected in the saved run${obstacleIn(run)}.`, placeOf())
         : met(`${named(leaders.first)} was leader in the saved run.`, placeOf(leaders.ledIn)),
     crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
     partition: { ...partitionIn(histories), place: placeOf(parted) },
@@ -57,15 +57,29 @@ export function foundInRuns(
 }
 
 /** Of a student's own nodes we know only what their messages show. */
-function isOfOwnNodes({ about }: Run): boolean {
+export function isRunOfOwnNodes({ about }: Run): boolean {
   return about?.run?.kind === "ownNodes";
+}
+
+/** Why own nodes sent no message, as the end of a sentence; empty if they sent some. */
+function obstacleIn({ run }: Run): string {
+  const start = "No rule can be judged";
+  const sentence = run.description.missing?.find((each) => each.startsWith(`${start}, because `));
+  return sentence?.slice(start.length, -1) ?? "";
+}
+
+function isExcused({ run }: Run): boolean {
+  return run.description.missing?.includes(raftosExcuse) === true;
 }
 
 function brokenIn(run: Run): readonly { readonly id: string; readonly text: string }[] {
   const proved = run.history.findings
     .filter(({ certainty }) => certainty === "proved")
     .map(({ rule, code, text }) => ({ id: rule ?? code, text }));
-  if (isOfOwnNodes(run)) return proved;
+  // Logs that disagree still count, as they do in the files of raftos.
+  const counts = (id: string) => id === "node-keeps-running" || aboutLogs.has(id);
+  if (isExcused(run)) return proved.filter(({ id }) => counts(id));
+  if (isRunOfOwnNodes(run)) return proved;
   const broken = [...run.verdicts].flatMap(([id, verdict]) =>
     verdict.kind === "broken" ? [{ id, text: verdict.finding.text }] : [],
   );
@@ -74,14 +88,15 @@ function brokenIn(run: Run): readonly { readonly id: string; readonly text: stri
 }
 
 function unbrokenAgreement(run: Run): RequirementEvidence {
-  if (!isOfOwnNodes(run)) return met("The logs agree in the saved run.");
+  if (!isRunOfOwnNodes(run)) return met("The logs agree in the saved run.");
   return nodesAtEnd(run).filter(({ log }) => lastIndex(log) > 0).length < 2
     ? untold("The messages of the saved run show fewer than two logs to compare.")
     : met("The logs agree, as far as the messages of the saved run show them.");
 }
 
 function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
-  if (!isOfOwnNodes(run)) return met("The saved run breaks no rule.");
+  if (!isRunOfOwnNodes(run)) return met("The saved run breaks no rule.");
+  if (isExcused(run)) return met("raftos itself broke a rule, which costs no points.");
   return first === null
     ? untold("No leader was seen in the saved run, so the rules cannot be judged.")
     : met("The messages of the saved run show no broken rule.");
@@ -169,7 +184,7 @@ function entriesFound(
   place: { readonly file: string; readonly line: null },
 ): RequirementEvidence {
   const nodes = nodesAtEnd(run);
-  if (run.history.isObserved && !isOfOwnNodes(run)) {
+  if (run.history.isObserved && !isRunOfOwnNodes(run)) {
     return untold("A recorded test does not show the whole log of each node.", place);
   }
   if (nodes.length < least) {
@@ -188,10 +203,12 @@ function entriesFound(
     if (isEverywhere && (entry === undefined || isOfClient(entry))) count++;
   }
   // The nodes may store entries in messages that we cannot read.
-  if (count === 0 && isOfOwnNodes(run)) {
+  if (count === 0 && isRunOfOwnNodes(run)) {
     return untold("The messages of the saved run show no entry that every node holds.", place);
   }
-  return countFound({ count, lacking: lackingIn(nodes, named) }, entries, place);
+  // The leader of another program may never commit an entry that every node holds.
+  const state = isRunOfOwnNodes(run) ? "stored" : "committed";
+  return countFound({ count, lacking: lackingIn(nodes, named) }, entries, place, state);
 }
 
 function lackingIn(

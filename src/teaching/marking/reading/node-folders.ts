@@ -6,6 +6,7 @@ import {
   nodeOf,
 } from "../../../sources/text/index.ts";
 import { grouped } from "../../../platform/index.ts";
+import { runFolderNumber, runFoldersName } from "../../../platform/node/index.ts";
 import { isGzippedLog, isOtherArchive } from "../file-types.ts";
 import { isOfEarlierAttempt } from "../hand-ins.ts";
 import { folderOf, heldFileName, type HeldFile } from "./held-file.ts";
@@ -17,7 +18,8 @@ export interface NodeFolder {
 
 /**
  * The folders that hold node files. The folder with the most node files comes first. If numbers are equal,
- * the latest attempt comes first, then the folder that lies less deep, and then the larger one.
+ * the latest attempt comes first, then the folder that lies less deep, then the newer run of own nodes,
+ * and then the larger one.
  */
 export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolder[] {
   const isOfNode = (name: string) => nodeOf(name) !== null;
@@ -54,11 +56,16 @@ function foldersBy(
   const ageOf = ({ path }: NodeFolder) => (isOfEarlierAttempt(path) ? 1 : 0);
   // The top counts as deep as its subfolders, because a student may keep the final work in one of them.
   const depthOf = ({ path }: NodeFolder) => path.split("/").length;
+  const runOf = ({ path }: NodeFolder) => {
+    const [parent, name = ""] = path.split("/").slice(-2);
+    return parent === runFoldersName ? runFolderNumber(name) : 0;
+  };
   return Array.from(folders, ([path, held]) => ({ path, files: held })).toSorted(
     (one, other) =>
       countOf(other) - countOf(one) ||
       ageOf(one) - ageOf(other) ||
       depthOf(one) - depthOf(other) ||
+      runOf(other) - runOf(one) ||
       bytesOf(other) - bytesOf(one),
   );
 }

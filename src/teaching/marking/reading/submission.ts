@@ -9,12 +9,14 @@ import {
 } from "../../../sources/logs/index.ts";
 import { isOfLab, linesFileName, readLineForms } from "../../../sources/files/node/index.ts";
 import {
+  carriedRun,
   clusterNamedIn,
   openRunIn,
   openStory,
   partNamed,
   storyAmong,
 } from "../../../sources/saved/index.ts";
+import { isOfRaftLab } from "../evidence/findings.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../judge.ts";
 import {
@@ -73,14 +75,17 @@ export async function readFiles(
     problems.push(`Raft Lab cannot read any line of ${someOf([...texts.keys()])}.`);
   }
   const evidence = { lab, folder: chosen.path, run: null };
-  const readsRuns = lab === null || needsRun(evidence);
+  // A run of own nodes lies beside their files, and may show a broken rule that the files do not.
+  const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, carriedRun));
+  const hasOwnRun = ownRun.length > 0 && lab !== null && !isOfRaftLab(lab.view());
+  const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const story = readsRuns ? await readStory(files, chosen, problems) : [];
   // The parts of another cluster's story say nothing about these node files.
   const isSaved = (file: HeldFile) => partNamed(heldFileName(file)) === undefined;
   return {
     ...evidence,
     story,
-    run: readsRuns ? await readRun(files.filter(isSaved), problems) : null,
+    run: readsRuns ? await readRun(hasOwnRun ? ownRun : files.filter(isSaved), problems) : null,
     problems,
     remarks: [
       ...(lab === null || count < 2 ? [] : [choiceText(chosen.path, count)]),

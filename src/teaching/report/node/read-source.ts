@@ -1,14 +1,17 @@
 import { readdir, readFile, stat } from "node:fs/promises";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { runFoldersIn } from "../../../platform/node/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   findInFolder,
+  folderWithFiles,
   labFilesIn,
   linesFileName,
   fileNoticeText,
   readLabFile,
   oneLine,
+  startOf,
   type FoundFiles,
 } from "../../../sources/files/node/index.ts";
 import {
@@ -83,11 +86,26 @@ export function readSource(
     const answers = isAnswersFile(basename(path)) ? await readAnswersAt(path) : null;
     if (answers !== null) return sourceOfAnswers(answers);
     const opened = await openRun(path, options);
-    const files = folder === null ? new Map<string, string>() : await filesIn(folder);
-    return sourceOfRun(opened, files, async () => {
-      return (await stat(path)).size > carryLimits.fileBytes ? null : readFile(path, "utf8");
-    });
+    const ofFiles = folder ?? (await folderOfRun(path, opened));
+    const files = ofFiles === undefined ? new Map<string, string>() : await filesIn(ofFiles);
+    return sourceOfRun(opened, files, textAt(path));
   });
+}
+
+function textAt(path: string): Originals["run"] {
+  return async () =>
+    (await stat(path)).size > carryLimits.fileBytes ? null : readFile(path, "utf8");
+}
+
+/** The folder with the files that own nodes wrote in this run. It holds a run that began in the same millisecond. */
+async function folderOfRun(path: string, opened: OpenedRun): Promise<string | undefined> {
+  if (opened.kind !== "run" || opened.about?.run?.kind !== "ownNodes") return undefined;
+  const projects = [dirname(path), join(path, "../../.."), "."];
+  for (const folder of (await Promise.all(projects.map(runFoldersIn))).flat()) {
+    const start = await startOf(join(folder, carriedRun)).catch(() => null);
+    if (start && textOfBytes(start).includes(`"date":${opened.about.date},`)) return folder;
+  }
+  return undefined;
 }
 
 /** Reads the run, the node files and the answers that an HTML report carries. */
@@ -136,13 +154,14 @@ function sourceOfRun(
   opened: OpenedRun,
   files: ReadonlyMap<string, string>,
   text: Originals["run"],
+  remarks: readonly string[] = [],
 ): ReportSource {
   if (opened.kind === "refused") return { kind: "unreadable", reason: opened.problem.text };
   const { about, members, history, verdicts, problem } = opened;
   const { missing = [] } = opened.run.description;
   const run = { about, members, history, verdicts, missing, problem: problem?.text ?? null };
   const lab = labOf(files);
-  return { kind: "source", run, lab, originals: originalsOf(files, lab, text), remarks: [] };
+  return { kind: "source", run, lab, originals: originalsOf(files, lab, text), remarks };
 }
 
 function sourceOfFiles(
@@ -161,17 +180,24 @@ function withAnswers(source: ReportSource, answers: FoundAnswers | null): Report
   return source.kind === "source" && answers !== null ? { ...source, answers } : source;
 }
 
-async function readFolder(path: string, options: ReadingOptions): Promise<ReportSource> {
+async function readFolder(named: string, options: ReadingOptions): Promise<ReportSource> {
+  const path = await folderWithFiles(named);
+  if (path !== named) options.remarked?.(`The report is about the newest run, ${basename(path)}.`);
   const found = await findInFolder(path, options);
   const lab = found.toLab();
   const remarks = remarksOn(found);
   for (const remark of remarks) options.remarked?.(remark);
-  const answers = await readAnswersAt(join(path, answersFileName));
+  const answers = await readAnswersAt(join(named, answersFileName));
   if (lab.judged.length > 0) {
     const story = await storyIn(path);
+    const run = join(path, carriedRun);
+    const hasRun = story.length === 0 && (await startOf(run).catch(() => null)) !== null;
+    const opened = hasRun ? await openRun(run, options) : undefined;
+    if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes")
+      return withAnswers(sourceOfRun(opened, found.texts, textAt(run), remarks), answers);
     return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), story }, answers);
   }
-  const runs = (await readdir(path)).filter((name) => name.endsWith(".rafttrace")).toSorted();
+  const runs = (await readdir(named)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);
 }
 

@@ -20,6 +20,7 @@ import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
 import { practicePart } from "../practice-section.ts";
+import { ownContradictions } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
 import { reportOfStory } from "../report-of-story.ts";
@@ -189,9 +190,10 @@ async function make(
     draw: (picture: PictureRequest) => drawing.draw(picture),
   };
   const { run, lab } = found;
+  const contradictions = run === null ? [] : ownContradictions(run, lab, options);
   const made =
     run !== null
-      ? reportOfRun({ ...run, files: lab.view() }, options)
+      ? reportOfRun({ ...run, files: lab.view(), contradictions }, options)
       : lab.judged.length === 0 && practice !== undefined
         ? reportOfPractice(options)
         : reportOfStory(story, lab, options);

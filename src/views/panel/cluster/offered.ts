@@ -17,15 +17,18 @@ export const onlyForOurNodes: readonly PanelCommand[] = [
   "checkCluster",
 ];
 
+/** With raftos, the student's script writes and reads. */
+const ofClients: readonly PanelCommand[] = ["submitEntry", "submitEntryToNode", "readValue"];
+
 /** Leaves out the buttons that can never work with these nodes, or in this host. */
 export function offeredBy<Button extends { readonly command: PanelCommand }>(
   source: Source,
   buttons: readonly Button[],
 ): readonly Button[] {
-  return buttons.filter(
-    ({ command }) =>
-      hostHas(source, command) && !(source.isObserved && onlyForOurNodes.includes(command)),
-  );
+  const { about, isObserved } = source;
+  const isRaftos = about?.kind === "ownNodes" && about.wire === "raftos";
+  const useless = [...(isObserved ? onlyForOurNodes : []), ...(isRaftos ? ofClients : [])];
+  return buttons.filter(({ command }) => hostHas(source, command) && !useless.includes(command));
 }
 
 /** How the user starts a cluster. A host without sockets and files starts a simulated one. */

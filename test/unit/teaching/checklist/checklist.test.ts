@@ -348,6 +348,25 @@ test("a student with their own nodes is led by their run, and never to our clust
   assert.equal(await sees({ entries: 1 }, false), "Write Lab Report");
 });
 
+test("with raftos, nobody is asked to submit, and the kept files are compared", async () => {
+  const one = await student();
+  const { run, history } = await savedOwnRun({ entries: 0 });
+  await saveRun(history, one.places.run, aboutOf(run));
+  await mkdir(one.places.folder);
+  const stepsWith = async (...values: readonly number[]) => {
+    for (const [at, x] of values.entries()) {
+      const log = join(one.places.folder, `127.0.0.1_800${at}.log`);
+      await writeFile(log, `{"term": 1, "command": {"x": ${x}}}\n`);
+    }
+    const progress = await judgeLab({ ...one.places, isOwnProgram: true, hasOwnFiles: true });
+    const cluster = { ...clusterNow(history.view, (node) => node), down: [] };
+    const now = { isTourTaken: true, isOwnProgram: true, isScripted: true, cluster };
+    return JSON.stringify(checklistOf(progress, now, sayIn({})).checklist);
+  };
+  assert.doesNotMatch(await stepsWith(), /Submit Entry/);
+  assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);
+});
+
 longTest("practice is one step, which counts what the answers reach", async () => {
   const one = await student({
     "lab.jsonc":

@@ -1,5 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { raftosExcuse } from "../../../../src/rules/index.ts";
+import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { usualTask } from "../../../../src/teaching/marking/index.ts";
 import { judgeEvidence } from "../../../../src/teaching/marking/judge.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
@@ -18,7 +20,7 @@ test("own nodes that elect, store entries and survive a crash get full marks", a
 
 test("too few entries of own nodes are counted", async () => {
   assert.deepEqual(await lost({ entries: 2 }), [
-    "entries missed: Only 2 of 3 entries are committed on every node.",
+    "entries missed: Only 2 of 3 entries are stored on every node.",
   ]);
 });
 
@@ -27,6 +29,33 @@ test("a proved finding about own nodes costs points, and a hint does not", async
     "rules missed: n1 answered with an old value.",
   ]);
   assert.deepEqual(await lost({ entries: 3, finding: "likely" }), []);
+});
+
+test("files that agree do not excuse a rule that the messages of own nodes break", async () => {
+  const lab = new LabFolder();
+  for (const port of [8000, 8001, 8002])
+    lab.set(`127.0.0.1_${port}.log`, '{"term": 1, "command": {"x": 0}}\n');
+  const run = {
+    file: "run.rafttrace",
+    opened: await savedOwnRun({ entries: 1, finding: "proved" }),
+  };
+  const { requirements } = judgeEvidence({ lab, folder: "", run }, usualTask);
+  assert.deepEqual(
+    requirements.filter(({ verdict }) => verdict !== "met").map(({ id }) => id),
+    ["rules"],
+  );
+});
+
+test("a rule that raftos itself breaks costs no points", async () => {
+  assert.deepEqual(await lost({ entries: 3, finding: "proved", missing: [raftosExcuse] }), []);
+});
+
+test("the marks say why no node could lead", async () => {
+  const missing = ["No rule can be judged, because raftos does not start."];
+  assert.equal(
+    (await lost({ entries: 0, isSilent: true, missing }))[0],
+    "leader missed: No leader was elected in the saved run, because raftos does not start.",
+  );
 });
 
 test("what the messages of own nodes do not show is not judged", async () => {

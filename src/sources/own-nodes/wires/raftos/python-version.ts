@@ -1,15 +1,32 @@
+import type { LibraryError } from "../../wire.ts";
+
 export const pythonAdvice =
-  'raftos needs Python 3.7 or older. "micromamba create -n raftos -c conda-forge python=3.7" installs one: install raftos there, and name that Python in the command.';
+  'raftos runs in Python 3.9 or older, and best in 3.7. "micromamba create -n raftos -c conda-forge python=3.7" installs that: install raftos there, and name that Python in the command.';
 
 /** What raftos throws from Python 3.8, 3.9 and 3.10 on. A copy that somebody has mended throws none of it. */
-const errors = [
-  ["'asyncio.futures' has no attribute 'InvalidStateError'", "each time it applies an entry"],
-  ["object Lock can't be used in 'await' expression", "at each change of a dict or a list"],
-  ["__init__() got an unexpected keyword argument 'loop'", "when it starts"],
-] as const;
+const errors: readonly (readonly [string, LibraryError])[] = [
+  [
+    "'asyncio.futures' has no attribute 'InvalidStateError'",
+    {
+      text: "In this Python, raftos prints an AttributeError when a follower applies an entry. The entry is still applied, so you can go on.",
+    },
+  ],
+  [
+    "object Lock can't be used in 'await' expression",
+    {
+      text: `In this Python, raftos throws an error at each change of a dict or a list. ${pythonAdvice}`,
+    },
+  ],
+  [
+    "__init__() got an unexpected keyword argument 'loop'",
+    {
+      text: `In this Python, raftos throws an error when it starts. ${pythonAdvice}`,
+      prevents: "raftos does not start in this Python (it needs 3.9 or older)",
+    },
+  ],
+];
 
 /** Says what is wrong if a node has printed an error that raftos throws in a newer Python. */
-export function explainRaftosError(line: string): string | undefined {
-  const [, when] = errors.find(([error]) => line.includes(error)) ?? [];
-  return when && `In this Python, raftos throws an error ${when}. ${pythonAdvice}`;
+export function explainRaftosError(line: string): LibraryError | undefined {
+  return errors.find(([error]) => line.includes(error))?.[1];
 }

@@ -74,6 +74,7 @@ const unreadBytesLimit = 1024 * 1024;
 class RaftosWire implements Wire {
   readonly nodes: readonly WireNode[];
   readonly silenceAdvice = `A node must call raftos.register with the addresses of the others, and keep its event loop running. Python must read PYTHONPATH, so start it without -E, -I and -S. ${pythonAdvice}`;
+  readonly isScripted = true;
   readonly explain = explainRaftosError;
   readonly #prepared: Prepared;
   readonly #switchboard: Switchboard;

@@ -58,7 +58,13 @@ def reroute(udp_protocol, port, token):
             data = self.udp.serializer.unpack(base64.b64decode(line['packed']))
             data['sender'] = Sender((line['host'], line['port']))
             data['sender'].message = line['message']
-            self.udp.request_handler(data)
+            try:
+                self.udp.request_handler(data)
+            except AttributeError as error:
+                if "no attribute 'InvalidStateError'" not in str(error):
+                    raise
+                # From Python 3.8 on, this comes at each applied entry. Its stacks would bury the node's output.
+                print('AttributeError: {}'.format(error), file=sys.stderr)
 
     def fits_datagram(udp, packed):
         if len(packed) < LARGEST_DATAGRAM // 2:

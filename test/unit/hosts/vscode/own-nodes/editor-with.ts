@@ -85,10 +85,11 @@ export async function editorWith(context: TestContext, files: Readonly<Record<st
         return lab.run;
       },
     },
-    channel: { warn: log, error: log },
+    channel: { info: log, warn: log, error: log },
     extension: {
       asAbsolutePath: (path: string) =>
         path === "dist/worker.cjs" ? sourceThread("ownNodes").module : join(repository, path),
+      storageUri: uriOf(join(root, ".storage")),
       workspaceState: {
         get: (key: string) => remembered.get(key),
         update: (key: string, value: unknown) => void remembered.set(key, value),

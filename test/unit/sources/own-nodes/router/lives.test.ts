@@ -3,6 +3,7 @@ import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { detailsOf, raftosExcuse } from "../../../../../src/rules/index.ts";
 import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
 import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
 import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
@@ -158,10 +159,51 @@ test("the error of raftos in a new Python is explained once, in place of each no
   }
   const { warnings } = await nodes.stop();
   assert.equal(warnings.length, 1);
+  assert.match(warnings[0]?.text ?? "", /applies an entry\. The entry is still applied/);
+});
+
+test("a Python in which raftos cannot start is known at once, and the run keeps the reason", async (context) => {
+  const nodes = await memoryNodes(context);
+  nodes
+    .processesOf("a")[0]
+    ?.print("TypeError: Queue.__init__() got an unexpected keyword argument 'loop'");
+  assert.equal(nodes.control.cannotStart, true);
+  const { warnings, missing } = await nodes.stop();
   assert.match(
     warnings[0]?.text ?? "",
-    /applies an entry\. raftos needs Python 3\.7 .*python=3\.7/,
+    /when it starts\. raftos runs in Python 3\.9 .*python=3\.7/,
   );
+  assert.match(missing[0] ?? "", /^No rule can be judged, because raftos does not start/);
+});
+
+test("a script of raftos that dies because it no longer leads gets a hint, and one that never led an error", async (context) => {
+  const nodes = await memoryNodes(context);
+  await elect(nodes);
+  for (const process of ["a", "b"].flatMap((node) => nodes.processesOf(node))) {
+    process.print("raftos.exceptions.NotALeaderException: Leader is 127.0.0.1:8002!");
+    process.die();
+  }
+  await nodes.settled();
+  await nodes.stop();
+  const { findings } = nodes.run.history;
+  assert.deepEqual(
+    findings.map(({ certainty }) => certainty),
+    ["likely", "proved"],
+  );
+  // A saved run lacks the last lines, and its report says why a death matters.
+  const [{ details: _, ...saved } = assert.fail()] = findings;
+  assert.match(detailsOf(saved), /^Raft hides the loss of one node/);
+});
+
+test("a run says that a rule about messages is raftos's fault, but only with raftos", async (context) => {
+  for (const isScripted of [true, false]) {
+    const nodes = await memoryNodes(context, { isScripted });
+    await elect(nodes);
+    nodes.vote("b", "c", 1);
+    nodes.heartbeat("c", "b");
+    await nodes.settled();
+    assert.equal((await nodes.stop()).missing.includes(raftosExcuse), isScripted);
+  }
 });
 
 test("if all nodes end before the first message, the start fails with one reason", async (context) => {

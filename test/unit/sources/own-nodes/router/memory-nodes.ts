@@ -66,6 +66,7 @@ export interface MemoryOptions {
   readonly limits?: Partial<RouterLimits>;
   readonly perform?: WireClient["perform"];
   readonly learning?: WireClient["learning"];
+  readonly isScripted?: boolean;
   readonly savesNothing?: boolean;
   readonly prepareRestart?: (node: number) => Promise<void>;
 }
@@ -89,6 +90,7 @@ export async function memoryNodes(context: TestContext, options: MemoryOptions =
           nodes: ids.map((id) => ({ id, address: "", reaches: ids })),
           silenceAdvice: "Say hello first.",
           explain: explainRaftosError,
+          isScripted: options.isScripted ?? false,
           ...(perform && {
             client: { operations: ["write", "read"], perform, ...(learning && { learning }) },
           }),

@@ -25,6 +25,10 @@ interface Program {
   readonly hasUnreadLeader?: boolean;
   /** All nodes exit at this time. */
   readonly exitsAt?: number;
+  /** These nodes end by themselves at this time. */
+  readonly ending?: { readonly nodes: readonly string[]; readonly at: number };
+  readonly isScripted?: boolean;
+  readonly cannotStart?: boolean;
 }
 
 /**
@@ -33,6 +37,8 @@ interface Program {
  */
 class Nodes implements SeriesControl {
   readonly members;
+  readonly isScripted: boolean;
+  readonly cannotStart: boolean;
   readonly operations: SeriesControl["operations"];
   readonly asked: { node: string; operation: ClientOperation; isCutOff: boolean }[] = [];
   readonly actions: Action["kind"][] = [];
@@ -60,6 +66,10 @@ class Nodes implements SeriesControl {
     this.#elections = [...elections];
     this.#elect();
     setInterval(() => this.#beat(), 200);
+    this.isScripted = program.isScripted ?? false;
+    this.cannotStart = program.cannotStart ?? false;
+    for (const node of program.ending?.nodes ?? [])
+      setTimeout(() => void this.perform({ kind: "crash", node }), program.ending?.at);
   }
 
   readTime(): number {
@@ -324,6 +334,39 @@ test("the series ends when all nodes have exited", async (t) => {
   const { ending, seconds } = await series(t, { exitsAt: 1000 });
   assert.equal(ending, "nodesEnded");
   assert(seconds < 5, `${seconds} s`);
+});
+
+test("nodes that have ended are restarted before the leader is killed, so another can take over", async (t) => {
+  for (const nodes of [["n2"], ["n1", "n2"]]) {
+    const { steps } = await series(t, { ending: { nodes, at: 400 } });
+    const before = steps.slice(
+      0,
+      steps.findIndex((step) => step.startsWith("Kill the leader")),
+    );
+    assert.equal(before.at(-1), "Restart n2, which has ended");
+  }
+});
+
+test("the restart of all nodes includes one that has ended", async (t) => {
+  const { nodes } = await series(t, { size: 5, ending: { nodes: ["n4"], at: 400 } });
+  assert(nodes.isUp("n4"));
+});
+
+test("the election after the end of a script's leader is awaited, however short the run", async (t) => {
+  const program = { isScripted: true, elections: [300, 9000], ending: { nodes: ["n0"], at: 900 } };
+  const { nodes } = await series(t, program, { hasFaults: false, seconds: 3 });
+  assert.equal(nodes.leader(), "n1");
+});
+
+test("a script may store its first entry before the first fault", async (t) => {
+  const secondsOf = async (isScripted: boolean) =>
+    (await series(t, { isScripted, hasClient: false }, { cancelAt: "cutLeader" })).seconds;
+  assert((await secondsOf(true)) > (await secondsOf(false)) + 10);
+});
+
+test("the series does not wait for nodes whose library cannot start", async (t) => {
+  const { seconds } = await series(t, { cannotStart: true, startsAt: Infinity });
+  assert(seconds < 1, `${seconds} s`);
 });
 
 test("the time of the elections is part of the seconds that were asked for", async (t) => {

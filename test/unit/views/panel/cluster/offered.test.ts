@@ -28,6 +28,12 @@ test("a student's own nodes have the tools that work with them, and no pause", (
   );
 });
 
+test("nobody is offered to submit to nodes of raftos, which has no clients", () => {
+  const raftos = { ...source, about: { ...about, wire: "raftos" } };
+  assert(tools(live).includes("submitEntry"));
+  assert(!tools({ ...live, source: raftos }).includes("submitEntry"));
+});
+
 test("their past can be played, and after a stop the button starts them and not our cluster", () => {
   const past = tools({ ...live, clock: { ...live.clock, position: "past" } });
   assert(past.includes("playOrPause") && past.includes("setSpeed"));

@@ -68,7 +68,7 @@ for await (const line of createInterface(router)) {
     store(values.entries ?? []);
     note(`LEADER => ${host}:${port}`);
     reply({ success: true, last_log_index: log.length });
-    if (number === 2) setTimeout(stand, 1200);
+    if (number === 2) setTimeout(stand, 2200);
   } else if (values.type === "request_vote_response") {
     if (log.at(-1)?.term !== term) lead();
   } else if (++answers === 3 - number) break;

@@ -158,7 +158,7 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   const setup = { wire: "raftos", command, copy: true };
   await writeFile(join(folder, "raft-nodes.jsonc"), JSON.stringify(setup));
   const does = (line: string) => raftLab(folder, line.split(" "));
-  const { code, out } = await does("run --seconds 1 --out a.rafttrace");
+  const { code, out } = await does("run --seconds 2 --out a.rafttrace");
   assert.equal(code, 0, out);
   assert.match(out, /^What the nodes wrote is kept in raft-lab-runs.run-1: 12 files\.$/m);
   assert.equal(out.match(/The script of node1 has ended/g)?.length, 1);

@@ -75,7 +75,16 @@ test("when a step is done, the focus goes from its button to the next", async ()
     "Do crash",
     "Do agree",
   ]);
+  // VS Code listens at the window, and would take a letter of the answer for a key of the cluster panel.
+  await page.evaluate(() => {
+    addEventListener("keydown", ({ key }) => (document.body.dataset["keys"] += ` ${key}`));
+    document.body.dataset["keys"] = "";
+  });
   for (const key of ["Tab", "Tab", "Tab", "a", "Tab", "Enter"]) await page.keyboard.press(key);
+  assert.match(
+    (await page.locator("body").getAttribute("data-keys")) ?? "",
+    /^( Tab){4}( Enter)?$/,
+  );
   const items = [item("crash", "done"), item("entries", "open", "", true)];
   await tell({ ...sample, items, current: "entries" });
   await drawn(page);

@@ -23,6 +23,9 @@ export function missingText(
   // Half of a single point is rounded down to none, so there the points do not show a first try.
   const isUntried = verdict === "missed" && points === 0 && most > 1;
   if (id === "crash" && isUntried) return say("You have not crashed a leader yet.");
+  // After a reload, the judge's reason would read as if the student's cluster had failed.
+  if (id === "crash" && cluster === "none" && situation.isOwnProgram !== true)
+    return say("Your cluster has stopped. Start it again, and choose Continue.");
   if (id === "partition" && isUntried) return say("You have not partitioned the network yet.");
   return reasonForStudent(requirement);
 }

@@ -63,7 +63,7 @@ export function hintOf(id: LabStepId, isOwnProgram: boolean, say: Say): string {
       return isOwnProgram
         ? say("Raft Lab compares the logs of your nodes.")
         : say(
-            "Each node keeps its entries in a .log file, and its term and vote in a .storage file.",
+            "Each node keeps its entries in a .log file, and its term and vote in a .storage file. Right-click a node below to see its log.",
           );
     case "rules":
       return say("Raft Lab checks the rules while the nodes run.");

@@ -58,7 +58,9 @@ function entryTexts({ last, to, gaps }: Story, { say }: Words): readonly string[
     return count === 0 ? [] : [say("Entries are committed at least up to index {0}.", count)];
   }
   if (count === 0) return [say("No entry is committed.")];
-  return [count === 1 ? say("One entry is committed.") : say("{0} entries are committed.", count)];
+  return [
+    count === 1 ? say("One entry is committed.") : say("In all, {0} entries are committed.", count),
+  ];
 }
 
 function ruleTexts(story: Story, { say }: Words): readonly string[] {

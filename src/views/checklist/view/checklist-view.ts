@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { live } from "lit/directives/live.js";
 import { repeat } from "lit/directives/repeat.js";
-import { keepUndo } from "../../frame/view/index.ts";
+import { keepTyping } from "../../frame/view/index.ts";
 import type { ListState } from "../list-state.ts";
 import type { Button, Checklist, Item, Project } from "../protocol.ts";
 
@@ -104,7 +104,7 @@ function stepView(
       actions.type(id, question.text, target.value);
   };
   return html`${hint === "" ? nothing : html`<p class="text">${hint}</p>`}
-  ${question && html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepUndo}></textarea></label>`}
+  ${question && html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepTyping}></textarea></label>`}
   ${text === "" ? nothing : html`<p class="text">${text}</p>`}
   ${
     state === "done" && id !== current && button === null

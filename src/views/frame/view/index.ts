@@ -1,3 +1,3 @@
-export { keepUndo } from "./keep-undo.ts";
+export { keepTyping } from "./keep-typing.ts";
 export { connectToHost } from "./page-host.ts";
 export { termClass } from "./term-class.ts";

@@ -182,6 +182,10 @@ test("the crash is done only when another node follows the crashed leader", asyn
   const electing = { isPaused: false, hasCutLinks: false, hasMajority: true, canLoseNode: false };
   const { lines } = await one.sees({ cluster: { ...electing, leader: null, down: ["node1"] } });
   assert.equal(lines[0], "crash: Waiting for the next election…");
+  assert.equal(
+    (await one.sees({ cluster: "none" })).lines[0],
+    "crash: Your cluster has stopped. Start it again, and choose Continue. [Start Raft Cluster]!",
+  );
   await one.does("isolate n1");
   assert.match((await one.sees()).lines[0] ?? "", /^crash: .*no node crashed while it was leader/);
 });

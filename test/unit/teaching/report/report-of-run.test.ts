@@ -105,8 +105,11 @@ test("it begins with what happened, in a few sentences", () => {
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   const { summary } = usual.report();
   assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
-  assert.match(summary, new RegExp(`, and ${second} takes over [\\d.]+ s later\\. 5 entries`));
-  assert.match(summary, /\. 5 entries are committed\. Raft Lab found no broken rule\.$/);
+  assert.match(
+    summary,
+    new RegExp(`, and ${second} takes over [\\d.]+ s later\\. In all, 5 entries`),
+  );
+  assert.match(summary, /\. In all, 5 entries are committed\. Raft Lab found no broken rule\.$/);
 });
 
 test("a vote that came too late did not help the winner", () => {

@@ -417,7 +417,7 @@ function claimsAbout(
     ],
     [String.raw`No entry is committed`, () => commit === 0],
     [String.raw`One entry is committed`, () => commit === 1],
-    [String.raw`(\d+) entries are committed`, (count) => commit === Number(count)],
+    [String.raw`In all, (\d+) entries are committed`, (count) => commit === Number(count)],
     [String.raw`committed at least up to index (\d+)`, (index) => commit >= Number(index)],
   ];
 }

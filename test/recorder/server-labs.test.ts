@@ -98,8 +98,11 @@ test("the debugger stops in the handler of a client's call, in the service's gor
   const arrival = eventsOf(plain).filter((event) => event.kind === "requested")[1];
   const driver = await session(t, placeOf(arrival));
   assert.deepEqual([driver.stop.thread, driver.stop.difference], ["node 0 · Put", null]);
-  const command = JSON.stringify({ Put: `Key: ${JSON.parse(await driver.value("args.Key"))}` });
-  assert.equal(command, arrival?.requests[0]?.command);
+  const fields = `Key: ${JSON.parse(await driver.value("args.Key"))}`;
+  assert.match(
+    arrival?.requests[0]?.command ?? "",
+    new RegExp(`^{"Put":"${fields}","clerk":\\d,"try":1}$`),
+  );
   assert.equal(
     (await driver.move("stepBack"))?.frames[0]?.source.path,
     join(launch.folder, "client.go"),

@@ -176,6 +176,8 @@ test("another course has its own answers, a corrected task keeps them, and damag
   });
   await win(tab);
   await tab.practice.getByRole("alert").getByText("cannot be read").waitFor();
+  // The warning may be older than the answer. The points show that the answer is stored.
+  await hasPoints(tab, 3);
   await tab.page.reload();
   await hasPoints(await practising(tab), 3);
   assert.equal(await tab.page.evaluate((own) => localStorage.getItem(own), key), "damaged");

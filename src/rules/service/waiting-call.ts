@@ -10,6 +10,9 @@ const patience: Millis = 500;
 /** Up to this rank, the node of the call knows that it can end. */
 const lastAbandoned = 3;
 
+/** A network that only loses calls does not lose so many in a row. */
+const lastTries = 10;
+
 type Reason = Pick<ServiceExplanation, "fact" | "perhaps" | "advice" | "waitsForRaft"> & {
   /** Of all calls that wait, one with the lowest rank says most. */
   readonly rank: number;
@@ -118,6 +121,10 @@ function reasonOfClerk(request: ServiceRequest, end: Millis): Reason | undefined
     return { rank: 7, fact: "has not returned, and has called no node of Raft" };
   const count = tries.length + omitted;
   const fact = `has not returned after ${count === 1 ? "1 try" : `${count} tries`}`;
+  if (count >= lastTries && tries.slice(-lastTries).every(({ life }) => life === undefined)) {
+    const group = last.group.name === "" ? "" : ` of group ${last.group.name}`;
+    return { rank: 5, fact: `${fact}, and its last ones have reached no node${group}` };
+  }
   if (committedEntriesOf(request).length > 0) {
     return { rank: 5, fact: `${fact}, although it has become a committed entry` };
   }

@@ -164,3 +164,13 @@ test("an answer without an entry is wrong only if no earlier try was committed",
   assert.equal(causeWith(), "node 0 answered this Put, but it became no committed entry");
   assert.equal(causeWith("{own}"), undefined);
 });
+
+test("a clerk that keeps calling a group that is gone does not wait for Raft", () => {
+  const request = put([led, steppedDown], undefined, refused, "7");
+  const { life: _, ...lost } = request.tries[0] ?? assert.fail();
+  request.tries.push(...Array.from({ length: 10 }, () => lost));
+  assert.equal(
+    said([request]),
+    "open: has not returned after 11 tries, and its last ones have reached no node of group 7",
+  );
+});

@@ -2,7 +2,7 @@
 // judges a test that has passed.
 
 export type { ServiceExplanation } from "./explanation.ts";
-export { appliedTimeOf, entryFateOf } from "./fate.ts";
+export { entryFateOf } from "./fate.ts";
 export type {
   CodeExit,
   ProposedEntry,

@@ -6,6 +6,7 @@ import {
   Insertions,
   type GoFunction,
 } from "../lab/go-source.ts";
+import { isHandler } from "../lab/student-code.ts";
 import { goRequestRecorder } from "./go-request-recorder.ts";
 import { resultsOf } from "./service-calls.ts";
 
@@ -40,7 +41,7 @@ export function addRequestCalls(insertions: Insertions, code: string, isTested: 
     const call =
       isTested && (isSubmit || isOfClerk)
         ? requestCallFor(each, insertions, code)
-        : (isSubmit || hasFormOfHandler(each)) && "RaftLabLeft(raftlab.RaftLabEntered())";
+        : (isSubmit || isHandler(each)) && "RaftLabLeft(raftlab.RaftLabEntered())";
     if (!call) continue;
     insertions.add(each.body + 1, ` defer raftlab.${call};`);
     for (const at of returnsOf(each, code)) {
@@ -74,9 +75,4 @@ function returnsOf({ body, end }: GoFunction, code: string): readonly number[] {
     else literalEnd = closing(code, bodyAfter(code, closing(code, code.indexOf("(", at))));
   }
   return found;
-}
-
-function hasFormOfHandler({ type, name, parameters }: GoFunction): boolean {
-  const takesReply = parameters.length === 2 && parameters[1]?.type.startsWith("*") === true;
-  return type !== undefined && /^[A-Z]/.test(name) && takesReply;
 }

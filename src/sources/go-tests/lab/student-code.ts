@@ -150,7 +150,13 @@ function isUseOfName({ type, field }: GoNode): boolean {
 }
 
 /** Whether the lab's network can call it: it is exported, and takes a request and a pointer to the reply. */
-export function isHandler({ type, name, parameters }: StudentFunction): boolean {
+export function isHandler({
+  type,
+  name,
+  parameters,
+}: Pick<StudentFunction, "name" | "type"> & {
+  readonly parameters: readonly { readonly type: string }[];
+}): boolean {
   const takesReply = parameters.length === 2 && parameters[1]?.type.startsWith("*") === true;
   return type !== undefined && /^[A-Z]/.test(name) && takesReply;
 }

@@ -75,7 +75,7 @@ export function isRawInsight(record: { readonly kind: string }): record is RawIn
 
 const kinds = new Set(["printed", "changed", "position", "handled", "limit"]);
 
-interface InsightFields {
+export interface InsightFields {
   readonly kind: string;
   readonly hasMore: boolean;
   int(): number;

@@ -1,4 +1,4 @@
-import type { CodeLine } from "./insight-records.ts";
+import type { CodeLine, InsightFields } from "./insight-records.ts";
 
 /** A step of a request in a lab on top of Raft. `go-request-recorder.ts` writes it. */
 export type RawRequestStep = {
@@ -31,14 +31,7 @@ export type RawRequestStep = {
     }
 );
 
-interface RequestFields {
-  readonly hasMore: boolean;
-  int(): number;
-  bool(): boolean;
-  text(): string;
-}
-
-export function requestStepIn(fields: RequestFields): RawRequestStep | undefined {
+export function requestStepIn(fields: InsightFields): RawRequestStep | undefined {
   const [kind, step, id] = ["request", fields.text(), fields.int()] as const;
   const exit = () => ({ file: fields.text(), line: fields.int() });
   switch (step) {
@@ -64,7 +57,7 @@ export function requestStepIn(fields: RequestFields): RawRequestStep | undefined
   }
 }
 
-function textsIn(fields: RequestFields): readonly string[] {
+function textsIn(fields: InsightFields): readonly string[] {
   const texts: string[] = [];
   while (fields.hasMore) texts.push(fields.text());
   return texts;

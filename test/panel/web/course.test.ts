@@ -164,13 +164,12 @@ test("another course has its own answers, a corrected task keeps them, and damag
   const opened = (name: string) => practising(open(addressOf("disk", `${name}.html`)));
   await publish("second", `story It has a typpo.\n${ownPuzzle}`);
   await win(await opened("second"));
-  await hasPoints(await opened("lab"), 0);
+  const tab = await opened("lab");
+  await hasPoints(tab, 0);
   await publish("second", `story It has no typo.\n${ownPuzzle}`);
   await hasPoints(await opened("second"), 3);
 
-  // From a disk, with these tabs open and on a starved machine, a reload has lost the answer for an unknown reason.
-  const served = () => practising(open(addressOf("server", "lab.html")));
-  const [tab, witness] = [await served(), await served()];
+  const witness = await opened("lab");
   const key = await tab.page.evaluate(() => {
     const own = `raftLab.practice.answers ${localStorage.getItem(`raftLab.practice.at ${location.pathname}`)}`;
     localStorage.setItem(own, "damaged");

@@ -44,7 +44,7 @@ export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
 }
 
 /** A leader that only other lines show is seen at most this long after its win. */
-const hearsayMillis = 1_000;
+const namedLateMillis = 1_000;
 
 class Truth {
   readonly #logs: DisguisedLogs;
@@ -96,7 +96,10 @@ class Truth {
   /** No node may have won during a time that is told as one without a leader. */
   falseSpells(spells: readonly ToldSpell[]): readonly string[] {
     return spells.flatMap(({ from, millis, mayHaveHadLeader }) => {
-      const [start, end] = [simulated(from) + this.#blur, simulated(from) + millis - hearsayMillis];
+      const [start, end] = [
+        simulated(from) + this.#blur,
+        simulated(from) + millis - namedLateMillis,
+      ];
       const won = this.#logs.leaderships.find((each) => start < each.from && each.from < end);
       return won === undefined || mayHaveHadLeader
         ? []
@@ -171,13 +174,16 @@ class Truth {
       case "reelected": {
         if (next === undefined) return false;
         const isUnseen = nextRow?.basis !== "win";
-        const late = isUnseen ? (basis === "win" ? hearsayMillis : Infinity) : 0;
+        const late = isUnseen ? (basis === "win" ? namedLateMillis : Infinity) : 0;
         const isByNext = end.time === null || this.#isAt(end.time, next.from, late);
         if (end.kind === "reelected") return isByNext && next.node === real.node;
-        const { sequel } = end;
-        if (sequel === null || sequel.kind === "silent") return isByNext;
-        if (sequel.kind !== "ledOn") return isByNext && this.#isOwnEnd(sequel, real);
-        return isByNext && (sequel.time === null || simulated(sequel.time) <= real.to + this.#blur);
+        const { afterwards } = end;
+        if (afterwards === null || afterwards.kind === "silent") return isByNext;
+        if (afterwards.kind !== "ledOn") return isByNext && this.#isOwnEnd(afterwards, real);
+        return (
+          isByNext &&
+          (afterwards.time === null || simulated(afterwards.time) <= real.to + this.#blur)
+        );
       }
       default:
         return this.#isOwnEnd(end, real);

@@ -10,7 +10,7 @@ import {
   type ClusterAccount,
   type LeaderHistory,
   type Leadership,
-  type Sequel,
+  type AfterReplacement,
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
@@ -166,11 +166,11 @@ function notesOf({
   isGuess,
   why,
 }: Leadership): readonly string[] {
-  const isHearsay = basis === "hearsay" && witness !== leader;
+  const isNamedByOther = basis === "namedByOthers" && witness !== leader;
   return [
     ...(why === undefined ? [] : [oneLine(why)]),
-    ...(isHearsay ? [`as ${oneLine(witness)} says`] : []),
-    ...(basis !== "win" && !isHearsay ? ["its win is not shown"] : []),
+    ...(isNamedByOther ? [`as ${oneLine(witness)} says`] : []),
+    ...(basis !== "win" && !isNamedByOther ? ["its win is not shown"] : []),
     // A known program may print the term only in the line of the election. That is no guess.
     ...(term !== null && !isTermPrinted && isGuess ? ["term taken from other lines"] : []),
   ];
@@ -190,9 +190,9 @@ function endText({ basis, from, end }: Leadership, offset: number): string {
   if (end.kind === "restarted") return `was started again${at}, and no line shows its stop`;
   if (end.kind === "reelected") return `was elected again${when}`;
   if (end.kind !== "replaced") return `${ownEnds[end.kind]}${when}`;
-  if (end.sequel === null) return `was replaced${when}`;
-  if (end.sequel.kind === "silent") return `fell silent, and was replaced${when}`;
-  return `was replaced${when}, ${sequelText(end.sequel.kind, between(end.time, end.sequel.time))}`;
+  if (end.afterwards === null) return `was replaced${when}`;
+  if (end.afterwards.kind === "silent") return `fell silent, and was replaced${when}`;
+  return `was replaced${when}, ${afterwardsText(end.afterwards.kind, between(end.time, end.afterwards.time))}`;
 }
 
 const ownEnds = {
@@ -203,7 +203,10 @@ const ownEnds = {
   movedOn: "was in a later term",
 } as const;
 
-function sequelText(kind: Exclude<Sequel["kind"], "silent">, pause: string | null): string {
+function afterwardsText(
+  kind: Exclude<AfterReplacement["kind"], "silent">,
+  pause: string | null,
+): string {
   if (kind === "ledOn") return `but acted as leader ${pause === null ? "" : `${pause} `}longer`;
   return `and ${ownEnds[kind]} ${pause === null ? "" : `${pause} `}later`;
 }

@@ -113,7 +113,7 @@ function* accountOf(
   // Such a leader has won at some time before its first line.
   const unseenWins = new Spans(
     leaderships.flatMap(({ basis, from }) =>
-      basis === "deeds" && from !== null ? { from, to: from } : [],
+      basis === "leaderWork" && from !== null ? { from, to: from } : [],
     ),
   );
   const gapSpans = new Spans(
@@ -284,7 +284,7 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   const row = leaderships.findIndex(({ term, leader, isTermPrinted, basis }, at) => {
     const before = leaderships[at - 1];
     const arePrinted = isTermPrinted && before?.isTermPrinted === true;
-    const areOwn = basis !== "hearsay" && before?.basis !== "hearsay";
+    const areOwn = basis !== "namedByOthers" && before?.basis !== "namedByOthers";
     return arePrinted && areOwn && before.term === term && before.leader !== leader;
   });
   const [one, other] = [leaderships[row - 1], leaderships[row]];

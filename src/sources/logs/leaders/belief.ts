@@ -1,7 +1,7 @@
 import type { Term } from "../../../raft/index.ts";
 import type { LeaderClaim } from "./leader-claim.ts";
 
-export const basisRanks = { hearsay: 0, deeds: 1, win: 2 } as const;
+export const basisRanks = { namedByOthers: 0, leaderWork: 1, win: 2 } as const;
 
 /** `doubted`: too weak for a leadership, but nothing else explains the lines. So a leadership may be missing. */
 export type ClaimBelief = "believed" | "doubted" | "explained";
@@ -22,7 +22,7 @@ export function beliefIn(claims: readonly LeaderClaim[]): (claim: LeaderClaim) =
   return (claim) => {
     const { basis, term, first, last, leader, wasElected, mayBeStale } = claim;
     if (basis === "win") return "believed";
-    if (basis === "deeds" && !first.at.isGuess) return "believed";
+    if (basis === "leaderWork" && !first.at.isGuess) return "believed";
     if (term !== null && strengthOf(claim) < (best.get(term) ?? 0)) return "explained";
     if (!first.at.isGuess) return "believed";
     if (term === null && winners.has(leader)) return "doubted";
@@ -34,7 +34,7 @@ export function beliefIn(claims: readonly LeaderClaim[]): (claim: LeaderClaim) =
     const lasts = (last.at.time ?? 0) - (first.at.time ?? 0) >= longestStale;
     const isRepeated = claim.isTermPrinted && last !== first;
     const isConfirmed =
-      basis === "hearsay"
+      basis === "namedByOthers"
         ? wasElected || !winners.has(leader)
         : (isRepeated && (wasElected || (lasts && !mayBeStale))) || !logsWithWins.has(first.at.log);
     if (isConfirmed) return "believed";
@@ -46,5 +46,5 @@ export function beliefIn(claims: readonly LeaderClaim[]): (claim: LeaderClaim) =
 const longestStale = 500;
 
 function strengthOf({ basis, wasElected }: LeaderClaim): number {
-  return 2 * basisRanks[basis] + (basis === "deeds" && wasElected ? 1 : 0);
+  return 2 * basisRanks[basis] + (basis === "leaderWork" && wasElected ? 1 : 0);
 }

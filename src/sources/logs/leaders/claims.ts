@@ -94,10 +94,10 @@ class Claims {
     const term = termOf(at);
     if (said.former !== undefined) this.#recall(node, said.former, step);
     if (said.kind === "leads") this.#lead(node, step, "win");
-    else if (said.kind === "actsAsLeader") this.#lead(node, step, "deeds");
+    else if (said.kind === "actsAsLeader") this.#lead(node, step, "leaderWork");
     else {
       // Only a leader can lose its majority. The log may begin after its win.
-      if (said.kind === "losesQuorum" && node.claim === null) this.#lead(node, step, "deeds");
+      if (said.kind === "losesQuorum" && node.claim === null) this.#lead(node, step, "leaderWork");
       if (isLate(at, node.claim)) return;
       if (node.claim !== null) noteEnd(node.claim, step);
       this.#campaign(node, step);
@@ -149,7 +149,7 @@ class Claims {
     if (said.kind === "votes" && termOf(at) === null) this.#stateOf(said.candidate).vote = step;
   }
 
-  #lead(node: NodeState, step: NumberedStatement, basis: "win" | "deeds"): void {
+  #lead(node: NodeState, step: NumberedStatement, basis: "win" | "leaderWork"): void {
     const printed = termOf(step.at);
     const { election } = node;
     // Long after its election, a win is that of a later one, whose lines are missing.
@@ -165,7 +165,7 @@ class Claims {
     if (election !== null && printed === null && basis === "win" && isOver) election.term = null;
     // A leader's term never goes back. Such a line shows the term of an entry or of a message.
     const isOlder = (printed ?? Infinity) < (node.claim?.term ?? 0) && node.claim?.end === null;
-    if (isOlder && basis === "deeds" && step.at.isGuess) return;
+    if (isOlder && basis === "leaderWork" && step.at.isGuess) return;
     // Nobody is elected in term 0: such a candidate has printed its term before the increment.
     const term = printed ?? (election?.term === 0 ? null : (election?.term ?? null));
     const wasElected = election !== null && (election.term ?? term) === term;
@@ -184,15 +184,15 @@ class Claims {
       this.#noteLine(node.claim, step.at);
       return;
     }
-    if (printed === null) this.#doubtSequel(known, step, basis);
+    if (printed === null) this.#doubtSameLeadership(known, step, basis);
     // A vote so long after the win is of a later election.
     const sinceWin = node.vote === undefined ? 0 : millisBetween(known.first, node.vote);
     if (printed === null && sinceWin > timeToWin) this.#doubt("leader", known.leader, step);
     if (basisRanks[basis] > basisRanks[known.basis]) {
-      if (known.basis === "hearsay" && node.claim?.end === null) {
+      if (known.basis === "namedByOthers" && node.claim?.end === null) {
         node.claim.end = endAt(step, "movedOn");
       }
-      if (known.basis === "hearsay") node.claim = known;
+      if (known.basis === "namedByOthers") node.claim = known;
       Object.assign(known, { basis, first: step, wasElected: wasElected || known.wasElected });
     }
     if (printed !== null) this.#setTerm(known, printed, true);
@@ -207,7 +207,11 @@ class Claims {
   }
 
   /** A line without a term is taken for the leadership before it. Long after that one, it may be of a new one. */
-  #doubtSequel(known: LeaderClaim, step: NumberedStatement, basis: "win" | "deeds"): void {
+  #doubtSameLeadership(
+    known: LeaderClaim,
+    step: NumberedStatement,
+    basis: "win" | "leaderWork",
+  ): void {
     const isWinAgain = basis === "win" && known.basis === "win";
     const before = isWinAgain ? (known.end ?? known.last) : known.end;
     if (before === null || millisBetween(before, step) < (step.at.isGuess ? 3 : 1) * lateMillis)
@@ -220,7 +224,7 @@ class Claims {
     { claim, election, vote }: NodeState,
     at: NodeStatement,
     term: Term | null,
-    basis: "win" | "deeds",
+    basis: "win" | "leaderWork",
   ): LeaderClaim | null {
     const hasStood = election?.hasStood === true;
     const same = term === null ? undefined : this.#termsOf(at.node).get(term);
@@ -234,13 +238,14 @@ class Claims {
       const isNext = claim.term === null || (claim.last === claim.first && term === claim.term + 1);
       // A win may be printed in two lines, and only the second has the term.
       const isSoon = (at.time ?? 0) - (claim.first.at.time ?? Infinity) <= 10 * lateMillis;
-      return isOpen && isNext && (basis === "deeds" || (isNewest && isSoon)) ? claim : null;
+      return isOpen && isNext && (basis === "leaderWork" || (isNewest && isSoon)) ? claim : null;
     }
     // A node that has led for a while gets no vote and does not win. So it has stood again, in an unread line.
     const isLongAfter = ({ time }: NodeStatement) =>
       (time ?? 0) - (claim.first.at.time ?? Infinity) >= 3 * lateMillis;
     const hasStoodAgain =
-      (vote !== undefined && isLongAfter(vote.at)) || (claim.basis === "deeds" && isLongAfter(at));
+      (vote !== undefined && isLongAfter(vote.at)) ||
+      (claim.basis === "leaderWork" && isLongAfter(at));
     if (basis === "win") return claim.end === null && isNewest && !hasStoodAgain ? claim : null;
     // A thread may send one more heartbeat after the node has stepped down.
     return claim.end === null || isNewest || claim.basis === "win" ? claim : null;
@@ -268,7 +273,7 @@ class Claims {
       if (own !== null) return undefined;
       if (newest !== undefined && takesAlias(newest, leader, said.isNickname === true))
         return newest;
-      return this.#add(leader, null, "hearsay", step);
+      return this.#add(leader, null, "namedByOthers", step);
     }
     const known = this.#termsOf(leader).get(term);
     if (known !== undefined) return known;
@@ -280,7 +285,10 @@ class Claims {
       const isOfMessage = "term" in said && said.term !== null;
       const mayBeStale = (claim?.term ?? 0) > term || (newest?.leader === leader && !isOfMessage);
       const wasElected = election?.term === term && isOfMessage;
-      return Object.assign(this.#add(leader, term, "hearsay", step), { wasElected, mayBeStale });
+      return Object.assign(this.#add(leader, term, "namedByOthers", step), {
+        wasElected,
+        mayBeStale,
+      });
     }
     this.#setTerm(newest, term, false);
     return newest;
@@ -291,8 +299,9 @@ class Claims {
     const name = leader ?? step.at.node;
     const known = term === null ? this.#byLeader.get(name) : this.#termsOf(name).get(term);
     if (leader === null) {
-      if (known !== undefined && term === null) this.#doubtSequel(known, step, "deeds");
-      const claim = known ?? this.#add(name, term, "deeds", step);
+      if (known !== undefined && term === null)
+        this.#doubtSameLeadership(known, step, "leaderWork");
+      const claim = known ?? this.#add(name, term, "leaderWork", step);
       if (node.claim?.end !== null) node.claim = claim;
       if (claim.end === null && why !== undefined) claim.why = why;
       claim.end ??= endAt(step, "steppedDown");
@@ -306,9 +315,9 @@ class Claims {
     const isHeard =
       heard !== undefined && (heard.leader === name || takesAlias(heard, name, false));
     const isAgain =
-      term === null && heard !== undefined && known?.basis === "hearsay" && isUpToDate;
+      term === null && heard !== undefined && known?.basis === "namedByOthers" && isUpToDate;
     let claim = isHeard && term === null ? heard : isAgain ? undefined : known;
-    if (claim === undefined && isUpToDate) claim = this.#add(name, term, "hearsay", step);
+    if (claim === undefined && isUpToDate) claim = this.#add(name, term, "namedByOthers", step);
     if (claim !== undefined) claim.lost ??= step;
     node.heard = claim;
   }
@@ -367,7 +376,7 @@ function announces(
 ): boolean {
   const { node, said, time } = win.at;
   const isByHost =
-    basis === "hearsay" && first.at.said.isNickname === true && !leader.includes(":");
+    basis === "namedByOthers" && first.at.said.isNickname === true && !leader.includes(":");
   const isByAddress = said.kind === "leads" && node.includes(":") && (alias ?? node) === node;
   const isSameMoment = time !== null && Math.abs(millisBetween(first, win)) < 10 * lateMillis;
   return isByHost && isByAddress && isSameMoment && lost === undefined;

@@ -9,7 +9,7 @@ export interface LeaderClaim {
   /** False if the term is taken from other lines, such as those of the leader's election. */
   isTermPrinted: boolean;
   /** The best evidence: the leader says that it wins, it acts as leader, or another node names it. */
-  basis: "win" | "deeds" | "hearsay";
+  basis: "win" | "leaderWork" | "namedByOthers";
   /** The first line of the best evidence. */
   first: NumberedStatement;
   /** The last line in which the leader acts as leader. */

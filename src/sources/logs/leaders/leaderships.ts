@@ -35,7 +35,11 @@ export type LeadershipEnd =
   /** The leader's own line shows the end. For `restarted`, `time` is that of the new start. */
   | { readonly kind: OwnEnd; readonly time: Millis | null }
   /** A leader of a higher term came first. */
-  | { readonly kind: "replaced"; readonly time: Millis | null; readonly sequel: Sequel | null }
+  | {
+      readonly kind: "replaced";
+      readonly time: Millis | null;
+      readonly afterwards: AfterReplacement | null;
+    }
   /** The next leader is the same node. */
   | { readonly kind: "reelected"; readonly time: Millis | null }
   /** A gap in the history may hide the end. The leadership was over at `time`, or long before. */
@@ -51,7 +55,7 @@ export type LeadershipEnd =
   | { readonly kind: "leadsOn" };
 
 /** What a leader did after it was replaced. `silent`: it printed nothing more, though the others went on. */
-export interface Sequel {
+export interface AfterReplacement {
   readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn" | "silent";
   readonly time: Millis | null;
 }
@@ -114,7 +118,7 @@ function* findSuccession({ statements, goesOnAt }: Lines): Generator<void, Leade
     const told = endOf(claim, successor, isLast, course);
     // After a gap, the node's lines may be those of a later leadership.
     const isBeyondGap = (claim.end ?? claim.last).place >= (gaps[nextGap]?.place ?? Infinity);
-    const sure = told.kind === "replaced" && isBeyondGap ? { ...told, sequel: null } : told;
+    const sure = told.kind === "replaced" && isBeyondGap ? { ...told, afterwards: null } : told;
     const gap = gapsBefore.get(claims[row + 1] ?? null) ?? gapsBefore.get(successor);
     const end = gap === undefined ? sure : endBeforeGap(claim, sure, gap, course);
     // If the next term is missing, a late win may be of that term.
@@ -306,7 +310,7 @@ function endOf(
 ): LeadershipEnd {
   const { term, lost, first, basis } = claim;
   const end = clearEndOf(claim);
-  if (basis === "hearsay" && end === null && lost !== undefined) {
+  if (basis === "namedByOthers" && end === null && lost !== undefined) {
     // If the only line about the leader is that of its loss, it must not seem to have led from then on.
     if (successor === null || lost.place === first.place)
       return { kind: "lost", time: lost.at.time };
@@ -337,8 +341,8 @@ function endOf(
     const isNew = successor.basis === "win" || (term !== null && successor.term !== null);
     return isNew ? { kind: "reelected", time } : { kind: "unclear" };
   }
-  const sequel = time === next ? sequelOf(claim, successor, course) : null;
-  return { kind: "replaced", time, sequel };
+  const afterwards = time === next ? afterReplacementOf(claim, successor, course) : null;
+  return { kind: "replaced", time, afterwards };
 }
 
 /** The last leader leads on only if no later line speaks against it, or could do so without being understood. */
@@ -352,7 +356,7 @@ function openEndOf(
     return (printed ?? Infinity) >= (term ?? 0);
   };
   // Of a leader that has printed its leadership itself, such a line is already the end.
-  const retreat = basis === "hearsay" ? course.retreats.get(leader) : undefined;
+  const retreat = basis === "namedByOthers" ? course.retreats.get(leader) : undefined;
   const hasRetreated = retreat !== undefined && retreat.place > last.place && isCurrent(retreat.at);
   const isMissed = course.leaderless !== null && isCurrent(course.leaderless);
   if (course.isOrdered && (hasRetreated || isMissed)) return { kind: "unclear" };
@@ -361,8 +365,12 @@ function openEndOf(
   return { kind: isUnread ? "unread" : "leadsOn" };
 }
 
-function sequelOf(claim: LeaderClaim, { first, term }: LeaderClaim, course: Course): Sequel | null {
-  if (!course.isOrdered || claim.basis === "hearsay") return null;
+function afterReplacementOf(
+  claim: LeaderClaim,
+  { first, term }: LeaderClaim,
+  course: Course,
+): AfterReplacement | null {
+  if (!course.isOrdered || claim.basis === "namedByOthers") return null;
   const { last, leader } = claim;
   const end = clearEndOf(claim);
   const isLater = ({ time }: NodeStatement) => {

@@ -79,7 +79,7 @@ export function* guessesIn(sample: LogSample): Generator<void, readonly Guess[]>
     ...wins.map(({ guess }) => guess),
     ...seconds.map(({ guess }) => ({ ...guess, isSure: false, isSecondChoice: true })),
     ...(isWinSure && hasTerms ? [] : leaderAtWork(beats, won, isWinSure)),
-    ...(isWinSure ? misreadAmong(all, won) : hearsayAmong(all)),
+    ...(isWinSure ? misreadAmong(all, won) : namedLeadersAmong(all)),
     ...election,
     ...stepDownAmong(all, won, isWinSure),
   ];
@@ -249,7 +249,7 @@ function leaderAtWork(
 }
 
 /** The line in which a node names another one as its leader. */
-function hearsayAmong(all: readonly Studied[]): readonly Guess[] {
+function namedLeadersAmong(all: readonly Studied[]): readonly Guess[] {
   const named = all.filter((each) => each.words === "leads" && namesOtherLeader(each));
   // Several followers hear of each leader. If only one prints the line, the number may be something else.
   return commonest(named).map((each) =>

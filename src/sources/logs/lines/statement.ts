@@ -63,7 +63,7 @@ export interface PlacedStatement {
 export type StatementContent = Event & SideRemarks;
 
 /** True for what a node says only of itself. A line about leading or following may name another node. */
-export function isOwnDeed({ kind }: Statement["said"]): boolean {
+export function isAboutWriter({ kind }: Statement["said"]): boolean {
   return kind === "stands" || kind === "votes";
 }
 

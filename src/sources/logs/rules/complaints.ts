@@ -114,7 +114,7 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
     case "leaders": {
       const { term } = complaint;
       const lines = resultOf(claimsIn(statements))
-        .filter((claim) => claim.term === term && claim.basis !== "hearsay")
+        .filter((claim) => claim.term === term && claim.basis !== "namedByOthers")
         .map(({ first }) => first.at);
       const nodes = [...new Set(lines.map(({ node }) => node))];
       const shown =

@@ -33,7 +33,7 @@ export function* judgeLeaders(
   const claims = new Map<NodeStatement, LeaderClaim>();
   const isContested = new Map<Term | null, boolean>();
   for (const claim of yield* claimsIn(cluster.statements)) {
-    if (claim.basis === "hearsay") continue;
+    if (claim.basis === "namedByOthers") continue;
     claims.set(claim.first.at, claim);
     isContested.set(claim.term, isContested.has(claim.term));
   }

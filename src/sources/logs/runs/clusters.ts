@@ -32,7 +32,7 @@ import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
 import { isReused, splitByReuse } from "./reused-names.ts";
 import { wholeLogs } from "./whole-logs.ts";
-import { withSequels } from "./sequels.ts";
+import { withContinuations } from "./continued-runs.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
 import { splitByStarts } from "./starts.ts";
@@ -127,7 +127,7 @@ export function* clustersInSteps(
       clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: title })) : found);
     }
   }
-  const all = withSequels(inLineOrder(clusters.flat())).map((cluster) => {
+  const all = withContinuations(inLineOrder(clusters.flat())).map((cluster) => {
     const log = cluster.statements[0]?.log;
     return log !== undefined && nameless.has(log)
       ? { ...cluster, mayBeSeveralRuns: true }

@@ -36,7 +36,7 @@ export class Leftovers {
     const kept: NodeStatement[] = [];
     const terms = new Map<string, Term>();
     /** The last term of each old node that goes on printing. */
-    const ghosts = new Map<string, Term>();
+    const oldNodeTerms = new Map<string, Term>();
     let [highest, hasWinner, mayBeSeveralRuns] = [0, false, false];
     for (const [at, each] of statements.entries()) {
       if (at % statementsInStep === statementsInStep - 1) yield;
@@ -49,7 +49,7 @@ export class Leftovers {
           const isOld = term === this.#before[0]?.get(node);
           const isEarly = at < opening && (isOpeningSure || isOld);
           const stillLeads = said.kind === "actsAsLeader" && isOld && term > (terms.get(node) ?? 0);
-          const goesOn = said.kind === "stands" && term === (ghosts.get(node) ?? -2) + 1;
+          const goesOn = said.kind === "stands" && term === (oldNodeTerms.get(node) ?? -2) + 1;
           const fallsLater =
             term <= this.#highest + unseenTerms && (lowestAfter[at] ?? term) < term;
           const jumps = term > highest + 1 && (fallsLater || goesOn);
@@ -60,7 +60,7 @@ export class Leftovers {
             this.#before.some((run) => run.get(node) === term) &&
             ((lowestAtWork[at] ?? term) < term || (hasWinner && term > highest + unseenTerms));
           if (isEarly || jumps || echoes || (stillLeads && !hasWinner && this.#hadWinner)) {
-            ghosts.set(node, term);
+            oldNodeTerms.set(node, term);
             this.#highest = Math.max(this.#highest, term);
             // Soon the terms of the old nodes and of the new ones cannot be told apart.
             mayBeSeveralRuns ||= jumps && hasWinner && term <= highest + unseenTerms;
@@ -77,7 +77,7 @@ export class Leftovers {
     if (kept.length > 0) {
       this.#before = [terms, ...this.#before].slice(0, runsRemembered);
       this.#hadWinner = hasWinner;
-      this.#highest = Math.max(highest, ...ghosts.values());
+      this.#highest = Math.max(highest, ...oldNodeTerms.values());
     }
     return { statements: kept, mayBeSeveralRuns };
   }

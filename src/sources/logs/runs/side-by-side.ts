@@ -1,7 +1,7 @@
 import { addToGroup } from "../../../platform/index.ts";
 import type { LabLog } from "./document.ts";
 import { isOfStudent } from "./whole-logs.ts";
-import { isOwnDeed } from "../lines/statement.ts";
+import { isAboutWriter } from "../lines/statement.ts";
 
 /** The printed logs in one folder. Its path has slashes, and is empty for the folder that the user named. */
 export interface FolderOfLogs {
@@ -67,7 +67,7 @@ function placeOf({ path, logs }: FolderOfLogs): NodePlace | null {
   for (const { statements } of logs) {
     for (const { statement } of statements) {
       if (statement.said.kind === "testBegins") return null;
-      if (statement.node === null || (isNamed && !isOwnDeed(statement.said))) continue;
+      if (statement.node === null || (isNamed && !isAboutWriter(statement.said))) continue;
       counts.set(statement.node, (counts.get(statement.node) ?? 0) + 1);
       named++;
     }

@@ -1,7 +1,7 @@
 import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { logPartOf } from "../../text/index.ts";
-import { isOwnDeed, type Statement } from "../lines/statement.ts";
+import { isAboutWriter, type Statement } from "../lines/statement.ts";
 import { moment } from "../lines/times.ts";
 import { Linked } from "./apart.ts";
 import type { LabLog } from "./document.ts";
@@ -144,14 +144,14 @@ interface Edges {
   readonly namesEachWriter: boolean;
   /** The node that the file's name has, and the only one that stands or votes in it; each may be null. */
   readonly named: string | null;
-  readonly onlyDoer: string | null;
+  readonly onlyVoter: string | null;
 }
 
 /** So many lines at the start of a file show whether it begins a run. */
 const openingLines = 30;
 
 function edgesOf(log: LabLog): Edges {
-  const [speakers, doers] = [new Set<string>(), new Set<string>()];
+  const [speakers, voters] = [new Set<string>(), new Set<string>()];
   const lines: Statement[] = [];
   let [firstIndex, lastIndex] = [0, 0];
   for (const { statement } of log.statements) {
@@ -163,7 +163,7 @@ function edgesOf(log: LabLog): Edges {
     if (mayHaveTerm || (group === "" && lines.length === 0)) lines.push(statement);
     if (statement.node === null) continue;
     speakers.add(statement.node);
-    if (isOwnDeed(said)) doers.add(statement.node);
+    if (isAboutWriter(said)) voters.add(statement.node);
   }
   const first = lines.slice(0, openingLines);
   const isLate = (printedTerm(first.find(hasTerm)) ?? 0) > lastFirstTerm;
@@ -171,7 +171,7 @@ function edgesOf(log: LabLog): Edges {
     const isOfNextRun = isLate && hasTerm(line) && (printedTerm(line) ?? 0) <= lastFirstTerm;
     return isOfNextRun || line.said.kind === "testBegins";
   });
-  const [doer = null] = doers;
+  const [voter = null] = voters;
   return {
     log,
     isOfStudent: isOfStudent(log),
@@ -184,7 +184,7 @@ function edgesOf(log: LabLog): Edges {
     speakers,
     namesEachWriter: log.statements.every(({ statement }) => statement.node !== null),
     named: nodeInName(log.file),
-    onlyDoer: doers.size === 1 ? doer : null,
+    onlyVoter: voters.size === 1 ? voter : null,
   };
 }
 
@@ -267,7 +267,7 @@ function fileBefore(
     .toSorted((one, other) => distance(one) - distance(other));
   let likely: LabLog | null = null;
   for (const older of nearest === undefined ? possible : [nearest]) {
-    const evidence = evidenceOfSequel(older, newer);
+    const evidence = evidenceOfContinuation(older, newer);
     if (evidence === "sure") return { log: older.log, isSure: true };
     if (evidence === "likely") likely ??= older.log;
   }
@@ -277,7 +277,7 @@ function fileBefore(
 /** A follower may have committed this many entries fewer than its leader. */
 const entriesBehind = 20;
 
-function evidenceOfSequel(older: Edges, newer: Edges): "sure" | "likely" | "none" {
+function evidenceOfContinuation(older: Edges, newer: Edges): "sure" | "likely" | "none" {
   const terms = termsAcross(older.last, newer.opening);
   if (terms === "beginAgain" || mayBeginQuietly(older, newer)) return "none";
   const [pause, first] = [pauseBetween(older, newer), firstTermOf(newer)];
@@ -303,7 +303,7 @@ function mayPrecede(older: Edges, newer: Edges): boolean {
   // The logs of two nodes speak about each other.
   const areOfTwoNodes =
     differ(older.named, newer.named) ||
-    (differ(older.onlyDoer, newer.onlyDoer) && older.speakers.size + newer.speakers.size < 4);
+    (differ(older.onlyVoter, newer.onlyVoter) && older.speakers.size + newer.speakers.size < 4);
   const isNewestFirst = ({ began, ended, isOfStudent: mayRestart }: Edges) =>
     !mayRestart && (began ?? 0) > (ended ?? 0);
   return (

@@ -4,7 +4,7 @@ import type { LabLog } from "./document.ts";
 import { statementsInStep } from "./node-statement.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { nodeIdentityOf, isSmallNumber } from "./spellings.ts";
-import { isOwnDeed, type StatementContent, type Statement } from "../lines/statement.ts";
+import { isAboutWriter, type StatementContent, type Statement } from "../lines/statement.ts";
 
 /** What a line says, and the node that printed it. */
 interface Written {
@@ -21,7 +21,7 @@ interface Stream {
   /** The names that have printed more than that they lead. */
   readonly speakers: Set<string>;
   /** The names that have stood for election or voted, with the empty name as above. */
-  readonly doers: Set<string>;
+  readonly voters: Set<string>;
   /** The names that have won an election after a line here has told of a candidate. */
   readonly winners: Set<string>;
   hasCandidate: boolean;
@@ -70,7 +70,7 @@ export class Writers {
       stream.first ??= node;
       stream.lines.set(node ?? "", (stream.lines.get(node ?? "") ?? 0) + 1);
       stream.hasCandidate ||= said.kind === "stands";
-      if (isOwnDeed(said)) stream.doers.add(node ?? "");
+      if (isAboutWriter(said)) stream.voters.add(node ?? "");
       if (statement.isGuess) this.#countLeader(statement);
       if (node === null) continue;
       if (said.kind === "leads" && stream.hasCandidate) stream.winners.add(node);
@@ -103,8 +103,8 @@ export class Writers {
     if (isGuess && owner?.isSure && this.#identity(node) !== this.#identity(owner.node)) {
       // The file of one node speaks about another node.
       if (!isLeading(said)) return null;
-      const hearsay = { kind: "knowsLeader", leader: node, term: said.term ?? ownTerm } as const;
-      return { node: owner.node, said: hearsay, isGuess, ownTerm: null };
+      const named = { kind: "knowsLeader", leader: node, term: said.term ?? ownTerm } as const;
+      return { node: owner.node, said: named, isGuess, ownTerm: null };
     }
     if (said.kind === "leads" || (said.kind === "stands" && this.#hasWon)) this.#candidates.clear();
     if (said.kind === "stands") this.#hasWon = false;
@@ -176,7 +176,7 @@ function newStream(): Stream {
   return {
     lines: new Map(),
     speakers: new Set(),
-    doers: new Set(),
+    voters: new Set(),
     winners: new Set(),
     hasCandidate: false,
     first: null,
@@ -190,7 +190,7 @@ function isLeading(
 }
 
 /** The only node that prints these lines; null if several do. `named` is the node in the file's name. */
-function ownerOf({ lines, speakers, doers, winners }: Stream, named: string | null): Owner | null {
+function ownerOf({ lines, speakers, voters, winners }: Stream, named: string | null): Owner | null {
   const names = [...lines.keys()].filter((name) => name !== "");
   const isAlone = new Set(names.map(nodeIdentityOf)).size === 1;
   const [first = ""] = names;
@@ -200,7 +200,7 @@ function ownerOf({ lines, speakers, doers, winners }: Stream, named: string | nu
   const own = names.filter((name) => nodeIdentityOf(name) === named);
   const unnamed = sum([""]);
   // If no other node stands or votes here, the lines with other names only speak about those nodes.
-  if (doers.size > 0 && [...doers].every((name) => name === "" || own.includes(name))) {
+  if (voters.size > 0 && [...voters].every((name) => name === "" || own.includes(name))) {
     const mayBeOwnName =
       isAlone && own.length === 0 && (!isSmallNumber(nodeIdentityOf(first)) || winners.has(first));
     if (!mayBeOwnName) return { node: own[0] ?? named, isSure: true };

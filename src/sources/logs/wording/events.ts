@@ -54,7 +54,7 @@ export function readWin(clause: Clause): ReadEvent | null {
   const isWeak = /^(?:enter|chang|swit|mov|go|set|upd|is)/.test(clause.phrase[0]?.text ?? "");
   if (!clause.hasHappened || (isWeak && isAttribute(clause))) return null;
   const other = clause.otherSubject;
-  if (other !== null) return readHearsay(clause, other);
+  if (other !== null) return readNamedLeader(clause, other);
   if (
     holds(
       before,
@@ -74,9 +74,9 @@ export function readWin(clause: Clause): ReadEvent | null {
   // `leader elected: S2` and `election won by S2` name the winner after the verb.
   const isPassive = holds(before, "leader") && holds(clause.phrase, "elected");
   const named = clause.nodeAfter("by") ?? (after[0]?.word === "NODE" ? after[0].text : null);
-  if (named !== null && !clause.isWriter(named)) return readHearsay(clause, named);
+  if (named !== null && !clause.isWriter(named)) return readNamedLeader(clause, named);
   if (isPassive) return null;
-  if (sentence.isOfOutsider) return readHearsay(clause, sentence.writer?.text ?? null);
+  if (sentence.isOfOutsider) return readNamedLeader(clause, sentence.writer?.text ?? null);
   const said = { kind: "leads", term: clause.term() } as const;
   // `Won the election! S2 is the new leader.`
   const subject = clause.later.find(
@@ -94,7 +94,7 @@ export function readIsLeader(clause: Clause): ReadEvent | null {
   if (phrase[0]?.isCode === true && after[0]?.word !== "yes") return null;
   if (after[0]?.word === "NUMBER") return null;
   const other = clause.named ?? clause.otherSubject;
-  if (other !== null && !clause.isWriter(other)) return readHearsay(clause, other);
+  if (other !== null && !clause.isWriter(other)) return readNamedLeader(clause, other);
   const { writer } = sentence;
   if (writer === null || !before.every(({ word }) => word === "NODE")) return null;
   const isNew = holds(phrase, "new");
@@ -109,7 +109,7 @@ export function readIsLeader(clause: Clause): ReadEvent | null {
   return { said: { kind: isNew ? "leads" : "actsAsLeader", term: clause.term() } };
 }
 
-export function readHearsay(clause: Clause, leader: string | null): ReadEvent | null {
+export function readNamedLeader(clause: Clause, leader: string | null): ReadEvent | null {
   if (leader === null || clause.mentions("fail", "refuse") || isCount(clause)) return null;
   const said = { kind: "knowsLeader", leader, term: clause.highestTerm } as const;
   if (clause.sentence.isOfOutsider) return { said, node: null };

@@ -3,7 +3,7 @@ import { Clause, holds } from "./clause.ts";
 import {
   isWholeSentence,
   ownEvent,
-  readHearsay,
+  readNamedLeader,
   readIsLeader,
   readReceivedVote,
   readRefusal,
@@ -200,7 +200,7 @@ const rules: readonly Rule[] = [
   {
     phrases: [`leader|leadership change from? ${node} to|-> ${node}`],
     read: (clause) =>
-      clause.hasHappened ? readHearsay(clause, clause.nameOf(clause.phrase.at(-1))) : null,
+      clause.hasHappened ? readNamedLeader(clause, clause.nameOf(clause.phrase.at(-1))) : null,
   },
   {
     phrases: [
@@ -211,13 +211,13 @@ const rules: readonly Rule[] = [
       `elected ${node} as? new? leader`,
       `follow new|higher? leader? NODE`,
     ],
-    read: (clause) => (clause.hasHappened ? readHearsay(clause, clause.named) : null),
+    read: (clause) => (clause.hasHappened ? readNamedLeader(clause, clause.named) : null),
   },
   {
     phrases: ["new|current|know|elected NODE"],
     read: (clause) =>
       clause.phrase[1]?.role === "leader" && clause.hasHappened
-        ? readHearsay(clause, clause.named)
+        ? readNamedLeader(clause, clause.named)
         : null,
   },
   {
@@ -226,7 +226,7 @@ const rules: readonly Rule[] = [
       const { named, phrase, sentence } = clause;
       if (phrase.at(-1)?.role !== "leader" || !clause.hasHappened) return null;
       // After another node's name, the number may be a term: `S1 is elected as leader 3`.
-      if (sentence.writer === null) return readHearsay(clause, named);
+      if (sentence.writer === null) return readNamedLeader(clause, named);
       return clause.isWriter(named) ? readWin(clause) : null;
     },
   },

@@ -163,10 +163,10 @@ class Scanner {
     if (!isAfterFront || !/\s/.test(this.#line[start - 1] ?? "")) return false;
     const verb = this.#match(/ {1,2}([A-Za-z]{2,12})\b/y)?.[1] ?? "";
     // Without an object, the number is a count: `[VOTE] 3 received`.
-    const isDeed =
+    const isAction =
       /^(?:send|receive)$/.test(meaningOf(verb)) || /^(?:commit|appl|append|tr[yi])/.test(verb);
     const hasObject = this.#match(/ {1,2}\w{2,12} {1,2}\w/y) !== null;
-    if (!afterBareId.has(meaningOf(verb)) && !(isDeed && hasObject)) return false;
+    if (!afterBareId.has(meaningOf(verb)) && !(isAction && hasObject)) return false;
     const [node, ...others] = tokens.filter(({ word }) => word === "NODE");
     if (node === undefined) return true;
     const isBare = /^\d{1,3}$/.test(this.#line.slice(node.start, node.end));

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { readingText } from "../../../../../src/hosts/cli/check/reading-text.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
-import { withSequels } from "../../../../../src/sources/logs/runs/sequels.ts";
+import { withContinuations } from "../../../../../src/sources/logs/runs/continued-runs.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
 
@@ -178,7 +178,7 @@ test("a leader does not lead at the end of a run whose terms go on in the next o
     return clustersIn(folderOf(lines).view().labLogs);
   };
   const ends = (term: number) => {
-    const runs = withSequels([...runOf(5, 0), ...runOf(term, 9)]);
+    const runs = withContinuations([...runOf(5, 0), ...runOf(term, 9)]);
     return runs.map((run) => successionOf(run).leaderships[0]?.end.kind);
   };
   assert.deepEqual(ends(6), ["hidden", "leadsOn"]);

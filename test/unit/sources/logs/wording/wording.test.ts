@@ -157,7 +157,7 @@ table(
 );
 
 table(
-  "a leader that another names is hearsay",
+  "a leader that another names is known only from that node",
   `S1: S4 is the leader ⇒ S1 knowsLeader S4
   [1] node 4 became leader in term 7 ⇒ node 1 knowsLeader node 4 in 7
   S1 learns that 4 won the election ⇒ S1 knowsLeader S4

@@ -11,19 +11,21 @@ interface Run {
  * Marks each run whose nodes go on in the next one, in the same or later terms. Then the two may be one run, and
  * the last line of the first is not its end.
  */
-export function withSequels<Cluster extends Run>(clusters: readonly Cluster[]): readonly Cluster[] {
-  const sequels = new Map<Run, NodeStatement>();
+export function withContinuations<Cluster extends Run>(
+  clusters: readonly Cluster[],
+): readonly Cluster[] {
+  const continuations = new Map<Run, NodeStatement>();
   const outside = clusters.filter(({ test }) => test === null);
   const startOf = ({ statements }: Run) => statements[0]?.time ?? 0;
   for (const ofGroup of grouped(outside, ({ raftGroup }) => raftGroup).values()) {
     const runs = ofGroup.toSorted((one, other) => startOf(one) - startOf(other));
     for (const [at, run] of runs.entries()) {
       const next = runs[at + 1]?.statements ?? [];
-      if (next[0] !== undefined && goesOn(run.statements, next)) sequels.set(run, next[0]);
+      if (next[0] !== undefined && goesOn(run.statements, next)) continuations.set(run, next[0]);
     }
   }
   return clusters.map((each) =>
-    sequels.has(each) ? { ...each, goesOnAt: sequels.get(each) } : each,
+    continuations.has(each) ? { ...each, goesOnAt: continuations.get(each) } : each,
   );
 }
 

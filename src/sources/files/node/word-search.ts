@@ -11,13 +11,13 @@ export class WordSearch {
   readonly #sequels = new Int32Array(1 << 16);
   readonly #wordsByHash = new Map<number, string[]>();
 
-  /** `words` must be nothing but plain words with `|` between them, each of three bytes or more. */
-  constructor(words: RegExp) {
-    for (const written of words.source.split("|")) {
+  /** Each list must be nothing but plain words with `|` between them, each of three bytes or more in UTF-8. */
+  constructor(lists: readonly RegExp[]) {
+    for (const written of new Set(lists.flatMap(({ source }) => source.split("|")))) {
       invariant(!/[[(?*+.^$]/.test(written.replaceAll(/\\./g, "")), `${written} is no plain word`);
-      const word = written.replaceAll(/\\(?:x(..)|u(....)|(.))/g, unescaped);
-      // A text of bytes has no such character.
-      if (/[\u0100-\uffff]/.test(word)) continue;
+      const word = Buffer.from(written.replaceAll(/\\(?:x(..)|u(....)|(.))/g, unescaped)).toString(
+        "latin1",
+      );
       invariant(word.length >= 3, `${written} is too short to search for`);
       const hash = hashAt(word, 0);
       const bits = word.length === 3 ? ~0 : bitOf(word.charCodeAt(3));

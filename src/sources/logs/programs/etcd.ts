@@ -13,6 +13,9 @@ interface Frame extends Pick<Statement, "time" | "offset" | "source" | "group"> 
   readonly text: string;
 }
 
+export const etcdWords =
+  /ote|eader|ecame|newRaft|quorum|with higher term|MsgTimeoutNow|me to TiKV|starting cockroach|signal|ul shutdown/;
+
 /** The lines in which the process of TiKV or CockroachDB starts, and those in which it stops. */
 const processStarts = /^(?:Welcome to TiKV|starting cockroach node)/;
 const processStops =

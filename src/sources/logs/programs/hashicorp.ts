@@ -8,6 +8,9 @@ import {
 } from "../lines/statement.ts";
 import { clockAt, timeAtStart } from "../lines/times.ts";
 
+export const hashicorpWords =
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|eartbeat|is sealed|signal|hutting| stopped/;
+
 /** A line of a program that uses the library. */
 interface Frame {
   /** The text in front of the program's own line. */

@@ -8,6 +8,9 @@ import {
 } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
+export const kraftWords =
+  /RaftManager|eader|ecoming|4jController|signal|atal|ul shutdown|ajority|ote|ted transition/;
+
 /** The part of a line from the node's id on. Versions before 3.5 write `nodeId`, or the id alone. */
 const lines =
   /\[(?:RaftManager|QuorumController|Controller) (?:nodeId=|id=)?(\d{1,10})\] (.{1,900})/;

@@ -3,6 +3,9 @@ import { refused } from "./refusals.ts";
 import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
+export const mongoWords =
+  /lect|ote|ajority|PRIMARY|new term|tate transition|is in new state|is now in state|tarting|signal|hutting|in the config|elf in config|config in use|to SECONDARY/;
+
 /** What a line of MongoDB begins with: `{"t":{"$date":"…"},"s":"I",  "c":"ELECTION", "id":21450,`. */
 const begins =
   /\{"t":\{"\$date":"([^"]{1,40})"\},"s":"[A-Z]\d?", {0,9}"c":"[A-Z_]{1,16}", {0,16}"id":(\d{1,9}),/;

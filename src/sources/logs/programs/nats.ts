@@ -2,6 +2,9 @@ import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
+export const natsWords =
+  /ote|eader|ollow|quorum|ootstrapping|ecovering st|Stepping|append entry|Starting nats|INF\]   Name|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting/;
+
 /** What every line of NATS begins with: `[70] 2025/03/02 10:15:04.101000 [DBG] `. */
 const begins = /\[\d{1,10}\] (\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d{6})?) \[[A-Z]{3}\] /;
 const lines = /\bRAFT \[(\w{1,40}) - ([^\]]{1,80})\] (.{1,400})/;

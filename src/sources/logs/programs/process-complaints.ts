@@ -13,7 +13,7 @@ interface ComplaintForm {
   readonly noun?: string;
 }
 
-/** Each pattern is long enough that no student's line has it. `tellingWords` must match its lines. */
+/** Each pattern is long enough that no student's line has it. */
 const forms: readonly ComplaintForm[] = [
   // etcd, as text and as JSON
   { trouble: "lostConnection", pattern: /\bpeer (?<peer>[\da-f]{12,16}) became inactive/ },
@@ -75,13 +75,11 @@ const forms: readonly ComplaintForm[] = [
   { trouble: "slowLoop", pattern: /\bReadloop processing time: (?<took>[\d.hms]{2,30})/ },
 ];
 
-/** Every line of these forms contains one of these words. */
-const words =
-  /me inactive|to contact|heartbeat to|connection (?:abort|closed)|pending peers|raft ready|disk slowness|Raft queue|RaftManager|slow controller|Readloop/;
+export const complaintWords =
+  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p/;
 
 /** Reads a line in which a known program complains of a slow disk or loop, a lost connection, or silence. */
 export function readComplaintLine(line: string): Statement | null {
-  if (!words.test(line)) return null;
   for (const { trouble, pattern, field, noun = "" } of forms) {
     const found = pattern.exec(line);
     if (found === null) continue;

@@ -3,6 +3,9 @@ import { refused } from "./refusals.ts";
 import { everyGroup, unframed, type StatementContent, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
+export const rabbitWords =
+  /eader|ote|ollow|lect|starting system|sked to stop|hutting|terminating with|-> terminating_|recovered -> /;
+
 /** What a line of RabbitMQ begins with: `2025-03-02 10:15:04.110427+00:00 [info] <0.189.0> `. */
 const begins =
   /(\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d\.\d{3,6}(?:Z|[+-]\d\d:\d\d)?) \[[A-Za-z]{3,9}\] <\d{1,9}\.\d{1,9}\.\d{1,9}> /;

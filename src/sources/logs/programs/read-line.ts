@@ -1,17 +1,17 @@
-import { readComplaintLine } from "./process-complaints.ts";
-import { isEtcdLine, readEtcdLine } from "./etcd.ts";
-import { isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
-import { isKafkaLine, readKraftLine } from "./kraft.ts";
+import { complaintWords, readComplaintLine } from "./process-complaints.ts";
+import { etcdWords, isEtcdLine, readEtcdLine } from "./etcd.ts";
+import { hashicorpWords, isHashicorpLine, readHashicorpLine } from "./hashicorp.ts";
+import { isKafkaLine, kraftWords, readKraftLine } from "./kraft.ts";
 import { readByForm, type LineForm } from "./line-form.ts";
 import { spanAround } from "../lines/line-span.ts";
-import { isMongoLine, readMongoLine } from "./mongodb.ts";
-import { isOfNats, readNatsLine } from "./nats.ts";
-import { isRabbitLine, readRabbitLine } from "./rabbitmq.ts";
+import { isMongoLine, mongoWords, readMongoLine } from "./mongodb.ts";
+import { isOfNats, natsWords, readNatsLine } from "./nats.ts";
+import { isRabbitLine, rabbitWords, readRabbitLine } from "./rabbitmq.ts";
 import { unframed, type Statement } from "../lines/statement.ts";
-import { readStudentLine } from "./student.ts";
-import { readSystemdLine } from "./systemd.ts";
-import { readTesterLine } from "./tester.ts";
-import { readTroubleLine } from "./trouble.ts";
+import { readStudentLine, studentWords } from "./student.ts";
+import { readSystemdLine, systemdWords } from "./systemd.ts";
+import { readTesterLine, testerWords } from "./tester.ts";
+import { readTroubleLine, troubleWords } from "./trouble.ts";
 import { unwrapped } from "../lines/unwrapped.ts";
 
 /**
@@ -29,19 +29,14 @@ export function readStatement(
   const line = unwrapped(text, span.from, span.to);
   const taught = forms.length === 0 ? undefined : readByForm(line, forms);
   if (taught !== undefined) return taught;
-  if (!hasTellingWord(line)) return null;
+  if (!tellingWords.some((words) => words.test(line))) return null;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line)) return readMongoLine(line);
-  const ofProgram =
-    readEtcdLine(line) ??
-    readHashicorpLine(line) ??
-    readKraftLine(line) ??
-    readNatsLine(line) ??
-    readRabbitLine(line) ??
-    readSystemdLine(line) ??
-    readTroubleLine(line) ??
-    readComplaintLine(line);
-  if (ofProgram !== null || fieldsOfPrograms.test(line)) return ofProgram;
+  for (const { words, read } of dialects) {
+    const ofProgram = words.test(line) ? read(line) : null;
+    if (ofProgram !== null) return ofProgram;
+  }
+  if (fieldsOfPrograms.test(line)) return null;
   const ofNode = loggedByNode.test(line) ? readStudentLine(line) : null;
   if (ofNode !== null) return ofNode;
   const said = readTesterLine(line);
@@ -63,26 +58,31 @@ const ofPrograms = [isOfNats, isRabbitLine, isEtcdLine, isHashicorpLine, isKafka
 const fieldsOfPrograms =
   /"(?:@module|local-member-id|__REALTIME_TIMESTAMP|MESSAGE)":|"logger":"raft"|"caller":"(?:etcd|v[23]|raft[@h]|mvcc|embed|membership|traceutil|wal\/|snap\/|lease\/|txn\/)|"pid":"<|\bmodule=raft\b/;
 
+/** A reader is given only the lines that contain one of its words. */
+const dialects = [
+  { words: etcdWords, read: readEtcdLine },
+  { words: hashicorpWords, read: readHashicorpLine },
+  { words: kraftWords, read: readKraftLine },
+  { words: natsWords, read: readNatsLine },
+  { words: rabbitWords, read: readRabbitLine },
+  { words: systemdWords, read: readSystemdLine },
+  { words: troubleWords, read: readTroubleLine },
+  { words: complaintWords, read: readComplaintLine },
+];
+
 /**
- * Every line about Raft contains one of these parts of words. Most lines of a long log contain none, and are
- * skipped.
- *
- * The pattern must be a list of plain words of three bytes or more, because `WordSearch` makes a table of
- * them. It spells out small and capital letters, and leaves out first letters.
- *
- * The last words are Chinese: elect, vote, become, heartbeat, leader and follow. They stand there twice, because a long log is
- * searched as bytes, one character for each byte (Latin-1). In an entry of `journalctl -o json`, the message
- * may be an array of bytes, in which no word can be found.
+ * Most lines of a long log contain none of these parts of words, and are skipped. Each dialect declares its own
+ * beside its patterns, and telling-words.test.ts fails if a pattern has none of them. Each list holds only plain
+ * words of three bytes or more, because `WordSearch` makes a table of them.
  */
-export const tellingWords =
-  /eader|EADER|elf in config|tate transition|ESSAGE":\[|ESSAGE" : \[|ote|OTE|andid|ondida|ANDID|ollow|OLLOW|lect|LECT|earder|anidat|eartbeat|EARTBEAT| won|Won |WON| wins|eading| leads|\(L,|\(F,|\(L\)|\(F\)|\[L\]|\[F\]|tarted|tarting|illed|hutting|anic: |atal|DATA RACE|ajority|AJORITY|step|Step|STEP|pply|ppli|PPLY|PPLI|ommit|OMMIT|napshot|NAPSHOT|ppend|PPEND|tores|tored|TORES|TORED|ccepts|quorum|greement|added peer|fdatasync|sync duration|to contact|RaftManager|slow controller|Router connection c|Readloop p|pending peers i|connection abort|e raft ready: |raft ready handling|disk slowness|outgoing Raft|clock d|removed|nitial conf|Test \(|Test: |=== RUN|--- |Passed|FAIL|\.go:|raft\.node|ootstrapping|newRaft|ublished |signal|xc000013a|newer term|new term|PRIMARY|MASTER|ecame|ecome|ecoming|o master|o Master|o primary|w master|w primary|in the config|is sealed| stopped|ecovering st|ve controller|ul shutdown|e with higher term|me to TiKV|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting|INF\]   Name|sked to stop|ain process exited|is now in state|is in new state|4jController|选|票|成为|变成|心跳|领导|跟随|\xe9\x80\x89|\xe7\xa5\xa8|\xe6\x88\x90\xe4\xb8\xba|\xe5\x8f\x98\xe6\x88\x90|\xe5\xbf\x83\xe8\xb7\xb3|\xe9\xa2\x86\xe5\xaf\xbc|\xe8\xb7\x9f\xe9\x9a\x8f/g;
-
-/** A search for one of these takes far less time than one for all telling words. */
-const commonestWords = ["eader", "ote", "andid", "ollow"];
-
-function hasTellingWord(line: string): boolean {
-  return commonestWords.some((word) => line.includes(word)) || line.search(tellingWords) !== -1;
-}
+export const tellingWords: readonly RegExp[] = [
+  ...studentWords,
+  testerWords,
+  mongoWords,
+  ...dialects.map(({ words }) => words),
+  // In an entry of `journalctl -o json`, the message may be an array of bytes, in which no word can be found.
+  /ESSAGE":\[|ESSAGE" : \[/,
+];
 
 /** Names the program that wrote a line, if it is one whose logs we cannot read; null for other lines. */
 export function unreadProgram(line: string): string | null {

@@ -4,6 +4,15 @@ import { unframed, type Statement } from "../lines/statement.ts";
 import { readWording } from "./student-words.ts";
 import { tokensOf } from "../wording/tokens.ts";
 
+/** Roles, elections, entries and the life of a node; then in Chinese: elect, vote, become, heartbeat, leader, follow. */
+export const studentWords = [
+  /eader|EADER|earder|eading| leads|andid|ANDID|ondida|anidat|ollow|OLLOW|\(L,|\(F,|\(L\)|\(F\)|\[L\]|\[F\]/,
+  /PRIMARY|MASTER|o master|o Master|o primary|w master|w primary|ecame|ecome|ecoming|step|Step|STEP|tate transition/,
+  /ote|OTE|lect|LECT| won|Won |WON| wins|ajority|AJORITY|quorum|newer term|new term|eartbeat|EARTBEAT/,
+  /pply|ppli|PPLY|PPLI|ommit|OMMIT|napshot|NAPSHOT|ppend|PPEND|tores|tored|TORES|TORED|ccepts/,
+  /tarted|tarting|illed|hutting| stopped|选|票|成为|变成|心跳|领导|跟随/,
+];
+
 /**
  * Reads a line that a student's own Raft prints, as in MIT 6.5840. Every student writes such lines
  * differently, but most of them name a node, a term and an event in a few words.

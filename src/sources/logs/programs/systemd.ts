@@ -1,12 +1,13 @@
 import { prefixOf } from "../lines/prefix.ts";
 import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
 
+export const systemdWords = /ain process exited/;
+
 /**
  * Reads the line in which systemd says that a known program has ended. A process that is killed cannot say so
  * itself. The source is that of the program's own lines, without the number of the process.
  */
 export function readSystemdLine(line: string): Statement | null {
-  if (!line.includes("ain process exited")) return null;
   const unit =
     /\bsystemd\[1\]: (etcd|consul|nomad|vault|rqlited|nats-server|mongod|cockroach|rabbitmq-server)\.service: [Mm]ain process exited/.exec(
       line,

@@ -5,9 +5,8 @@ import { timeAtStart } from "../lines/times.ts";
 /** Why a node refuses all messages of another one, not only its requests for votes. */
 export const wasRemoved = "since it was removed";
 
-/** Every line that `readTroubleLine` understands contains one of these words. */
-const words =
-  /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|starting (?:local )?member|hutting down|published /;
+export const troubleWords =
+  /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|rejected the stream|starting local member|starting member|hutting down|published /;
 
 /**
  * Reads a line of etcd's server, outside of its raft library. The server starts, stops, or names itself. Or it
@@ -15,7 +14,6 @@ const words =
  * names its node.
  */
 export function readTroubleLine(line: string): Statement | null {
-  if (!words.test(line)) return null;
   const said = lifeIn(line) ?? saidIn(line);
   if (said === null) return null;
   const { source, time: logged, end } = prefixOf(line);

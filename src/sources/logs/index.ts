@@ -13,6 +13,7 @@ export {
   witnessText,
   type LogAnswer,
 } from "./answer/answer.ts";
+export type { Ending, TimeWithoutLeader } from "./answer/endings.ts";
 export { historyGapText } from "./answer/gap-text.ts";
 export { notableSpell } from "./answer/leaderless.ts";
 export { logPlaceText, signText, type ChangeSign } from "./answer/signs.ts";
@@ -29,6 +30,7 @@ export type { UnreadForm } from "./lines/unread-forms.ts";
 export type { Leadership, AfterReplacement } from "./leaders/leaderships.ts";
 export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
 export { LogSample } from "./learning/log-sample.ts";
+export { charactersLookedBack, Holes } from "./lines/holes.ts";
 export { KeptStatements } from "./lines/kept-statements.ts";
 export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";

@@ -2,6 +2,8 @@ import { lstat, open, type FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
 import { errorName } from "../../../cluster/index.ts";
 import {
+  charactersLookedBack,
+  Holes,
   KeptStatements,
   type LineForm,
   charactersAround,
@@ -183,6 +185,9 @@ class Reading implements ReadSoFar {
   unread: string | null = null;
   readonly #quotes = new Map<number, string>();
   readonly #kept = new KeptStatements();
+  readonly #holes = new Holes();
+  /** The end of the text that was read. */
+  #before = "";
   readonly #texts = new SharedTexts();
   readonly #forms: readonly LineForm[];
   /** For each form, a text that all its lines contain, in Latin-1: one character for each byte. */
@@ -216,11 +221,18 @@ class Reading implements ReadSoFar {
       const start = text.lastIndexOf("\n", found) + 1;
       const span = spanAround(text, start, text.indexOf("\n", found));
       this.#line += newlinesIn(text, from, span.main);
-      if (span.main >= from) this.#read(text, span);
+      if (span.main >= from) this.#read(text, span, done);
       from = Math.max(from, span.main);
       found = next(span.to);
     }
-    if (!this.isFull) this.#line += newlinesIn(text, from, end);
+    if (this.isFull) return;
+    this.#line += newlinesIn(text, from, end);
+    this.#before = this.#textUpTo(text, done, end);
+  }
+
+  #textUpTo(text: string, done: number, end: number): string {
+    const isLong = end - done >= charactersLookedBack;
+    return ((isLong ? "" : this.#before) + text.slice(done, end)).slice(-charactersLookedBack);
   }
 
   /** Returns null if there is nothing to judge. */
@@ -235,6 +247,8 @@ class Reading implements ReadSoFar {
       file,
       statements,
       troubles: this.#kept.troubles,
+      // A log that was read in part does not end where the reading did.
+      holes: isFull || damage !== null ? [] : this.#holes.all(this.#before, this.#line),
       lines: null,
       quotes: this.#quotes,
       forms: this.#forms,
@@ -244,7 +258,7 @@ class Reading implements ReadSoFar {
     return { document, notice: isFull ? { kind: "cut", line: this.lineNumber } : damage };
   }
 
-  #read(text: string, { from, to, main }: LineSpan): void {
+  #read(text: string, { from, to, main }: LineSpan, done: number): void {
     const decoded = decodedLine(text, from, to);
     const statement = readStatement(decoded, 0, decoded.length, this.#forms);
     countLine(this.#counts, decoded, this.#line, statement);
@@ -254,6 +268,7 @@ class Reading implements ReadSoFar {
         from === main && newline === to ? decoded : decodedLine(text, main, newline);
       const placed = { line: this.#line, length, statement: this.#texts.of(statement) };
       this.#kept.add(placed);
+      this.#holes.add(placed, () => this.#textUpTo(text, done, main));
       const isQuoted = statement.isGuess && this.#quotes.size < mostQuotes;
       if (isQuoted && length <= longestQuote) this.#quotes.set(this.#line, decoded);
     } else if (this.unread === null && this.statements.length === 0) {

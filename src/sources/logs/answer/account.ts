@@ -7,6 +7,7 @@ import { successionInSteps, type Leadership } from "../leaders/leaderships.ts";
 import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
+import { endingOf, type Ending } from "./endings.ts";
 import {
   leaderlessIn,
   longSpell,
@@ -27,6 +28,8 @@ export interface ClusterAccount {
   readonly raftGroup: string | null;
   /** For each leadership, what the logs say at its end. */
   readonly signs: readonly (readonly ChangeSign[])[];
+  /** For each leadership, how and when it ended; null if the lines do not show it. */
+  readonly endings: readonly (Ending | null)[];
   /** The longest time without a leader and all notable ones, in order. */
   readonly spells: readonly ToldSpell[];
   /** True if there may be times without a leader that the lines do not show. */
@@ -95,7 +98,7 @@ function* accountOf(
 ): Generator<void, ClusterAccount> {
   const { statements, raftGroup = null } = cluster;
   // The result is kept, so the history finds it ready.
-  yield* successionInSteps(cluster);
+  const succession = yield* successionInSteps(cluster);
   yield;
   const history = leaderHistoryOf(cluster);
   yield;
@@ -148,6 +151,19 @@ function* accountOf(
     (spells.at(-1)?.endsWith !== "log" && !isLedToEnd(leaderships.at(-1)));
   yield;
   const finder = new ChangeSigns(statements);
+  const lines = {
+    ...succession,
+    statements,
+    signs: finder,
+    deciding: Math.ceil(Math.max(3, allNodes.size) / 2),
+    grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
+  };
+  const afterGaps = new Set(gaps.map(({ before }) => before));
+  const endings: (Ending | null)[] = [];
+  for (const row of leaderships.keys()) {
+    if (row % changesInStep === 0) yield;
+    endings.push(cluster.mayBeSeveralRuns ? null : endingOf(row, afterGaps.has(row + 1), lines));
+  }
   const ends = endTimesOf(leaderships, spells);
   const signs: (readonly ChangeSign[])[] = [];
   for (const [row, leadership] of leaderships.entries()) {
@@ -172,7 +188,16 @@ function* accountOf(
     ofNodes: leaderless.ofNodes,
     pathOf,
   };
-  return { history, title, raftGroup, signs, spells, mayHideSpells, standsOut: standingOut(facts) };
+  return {
+    history,
+    title,
+    raftGroup,
+    signs,
+    endings,
+    spells,
+    mayHideSpells,
+    standsOut: standingOut(facts),
+  };
 }
 
 /**

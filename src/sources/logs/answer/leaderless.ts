@@ -137,8 +137,6 @@ class Watch {
   #sitting: { readonly name: string; readonly term: Term | null; readonly at: Millis } | null =
     null;
   #hadLeader = false;
-  /** The term of each node's last election. */
-  readonly #stood = new Map<string, Term | null>();
 
   constructor(scope: "cluster" | "node") {
     this.#isOfCluster = scope === "cluster";
@@ -158,24 +156,21 @@ class Watch {
     }
     if (said.kind === "starts" && isSitting) this.#sitting = null;
     const isRetreat = said.kind === "follows" || said.kind === "stops";
-    if (!hasLostLeader && !searching.has(said.kind) && !(isRetreat && isSitting)) {
+    if (!seeksLeader(at) && !(isRetreat && isSitting)) {
       if (isRetreat && this.#open?.nodes.includes(node) === true) {
         this.#open.deadline = Math.min(this.#open.deadline, time + patience.following);
       }
       return;
     }
-    const hasStood = this.#stood.get(node) === termOf(at);
-    if (said.kind === "stands") this.#stood.set(node, termOf(at));
-    if (this.#isLate(at, time, hasStood)) return;
+    if (this.#sitting !== null && isAboutOldElection(at, this.#sitting.term, this.#sitting.at))
+      return;
     if (isSitting) {
       // The leader has led until now, whatever the others knew. But etcd repeats its old term when it starts.
       const mayBeStart = said.kind === "follows" && termOf(at) === this.#sitting?.term;
       if (!mayBeStart) this.#open = null;
       this.#sitting = null;
     }
-    const isFollowing = isRetreat || said.kind === "votes";
-    const deadline =
-      time + patience[at.isGuess ? "guessed" : isFollowing ? "following" : "searching"];
+    const deadline = time + patienceAfter(at);
     this.#open ??= { nodes: [], first: at, last: at, deadline };
     if (!this.#open.nodes.includes(node)) this.#open.nodes.push(node);
     this.#open.last = at;
@@ -205,18 +200,6 @@ class Watch {
     this.#sitting = { name: leader, term, at: time };
   }
 
-  /** True for a line about the election of the sitting leader, or about an earlier term. */
-  #isLate(at: NodeStatement, time: Millis, hasStood: boolean): boolean {
-    if (this.#sitting === null) return false;
-    const [term, led] = [termIn(at), this.#sitting.term];
-    const isOfElection = at.said.kind === "stands" || at.said.kind === "votes";
-    const isSoon = time - this.#sitting.at < lateLines;
-    if (term === null || led === null) return isOfElection && isSoon;
-    // A student's follower may print its new role before it increments its term.
-    const isNewTry = at.isGuess && at.said.kind === "stands" && !isSoon && !hasStood;
-    return term < led || (term === led && isOfElection && !isNewTry);
-  }
-
   #close(endsWith: LeaderlessSpell["endsWith"]): void {
     if (this.#open === null) return;
     const { nodes, first, last } = this.#open;
@@ -234,7 +217,32 @@ class Watch {
   }
 }
 
-/** The lines that a node prints only if it has no leader. `knowsLeader` is here if it names none. */
+/** True for a line about the election of the leader that has won this term at this time, or about an earlier term. */
+export function isAboutOldElection(
+  at: NodeStatement,
+  led: Term | null,
+  won: Millis | null,
+): boolean {
+  const term = termIn(at);
+  const isOfElection = at.said.kind === "stands" || at.said.kind === "votes";
+  const isSoon = (at.time ?? 0) - (won ?? -Infinity) < lateLines;
+  if (term === null || led === null) return isOfElection && isSoon;
+  return term < led || (term === led && isOfElection);
+}
+
+export function patienceAfter({ said: { kind }, isGuess }: NodeStatement): Millis {
+  const isFollowing = kind === "follows" || kind === "stops" || kind === "votes";
+  return patience[isGuess ? "guessed" : isFollowing ? "following" : "searching"];
+}
+
+/** True for a line that a node prints only if it has no leader. */
+export function seeksLeader(at: NodeStatement): boolean {
+  const { kind, former } = at.said;
+  return kind === "names"
+    ? former !== undefined
+    : searching.has(kind) && leaderNamedIn(at) === null;
+}
+
 const searching: ReadonlySet<NodeStatement["said"]["kind"]> = new Set([
   "stands",
   "asks",
@@ -244,11 +252,11 @@ const searching: ReadonlySet<NodeStatement["said"]["kind"]> = new Set([
 ]);
 
 /** Few students print that a node has found a leader. But only such a node gets new entries. */
-function showsSomeLeader({ said, isGuess }: NodeStatement): boolean {
+export function showsSomeLeader({ said, isGuess }: NodeStatement): boolean {
   if (said.kind === "refuses") return said.why === refused.hasLeader;
   return isGuess && (said.kind === "appends" || said.kind === "commits" || said.kind === "applies");
 }
 
-function termIn(at: NodeStatement): Term | null {
+export function termIn(at: NodeStatement): Term | null {
   return (at.said.kind === "knowsLeader" ? at.said.term : null) ?? termOf(at);
 }

@@ -1,23 +1,27 @@
-import { countWhile, getOrInsert } from "../../../platform/index.ts";
+import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
+import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
-import type { NodeTrouble, StatementContent } from "../lines/statement.ts";
+import type { FollowerTimeout, NodeTrouble, StatementContent } from "../lines/statement.ts";
 import { placedAt, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 
-/** What a line says at the time of a change of leader. It is a fact, and need not be the cause. */
-export interface ChangeSign {
-  readonly kind: NodeTrouble["trouble"] | "stop";
-  /** False if the line is from the same second as the change, or a little later. */
-  readonly isBefore: boolean;
+export interface LineFact {
   /** A sentence without its full stop: `m2 loses contact with m1`. */
   readonly text: string;
   readonly file: string;
   /** Counted from 0. */
   readonly line: number;
+}
+
+/** What a line says at the time of a change of leader. It is a fact, and need not be the cause. */
+export interface ChangeSign extends LineFact {
+  readonly kind: NodeTrouble["trouble"] | "stop";
+  /** False if the line is from the same second as the change, or a little later. */
+  readonly isBefore: boolean;
 }
 
 /** `before it: m2 loses contact with m1 (m2.log:76)`. */
@@ -53,6 +57,15 @@ interface SignLine extends Pick<NodeStatement, "log" | "line" | "node" | "said">
   readonly time: Millis;
 }
 
+export type LostConnection = Omit<SignLine, "said"> & NodeTrouble;
+
+/** The last line of a node before some time, and the time of its next one. */
+export interface SignOfLife extends Pick<SignLine, "log" | "line" | "time"> {
+  readonly next: Millis;
+  /** False if lines that are not about Raft may stand in between. */
+  readonly isHole: boolean;
+}
+
 /** The lines of one log that are no statements of a cluster, and what is needed to read them as such. */
 interface Source {
   readonly lines: readonly SignLine[];
@@ -67,10 +80,15 @@ export class ChangeSigns {
   readonly #sources: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
   readonly #names = new Map<string, string>();
+  readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
+  /** The lines that print a timeout, in order. */
+  readonly #settings: SignLine[] = [];
+  /** The first statement of each node in each log. */
+  readonly #firsts = new Map<LabLog, Map<string, NodeStatement>>();
 
   constructor(statements: readonly NodeStatement[]) {
+    this.#byNode = grouped(statements, ({ node }) => node);
     const own: SignLine[] = [];
-    const firsts = new Map<LabLog, Map<string, NodeStatement>>();
     const named = new Set<string>();
     for (const at of statements) {
       const { log, line, node, time, said } = at;
@@ -81,13 +99,74 @@ export class ChangeSigns {
         named.add(node);
         this.#names.set(id, node);
       }
-      if (log.troubles.length === 0) continue;
-      const ofLog = getOrInsert(firsts, log, () => new Map<string, NodeStatement>());
+      if (said.timeout !== undefined) this.#settings.push({ log, line, node, time, said });
+      const ofLog = getOrInsert(this.#firsts, log, () => new Map<string, NodeStatement>());
       if (!ofLog.has(node)) ofLog.set(node, at);
     }
     if (own.length > 0)
       this.#sources.push({ lines: own.toSorted(byTime), shift: 0, writers: null });
-    for (const [log, ofLog] of firsts) this.#sources.push(sourceOf(log, [...ofLog.values()]));
+    for (const [log, ofLog] of this.#firsts) {
+      const source = sourceOf(log, [...ofLog.values()]);
+      if (source.lines.length > 0) this.#sources.push(source);
+      for (const at of source.lines) {
+        if (at.said.timeout !== undefined)
+          this.#settings.push({ ...at, time: at.time + source.shift });
+      }
+    }
+    this.#settings.sort(byTime);
+  }
+
+  /** The timeout that the log of this line has printed last. */
+  timeoutAt({ log, line, time }: NodeStatement): FollowerTimeout | null {
+    const count = countWhile(this.#settings, (each) => each.time <= (time ?? 0));
+    const recent = this.#settings.slice(Math.max(0, count - mostLooked), count);
+    const printed = recent.findLast((each) => each.log === log)?.said.timeout;
+    const program = placedAt(log, line)?.statement.program;
+    // These programs allow only multiples of their shortest timeout, which is 1 s.
+    const isOfHashicorp = program === "Consul" || program === "Nomad" || program === "Vault";
+    return printed ?? (isOfHashicorp ? { least: 800, most: Infinity } : null);
+  }
+
+  /** The connections that were lost just before this time, in order. */
+  lossesBefore(time: Millis): readonly LostConnection[] {
+    return [...this.#linesAround(time)]
+      .flatMap(({ said, ...at }) =>
+        said.kind === "hasTrouble" && said.trouble === "lostConnection" && at.time <= time
+          ? { ...at, ...said }
+          : [],
+      )
+      .toSorted(byTime);
+  }
+
+  /** A line about a closed connection often names no node, but only a port. */
+  mayBeOf({ peer, isClosed }: LostConnection, node: string): boolean {
+    return peer === node || (isClosed === true && !this.#byNode.has(peer ?? ""));
+  }
+
+  /** The last line of any kind that a leader has printed up to this time. */
+  lastLineOf({ leader, first, end }: LeaderClaim, time: Millis): SignOfLife {
+    const own = this.#byNode.get(leader) ?? [];
+    const isBefore = (at: NodeStatement) => (at.time ?? 0) <= time;
+    const count = countWhile(
+      own,
+      (at) => isBefore(at) && (at.time ?? 0) < (end?.at.time ?? Infinity),
+    );
+    const [last, next] = [own[count - 1], own[count]?.time ?? Infinity];
+    const { log, line } = last ?? first.at;
+    const printed = placedAt(log, line)?.statement;
+    const told = { log, line, time: last?.time ?? -Infinity, next, isHole: false };
+    const shift = told.time - (printed?.time ?? NaN);
+    const { holes = [] } = log;
+    const until = countWhile(holes, ({ from }) => from + shift <= time);
+    const hole = holes
+      .slice(Math.max(0, until - mostLooked), until)
+      .findLast(({ source }) =>
+        source === "" ? this.#firsts.get(log)?.size === 1 : printed?.source.includes(source),
+      );
+    if (hole === undefined || hole.from + shift < told.time || hole.from + shift > next)
+      return told;
+    const to = Math.min(next, hole.to + shift);
+    return { log, line: hole.line, time: hole.from + shift, next: to, isHole: true };
   }
 
   /** The signs at the time `end`, at which the leadership ended. It began at `start`. */
@@ -168,7 +247,7 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
     knownTroubles.get(log) ??
     log.troubles
       .flatMap(({ line, statement: { time, node, source, said } }) =>
-        time === null || said.kind !== "hasTrouble"
+        time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
           ? []
           : { log, line, time, said, node: node ?? nodeOfSource(source) },
       )
@@ -199,6 +278,6 @@ function textOf({ node, said }: SignLine): string {
   return statementText(told, shownText(node), null).slice(0, -1);
 }
 
-function byTime(one: SignLine, other: SignLine): number {
+function byTime(one: { time: Millis }, other: { time: Millis }): number {
   return one.time - other.time;
 }

@@ -62,6 +62,8 @@ export interface AfterReplacement {
 
 export interface LeaderSuccession {
   readonly leaderships: readonly Leadership[];
+  /** For each leadership, the lines that show it. */
+  readonly claims: readonly LeaderClaim[];
   /** Where leaderships may be missing, in order. There is at most one gap between two leaderships. */
   readonly gaps: readonly HistoryGap[];
 }
@@ -141,7 +143,7 @@ function* findSuccession({ statements, goesOnAt }: Lines): Generator<void, Leade
     };
     return why === undefined ? leadership : { ...leadership, why };
   });
-  return { leaderships, gaps };
+  return { leaderships, claims, gaps };
 }
 
 /** What remains sure of an end, if other leaders may have come before the next known one. */
@@ -297,7 +299,7 @@ function successorsOf(
 }
 
 /** A guessed line counts as the end only if it says so itself, and if the node leads no more after it. */
-function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
+export function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
   if (end?.at.isGuess !== true) return end;
   return end.how === "movedOn" || actsAfterEnd === true ? null : end;
 }

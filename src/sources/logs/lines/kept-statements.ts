@@ -12,6 +12,8 @@ interface Series {
 const longestSilence: Millis = 10_000;
 /** A program may repeat a complaint many times a second. Within this time, only the first line is kept. */
 const sameTrouble: Millis = 5_000;
+/** A closed connection shows the moment at which a node ended, so a later one is kept much sooner. */
+const sameClosing: Millis = 200;
 
 /**
  * Collects the statements of a log. A program may print a line for each heartbeat. Of such repeats only the
@@ -23,7 +25,7 @@ export class KeptStatements {
   /** The term of each student's node that is a candidate now. */
   readonly #candidacies = new Map<string | null, Term | null>();
 
-  /** The complaints of processes, in the order of their lines. They are not among the statements. */
+  /** The complaints and settings of processes, in the order of their lines. They are not among the statements. */
   readonly troubles: PlacedStatement[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
@@ -37,6 +39,7 @@ export class KeptStatements {
     const { statement } = placed;
     if (statement.said.kind === "hasTrouble") return this.#addTrouble(placed, statement.said);
     const { kind } = statement.said;
+    if (kind === "isConfigured") return void this.troubles.push(placed);
     if (statement.isOfStudent && this.#isKnownCandidacy(statement)) return;
     if ("isOfLeader" in statement.said) {
       this.add({ ...placed, statement: { ...statement, said: actsAsLeader } });
@@ -61,11 +64,11 @@ export class KeptStatements {
     return withoutWrongCounter(this.#kept.toSorted((one, other) => one.line - other.line));
   }
 
-  #addTrouble(placed: PlacedStatement, { trouble, peer }: NodeTrouble): void {
+  #addTrouble(placed: PlacedStatement, { trouble, peer, isClosed }: NodeTrouble): void {
     const { time, node, source } = placed.statement;
-    const key = `${trouble} ${peer} ${node} ${source}`;
-    if (time === null || Math.abs(time - (this.#complained.get(key) ?? -Infinity)) < sameTrouble)
-      return;
+    const key = `${trouble} ${peer} ${isClosed} ${node} ${source}`;
+    const pause = Math.abs((time ?? 0) - (this.#complained.get(key) ?? -Infinity));
+    if (time === null || pause < (isClosed ? sameClosing : sameTrouble)) return;
     this.#complained.set(key, time);
     this.troubles.push(placed);
   }

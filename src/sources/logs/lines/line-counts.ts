@@ -1,5 +1,5 @@
 import { boundsOf, type Lines } from "../../text/index.ts";
-import type { Statement } from "./statement.ts";
+import { isAboutProcess, type Statement } from "./statement.ts";
 import { noteUnread, seemsToWin, type UnreadLines } from "./unread-forms.ts";
 
 /** How many lines of a log are about Raft. The tester's lines do not count. */
@@ -29,7 +29,7 @@ export function countLine(
   if (statement === null ? raftWords.test(text) : hidesWin(statement, text)) {
     counts.missed++;
     noteUnread(counts.unread, text, line);
-  } else if (statement !== null && isOfNode(statement) && statement.said.kind !== "hasTrouble") {
+  } else if (statement !== null && isOfNode(statement) && !isAboutProcess(statement.said)) {
     counts.understood++;
     if (statement.isGuess) counts.guesses++;
   }

@@ -58,6 +58,8 @@ export function statementText(
     case "isSlow":
     case "hasTrouble":
       return `${node} ${troubleText(said)}.`;
+    case "isConfigured":
+      return `${node} prints its election timeout.`;
     case "differsInTime":
       return `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`;
     case "refuses":

@@ -67,6 +67,11 @@ export function isAboutWriter({ kind }: Statement["said"]): boolean {
   return kind === "stands" || kind === "votes";
 }
 
+/** True for a line about a process, which belongs to none of its clusters. */
+export function isAboutProcess({ kind }: Statement["said"]): boolean {
+  return kind === "hasTrouble" || kind === "isConfigured";
+}
+
 /** What a line may say besides its event. */
 interface SideRemarks {
   /** The leader until this line, as the line's node knew it. */
@@ -88,6 +93,14 @@ interface SideRemarks {
    */
   readonly context?: "announcesWin" | "mayOnlyAsk" | "endsLeader";
   readonly state?: PrintedState;
+  /** Set if the line prints the node's election timeout. */
+  readonly timeout?: FollowerTimeout;
+}
+
+/** When a follower times out, its leader has been gone for at least and at most this long. */
+export interface FollowerTimeout {
+  readonly least: Millis;
+  readonly most: Millis;
 }
 
 /** Values of the node that a line prints beside its event. Only the panel shows them. */
@@ -121,6 +134,8 @@ export interface NodeTrouble {
   readonly peer: string | null;
   /** How long the delay was; null if the line does not say it. */
   readonly seconds: number | null;
+  /** Set if the other side has closed the connection, as the system does when a process ends. */
+  readonly isClosed?: true;
 }
 
 type Event =
@@ -161,6 +176,8 @@ type Event =
   | ({ readonly kind: "isSlow" } & NodeTrouble)
   /** The line is about a process, and not about one of its Raft groups. So it belongs to no cluster. */
   | ({ readonly kind: "hasTrouble" } & NodeTrouble)
+  /** The process prints its settings, with a `timeout`. This line, too, belongs to no cluster. */
+  | { readonly kind: "isConfigured" }
   /** The clocks of this node and the other one differ. */
   | { readonly kind: "differsInTime"; readonly other: string; readonly seconds: number }
   | {

@@ -22,6 +22,14 @@ export function timeAtStart(text: string): ShownTime | null {
   return { time: day + clockIn(found, 7) - offset * 60_000, offset, end: found[0].length };
 }
 
+/** Reads the first date of a line, wherever it stands. */
+export function timeInLine(line: string): ShownTime | null {
+  const epoch = /"ts":(\d{9,10}(?:\.\d{1,9})?)/.exec(line);
+  if (epoch !== null) return { time: Number(epoch[1]) * 1000, offset: 0, end: epoch.index };
+  const start = line.search(/\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|(?<=\b[IWEF])\d{6} \d\d:/);
+  return start === -1 ? null : timeAtStart(line.slice(start));
+}
+
 /** The time of day in the four groups from `at` on: hours, minutes, seconds, and their fraction. */
 function clockIn(found: RegExpExecArray, at: number): Millis {
   const seconds = (Number(found[at]) * 60 + Number(found[at + 1])) * 60 + Number(found[at + 2]);

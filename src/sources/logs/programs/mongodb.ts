@@ -78,7 +78,7 @@ function saidIn(id: string, text: string): Statement["said"] | null {
       return memberIn(hostIn(text), text.includes('"newState":"PRIMARY"'));
     // "Starting an election, since we've seen no PRIMARY in election timeout period"
     case "4615652":
-      return missesPrimary;
+      return { ...missesPrimary, ...timeoutIn(text) };
     // "MongoDB starting"
     case "4615611":
       return { kind: "starts", term: null };
@@ -91,7 +91,11 @@ function saidIn(id: string, text: string): Statement["said"] | null {
     // "New replica set config in use"
     case "21392": {
       const hosts = text.matchAll(/"_id":\d{1,9},"host":"([^"]{1,255})"/g);
-      return { kind: "names", nodes: [...hosts].flatMap(([, host]) => host ?? []) };
+      return {
+        kind: "names",
+        nodes: [...hosts].flatMap(([, host]) => host ?? []),
+        ...timeoutIn(text),
+      };
     }
     // "Found self in config"
     case foundSelf: {
@@ -168,6 +172,14 @@ function memberIn(member: string | null, isPrimary: boolean): Statement["said"] 
   if (member === null) return null;
   if (!isPrimary) return { kind: "seesNotLeading", member };
   return { kind: "knowsLeader", leader: member, term: null, isNickname: true };
+}
+
+/** A member waits up to 15% longer than its timeout. Heartbeats come every 2 s. */
+function timeoutIn(text: string): Pick<StatementContent, "timeout"> {
+  const millis = Number(/"electionTimeout(?:Period)?Millis":(\d{1,9})/.exec(text)?.[1] ?? 0);
+  return millis === 0
+    ? {}
+    : { timeout: { least: Math.max(0, millis - 2_000), most: 1.15 * millis } };
 }
 
 function termIn(text: string): number | null {

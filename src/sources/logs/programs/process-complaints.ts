@@ -1,5 +1,10 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
-import { unframed, type NodeTrouble, type Statement } from "../lines/statement.ts";
+import {
+  unframed,
+  type FollowerTimeout,
+  type NodeTrouble,
+  type Statement,
+} from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 import { goSeconds } from "./trouble.ts";
 
@@ -25,13 +30,20 @@ const forms: readonly ComplaintForm[] = [
   {
     trouble: "lostConnection",
     pattern:
-      /raft: [Ff]ailed to (?:contact|heartbeat to)(?:: (?:server-id|peer)=| )"?(?<peer>(?!quorum)[\w.-]{1,100}(?::\d{1,5})?)/,
+      /raft: [Ff]ailed to (?:contact|heartbeat to)(?:: (?:server-id|peer)=| )"?(?<peer>(?!quorum)[\w.-]{1,100}(?::\d{1,5})?)(?: time=(?<took>[\d.ms]{2,30}))?/,
   },
   {
     trouble: "lostConnection",
     pattern: /"@message":"failed to (?:contact|heartbeat to)"/,
     field: /"(?:server-id|peer)":"(?<peer>[\w.:-]{1,100})"/,
   },
+  // The workers of Nomad always have a call open at the leader.
+  {
+    trouble: "lostConnection",
+    pattern: /dequeue evaluation: (?:worker_id=\S{36} )?error="rpc error: EOF/,
+  },
+  // So has a member of MongoDB at the one from which it copies, which is most often the primary.
+  { trouble: "lostConnection", pattern: /"Recreating cursor for oplog fetcher due to error"/ },
   // TiKV
   {
     trouble: "lostConnection",
@@ -70,13 +82,37 @@ const forms: readonly ComplaintForm[] = [
   {
     trouble: "lostConnection",
     pattern:
-      /\] (?<peer>[\w.-]{1,100}):\d{1,5} - rid:\d{1,12} - Router connection closed(?!: Duplicate)/,
+      /\] (?<peer>[\w.-]{1,100}:\d{1,5}) - rid:\d{1,12} - Router connection closed(?!: Duplicate)/,
   },
   { trouble: "slowLoop", pattern: /\bReadloop processing time: (?<took>[\d.hms]{2,30})/ },
 ];
 
 export const complaintWords =
-  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p/;
+  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|LeaseTimeout|election-timeout|election = |INF\]   Version/;
+
+const closedByPeer =
+  /\bEOF\b|(?:reset|closed) by peer|: Client Closed|: Read Error|"HostUnreachable: Error while/;
+
+/** Reads what a program prints when it starts. A leader may end up to one interval after its last heartbeat. */
+function timeoutIn(line: string): FollowerTimeout | null {
+  // Vault prints a longer timeout that holds only for its start. The usual one is twice the lease.
+  const lease = /\bLeaderLeaseTimeout:(\d{1,15})/.exec(line)?.[1];
+  // The timer of hashicorp/raft looks only every one or two timeouts whether one has passed.
+  if (lease !== undefined)
+    return { least: (1.6 * Number(lease)) / 1e6, most: (6 * Number(lease)) / 1e6 };
+  // The timeout of NATS cannot be set. Since version 2.7 it is at least 2 s, with a heartbeat each 0.5 s.
+  if (/\[INF\] {3}Version: {2}2\.(?:[7-9]|\d\d)\./.test(line))
+    return { least: 1_500, most: Infinity };
+  const election = /(?:"election-timeout":"|etcdserver: election = )([\d.ms]{2,12})/.exec(
+    line,
+  )?.[1];
+  if (election === undefined) return null;
+  const millis = 1000 * goSeconds(election);
+  const interval = /"heartbeat-interval":"([\d.ms]{2,12})/.exec(line)?.[1];
+  // etcd counts whole intervals, of which a timeout has at least five.
+  const tick = interval === undefined ? millis / 5 : 1000 * goSeconds(interval);
+  return { least: millis - 2 * tick, most: 2 * millis };
+}
 
 /** Reads a line in which a known program complains of a slow disk or loop, a lost connection, or silence. */
 export function readComplaintLine(line: string): Statement | null {
@@ -95,10 +131,12 @@ export function readComplaintLine(line: string): Statement | null {
       trouble,
       peer: peer === undefined ? null : noun + peer,
       seconds,
+      ...(trouble === "lostConnection" && closedByPeer.test(line) && { isClosed: true as const }),
     } as const;
     return { ...unframed, ...frameOf(line), said };
   }
-  return null;
+  const timeout = timeoutIn(line);
+  return timeout && { ...unframed, ...frameOf(line), said: { kind: "isConfigured", timeout } };
 }
 
 function frameOf(line: string): Pick<Statement, "time" | "offset" | "source" | "node"> {

@@ -31,7 +31,8 @@ export function readStatement(
   if (taught !== undefined) return taught;
   if (!tellingWords.some((words) => words.test(line))) return null;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
-  if (isMongoLine(line)) return readMongoLine(line);
+  if (isMongoLine(line))
+    return readMongoLine(line) ?? (complaintWords.test(line) ? readComplaintLine(line) : null);
   for (const { words, read } of dialects) {
     const ofProgram = words.test(line) ? read(line) : null;
     if (ofProgram !== null) return ofProgram;

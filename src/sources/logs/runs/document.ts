@@ -1,5 +1,6 @@
 import { countWhile } from "../../../platform/index.ts";
 import { nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
+import { Holes, type LogHole } from "../lines/holes.ts";
 import { KeptStatements } from "../lines/kept-statements.ts";
 import { lineCountsIn, noLineCounts, type CountedLines } from "../lines/line-counts.ts";
 import type { LineForm } from "../programs/line-form.ts";
@@ -14,6 +15,8 @@ export interface LabLog {
   readonly statements: readonly PlacedStatement[];
   /** The lines in which a process complains, as of a lost connection. They belong to no cluster. */
   readonly troubles: readonly PlacedStatement[];
+  /** Some of the times in which a process printed nothing, in order. */
+  readonly holes?: readonly LogHole[];
   /** All lines, so that after an edit only the changed ones are read again; null if the text is not kept. */
   readonly lines: Lines<Statement | null> | null;
   /** If the text is not kept: the first lines whose meaning is guessed, so that a hint can quote them. */
@@ -46,14 +49,21 @@ export function statementsIn({
   text,
   starts,
   lines,
-}: Lines<Statement | null>): Pick<LabLog, "statements" | "troubles"> {
+}: Lines<Statement | null>): Pick<LabLog, "statements" | "troubles" | "holes"> {
+  const holes = new Holes();
   const kept = new KeptStatements();
   for (const [line, statement] of lines.entries()) {
     if (statement === null) continue;
     const [from, to] = boundsOf(text, starts, line);
-    kept.add({ line, length: to - from, statement });
+    const placed = { line, length: to - from, statement };
+    kept.add(placed);
+    holes.add(placed, () => text.slice(0, from));
   }
-  return { statements: kept.all(), troubles: kept.troubles };
+  return {
+    statements: kept.all(),
+    troubles: kept.troubles,
+    holes: holes.all(`${text}\n`, starts.length),
+  };
 }
 
 const linesLookedAt = 2_000;
@@ -89,7 +99,12 @@ export function unreadIn(text: string): string | null {
 
 const charactersLookedAt = 8_000;
 
-const notOfRaft: ReadonlySet<string> = new Set(["testBegins", "testEnds", "hasTrouble"]);
+const notOfRaft: ReadonlySet<string> = new Set([
+  "testBegins",
+  "testEnds",
+  "hasTrouble",
+  "isConfigured",
+]);
 
 /** True if a file that was found in a folder is a log about Raft. */
 export function isLogOfRaft({ file, statements, unread, counts }: LabLog): boolean {

@@ -1,0 +1,68 @@
+import type { Millis } from "../../../raft/index.ts";
+import { prefixOf } from "./prefix.ts";
+import type { PlacedStatement } from "./statement.ts";
+import { timeInLine } from "./times.ts";
+import { unwrapped } from "./unwrapped.ts";
+
+/** A time in which a process printed no line at all, about Raft or anything else. */
+export interface LogHole {
+  /** The text in front of the lines of the process. */
+  readonly source: string;
+  /** The last line before the hole, and its time. */
+  readonly line: number;
+  readonly from: Millis;
+  /** Infinite if the log ends here. */
+  readonly to: Millis;
+}
+
+/** A look back reads at most this much text. */
+export const charactersLookedBack = 128 * 1024;
+/** Reading the time of every line would make a large log slow. So only this many lines are read. */
+const [mostInLook, mostInLog] = [400, 20_000];
+const shortestHole: Millis = 500;
+
+/** Finds the holes that may show when a node was killed or paused: those before it starts or gives up. */
+export class Holes {
+  readonly #found: LogHole[] = [];
+  #linesLeft = mostInLog;
+  /** The last look began at this line. */
+  #lookedAt = -1;
+  #hasLeader = false;
+
+  /** `before` returns the text up to the statement's line. */
+  add({ line, statement: { said, time, isOfStudent } }: PlacedStatement, before: () => string) {
+    if (time === null || isOfStudent) return;
+    const givesUp = said.kind === "losesQuorum" || (this.#hasLeader && said.kind === "follows");
+    if (said.kind === "leads" || said.kind === "actsAsLeader") this.#hasLeader = true;
+    if (!givesUp && said.kind !== "starts") return;
+    this.#hasLeader = false;
+    if (this.#linesLeft > 0) this.#lookBack(before(), line, time);
+  }
+
+  /** `text` is the end of the log, and `lines` is the number of its line breaks. */
+  all(text: string, lines: number): readonly LogHole[] {
+    this.#linesLeft = mostInLook;
+    this.#lookBack(text, lines, Infinity);
+    return this.#found.toSorted((one, other) => one.from - other.from);
+  }
+
+  #lookBack(text: string, start: number, until: Millis): void {
+    /** The time of the next line of each process. */
+    const next = new Map<string, Millis>();
+    const first = Math.max(this.#lookedAt, start - mostInLook, 0);
+    this.#lookedAt = start;
+    let end = text.lastIndexOf("\n");
+    for (let line = start - 1; line >= first && end > 0; line--, this.#linesLeft--) {
+      const begin = text.lastIndexOf("\n", end - 1) + 1;
+      if (begin <= text.length - charactersLookedBack) return;
+      const printed = unwrapped(text, begin, end);
+      end = begin - 1;
+      const { source, time, end: own } = prefixOf(printed);
+      const from = (timeInLine(printed.slice(own)) ?? time)?.time;
+      if (from === undefined) continue;
+      const to = next.get(source) ?? until;
+      if (to - from >= shortestHole) this.#found.push({ source, line, from, to });
+      next.set(source, from);
+    }
+  }
+}

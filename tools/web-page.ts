@@ -46,6 +46,8 @@ export async function webPage(): Promise<string> {
   const inert = [...parts, ["notices.txt", notices] as const].map(
     ([name, text]) => `<script type="text/plain" id="${name}">${inScript(text)}</script>`,
   );
+  // The script must come last. From a disk, Chromium may give a very early script an empty `localStorage` that
+  // is never saved.
   return `<!DOCTYPE html>
 <html lang="en">
 <head>

@@ -169,7 +169,6 @@ test("another course has its own answers, a corrected task keeps them, and damag
   await publish("second", `story It has no typo.\n${ownPuzzle}`);
   await hasPoints(await opened("second"), 3);
 
-  const witness = await opened("lab");
   const key = await tab.page.evaluate(() => {
     const own = `raftLab.practice.answers ${localStorage.getItem(`raftLab.practice.at ${location.pathname}`)}`;
     localStorage.setItem(own, "damaged");
@@ -177,9 +176,8 @@ test("another course has its own answers, a corrected task keeps them, and damag
   });
   await win(tab);
   await tab.practice.getByRole("alert").getByText("cannot be read").waitFor();
-  // The warning may be older than the answer. Another tab shows that the browser has stored it.
+  // The warning may be older than the answer.
   await hasPoints(tab, 3);
-  await hasPoints(witness, 3);
   await tab.page.reload();
   await hasPoints(await practising(tab), 3);
   assert.equal(await tab.page.evaluate((own) => localStorage.getItem(own), key), "damaged");

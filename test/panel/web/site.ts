@@ -83,10 +83,17 @@ export async function visitor(
   };
 }
 
-/** Runs before the page's script. With an empty place, the page opens on its simulation. */
+/**
+ * Runs before the page's script. With an empty place, the page opens on its simulation.
+ *
+ * It must not open `localStorage` itself. If a document does that before Chromium's main process has learnt
+ * of it, it gets an empty storage that is never saved. On a busy machine, a reload then loses everything.
+ */
 function rememberVisit(): void {
-  if (window !== top || location.protocol === "about:") return;
-  if (localStorage.getItem("raftLab.place") === null) localStorage.setItem("raftLab.place", "");
+  Storage.prototype.getItem = new Proxy(Reflect.get(Storage.prototype, "getItem"), {
+    apply: (read, storage, [key]: [string]) =>
+      read.call(storage, key) ?? (key === "raftLab.place" ? "" : null),
+  });
 }
 
 function withoutHash(address: string): string {

@@ -40,7 +40,8 @@ export class Members {
   static of(moment: Moment): Members {
     const members = new Members();
     if (isObserved(moment))
-      for (const id of moment.view.nodes.keys()) members.#meet(id, moment.seq);
+      for (const { id, logged } of moment.view.nodes.values())
+        members.#meet(id, moment.seq, logged !== undefined);
     return members;
   }
 
@@ -59,7 +60,7 @@ export class Members {
     } else if (event.kind === "testBegan") {
       this.#note({ kind: "renewed", seq });
     } else if (event.kind === "appeared") {
-      for (const id of event.members) this.#meet(id, seq);
+      for (const id of event.members) this.#meet(id, seq, event.namedBy !== undefined);
     }
   }
 
@@ -69,10 +70,10 @@ export class Members {
     else if (change.kind === "renewed") this.#met.clear();
   }
 
-  /** A recorded node belongs to the cluster from the first event that names it. */
-  #meet(id: NodeId, seq: number): void {
+  /** A recorded node belongs to the cluster from the first event that names it. A node of a log keeps its name. */
+  #meet(id: NodeId, seq: number, isOfLog: boolean): void {
     if (this.#met.has(id)) return;
-    const member = { id, name: id.replace(/^n(?=\d+$)/, "node "), address: "" };
+    const member = { id, name: isOfLog ? id : id.replace(/^n(?=\d+$)/, "node "), address: "" };
     this.#note({ kind: "added", seq, member });
   }
 

@@ -16,6 +16,7 @@ import { LinesAhead } from "./played/lines-ahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
+import { isAddress } from "./runs/member-names.ts";
 import { isStatementOf, type NodeStatement } from "./runs/node-statement.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
@@ -98,8 +99,9 @@ class Writer implements OpenTrace {
     this.#time += pause;
   }
 
-  #nameMembers({ statements, test }: LoggedCluster): void {
-    const members = membersIn(statements).toSorted(inOrder);
+  #nameMembers(cluster: LoggedCluster): void {
+    const { statements, test } = cluster;
+    const members = membersIn(cluster).toSorted(inOrder);
     const printing = new Set(statements.map(({ node }) => node));
     // A node that printed nothing may be missing. None is missing if the tester counts as many nodes as we
     // found.
@@ -205,15 +207,11 @@ function receivedVotes(statements: readonly NodeStatement[]): Votes {
  * All nodes that the lines name. Consul and its like name a node by its address or by an id, and do not always
  * tell which belong together. So if a node prints its address, names that are no addresses do not count.
  */
-function membersIn(statements: readonly NodeStatement[]): readonly NodeId[] {
-  const haveAddresses = statements.some(({ node }) => isAddress(node));
+function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
   const named = new Set(statements.flatMap(nodesIn));
   const printing = new Set(statements.map(({ node }) => node));
+  const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
   return [...named].filter((node) => !haveAddresses || isAddress(node) || printing.has(node));
-}
-
-function isAddress(node: NodeId): boolean {
-  return /:\d{1,5}$/.test(node);
 }
 
 /** The nodes that a line names. */

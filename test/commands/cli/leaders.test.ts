@@ -49,8 +49,8 @@ test("times are shown by the clock of the log, and logs of other zones are put i
   assert.equal(
     out,
     [
-      "2025-03-02 12:00:00  a1a1a1a1a1a1a1a1 leads  term 2  was replaced after 300 s",
-      "2025-03-02 12:05:00  b1b1b1b1b1b1b1b1 leads  term 3  leads at the end of the log",
+      "2025-03-02 12:00:00  a leads  term 2  was replaced after 300 s",
+      "2025-03-02 12:05:00  b leads  term 3  leads at the end of the log",
       "Elections: 2",
       "",
     ].join("\n"),
@@ -126,10 +126,10 @@ test("if times were corrected because a clock is wrong, that is said", async (co
   assert.equal(
     out,
     [
-      `2025-03-02 10:00:10  ${a} leads  term 5  was replaced after 10 s`,
-      `2025-03-02 10:00:20  ${b} leads  term 6  leads at the end of the log`,
+      "2025-03-02 10:00:10  a leads  term 5  was replaced after 10 s",
+      "2025-03-02 10:00:20  b leads  term 6  leads at the end of the log",
       "Elections: 2",
-      `Times were corrected: the clock of ${b} is about 60 min ahead of those of the other nodes`,
+      "Times were corrected: the clock of b is about 60 min ahead of those of the other nodes",
       "",
     ].join("\n"),
   );

@@ -150,7 +150,7 @@ function* accountOf(
     leaderless.changesSeen < leaderships.length - 1 ||
     (spells.at(-1)?.endsWith !== "log" && !isLedToEnd(leaderships.at(-1)));
   yield;
-  const finder = new ChangeSigns(statements);
+  const finder = new ChangeSigns(cluster);
   const lines = {
     ...succession,
     statements,

@@ -6,8 +6,10 @@ import type { Leadership } from "../leaders/leaderships.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeTrouble, StatementContent } from "../lines/statement.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
+import type { NewNames } from "../runs/renamed.ts";
 
 export interface LineFact {
   /** A sentence without its full stop: `m2 loses contact with m1`. */
@@ -79,26 +81,21 @@ interface Source {
 export class ChangeSigns {
   readonly #sources: Source[] = [];
   /** The cluster's names for the ids that its lines have. */
-  readonly #names = new Map<string, string>();
+  readonly #names: NewNames;
   readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
   /** The lines that print a timeout, in order. */
   readonly #settings: SignLine[] = [];
   /** The first statement of each node in each log. */
   readonly #firsts = new Map<LabLog, Map<string, NodeStatement>>();
 
-  constructor(statements: readonly NodeStatement[]) {
+  constructor({ statements, names = new Map() }: Pick<LoggedCluster, "statements" | "names">) {
+    this.#names = names;
     this.#byNode = grouped(statements, ({ node }) => node);
     const own: SignLine[] = [];
-    const named = new Set<string>();
     for (const at of statements) {
       const { log, line, node, time, said } = at;
       if (time === null || at.isGuess) continue;
       if (kindOf(said) !== null) own.push({ log, line, node, time, said });
-      const id = named.has(node) ? null : (placedAt(log, line)?.statement.node ?? null);
-      if (id !== null) {
-        named.add(node);
-        this.#names.set(id, node);
-      }
       if (said.timeout !== undefined) this.#settings.push({ log, line, node, time, said });
       const ofLog = getOrInsert(this.#firsts, log, () => new Map<string, NodeStatement>());
       if (!ofLog.has(node)) ofLog.set(node, at);

@@ -369,9 +369,9 @@ function takesAlias(claim: LeaderClaim, name: string, isNickname: boolean): bool
   return claim.alias === name;
 }
 
-/** A follower may name the winner by its host in the moment of the win, while the winner has only its address. */
+/** A follower may name the winner in the moment of the win, also by its host while the winner has only its address. */
 function announces(
-  { basis, leader, first, lost, alias }: LeaderClaim,
+  { basis, leader, term, first, lost, alias }: LeaderClaim,
   win: NumberedStatement,
 ): boolean {
   const { node, said, time } = win.at;
@@ -379,7 +379,9 @@ function announces(
     basis === "namedByOthers" && first.at.said.isNickname === true && !leader.includes(":");
   const isByAddress = said.kind === "leads" && node.includes(":") && (alias ?? node) === node;
   const isSameMoment = time !== null && Math.abs(millisBetween(first, win)) < 10 * lateMillis;
-  return isByHost && isByAddress && isSameMoment && lost === undefined;
+  const isByName =
+    basis === "namedByOthers" && said.kind === "leads" && leader === node && term === null;
+  return (isByName || (isByHost && isByAddress)) && isSameMoment && lost === undefined;
 }
 
 /** 0 if one of the lines has no time. */

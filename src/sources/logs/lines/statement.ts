@@ -77,7 +77,9 @@ interface SideRemarks {
   /** The leader until this line, as the line's node knew it. */
   readonly former?: FormerLeader;
   /** True if the line may call the leader by another name than the leader's own lines do. */
-  readonly isNickname?: true;
+  readonly isNickname?: boolean;
+  /** Ids that the line has, each with the address or the name of the same node. */
+  readonly aliases?: readonly (readonly [id: string, name: string])[];
   /** True if a line about something else has a tag that shows its node as leader: `[S1 Leader T3] applies 5`. */
   readonly isOfLeader?: true;
   /** True if only the line's tag shows the node as follower or candidate. It may have become one long before. */

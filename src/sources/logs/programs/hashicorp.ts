@@ -9,7 +9,7 @@ import {
 import { clockAt, timeAtStart } from "../lines/times.ts";
 
 export const hashicorpWords =
-  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|eartbeat|is sealed|signal|hutting| stopped/;
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|is sealed|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */
 interface Frame {
@@ -39,7 +39,33 @@ export function readHashicorpLine(line: string): Statement | null {
   const source = sourceIn(front);
   const program = programOf(module, source);
   const place = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
-  return { ...unframed, ...place, program, node, said };
+  const aliases = addressesIn(text);
+  return {
+    ...unframed,
+    ...place,
+    program,
+    node,
+    said: aliases.length === 0 ? said : { ...said, aliases },
+  };
+}
+
+/** Reads `{Voter n1 10.0.0.1:8201}`, `ID:n1 Address:10.0.0.1:8201}` and `leader=10.0.0.1:8201 leader-id=n1`. */
+function addressesIn(text: string): readonly (readonly [string, string])[] {
+  const words = text.split(" ");
+  const valueAt = (at: number) =>
+    /^(?:ID:|Address:|[\w-]{1,20}=)?"?([^"}]{0,100})/.exec(words[at] ?? "")?.[1] ?? "";
+  return words.flatMap((word, at) => {
+    // A long line is cut, and its last address may be, too.
+    const isMember =
+      /^Address(?::[^}]{1,100}\}|=)/.test(word) ||
+      (words[at - 2]?.endsWith("oter") === true && /^[^=}]{1,100}\}/.test(word));
+    const isLeader = /^(?:last-)?leader-id=/.test(word);
+    if (!isMember && !isLeader) return [];
+    const [id, address] = isMember
+      ? [valueAt(at - 1), valueAt(at)]
+      : [valueAt(at), valueAt(at - 1)];
+    return id === "" || !address.includes(":") ? [] : [[id, address] as const];
+  });
 }
 
 /** Before 2019, the library's module is `raft` in every program. Then only the journal names the program. */
@@ -230,12 +256,12 @@ function endIn(text: string): StatementContent | null {
  */
 function membersNamedIn(text: string): StatementContent | null {
   const about =
-    /^(?:initial configuration|added peer|heartbeat timeout (?:from \S{1,100} )?reached)\b/i;
+    /^(?:initial configuration|added peer|pipelining replication|heartbeat timeout (?:from \S{1,100} )?reached)\b/i;
   if (!about.test(text)) return null;
   // A node whose log is empty starts without data.
   if (/^initial configuration(?:: | \()index=0\b/i.test(text)) return { kind: "follows", term: 0 };
   const names =
-    /\b(?:ID:|Address:|peer=|last-leader(?:-addr|-id)?=|added peer |timeout from )"?([\w.:-]{1,100})/gi;
+    /\b(?:ID:|Address:|peer=|last-leader(?:-addr|-id)?=|added peer |timeout from |\{\w{0,3}[Vv]oter )"?([\w.:-]{1,100})/gi;
   const nodes = [...text.matchAll(names)].flatMap(([, name]) => name ?? []);
   if (/^initial/i.test(text)) return { kind: "starts", term: null, members: nodes };
   if (nodes.length === 0) return null;

@@ -1,5 +1,6 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
+import { placedAt } from "../runs/document.ts";
 import { isStatementOf } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
 import { isStart } from "../runs/starts.ts";
@@ -31,8 +32,8 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
     // Every node of a new run starts without data.
     if (cluster.mayBeSeveralRuns) return;
     // An address may get a new node, but an id of etcd stays with its data.
-    if (!isStart(statement) || term < 2 || !/^[\da-f]{9,16}$/.test(node) || since === null) return;
-    if (lacking.has(node)) return;
+    if (!isStart(statement) || term < 2 || since === null || lacking.has(node)) return;
+    if (!/^[\da-f]{9,16}$/.test(placedAt(log, statement.line)?.statement.node ?? "")) return;
     told.add(node);
     found.add(log.file, empty, () => ({
       range: placeOfLine(statement).range,

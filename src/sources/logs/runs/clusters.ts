@@ -22,7 +22,13 @@ import {
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
 import { LogParts, type LogSection, type Test } from "./log-parts.ts";
-import { withMemberNames } from "./member-names.ts";
+import {
+  aliasesIn,
+  namesByFile,
+  namesOfFiles,
+  printedNames,
+  withMemberNames,
+} from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import { hasTermWonTwice, mayBeginAgain, splitByNewRuns } from "./new-runs.ts";
@@ -30,6 +36,7 @@ import type { NodeStatement } from "./node-statement.ts";
 import { withRabbitNames } from "./own-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
+import { allRenamed, type NewNames } from "./renamed.ts";
 import { isReused, splitByReuse } from "./reused-names.ts";
 import { wholeLogs } from "./whole-logs.ts";
 import { withContinuations } from "./continued-runs.ts";
@@ -64,6 +71,8 @@ export interface LoggedCluster {
   /** What the lines leave open about where the run begins or ends, as a sentence. */
   readonly doubt?: string | undefined;
   readonly statements: readonly NodeStatement[];
+  /** The names in `statements`, by the ids and addresses that the lines have. A log's `troubles` need them. */
+  readonly names?: NewNames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
   readonly wrongClocks: readonly WrongClock[];
   /** The first line of another run, if that one goes on in the terms of this one. */
@@ -115,14 +124,21 @@ export function* clustersInSteps(
     clusters.push(yield* clustersOfTests(rest, parts.writers.isOfStudent));
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
-  for (const [title, ofLogs] of withRabbitNames(outside)) {
+  const files = namesOfFiles([...outside.values()]);
+  for (const [title, printed] of withRabbitNames(outside)) {
+    const aliases = aliasesIn(printed);
+    const ofLogs: Statements[] = [];
+    for (const log of printed) ofLogs.push(yield* allRenamed(log, aliases));
     const group = isProgram(title) ? "" : title;
     const areSplit = group === "" || ofLogs.some(isOfStudent);
     const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];
     for (const set of sets) {
       yield;
       const name = sets.length === 1 ? title : joined(title, logsOf(set));
-      const found = yield* clustersOfLogs(set, name, group, set.some(isOfStudent), toldClocks);
+      const found = yield* clustersOfLogs(set, name, group, set.some(isOfStudent), toldClocks, {
+        files,
+        aliases,
+      });
       const isOneOfMany = title !== "" && title !== replicaSet;
       clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: title })) : found);
     }
@@ -219,6 +235,7 @@ function* clustersOfLogs(
   group: string,
   isOfStudent: boolean,
   toldClocks: Set<LabLog>,
+  { files, aliases }: Record<"files" | "aliases", NewNames>,
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
   const wrong = yield* wrongClocks(spelt);
@@ -240,9 +257,12 @@ function* clustersOfLogs(
     (group === "" && statements.every(({ node }) => isUnique(node)));
   const apart = areNamesUnique ? splitByMembers(statements) : [statements];
   const clusters: (readonly LoggedCluster[])[] = [];
+  const byFile = namesByFile(statements, files);
   for (const withIds of apart) {
     yield;
-    const each = yield* withMemberNames(withIds);
+    const names = byFile.size > 0 ? byFile : printedNames(withIds);
+    const nameOf = (node: string) => names.get(node) ?? node;
+    const each = yield* withMemberNames(withIds, names);
     const runs: (readonly RunStatements[])[] = [];
     for (const part of hasReusedName ? splitByReuse(each) : splitByStarts(each)) {
       // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
@@ -261,7 +281,12 @@ function* clustersOfLogs(
         name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
         // Shards, and queues on different nodes, are right to have no node in common.
         isApart: apart.length > 1 && !hasReusedName,
-        wrongClocks: untold.filter(({ node }) => nodes.has(node)),
+        wrongClocks: untold
+          .filter(({ node }) => nodes.has(node))
+          .map((clock) => ({ ...clock, node: nameOf(clock.node) })),
+        names: new Map(
+          [...nodes, ...aliases.keys()].map((id) => [id, nameOf(aliases.get(id) ?? id)]),
+        ),
       }),
     );
   }
@@ -298,9 +323,9 @@ function named(
   runs: readonly RunStatements[],
   {
     name,
-    isApart,
     wrongClocks: clocks,
-  }: Pick<LoggedCluster, "isApart" | "wrongClocks"> & { name: string },
+    ...common
+  }: Pick<LoggedCluster, "isApart" | "wrongClocks" | "names"> & { name: string },
 ): readonly LoggedCluster[] {
   const log = runs[0]?.statements[0]?.log;
   const isOneLog = runs.every(({ statements }) => statements.every((each) => each.log === log));
@@ -308,7 +333,7 @@ function named(
     const [first] = run.statements;
     const where = `run ${place + 1}, from line ${lineText(run)}${isOneLog ? "" : ` of ${first?.log.file}`}`;
     const group = runs.length === 1 ? name : joined(name, where);
-    return { ...run, test: null, group, isApart, wrongClocks: place === 0 ? clocks : [] };
+    return { ...run, ...common, test: null, group, wrongClocks: place === 0 ? clocks : [] };
   });
 }
 

@@ -1,23 +1,116 @@
-import { statementsInStep, type NodeStatement } from "./node-statement.ts";
-import { renamed } from "./renamed.ts";
+import { getOrInsert } from "../../../platform/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import type { NodeStatement } from "./node-statement.ts";
+import { allRenamed, type NewNames } from "./renamed.ts";
+
+type Statements = readonly NodeStatement[];
+type Pairs = (readonly [string, string])[];
+
+/** Consul prints its own host name as the new leader at most this long after its win. */
+const announcedWithin: Millis = 1000;
 
 /**
- * Calls the members of etcd by their names, where a line gives them. A member that was replaced has the same
- * name as its successor, so both keep their ids, too.
+ * For each id or host name, the name that the node's own lines have. Only a line that has both names joins them,
+ * or the line in which a winner announces itself. A name that seems to stand for several nodes is left alone.
  */
-export function* withMemberNames(
-  statements: readonly NodeStatement[],
-): Generator<void, readonly NodeStatement[]> {
+export function aliasesIn(logs: readonly Statements[]): NewNames {
+  const [ids, hosts]: [Pairs, Pairs] = [[], []];
+  for (const log of logs) {
+    let win: NodeStatement | null = null;
+    for (const each of log) {
+      const { node, said, time } = each;
+      if (said.aliases !== undefined) ids.push(...said.aliases);
+      if (said.kind === "leads" || said.kind === "follows")
+        win = said.kind === "leads" ? each : null;
+      // The other programs print a nickname only for another node.
+      const isHost = said.isNickname === true && said.context === undefined;
+      const host = isHost && said.kind === "knowsLeader" ? said.leader : null;
+      const isAfterWin = win?.node === node && (time ?? NaN) - (win.time ?? NaN) <= announcedWithin;
+      if (host !== null && !isAddress(host) && isAfterWin) hosts.push([node, host]);
+    }
+  }
+  const announced: Pairs = [...unambiguous(hosts)].map(([node, host]) => [host, node]);
+  return unambiguous([...ids, ...announced]);
+}
+
+/** The name that tells each file from the others of its Raft group: `n1` for `n1.log`, or for `n1/server.log`. */
+export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNames {
+  const files = new Set<string>();
+  for (const statements of groups.filter((logs) => logs.length > 1).flat()) {
+    for (const { log } of statements) files.add(log.file);
+  }
+  for (const depth of [1, 2, 3]) {
+    const names = [...files]
+      .map((file) => [file, nameIn(file, depth)] as const)
+      .filter(([, name]) => name !== "");
+    if (new Set(names.map(([, name]) => name)).size > 1) return new Map(names);
+  }
+  return new Map();
+}
+
+/** Such a name tells the program, the role, or how the lines were caught. */
+const noName =
+  /^(?:[\d_:T -]{0,40}|(?:std)?(?:out|err)|output|nohup|logs?|var|server|node|raft|app|run|debug|(?:sys|journal)(?:log)?|messages|controller|leader|follower|old|new|before|after|etcd|consul|nomad|vault|rqlite|kafka|nats|tikv|cockroach|rabbit(?:mq)?|mongo(?:db?)?)$/i;
+const longestName = 40;
+
+/** A part of the path, counted from its end, without the suffixes of a log. Empty if it names no node. */
+function nameIn(file: string, depth: number): string {
+  const part = file.split(/[/\\]/).at(-depth) ?? "";
+  const [name = ""] = part.split(/\.(?:log|txt|out|err|jsonl?|csv|gz)\b/i);
+  return noName.test(name) || name.startsWith(".") || name.length > longestName ? "" : name;
+}
+
+/** Calls each node by its file. Empty unless each has files of its own, under a name that no other node has. */
+export function namesByFile(statements: Statements, files: NewNames): NewNames {
+  const [names, owners] = [new Map<string, string>(), new Map<string, string>()];
+  for (const { node, said } of statements) {
+    owners.set(node, node);
+    if (said.kind === "isCalled") owners.set(said.name, node);
+  }
+  for (const { node, log } of statements) {
+    const name = files.get(log.file);
+    if (name === undefined) return new Map();
+    const hasOtherName = getOrInsert(names, node, () => name) !== name;
+    const isOfOtherNode = getOrInsert(owners, name, () => node) !== node;
+    if (hasOtherName || isOfOtherNode) return new Map();
+  }
+  return names;
+}
+
+/** The names that the members of etcd print. A member and the one that replaces it keep their ids, too. */
+export function printedNames(statements: Statements): NewNames {
   const names = new Map<string, string>();
   for (const { node, said } of statements) if (said.kind === "isCalled") names.set(node, said.name);
-  if (names.size === 0) return statements;
   const all = [...names.values()];
   for (const [id, name] of names) {
     if (all.indexOf(name) !== all.lastIndexOf(name)) names.set(id, `${name} (${id})`);
   }
-  const named: NodeStatement[] = [];
-  for (const each of statements) {
-    if (named.push(renamed(each, (id) => names.get(id) ?? id)) % statementsInStep === 0) yield;
-  }
-  return named;
+  return names;
+}
+
+/** Renames the nodes of a cluster. A nickname that can now mean only one node is a nickname no more. */
+export function* withMemberNames(
+  statements: Statements,
+  names: NewNames,
+): Generator<void, Statements> {
+  const nodes = new Set<string>();
+  for (const { node } of statements) nodes.add(node);
+  const haveAddresses = [...nodes].every(isAddress);
+  const known = new Set([...nodes].map((node) => names.get(node) ?? node));
+  return yield* allRenamed(
+    statements,
+    names,
+    (name) => known.has(name) || (haveAddresses && isAddress(name)),
+  );
+}
+
+export function isAddress(name: string): boolean {
+  return /:\d{1,5}$/.test(name);
+}
+
+/** The second name of each pair by its first, without the first names that have several. */
+function unambiguous(pairs: Pairs): NewNames {
+  const names = new Map(pairs);
+  for (const [one, other] of pairs) if (names.get(one) !== other) names.delete(one);
+  return names;
 }

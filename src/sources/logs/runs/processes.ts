@@ -154,9 +154,12 @@ export class Processes {
     service.node = statement.node ?? service.node;
     const node = service.node ?? service.name;
     const group = statement.group || ((this.#areMixed ? process.program : null) ?? "");
+    // NATS has an id in the lines of its groups, and other servers call it by its name.
+    const name = service.since.starts.has(group) ? null : process.name;
     noteNode(service.since.starts, group, node);
     noteNode(service.since.stops, group, node);
-    const own = { group, node, said, time };
+    const named = name === null ? said : { ...said, aliases: [[node, name] as const] };
+    const own = { group, node, said: named, time };
     return isNew ? [...restart, own] : [own];
   }
 

@@ -1,5 +1,5 @@
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
-import { renamed } from "./renamed.ts";
+import { allRenamed, renamed } from "./renamed.ts";
 
 /**
  * Gives each node of a student's program one name. `S2`, `Server 2`, `node2`, `[2]` and `2` are one node, and
@@ -22,15 +22,8 @@ export function* withOneSpelling(
     }
   }
   const names = namesFor(lines);
-  const nameOf = (name: string) => names.get(name) ?? name;
-  const spelt: NodeStatement[][] = [];
-  for (const log of logs) {
-    const statements: NodeStatement[] = [];
-    for (const each of log) {
-      if (statements.push(renamed(each, nameOf)) % statementsInStep === 0) yield;
-    }
-    spelt.push(statements);
-  }
+  const spelt: (readonly NodeStatement[])[] = [];
+  for (const log of logs) spelt.push(yield* allRenamed(log, names));
   return spelt;
 }
 

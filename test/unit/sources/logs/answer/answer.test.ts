@@ -47,12 +47,15 @@ const paused = {
 
 test("a paused leader is told with the delay that it reports afterwards", () => {
   assert.deepEqual(told(paused), {
-    leaders: `Leaders: 2 leaderships (${a} and ${b}) in 23 s of Raft lines, from 2025-03-02 10:00:01 to 10:00:24.`,
-    leaderless: `Longest time without a leader: under 1 s, from 2025-03-02 10:00:10, when ${b} noticed it.`,
-    standsOut: `Stands out: the leadership of ${a} ends at 2025-03-02 10:00:10; at about that time: ${a} is 15 s late with a heartbeat (a.log:5).`,
+    leaders:
+      "Leaders: 2 leaderships (a and b) in 23 s of Raft lines, from 2025-03-02 10:00:01 to 10:00:24.",
+    leaderless:
+      "Longest time without a leader: under 1 s, from 2025-03-02 10:00:10, when b noticed it.",
+    standsOut:
+      "Stands out: the leadership of a ends at 2025-03-02 10:00:10; at about that time: a is 15 s late with a heartbeat (a.log:5).",
     signs: [
-      `at about that time: ${a} is 15 s late with a heartbeat (a.log:5)`,
-      `at about that time: ${b} loses contact with ${a} (b.log:4)`,
+      "at about that time: a is 15 s late with a heartbeat (a.log:5)",
+      "at about that time: b loses contact with a (b.log:4)",
     ],
   });
 });
@@ -132,7 +135,7 @@ test("one node that is cut off is no time without a leader, if the leader leads 
     "b.log": [follows(0.1), ...asks, follows(210)],
   });
   assert.equal(leaderless, "Longest time without a leader: no line shows such a time.");
-  assert.match(standsOut, new RegExp(`^Stands out: ${b} knows no leader for 200 s`));
+  assert.match(standsOut, /^Stands out: b knows no leader for 200 s/);
 });
 
 test("a follower that never prints its leader has no time without one", () => {

@@ -97,7 +97,7 @@ const expected: Readonly<Record<string, readonly string[]>> = {
     "a1a1a1a1a1a1a1a1 follows in 6",
   ],
   "op-3-hashicorp.log": [
-    'names ["10.0.0.2:8300","srv-b"] (after 10.0.0.2:8300)',
+    'names ["10.0.0.2:8300","srv-b"] [["srv-b","10.0.0.2:8300"]] (after 10.0.0.2:8300)',
     "10.0.0.1:8300 stands in 5",
     "counts srv-a in 5",
     "counts srv-c in 5",

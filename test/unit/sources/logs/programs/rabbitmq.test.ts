@@ -81,8 +81,13 @@ function leadersIn(files: Files): readonly string[] {
   );
 }
 
-test("a node has the name that the others give it, whatever its log is called", () => {
+test("a node is the one that the others name, and has their name if its file has none", () => {
   assert.deepEqual(leadersIn(threeTerms(["a", "b", "c"], "pod-")), [
+    "queue 'mail' in vhost '/': pod-1 in 5",
+    "queue 'mail' in vhost '/': pod-2 in 6",
+    "queue 'mail' in vhost '/': pod-3 in 7",
+  ]);
+  assert.deepEqual(leadersIn(threeTerms(["a", "b", "c"], "2025-03-0")), [
     "queue 'mail' in vhost '/': rabbit@a in 5",
     "queue 'mail' in vhost '/': rabbit@b in 6",
     "queue 'mail' in vhost '/': rabbit@c in 7",

@@ -78,7 +78,7 @@ test("a node that never wins is told why the others refuse it", () => {
   );
   assert.match(
     refused("since we have a leader"),
-    /which 10\.0\.0\.3:8300 does not hear\..* cut in one direction/,
+    /which three does not hear\..* cut in one direction/,
   );
   assert.match(refused("since our last index is greater"), /its log is behind theirs/);
 });

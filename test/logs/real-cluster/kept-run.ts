@@ -27,17 +27,21 @@ export function readKeptRun(folder: string): KeptRun {
   return { truth, logs: new Map(logs) };
 }
 
-/** The nodes have no time zone in their environment, and the trial takes their times as UTC. */
-const printedTime = /(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d\.\d{3})/;
+const printedTime =
+  /(\d{4})([-/])(\d\d)[-/](\d\d)([T ])(\d\d:\d\d:\d\d\.\d{3})(?=(Z|[+-]\d\d:?\d\d)?)/;
 
-function ownTimeOf(text: string): Millis | undefined {
-  const [, year, , month, day, , time] = printedTime.exec(text.slice(0, 60)) ?? [];
-  return time === undefined ? undefined : Date.parse(`${year}-${month}-${day}T${time}Z`);
+/** A time without a zone, as NATS prints it, is taken as UTC. `zone` overrules the printed one. */
+function ownTimeOf(text: string, zone?: string): Millis | undefined {
+  const [, year, , month, day, , time, printedZone = "Z"] =
+    printedTime.exec(text.slice(0, 60)) ?? [];
+  return time === undefined
+    ? undefined
+    : Date.parse(`${year}-${month}-${day}T${time}${zone ?? printedZone}`);
 }
 
 /** The line as it would be with a clock that is ahead by `millis`. */
 export function withClockAhead(text: string, millis: Millis): string {
-  const time = ownTimeOf(text);
+  const time = ownTimeOf(text, "Z");
   if (time === undefined) return text;
   const [date = "", clock = ""] = new Date(time + millis).toISOString().slice(0, -1).split("T");
   return text.replace(

@@ -1,16 +1,25 @@
 /**
  * `npm run trial -- logs:etcd [OPTIONS]`: runs three nodes of etcd on loopback for about three minutes. It kills,
- * pauses and stops their leader, takes the majority away, and asks their API who leads.
+ * pauses and stops their leader, takes the majority away, and asks their API who leads. Then it holds what
+ * `raft-lab leaders` says about their logs against that truth, in each form in which an operator may get them.
  *
  *   --seed N          decides the order and the times of the faults; 1 by default
  *   --timeout MILLIS  etcd's election timeout; 1000 by default
  *   --keep FOLDER     keeps n1.log … n3.log and truth.txt in this new folder
+ *   --judge FOLDER    runs nothing, and judges a kept run of any program, or all runs in the folder; may be repeated
+ *   --form NAME       judges only the forms whose names begin so, such as `files` or `loki`; may be repeated
+ *   --write FOLDER    keeps the files of each form, in this new folder
+ *
+ * The exit code is 1 if a statement is false, a span is too wide, or a form gets no answer. The forms need `tar`
+ * and `zip`. true-run.ts says what counts as the truth.
  */
-import { existsSync, mkdtempSync, rmSync } from "node:fs";
+import { existsSync, mkdtempSync, readdirSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { etcdProgram } from "./etcd-program.ts";
+import { operatorForms } from "./operator-forms.ts";
+import { reportOnRuns } from "./report-on-runs.ts";
 import { runFaults } from "./run-faults.ts";
 
 const { values } = parseArgs({
@@ -18,11 +27,30 @@ const { values } = parseArgs({
     seed: { type: "string", default: "1" },
     timeout: { type: "string", default: "1000" },
     keep: { type: "string" },
+    judge: { type: "string", multiple: true },
+    form: { type: "string", multiple: true, default: [""] },
+    write: { type: "string" },
   },
 });
 const scratch = mkdtempSync(join(tmpdir(), "real-cluster-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
-await runEtcd();
+const forms = operatorForms.filter(({ name }) => values.form.some((each) => name.startsWith(each)));
+if (forms.length === 0)
+  refuse(`The forms are ${operatorForms.map(({ name }) => name).join(", ")}.`);
+const written = values.write ?? join(scratch, "forms");
+if (existsSync(written)) refuse(`${written} exists already. --write takes a new folder.`);
+const folders = values.judge?.flatMap(runsIn) ?? [await runEtcd()];
+if (!(await reportOnRuns(folders, forms, written))) process.exitCode = 1;
+
+function runsIn(folder: string): readonly string[] {
+  const isRun = (each: string) => existsSync(join(each, "truth.txt"));
+  if (isRun(folder)) return [folder];
+  const isFolder = statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true;
+  const runs = (isFolder ? readdirSync(folder) : [])
+    .map((name) => join(folder, name))
+    .filter(isRun);
+  return runs.length > 0 ? runs : refuse(`${folder} holds no run: there is no truth.txt.`);
+}
 
 async function runEtcd(): Promise<string> {
   const [seed, timeout] = [Number(values.seed), Number(values.timeout)];

@@ -22,6 +22,7 @@ export class RealNodes {
   /** The nodes whose last answer, since their last signal, was that they lead. */
   readonly #leaders = new Set<NodePlace>();
   readonly #lastAnswers = new Map<NodePlace, string>();
+  #signalsSent = 0;
   #isEnded = false;
 
   /** The logs and truth.txt are written to `folder`. */
@@ -77,6 +78,7 @@ export class RealNodes {
     if (this.#processes.get(node)?.kill(signal) !== true) {
       throw new Error(`${node.name} has ended by itself; see ${node.name}.log`);
     }
+    this.#signalsSent++;
     this.record(`did: ${signal} to ${node.name}`, time);
     if (signal === "SIGSTOP") this.#paused.add(node);
     else this.#paused.delete(node);
@@ -129,8 +131,10 @@ export class RealNodes {
     while (!this.#isEnded) {
       await sleep(200);
       if (!canAnswer()) continue;
+      const signalsBefore = this.#signalsSent;
       const answer = await this.#program.ask(node).catch(() => null);
-      if (answer === null || !canAnswer()) continue;
+      const mayBeOutdated = this.#signalsSent > signalsBefore || !canAnswer();
+      if (answer === null || mayBeOutdated) continue;
       if (answer.isLeader) this.#leaders.add(node);
       else this.#leaders.delete(node);
       const term = answer.term === null ? "" : ` (term ${answer.term})`;

@@ -1,0 +1,127 @@
+import { mkdirSync } from "node:fs";
+import { basename, join, resolve } from "node:path";
+import { aligned } from "../../../src/hosts/cli/aligned.ts";
+import { grouped } from "../../../src/platform/index.ts";
+import { judgeRun, type JudgedEnd, type RunVerdict } from "./judge-run.ts";
+import { readKeptRun } from "./kept-run.ts";
+import type { OperatorForm } from "./operator-forms.ts";
+import { toldAbout } from "./told-about-run.ts";
+import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
+
+interface Judged extends RunVerdict {
+  readonly program: string;
+  readonly form: string;
+}
+
+/** Judges each run in each form, and prints the result. Returns true if nothing is wrong or unanswered. */
+export async function reportOnRuns(
+  folders: readonly string[],
+  forms: readonly OperatorForm[],
+  written: string,
+): Promise<boolean> {
+  const all: Judged[] = [];
+  let hasTruth = true;
+  for (const [index, folder] of folders.entries()) {
+    const run = readKeptRun(folder);
+    const truth = trueRunOf(run);
+    const name = basename(resolve(folder));
+    console.log(`${name}: ${truth.leaderships.length} true leaderships`);
+    const disagreements = disagreementsWithApi(run, truth.leaderships);
+    for (const text of disagreements) console.log(`  not judged, the truth is in doubt: ${text}`);
+    if (disagreements.length > 0) {
+      hasTruth = false;
+      continue;
+    }
+    const judged: Judged[] = [];
+    for (const form of forms) {
+      const place = join(written, `${index + 1}-${name}`, form.name);
+      mkdirSync(place, { recursive: true });
+      const told = await toldAbout(form.write(run, place)).catch((error: unknown) => {
+        console.log(`  ${form.name}: ${String(error)}`);
+        return { accounts: [], printed: "" };
+      });
+      const verdict = judgeRun(truth, told, form.clocks);
+      judged.push({ ...verdict, program: truth.program, form: form.name });
+    }
+    console.log(`  ${judged[0]?.form}: ${judged[0]?.longest}`);
+    for (const line of problemLines(judged)) console.log(`  ${line}`);
+    all.push(...judged);
+  }
+  const first = forms[0]?.name;
+  console.log(`\nWidths of the times without a leader, and stated kinds, in the form "${first}":`);
+  console.log(widthTable(all.filter(({ form }) => form === first)).join("\n"));
+  console.log(`\n${formTable(all).join("\n")}`);
+  return (
+    hasTruth && all.every(({ answer, mistakes }) => answer !== "none" && mistakes.length === 0)
+  );
+}
+
+/** Each problem once, with the forms that have it. The numbers are those of the first such form. */
+function problemLines(judged: readonly Judged[]): readonly string[] {
+  const problems = judged.flatMap(({ form, answer, mistakes }) => [
+    ...(answer === "given" ? [] : [{ form, key: answer, text: answerTexts[answer] }]),
+    ...mistakes.map(({ kind, about = "the answer", text }) => {
+      const key = `${kind.toUpperCase()}: ${about}`;
+      return { form, key, text: `${key} ${text}` };
+    }),
+  ]);
+  return [...grouped(problems, ({ key }) => key).values()].map((all) => {
+    const text = all[0]?.text;
+    const forms = [...new Set(all.map(({ form }) => form))];
+    const others = judged.map(({ form }) => form).filter((form) => !forms.includes(form));
+    if (others.length === 0) return `${text} [all forms]`;
+    return `${text} [${others.length < forms.length ? `all but ${others.join(" ")}` : forms.join(" ")}]`;
+  });
+}
+
+const answerTexts = { none: "no answer", doubted: "read without certainty" };
+
+function widthTable(judged: readonly Judged[]): readonly string[] {
+  const ends = judged.flatMap(({ program, ends: all }) => all.map((end) => ({ ...end, program })));
+  const rows = [...grouped(ends, ({ program, fault }) => `${program} ${fault}`)].map(
+    ([name, all]) => {
+      const kinds = [...grouped(all, ({ kind }) => kind)].map(
+        ([kind, each]) => `${kind} ${each.length}`,
+      );
+      return [name, ...widthCells(all), kinds.join(", ")];
+    },
+  );
+  const sorted = rows.toSorted(([one = ""], [other = ""]) => one.localeCompare(other));
+  return aligned([["program and fault", ...widthHeads, "told as"], ...sorted]);
+}
+
+function formTable(judged: readonly Judged[]): readonly string[] {
+  const rowOf = (name: string, all: readonly Judged[]) => {
+    const mistakes = all.flatMap((each) => each.mistakes);
+    const wide = mistakes.filter(({ kind }) => kind === "wide").length;
+    const ends = all.flatMap((each) => each.ends);
+    const counts = [
+      all.length,
+      all.filter(({ answer }) => answer === "none").length,
+      all.filter(({ answer }) => answer === "doubted").length,
+      mistakes.length - wide,
+      wide,
+      ends.filter(({ kind }) => kind === "unknown").length,
+    ];
+    return [name, ...counts.map(String), ...widthCells(ends)];
+  };
+  return aligned([
+    ["form", "runs", "no answer", "doubted", "false", "too wide", "kind unknown", ...widthHeads],
+    ...[...grouped(judged, ({ form }) => form)].map(([form, all]) => rowOf(form, all)),
+    rowOf("all", judged),
+  ]);
+}
+
+const widthHeads = ["ends", "no time", "open-ended", "median", "widest"];
+
+function widthCells(ends: readonly JudgedEnd[]): readonly string[] {
+  const widths = ends
+    .flatMap(({ width }) => (typeof width === "number" ? width : []))
+    .toSorted((one, other) => one - other);
+  const count = (which: JudgedEnd["width"]) => ends.filter(({ width }) => width === which).length;
+  const times = [widths[Math.floor(widths.length / 2)], widths.at(-1)];
+  return [
+    ...[ends.length, count("none"), count("open")].map(String),
+    ...times.map((millis) => (millis === undefined ? "-" : `${(millis / 1000).toFixed(2)} s`)),
+  ];
+}

@@ -1,0 +1,48 @@
+import { statSync } from "node:fs";
+import { join } from "node:path";
+import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
+import { leadersSubcommand } from "../../../src/hosts/cli/leaders/leaders.ts";
+import { findInFolders, findNamed } from "../../../src/sources/files/node/index.ts";
+import {
+  accountsOf,
+  answerOf,
+  clustersIn,
+  type ClusterAccount,
+  type LabLog,
+} from "../../../src/sources/logs/index.ts";
+
+/** What `raft-lab leaders` makes of a path. */
+export interface ToldAboutRun {
+  readonly accounts: readonly ClusterAccount[];
+  /** The text that the command itself prints. */
+  readonly printed: string;
+}
+
+/** Rejects if the plain data is not the data from which the command prints its first line. */
+export async function toldAbout(path: string): Promise<ToldAboutRun> {
+  let printed = "";
+  const print = (text: string) => void (printed += text);
+  await leadersSubcommand.start([path], { out: print, err: print, version: async () => "" });
+  const groups = await logsAt(path);
+  const accounts = groups.flatMap((logs) => accountsOf(clustersIn(logs)));
+  const isAlike =
+    accounts.length === 0
+      ? !printed.startsWith("Leaders:")
+      : printed.startsWith(answerOf(accounts).leaders);
+  if (!isAlike) throw new Error("the judge does not read the files as the command does");
+  return { accounts, printed };
+}
+
+async function logsAt(path: string): Promise<readonly (readonly LabLog[])[]> {
+  const options = { onlyLogs: true };
+  if (!statSync(path).isDirectory()) return [(await findNamed([path], options)).logs];
+  const { folders } = await foldersFrom(path, 100);
+  const failed = (below: string, error: string) => {
+    throw new Error(`${below} in ${path}: ${error}`);
+  };
+  const groups: (readonly LabLog[])[] = [];
+  for await (const { logs, below } of findInFolders(path, folders, failed, options)) {
+    groups.push(logs.map((log) => ({ ...log, file: join(path, below, log.file) })));
+  }
+  return groups;
+}

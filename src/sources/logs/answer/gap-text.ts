@@ -19,7 +19,6 @@ export function historyGapText({
     leader: `${shownText(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
     secondWin: `${shownText(node)} wins again, and no line shows that it lost in between`,
     unread: "a line seems to tell of a win, but was not understood",
-    goesOn: "other lines go on in the terms of this run",
   };
   return `${reasons[kind]} (${logPlaceText(file, line)})`;
 }

@@ -30,9 +30,8 @@ export interface GapEvidence {
    * - `leader`: the line shows `node` as leader, but no line confirms it.
    * - `secondWin`: `node` wins again, and no line shows that it lost in between.
    * - `unread`: the line seems to tell of a win, but was not understood.
-   * - `goesOn`: the line is the first of another run, which goes on in the terms of this one.
    */
-  readonly kind: "terms" | "outcome" | "leader" | "secondWin" | "unread" | "goesOn";
+  readonly kind: "terms" | "outcome" | "leader" | "secondWin" | "unread";
   readonly node: string;
   readonly file: string;
   readonly line: number;
@@ -159,7 +158,7 @@ export function gapsIn(
 }
 
 /** Where a gap lies that comes before the claim with the index `before`. */
-export function gapSpanOf(
+function gapSpanOf(
   statements: readonly NodeStatement[],
   claims: readonly LeaderClaim[],
   before: number,

@@ -2,7 +2,7 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { weighedClaimsIn } from "./claims.ts";
 import type { LeaderClaim, OwnEnd, NumberedStatement } from "./leader-claim.ts";
-import { gapsIn, gapSpanOf, type HistoryGap, type PlacedGap } from "./gaps.ts";
+import { gapsIn, type HistoryGap, type PlacedGap } from "./gaps.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
@@ -72,7 +72,7 @@ export function leadershipsOf(statements: readonly NodeStatement[]): readonly Le
   return successionOf({ statements }).leaderships;
 }
 
-type Lines = Pick<LoggedCluster, "statements" | "goesOnAt">;
+type Lines = Pick<LoggedCluster, "statements">;
 
 /** The rules, the summary and the rows all ask for it. */
 const knownSuccessions = new WeakMap<Lines, LeaderSuccession>();
@@ -88,7 +88,7 @@ export function* successionInSteps(cluster: Lines): Generator<void, LeaderSucces
   return known;
 }
 
-function* findSuccession({ statements, goesOnAt }: Lines): Generator<void, LeaderSuccession> {
+function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccession> {
   const { believed: found, doubts } = yield* weighedClaimsIn(statements);
   yield;
   const course = courseOf(statements);
@@ -100,14 +100,7 @@ function* findSuccession({ statements, goesOnAt }: Lines): Generator<void, Leade
   const successors = successorsOf(claims, course);
   yield;
   const lastTerm = claims.at(-1)?.term ?? null;
-  const gaps = [...gapsIn(statements, claims, doubts)];
-  if (goesOnAt !== undefined && gaps.at(-1)?.before !== claims.length) {
-    const { node, log, line, time: to } = goesOnAt;
-    const evidence = { kind: "goesOn", node, file: log.file, line } as const;
-    const before = claims.length;
-    const span = gapSpanOf(statements, claims, before);
-    gaps.push({ before, terms: null, ...span, to, evidence, place: statements.length });
-  }
+  const gaps = gapsIn(statements, claims, doubts);
   yield;
   const gapsBefore = new Map(gaps.map((gap) => [claims[gap.before] ?? null, gap]));
   let nextGap = 0;

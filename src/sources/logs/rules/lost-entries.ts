@@ -1,9 +1,8 @@
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
-import { isStatementOf } from "../runs/node-statement.ts";
+import { isStart, isStatementOf } from "../runs/node-statement.ts";
 import { followInSteps } from "../runs/nodes.ts";
-import { isStart } from "../runs/starts.ts";
 import { lineReference, placeOfLine, related } from "./places.ts";
 
 const lost: ProblemKind = { rule: "entries-lost", severity: "error" };

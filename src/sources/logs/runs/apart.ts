@@ -1,5 +1,5 @@
 import { grouped } from "../../../platform/index.ts";
-import type { NodeStatement } from "./node-statement.ts";
+import { leaderNamedIn, type NodeStatement } from "./node-statement.ts";
 
 /**
  * Splits statements into those of clusters that have no node in common: a folder may hold the logs of two
@@ -16,11 +16,11 @@ export function splitByMembers(
   const known = new Set<string>();
   /** The nodes whose last line counts their own vote. If such a node wins, it is the only member. */
   const alone = new Set<string>();
-  for (const { node, said } of statements) {
+  for (const each of statements) {
+    const { node, said } = each;
     if (alone.delete(node) && said.kind === "leads") known.add(node);
     if (said.kind === "counts" && said.voter === node) alone.add(node);
-    clusters.link(node, node);
-    const others = othersIn(said);
+    const others = namedIn(each).filter((other) => other != null);
     for (const other of others) clusters.link(node, other);
     if (said.kind === "names" || others.some((other) => other !== node)) known.add(node);
   }
@@ -34,25 +34,12 @@ export function isUnique(node: string): boolean {
   return /[.:]/.test(node) || /^[\da-f]{9,16}$/.test(node);
 }
 
-function othersIn(said: NodeStatement["said"]): readonly string[] {
-  switch (said.kind) {
-    case "votes":
-      return [said.candidate];
-    case "refuses":
-      return said.candidate === null ? [] : [said.candidate];
-    case "counts":
-      return said.voter === null ? [] : [said.voter];
-    case "knowsLeader":
-      return said.leader === null ? [] : [said.leader];
-    case "follows":
-      return said.leader === undefined ? [] : [said.leader];
-    case "names":
-      return said.nodes;
-    case "starts":
-      return said.members ?? [];
-    default:
-      return [];
-  }
+function namedIn(statement: NodeStatement): readonly (string | null)[] {
+  const { said } = statement;
+  if (said.kind === "votes" || said.kind === "refuses") return [said.candidate];
+  if (said.kind === "counts") return [said.voter];
+  if (said.kind === "names") return said.nodes;
+  return said.kind === "starts" ? (said.members ?? []) : [leaderNamedIn(statement)];
 }
 
 /** Names that are linked, directly or through others. */
@@ -62,10 +49,7 @@ export class Linked {
   /** The name that stands for all names linked with this one. */
   of(name: string): string {
     let last = name;
-    for (let next = this.#next.get(last); next !== undefined && next !== last;) {
-      last = next;
-      next = this.#next.get(last);
-    }
+    while (this.#next.has(last)) last = this.#next.get(last) ?? last;
     if (last !== name) this.#next.set(name, last);
     return last;
   }

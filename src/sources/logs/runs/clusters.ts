@@ -39,10 +39,8 @@ import { isProgram, mixPrograms } from "./processes.ts";
 import { allRenamed, type NewNames } from "./renamed.ts";
 import { isReused, splitByReuse } from "./reused-names.ts";
 import { wholeLogs } from "./whole-logs.ts";
-import { withContinuations } from "./continued-runs.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
-import { splitByStarts } from "./starts.ts";
 import { firstDated, Years } from "./years.ts";
 
 export type { Test } from "./log-parts.ts";
@@ -75,8 +73,6 @@ export interface LoggedCluster {
   readonly names?: NewNames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
   readonly wrongClocks: readonly WrongClock[];
-  /** The first line of another run, if that one goes on in the terms of this one. */
-  readonly goesOnAt?: NodeStatement;
 }
 
 type Statements = readonly NodeStatement[];
@@ -143,7 +139,7 @@ export function* clustersInSteps(
       clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: title })) : found);
     }
   }
-  const all = withContinuations(inLineOrder(clusters.flat())).map((cluster) => {
+  const all = inLineOrder(clusters.flat()).map((cluster) => {
     const log = cluster.statements[0]?.log;
     return log !== undefined && nameless.has(log)
       ? { ...cluster, mayBeSeveralRuns: true }
@@ -214,9 +210,9 @@ function* runsOfSection(
 ): Generator<void, readonly RunStatements[]> {
   const isSharded = group === "" && ofSeveralGroups.test(test?.name ?? "");
   const whole = { statements, mayBeSeveralRuns: mayBeSeveralRuns || isSharded };
+  if (mayBeSeveralRuns && test !== null) return [{ ...whole, doubt: leftoversText }];
   if (test !== null && !hasTermWonTwice(statements)) return [whole];
   if (isSharded) return [{ ...whole, doubt: severalGroupsText }];
-  if (mayBeSeveralRuns && test !== null) return [{ ...whole, doubt: leftoversText }];
   const runs = yield* splitByNewRuns(statements);
   const second = runs[1]?.statements[0];
   if (test === null || (test.hasPassed === true && second !== undefined)) {
@@ -263,21 +259,17 @@ function* clustersOfLogs(
     const names = byFile.size > 0 ? byFile : printedNames(withIds);
     const nameOf = (node: string) => names.get(node) ?? node;
     const each = yield* withMemberNames(withIds, names);
-    const runs: (readonly RunStatements[])[] = [];
-    for (const part of hasReusedName ? splitByReuse(each) : splitByStarts(each)) {
-      // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
-      const mayComeAgain =
-        (group === "" && !areNamesUnique) || (!hasReusedName && mayBeginAgain(part));
-      runs.push(
-        mayComeAgain
-          ? yield* splitByNewRuns(part)
-          : [{ statements: part, mayBeSeveralRuns: false }],
-      );
-    }
+    // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
+    const mayComeAgain =
+      !hasReusedName && ((group === "" && !areNamesUnique) || mayBeginAgain(each));
+    const sure = (part: Statements) => ({ statements: part, mayBeSeveralRuns: false });
+    const runs = mayComeAgain
+      ? yield* splitByNewRuns(each)
+      : (hasReusedName ? splitByReuse(each) : [each]).map(sure);
     const nodes = new Set(withIds.map(({ node }) => node));
     const members = listed([...new Set(each.map(({ node }) => node))].toSorted());
     clusters.push(
-      named(runs.flat(), {
+      named(runs, {
         name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
         // Shards, and queues on different nodes, are right to have no node in common.
         isApart: apart.length > 1 && !hasReusedName,

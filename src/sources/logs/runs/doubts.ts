@@ -14,7 +14,7 @@ export const unpairedText =
   "Other logs may have lines of this run, too. No common clock shows which.";
 
 export const leftoversText =
-  "Nodes of the run before still print here, and some lines may be theirs.";
+  "Some lines may be from the nodes of the run before, which have not ended yet.";
 
 export const severalGroupsText =
   "This test may run several Raft groups at once. Each would have its own terms and leaders.";

@@ -59,3 +59,9 @@ export function leaderNamedIn({ node, said }: NodeStatement): string | null {
       return null;
   }
 }
+
+/** True if a node starts without data: it is a follower in term 0. */
+export function isStart(statement: NodeStatement): boolean {
+  const { kind } = statement.said;
+  return (kind === "follows" || kind === "starts") && termOf(statement) === 0;
+}

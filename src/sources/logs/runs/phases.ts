@@ -20,7 +20,8 @@ export function* withPhasesJoined(
     if (before === undefined) runs.push([section]);
     else runs[before.place]?.push(...runs.splice(before.place + 1).flat(), section);
     if (section.groups.size === 0 || sections.length === 1) continue;
-    open = openRun(runs.length - 1, section, before?.last);
+    const last = lastStateOf(lines);
+    open = { place: runs.length - 1, section, last: last.hasWin ? last : (before?.last ?? last) };
     yield;
   }
   return runs.map(asOne);
@@ -28,21 +29,9 @@ export function* withPhasesJoined(
 
 interface OpenRun {
   readonly place: number;
+  /** Its last section with lines. */
+  readonly section: LogSection;
   readonly last: LastState;
-  readonly time: Millis | null;
-  /** True if the cluster was started for a test whose name is still to come. */
-  readonly isUnnamed: boolean;
-}
-
-function openRun(place: number, { test, groups }: LogSection, before?: LastState): OpenRun {
-  const lines = groups.get("") ?? [];
-  const last = lastStateOf(lines);
-  return {
-    place,
-    last: last.hasWin ? last : (before ?? last),
-    time: lines.findLast(({ time }) => time !== null)?.time ?? null,
-    isUnnamed: test === null,
-  };
 }
 
 /** Threads print their lines a little out of order, and no test is silent for a minute. */
@@ -51,12 +40,13 @@ const [leastPause, longestPause]: readonly [Millis, Millis] = [-1_000, 60_000];
 function goesOn(open: OpenRun | undefined, lines: readonly NodeStatement[]): boolean {
   // If the program prints no wins, nothing tells a new cluster from the old one.
   if (open?.last.hasWin !== true) return false;
-  const { last, time, isUnnamed } = open;
-  const next = lines.find((each) => each.time !== null)?.time ?? null;
-  const pause = time === null || next === null ? 0 : next - time;
+  const { test, groups } = open.section;
+  const ended = groups.get("")?.findLast(({ time }) => time !== null)?.time ?? NaN;
+  const pause = (lines.find(({ time }) => time !== null)?.time ?? NaN) - ended;
   if (pause < leastPause || pause > longestPause) return false;
-  const terms = termsAcross(last, lines);
-  return terms === "goOn" || (terms === "rise" && isUnnamed);
+  const terms = termsAcross(open.last, lines);
+  // A cluster without a test was started for the test whose name comes now.
+  return terms === "goOn" || (terms === "rise" && test === null);
 }
 
 function asOne(phases: readonly LogSection[]): LogSection {

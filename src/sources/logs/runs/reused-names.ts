@@ -1,10 +1,9 @@
+import type { Term } from "../../../raft/index.ts";
+import { moment } from "../lines/times.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import { lastFirstTerm } from "./terms-across.ts";
-
-/** No cluster is deleted and created again in so short a time. */
-const lateMillis = 1_000;
 
 /**
  * True if several clusters may have this group, one after the other or on different nodes: a queue of
@@ -22,31 +21,25 @@ export function splitByReuse(
   statements: readonly NodeStatement[],
 ): readonly (readonly NodeStatement[])[] {
   const parts: (readonly NodeStatement[])[] = [];
-  let [from, lastTime] = [0, -Infinity];
-  /** The last term of each node. */
-  let terms = new Map<string, number>();
-  /** The leader of each of the first terms. */
-  let leaders = new Map<number, string>();
+  const [terms, firstLeaders] = [new Map<string, Term>(), new Map<Term, string>()];
+  let [from, lastTime] = [0, NaN];
   for (const [at, statement] of statements.entries()) {
-    const { node, ownTerm, said, time } = statement;
-    const term = termOf(statement);
+    const [{ node, ownTerm, said, time }, term] = [statement, termOf(statement)];
     if (term === null) continue;
-    const isFirst = said.kind === "leads" && term <= lastFirstTerm;
-    const hasOther = isFirst && (leaders.get(term) ?? node) !== node;
     const before = terms.get(node) ?? 0;
     // A node may print its answer to a candidate when it is already in a later term.
-    const isLateVote =
-      said.kind === "votes" &&
-      (ownTerm === null ? time !== null && time - lastTime < lateMillis : ownTerm >= before);
+    const isStillInTerm = ownTerm === null ? (time ?? NaN) - lastTime < moment : ownTerm >= before;
     lastTime = time ?? lastTime;
-    if (isLateVote && term < before) continue;
-    if (hasOther || Math.min(term, ownTerm ?? term) < before) {
+    if (said.kind === "votes" && term < before && isStillInTerm) continue;
+    const isFirstWin = said.kind === "leads" && term <= lastFirstTerm;
+    const hadOtherLeader = isFirstWin && (firstLeaders.get(term) ?? node) !== node;
+    if (hadOtherLeader || Math.min(term, ownTerm ?? term) < before) {
       parts.push(statements.slice(from, at));
       from = at;
-      [terms, leaders] = [new Map(), new Map()];
+      for (const known of [terms, firstLeaders]) known.clear();
     }
     terms.set(node, term);
-    if (isFirst) leaders.set(term, node);
+    if (isFirstWin) firstLeaders.set(term, node);
   }
   return [...parts, statements.slice(from)];
 }

@@ -1,4 +1,4 @@
-import { addToGroup } from "../../../platform/index.ts";
+import { grouped } from "../../../platform/index.ts";
 import { isUnique, Linked } from "./apart.ts";
 import { hasDate } from "./in-order.ts";
 import { termOf, type NodeStatement } from "./node-statement.ts";
@@ -10,8 +10,6 @@ interface Spoken {
   readonly speakers: ReadonlySet<string>;
   /** The speakers whose names come again in every run, each in one spelling. */
   readonly usual: ReadonlySet<string>;
-  /** False if no line has a term, a win or an entry. */
-  readonly isTelling: boolean;
 }
 
 /**
@@ -28,10 +26,11 @@ export function splitByRuns(
     const usual = isOfStudent(statements)
       ? [...speakers].map(nodeIdentityOf)
       : [...speakers].filter((node) => !isUnique(node));
-    const isTelling = statements.some((each) => {
-      return termOf(each) !== null || each.said.kind === "leads" || "index" in each.said;
-    });
-    return { statements, speakers, usual: new Set(usual), isTelling };
+    // A file without terms, wins and entries, such as a node's saved state, does not show a second run.
+    const showsRun = statements.some(
+      (each) => termOf(each) !== null || each.said.kind === "leads" || "index" in each.said,
+    );
+    return { statements, speakers, usual: new Set(showsRun || usual.length > 1 ? usual : []) };
   });
   const runs = splitByPrograms(spoken).flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
@@ -40,21 +39,15 @@ export function splitByRuns(
 /** A program writes the names of its nodes in one way. So `S1` and `node 1` are nodes of two programs. */
 function splitByPrograms(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
   const linked = new Linked();
-  const named = logs.map((log) => {
-    const [way, ...others] = [...log.speakers].flatMap((node) => wayOfNaming(node) ?? []);
-    if (way !== undefined) for (const other of others) linked.link(way, other);
-    return { log, way };
-  });
-  const programs = new Map<string, Spoken[]>();
-  for (const { log, way } of named) {
-    if (way === undefined) continue;
-    const program = linked.of(way);
-    addToGroup(programs, program, log);
+  const waysOf = ({ speakers }: Spoken) => [...speakers].flatMap((node) => wayOfNaming(node) ?? []);
+  for (const [way = "", ...others] of logs.map(waysOf)) {
+    for (const other of others) linked.link(way, other);
   }
+  const named = logs.filter((log) => waysOf(log).length > 0);
+  const unnamed = logs.filter((log) => waysOf(log).length === 0);
+  const programs = grouped(named, (log) => linked.of(waysOf(log)[0] ?? ""));
   // The lines of some programs name no node. If the folder has logs of one program only, they belong to it.
-  if (programs.size < 2) return [logs];
-  const unnamed = named.flatMap(({ log, way }) => (way === undefined ? [[log]] : []));
-  return [...programs.values(), ...unnamed];
+  return programs.size < 2 ? [logs] : [...programs.values(), ...unnamed.map((log) => [log])];
 }
 
 function wayOfNaming(node: string): string | undefined {
@@ -77,17 +70,11 @@ function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
   return together.length === 0 ? alone : [together, ...alone];
 }
 
-/**
- * The logs of which a node speaks in another of these logs, too. A node's file without terms, wins and entries,
- * such as its saved state, does not show a second run.
- */
+/** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly Spoken[]): readonly Spoken[] {
-  const counts = new Map<string, number>();
-  for (const node of logs.flatMap(({ usual, isTelling }) => (isTelling ? [...usual] : []))) {
-    counts.set(node, (counts.get(node) ?? 0) + 1);
-  }
-  return logs.filter(({ usual, isTelling }) => {
-    if (!isTelling && usual.size < 2) return false;
-    return [...usual].some((node) => (counts.get(node) ?? 0) > (isTelling ? 1 : 0));
-  });
+  const counts = grouped(
+    logs.flatMap(({ usual }) => [...usual]),
+    (node) => node,
+  );
+  return logs.filter(({ usual }) => [...usual].some((node) => counts.get(node)?.length !== 1));
 }

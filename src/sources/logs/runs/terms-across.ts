@@ -21,16 +21,10 @@ export interface LastState {
 export function lastStateOf(lines: readonly Line[]): LastState {
   const won = lines.findLastIndex(({ said }) => said.kind === "leads");
   const win = lines[won];
-  if (win === undefined) {
-    const last = lines.findLast(hasTerm);
-    return { term: printedTerm(last) ?? 0, leader: leaderIn(last), hasWin: false };
-  }
-  // If a win has no term, the winner's lines around it have.
-  const isOwn = (line: Line) => line.node === win.node && hasTerm(line);
-  const own = lines.findLast((line, at) => at <= won && isOwn(line));
-  const next = lines.find((line, at) => at > won && isOwn(line));
-  const term = printedTerm(win) ?? printedTerm(next?.said.kind === "actsAsLeader" ? next : own);
-  return { term: term ?? 0, leader: win.node, hasWin: true };
+  // If a win has no term, the winner's candidacy has.
+  const isOfWinner = (line: Line, at: number) => at <= won && line.node === win?.node;
+  const last = lines.findLast((line, at) => hasTerm(line) && (won === -1 || isOfWinner(line, at)));
+  return { term: printedTerm(last) ?? 0, leader: leaderIn(win ?? last), hasWin: won !== -1 };
 }
 
 /**
@@ -45,32 +39,27 @@ export function termsAcross(before: LastState, lines: readonly Line[]): TermsAcr
   let highest = 0;
   /** True after an election without a term, until a later term shows that it was not the first one. */
   let isUnplaced = false;
-  /** The winner of such an election. */
-  let winner: string | null = null;
   for (const line of lines) {
     const [{ kind }, term] = [line.said, printedTerm(line)];
     if (term === null) {
       isUnplaced ||= (kind === "stands" || kind === "leads") && highest <= before.term;
-      if (kind === "leads" && isUnplaced) winner = line.node;
       continue;
     }
-    const leader = leaderIn(line);
-    const isFirstElection = electing.has(kind) && term <= 1 && (before.hasWin || before.term > 1);
+    const isFirstElection = electing.has(kind) && term <= 1;
     const isWonAgain =
-      term <= before.term && before.hasWin && (kind === "leads" || (winner ?? "") === leader);
-    const hasOtherLeader = term === before.term && areOthers(leader, before.leader);
-    if (isFirstElection || isWonAgain || hasOtherLeader) return "beginAgain";
+      before.hasWin && (isFirstElection || (kind === "leads" && term <= before.term));
+    const hasOtherLeader = term === before.term && areOthers(leaderIn(line), before.leader);
+    if (isWonAgain || hasOtherLeader) return "beginAgain";
     highest = Math.max(highest, term);
-    if (term > before.term) [isUnplaced, winner] = [false, null];
+    if (term > before.term) isUnplaced = false;
   }
   if (highest > 0 && highest < before.term) return "beginAgain";
   if (isUnplaced) return "unknown";
   const first = lines.find(({ said }) => electing.has(said.kind) || needsLeader.has(said.kind));
   if (first !== undefined && needsLeader.has(first.said.kind)) return "goOn";
-  if (highest === 0) return "unknown";
   const isNextCandidate =
     first?.said.kind === "stands" && (printedTerm(first) ?? 0) > Math.max(before.term, 1);
-  return isNextCandidate ? "goOn" : "rise";
+  return isNextCandidate ? "goOn" : highest > 0 ? "rise" : "unknown";
 }
 
 const electing: ReadonlySet<string> = new Set(["stands", "votes", "counts", "refuses", "leads"]);
@@ -101,6 +90,5 @@ function leaderIn(line: Line | undefined): string | null {
 }
 
 function areOthers(one: string | null, other: string | null): boolean {
-  if (one === null || other === null || one === other) return false;
-  return nodeIdentityOf(one) !== nodeIdentityOf(other);
+  return one !== null && other !== null && nodeIdentityOf(one) !== nodeIdentityOf(other);
 }

@@ -3,7 +3,6 @@ import { test } from "node:test";
 import { readingText } from "../../../../../src/hosts/cli/check/reading-text.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
-import { withContinuations } from "../../../../../src/sources/logs/runs/continued-runs.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
 
@@ -172,16 +171,13 @@ test("the elections are counted exactly only if every term shows its own", () =>
   assert.equal(count("S2 starts an election", ...winsWithoutTerm("S0")), "at least 1");
 });
 
-test("a leader does not lead at the end of a run whose terms go on in the next one", () => {
-  const runOf = (term: number, pause: number) => {
-    const lines = [...Array.from({ length: pause }, () => "-"), ...wins("S0", term)];
-    return clustersIn(folderOf(lines).view().labLogs);
-  };
+test("a leader does not lead at the end of its lines if later lines go on in its terms", () => {
   const ends = (term: number) => {
-    const runs = withContinuations([...runOf(5, 0), ...runOf(term, 9)]);
+    const lines = [...wins("S0", 5), ...Array.from({ length: 9 }, () => "-"), ...wins("S0", term)];
+    const runs = clustersIn(folderOf(lines).view().labLogs);
     return runs.map((run) => successionOf(run).leaderships[0]?.end.kind);
   };
-  assert.deepEqual(ends(6), ["hidden", "leadsOn"]);
+  assert.deepEqual(ends(6), ["reelected"]);
   assert.deepEqual(ends(1), ["leadsOn", "leadsOn"]);
 });
 

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
+import { leftoversText } from "../../../../../src/sources/logs/runs/doubts.ts";
 import { termOf } from "../../../../../src/sources/logs/runs/node-statement.ts";
 import {
   unframed,
@@ -115,14 +116,10 @@ test("runs that end in term 1 are told apart by starts, a pause, a new clock or 
   assert.deepEqual(runsOf(first, wins("S1", 1, "S0")), ["S0@1", "S1@1"]);
 });
 
-test("short runs are found also if only the winners print", () => {
+test("short runs are found or doubted also if only the winners print", () => {
   const alone = (seconds: number, node: string, term = 1) =>
     at(day + seconds, [`${node} stands ${term}`, `${node} leads ${term}`]);
-  assert.deepEqual(runsOf(alone(0, "S0"), alone(4, "S0"), alone(9, "S1")), [
-    "S0@1",
-    "S0@1",
-    "S1@1",
-  ]);
+  assert.deepEqual(runsOf(alone(0, "S0"), alone(4, "S0"), alone(9, "S1")), ["S0@1", "S0@1 S1@1 ?"]);
   assert.deepEqual(runsOf(alone(0, "S0"), alone(1, "S1", 2), alone(5, "S2")), [
     "S0@1 S1@2",
     "S2@1",
@@ -193,14 +190,14 @@ test("the logs of the nodes, one after the other in one file, are one run", () =
   assert.deepEqual(runsOf(wins("S0", 3, "S0"), wins("S1", 1, "S1")), ["S1@1 S0@3 ?"]);
 });
 
-test("lines that the nodes of the test before print are left out", () => {
+test("lines that the nodes of the test before print are left out, or make the test unsure", () => {
   const before = (term: number) => ["one begins", ...wins("S0", term, "S1"), "one passes"];
   const [stands = "", ...rest] = wins("S1", 1, "S0");
   const old = "S0 actsAsLeader 1";
   assert.deepEqual(runsOf(before(1), "two begins", old, stands, old, rest), ["S0@1", "S1@1"]);
   assert.deepEqual(runsOf(before(30), "two begins", stands, "S0 leads 31", rest), [
     "S0@30",
-    "S1@1",
+    "S0@31 S1@1 ?",
   ]);
 });
 
@@ -298,15 +295,15 @@ test("an election that begins just before the name of its test belongs to that t
   );
 });
 
-test("a late line of a node of an earlier test does not put the leader into a later term", () => {
+test("a late line of a node of an earlier test makes the test unsure", () => {
   const highestAfter = (...lines: readonly string[]) => {
     const before = ["one begins", ...wins("S0", 7, "S1"), "two begins", ...wins("S1", 1, "S0")];
     const all = [...before, "three begins", ...wins("S0", 1, "S1"), ...lines];
-    const statements = clustersOf({ "out.log": all }).at(-1)?.statements ?? [];
-    return Math.max(...statements.map((each) => termOf(each) ?? 0));
+    const { statements = [], doubt } = clustersOf({ "out.log": all }).at(-1) ?? {};
+    return doubt ?? Math.max(...statements.map((each) => termOf(each) ?? 0));
   };
-  assert.equal(highestAfter("S0 stands 7"), 1);
-  assert.equal(highestAfter("S2 stands 6", "S0 stands 7", "S0 actsAsLeader 1"), 6);
+  assert.equal(highestAfter("S0 stands 7"), leftoversText);
+  assert.equal(highestAfter("S2 stands 6", "S0 stands 7", "S0 actsAsLeader 1"), leftoversText);
   assert.equal(highestAfter("S0 follows 7"), 7);
   assert.equal(highestAfter("S0 stands 8"), 8);
 });
@@ -411,9 +408,9 @@ test("without terms, an election after hours of silence may be that of another r
   assert.deepEqual(runsOf(at(day, won), at(day + 90, won)), ["S0@null S0@null"]);
 });
 
-test("a node that votes in term 1 again after hours is of another run", () => {
+test("a node that votes in term 1 again after hours may be of another run", () => {
   const again = ["S1 votes 1 S2", "S2 leads 2"];
-  assert.deepEqual(runsOf(at(day, wins("S0", 1, "S1")), at(day + 9000, again)), ["S0@1", "S2@2"]);
+  assert.deepEqual(runsOf(at(day, wins("S0", 1, "S1")), at(day + 9000, again)), ["S0@1 S2@2 ?"]);
 });
 
 test("a leader that wins its term again after it has stepped down may be of another run", () => {

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { resultOf } from "../../../../../src/cluster/index.ts";
 import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
-import { splitByStarts } from "../../../../../src/sources/logs/runs/starts.ts";
+import { splitByNewRuns } from "../../../../../src/sources/logs/runs/new-runs.ts";
 import { a, b, c, etcd, wins } from "../operations.ts";
 
 test("if a node starts without data again and again, each line is read a few times only", () => {
@@ -27,7 +28,7 @@ test("if a node starts without data again and again, each line is read a few tim
     },
   }));
   assert.equal(counted.length, lines.length);
-  assert.equal(splitByStarts(counted).length, 1);
+  assert.equal(resultOf(splitByNewRuns(counted)).length, 1);
   assert(reads < 20 * lines.length, `${reads} reads`);
 });
 

@@ -178,7 +178,7 @@ class Truth {
         const isByNext = end.time === null || this.#isAt(end.time, next.from, late);
         if (end.kind === "reelected") return isByNext && next.node === real.node;
         const { afterwards } = end;
-        if (afterwards === null || afterwards.kind === "silent") return isByNext;
+        if (afterwards === null) return isByNext;
         if (afterwards.kind !== "ledOn") return isByNext && this.#isOwnEnd(afterwards, real);
         return (
           isByNext &&

@@ -3,7 +3,7 @@
 // says what was understood in them. In a played log, term 0 is an unknown term, and no view may show an unknown
 // value as Raft's initial one.
 
-export { accountsOf, type ClusterAccount, type ToldSpell } from "./answer/account.ts";
+export { accountsOf, endingTexts, type ClusterAccount, type ToldSpell } from "./answer/account.ts";
 export {
   answerLines,
   answerOf,
@@ -15,7 +15,6 @@ export {
 } from "./answer/answer.ts";
 export type { Ending, TimeWithoutLeader } from "./answer/endings.ts";
 export { historyGapText } from "./answer/gap-text.ts";
-export { notableSpell } from "./answer/leaderless.ts";
 export { logPlaceText, signText, type ChangeSign } from "./answer/signs.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
@@ -35,7 +34,7 @@ export { KeptStatements } from "./lines/kept-statements.ts";
 export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
 export { Effort, fit, readTemplate } from "./lines/line-template.ts";
-export { lengthText, logTimeText, periodText } from "./lines/shown-time.ts";
+export { boundsText, lengthText, logTimeText, periodText } from "./lines/shown-time.ts";
 export { statementText } from "./lines/statement-text.ts";
 export type { PlacedStatement, Statement } from "./lines/statement.ts";
 export { withoutColours } from "./lines/unwrapped.ts";

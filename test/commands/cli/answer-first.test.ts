@@ -56,7 +56,7 @@ test("of many Raft groups, the one that stands out has a table, and the others a
     line(5, 150, "stepped down to follower since quorum is not active"),
   ];
   const folded = await printed(lines, "leaders");
-  assert.match(folded[2] ?? "", /^Stands out: in "region 150", 150 loses the majority/);
+  assert.match(folded[2] ?? "", /^Stands out: in "region 150", 150 lost the majority/);
   assert.ok(folded.includes("region 150") && folded.length <= 40, folded.join("\n"));
   assert.ok(folded.includes("… 189 more Raft groups: 189 leaderships"), folded.join("\n"));
   assert.equal(rowsIn(await printed(lines, "leaders", "--all")), 200);

@@ -27,7 +27,7 @@ test("who led when is told, with how it ended", async () => {
     [
       "2025-03-02 10:15:04  10.0.0.2:8300 leads  term unknown  was no longer followed at 2025-03-02 10:15:04 (as 10.0.0.1:8300 says)",
       `${" ".repeat(56)}before it: 10.0.0.1:8300 hears nothing from 10.0.0.2:8300 (${join(dialects, "op-3-hashicorp.log")}:1)`,
-      "2025-03-02 10:15:04  10.0.0.1:8300 leads  term 5        lost the majority after 276 s",
+      "2025-03-02 10:15:04  10.0.0.1:8300 leads  term 5        lost the majority by 2025-03-02 10:19:40",
       "Elections: at least 1",
       "Votes refused because the candidate's log was behind: 1",
       "",

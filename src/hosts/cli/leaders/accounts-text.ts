@@ -4,7 +4,6 @@ import {
   byImportance,
   clustersText,
   leadershipsText,
-  notableSpell,
   type ClusterAccount,
 } from "../../../sources/logs/index.ts";
 import { listed } from "../../../sources/text/index.ts";
@@ -59,7 +58,7 @@ function sizeOf({ history: { leaderships, gaps }, signs }: ClusterAccount): numb
 function tableText(account: ClusterAccount, mostRows: number): string {
   const { name, leaderships, elections, refusals, gaps } = account.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
-  if (!isEmpty || account.spells.some(({ millis }) => millis >= notableSpell)) {
+  if (!isEmpty || account.spells.some(({ isListed }) => isListed)) {
     return leaderHistoryText(account.history, account, mostRows);
   }
   return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No line that was understood shows a candidate or a leader.\n`;

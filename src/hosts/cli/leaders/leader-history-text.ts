@@ -1,13 +1,15 @@
 import { counted } from "../../../cluster/index.ts";
 import { addToGroup, grouped } from "../../../platform/index.ts";
 import {
+  boundsText,
+  endingTexts,
   historyGapText,
   lengthText,
   logTimeText,
-  notableSpell,
   signText,
   witnessText,
   type ClusterAccount,
+  type Ending,
   type LeaderHistory,
   type Leadership,
   type AfterReplacement,
@@ -16,7 +18,7 @@ import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
 import { aligned } from "../aligned.ts";
 
-type Remarks = Pick<ClusterAccount, "signs" | "spells" | "standsOut">;
+type Remarks = Pick<ClusterAccount, "signs" | "endings" | "spells" | "standsOut">;
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
@@ -55,19 +57,27 @@ function tableOf(told: LeaderHistory, remarks: Remarks, mostRows: number): reado
   const cells = shown.flatMap((row) => {
     const leadership = leaderships[row];
     if (leadership === undefined) return [];
-    const signs = (remarks.signs[row] ?? []).map((sign) => ["", "", "", signText(sign)]);
-    return [rowOf(leadership, offset), ...signs].map((each) => each.slice(hasTimes ? 0 : 1));
+    const signs = factsOf(remarks, row).map((sign) => ["", "", "", signText(sign)]);
+    return [rowOf(leadership, remarks.endings[row] ?? null, offset), ...signs].map((each) =>
+      each.slice(hasTimes ? 0 : 1),
+    );
   });
   const rows = aligned(cells);
   const lines: string[] = [];
   let [next, place] = [0, 0];
   for (const row of [...shown, leaderships.length]) {
     if (row > next) lines.push(...(notes.get(next) ?? []), foldText(told, remarks, next, row));
-    const size = 1 + (remarks.signs[row]?.length ?? 0);
+    const size = 1 + factsOf(remarks, row).length;
     lines.push(...(notes.get(row) ?? []), ...rows.slice(place, place + size));
     [next, place] = [row + 1, place + size];
   }
   return lines;
+}
+
+/** The lines below a row: the one that shows the kind of its end, and the signs. They are at most two. */
+function factsOf({ endings, signs }: Remarks, row: number) {
+  const evidence = endings[row]?.evidence;
+  return [...(evidence ? [evidence] : []), ...(signs[row] ?? [])].slice(0, 2);
 }
 
 /** A place between two rows shows at most this many times without a leader. */
@@ -80,11 +90,10 @@ function notesBetween(
 ): ReadonlyMap<number, readonly string[]> {
   const notes = new Map<number, string[]>();
   let row = 0;
-  for (const spell of spells.filter(({ millis }) => millis >= notableSpell)) {
+  for (const spell of spells.filter(({ isListed }) => isListed)) {
     while (row < leaderships.length && (leaderships[row]?.from ?? 0) <= spell.from) row++;
-    const length = `${spell.endsWith === "leader" ? "" : "at least "}${lengthText(spell.millis)}`;
-    const text = `${logTimeText(spell.from, offset)}  no leader for ${length}${spell.mayHaveHadLeader ? `, ${witnessText(spell)}` : ""}`;
-    addToGroup(notes, row, text);
+    const text = `${logTimeText(spell.from, offset)}  no leader for ${boundsText(spell.millis, spell.most)}${witnessText(spell)}`;
+    addToGroup(notes, spell.row === undefined ? row : spell.row + 1, text);
   }
   for (const texts of notes.values()) {
     const more = texts.length - mostSpells;
@@ -125,10 +134,7 @@ function foldText(told: LeaderHistory, { spells }: Remarks, from: number, to: nu
     first?.term == null || last?.term == null ? "" : `, terms ${first.term} to ${last.term}`;
   const gaps = told.gaps.filter(({ before }) => before > from && before < to).length;
   const hidden = spells.filter(
-    (each) =>
-      each.millis >= notableSpell &&
-      each.from >= (first?.from ?? NaN) &&
-      each.from < (last?.from ?? NaN),
+    (each) => each.isListed && each.from >= (first?.from ?? NaN) && each.from < (last?.from ?? NaN),
   ).length;
   const among = [
     ...(gaps === 0 ? [] : [counted(gaps, "gap")]),
@@ -146,14 +152,14 @@ function guessText(leaderships: readonly Leadership[]): readonly string[] {
   return [`${which} from the wording of lines such as ${oneLine(first.file)}:${first.line + 1}.`];
 }
 
-function rowOf(leadership: Leadership, offset: number): readonly string[] {
+function rowOf(leadership: Leadership, ending: Ending | null, offset: number): readonly string[] {
   const { leader, term, from } = leadership;
   const notes = notesOf(leadership);
   return [
     from === null ? "" : logTimeText(from, offset),
     `${oneLine(leader)} leads`,
     `term ${term ?? "unknown"}`,
-    `${endText(leadership, offset)}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`,
+    `${endText(leadership, ending, offset)}${notes.length === 0 ? "" : ` (${notes.join("; ")})`}`,
   ];
 }
 
@@ -176,7 +182,17 @@ function notesOf({
   ];
 }
 
-function endText({ basis, from, end }: Leadership, offset: number): string {
+function endText({ basis, from, end }: Leadership, ending: Ending | null, offset: number): string {
+  if (ending?.kind === "crashed" || ending?.kind === "silent" || ending?.kind === "lostMajority") {
+    const { kind, earliest, latest, noticed } = ending;
+    const [least, most] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
+    const lasted = least > 0.98 * most ? lengthText(most) : boundsText(least, most);
+    const isKnown = basis === "win" && least > 0 && most < 10 * least;
+    const when = isKnown
+      ? `after ${lasted}`
+      : `by ${logTimeText(Math.min(latest, noticed), offset)}`;
+    return `${endingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a start" : ""}`;
+  }
   if (end.kind === "leadsOn") return "leads at the end of the log";
   if (end.kind === "unread") return "may still lead, but some lines were not understood";
   if (end.kind === "unknown") return "no line shows its end, but elections followed";
@@ -189,24 +205,22 @@ function endText({ basis, from, end }: Leadership, offset: number): string {
   if (end.kind === "lost") return `was no longer followed${at}`;
   if (end.kind === "restarted") return `was started again${at}, and no line shows its stop`;
   if (end.kind === "reelected") return `was elected again${when}`;
+  if (end.kind === "lostMajority" && ending === null) return `${endingTexts.lostMajority}${when}`;
   if (end.kind !== "replaced") return `${ownEnds[end.kind]}${when}`;
   if (end.afterwards === null) return `was replaced${when}`;
-  if (end.afterwards.kind === "silent") return `fell silent, and was replaced${when}`;
   return `was replaced${when}, ${afterwardsText(end.afterwards.kind, between(end.time, end.afterwards.time))}`;
 }
 
 const ownEnds = {
   steppedDown: "stepped down",
-  lostMajority: "lost the majority",
+  // A leader that was paused prints this, too, when it runs again.
+  lostMajority: "stepped down",
   stopped: "was stopped",
   restarted: "restarted",
   movedOn: "was in a later term",
 } as const;
 
-function afterwardsText(
-  kind: Exclude<AfterReplacement["kind"], "silent">,
-  pause: string | null,
-): string {
+function afterwardsText(kind: AfterReplacement["kind"], pause: string | null): string {
   if (kind === "ledOn") return `but acted as leader ${pause === null ? "" : `${pause} `}longer`;
   return `and ${ownEnds[kind]} ${pause === null ? "" : `${pause} `}later`;
 }

@@ -1,11 +1,12 @@
-import { countWhile, grouped } from "../../../platform/index.ts";
+import { grouped } from "../../../platform/index.ts";
 import { counted, resultOf } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
 import { successionInSteps, type Leadership } from "../leaders/leaderships.ts";
-import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
+import { placedAt } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { endingOf, type Ending } from "./endings.ts";
 import {
@@ -16,7 +17,7 @@ import {
   spellText,
   type LeaderlessSpell,
 } from "./leaderless.ts";
-import { ChangeSigns, logPlaceText, signText, type ChangeSign } from "./signs.ts";
+import { ChangeSigns, logPlaceText, signText, type ChangeSign, type LineFact } from "./signs.ts";
 import { Spans } from "./spans.ts";
 import { stormPaceText, stormsIn } from "./storms.ts";
 
@@ -30,7 +31,7 @@ export interface ClusterAccount {
   readonly signs: readonly (readonly ChangeSign[])[];
   /** For each leadership, how and when it ended; null if the lines do not show it. */
   readonly endings: readonly (Ending | null)[];
-  /** The longest time without a leader and all notable ones, in order. */
+  /** The times without a leader, in order. */
   readonly spells: readonly ToldSpell[];
   /** True if there may be times without a leader that the lines do not show. */
   readonly mayHideSpells: boolean;
@@ -41,6 +42,12 @@ export interface ClusterAccount {
 export interface ToldSpell extends Pick<LeaderlessSpell, "nodes" | "from" | "millis" | "endsWith"> {
   /** True if the lines leave open whether another node had a leader. */
   readonly mayHaveHadLeader: boolean;
+  /** `millis` is the least that it has lasted, and this the most; null if no line shows when it began. */
+  readonly most: Millis | null;
+  /** Set if the spell lies between the leadership in this row and the next. */
+  readonly row?: number;
+  /** True if it is worth a row among the leaderships. */
+  readonly isListed: boolean;
 }
 
 export interface StandingOut {
@@ -81,7 +88,7 @@ export function* accountsInSteps(
     const { leaderships, elections, refusals, gaps } = account.history;
     const isTelling =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
-      account.spells.some(({ millis }) => millis >= notableSpell) ||
+      account.spells.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
     if (isTelling) accounts.push(account);
   }
@@ -104,173 +111,113 @@ function* accountOf(
   yield;
   const { leaderships, gaps } = history;
   const leaderless = yield* leaderlessIn(statements);
-  const allNodes = new Set<string>();
-  for (const { node } of statements) allNodes.add(node);
-  const isOneNode = allNodes.size <= 1;
+  const finder = new ChangeSigns(cluster);
+  yield;
+  const isOneNode = finder.nodeCount <= 1;
   // A clock of whole seconds may put the first leader before the first start.
   const led = (leaderships[0]?.from ?? Infinity) + 1000;
   const restart = isOneNode
     ? statements.findLast(({ said, time }) => said.kind === "starts" && (time ?? 0) > led)
     : undefined;
-  const showsWins = !isOneNode && leaderships.some(({ basis }) => basis === "win");
-  // Such a leader has won at some time before its first line.
-  const unseenWins = new Spans(
-    leaderships.flatMap(({ basis, from }) =>
-      basis === "leaderWork" && from !== null ? { from, to: from } : [],
-    ),
-  );
-  const gapSpans = new Spans(
-    gaps.map(({ from, to }) => ({ from: from ?? -Infinity, to: to ?? Infinity })),
-  );
-  const begun = earliestStartsOf(leaderships);
-  const seen = leaderless.ofCluster.flatMap((spell): readonly ToldSpell[] => {
-    const { nodes, from, millis, endsWith, first } = spell;
-    const isOverGap =
-      gapSpans.overlap(spell) || unseenWins.overlap(spell, (win) => from < win.from);
-    // A known program says when it finds a leader. A student's line about it may not be understood.
-    const isUnsure = cluster.mayBeSeveralRuns || (first.isGuess && (isOverGap || !showsWins));
-    // While a minority looks for a leader, a student's leader may work on in lines that are not understood.
-    const last =
-      first.isGuess && 2 * nodes.length <= allNodes.size
-        ? leaderships[countWhile(begun, (time) => time <= from) - 1]
-        : undefined;
-    const mayLeadOn = last !== undefined && !nodes.includes(last.leader) && !hasGivenUp(last);
-    // Beside the time in which the only node was down, a short spell says nothing.
-    return isUnsure || (restart !== undefined && millis < notableSpell)
-      ? []
-      : [{ nodes, from, millis, endsWith, mayHaveHadLeader: !showsWins || isOverGap || mayLeadOn }];
-  });
-  yield;
-  const spells = cluster.mayBeSeveralRuns ? seen : withVacancies(seen, leaderships);
-  const mayHideSpells =
-    gaps.length > 0 ||
-    restart !== undefined ||
-    leaderless.hasUnknownEnd ||
-    seen.length < leaderless.ofCluster.length ||
-    leaderless.changesSeen < leaderships.length - 1 ||
-    (spells.at(-1)?.endsWith !== "log" && !isLedToEnd(leaderships.at(-1)));
-  yield;
-  const finder = new ChangeSigns(cluster);
   const lines = {
     ...succession,
     statements,
     signs: finder,
-    deciding: Math.ceil(Math.max(3, allNodes.size) / 2),
+    deciding: Math.ceil(Math.max(3, finder.nodeCount) / 2),
     grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
   };
   const afterGaps = new Set(gaps.map(({ before }) => before));
   const endings: (Ending | null)[] = [];
-  for (const row of leaderships.keys()) {
-    if (row % changesInStep === 0) yield;
-    endings.push(cluster.mayBeSeveralRuns ? null : endingOf(row, afterGaps.has(row + 1), lines));
-  }
-  const ends = endTimesOf(leaderships, spells);
   const signs: (readonly ChangeSign[])[] = [];
+  const named = <Fact extends LineFact>(fact: Fact) => ({ ...fact, file: pathOf(fact.file) });
   for (const [row, leadership] of leaderships.entries()) {
     if (row % changesInStep === 0) yield;
-    const end = ends[row] ?? null;
+    const ending = cluster.mayBeSeveralRuns ? null : endingOf(row, afterGaps.has(row + 1), lines);
+    endings.push(ending?.evidence ? { ...ending, evidence: named(ending.evidence) } : ending);
+    const end = ending?.noticed ?? ("time" in leadership.end ? leadership.end.time : null);
     // A leader that is known only from the line of its loss has led before that line.
     const start = leadership.from === null || leadership.from === end ? -Infinity : leadership.from;
     const found = end === null ? [] : finder.at(leadership, start, end);
-    signs.push(
-      found.length === 0 ? noSigns : found.map((sign) => ({ ...sign, file: pathOf(sign.file) })),
-    );
+    signs.push(found.length === 0 ? noSigns : found.map(named));
   }
   yield;
-
-  const facts = {
-    cluster,
-    history,
-    signs,
-    spells,
-    ends,
-    restart,
-    ofNodes: leaderless.ofNodes,
-    pathOf,
-  };
-  return {
-    history,
-    title,
-    raftGroup,
-    signs,
-    endings,
-    spells,
-    mayHideSpells,
-    standsOut: standingOut(facts),
-  };
-}
-
-/**
- * For each leadership, the earliest start of it and of all later ones. Leaderships are in the order of their terms,
- * but these times are sorted even if a clock is wrong.
- */
-function earliestStartsOf(leaderships: readonly Leadership[]): readonly Millis[] {
-  let earliest = Infinity;
-  return leaderships
-    .toReversed()
-    .map(({ from }) => (earliest = Math.min(earliest, from ?? Infinity)))
-    .toReversed();
-}
-
-/**
- * If a leader gives up and the next one wins the next term, nobody has led in between. That holds although the
- * nodes print nothing meanwhile, or still name the old leader.
- */
-function withVacancies(
-  seen: readonly ToldSpell[],
-  leaderships: readonly Leadership[],
-): readonly ToldSpell[] {
-  const seenSpans = periodSpans(seen);
-  const vacancies = leaderships.flatMap(
-    ({ leader, term, end, isGuess }, row): readonly ToldSpell[] => {
-      const next = leaderships[row + 1];
-      const from = end.kind === "steppedDown" || end.kind === "lostMajority" ? end.time : null;
-      const isNextTerm = next?.basis === "win" && term !== null && next.term === term + 1;
-      if (from === null || isGuess || !isNextTerm) return [];
-      const millis = (next.from ?? from) - from;
-      const isSeen = seenSpans.overlap({ from, millis }, (each) => each.millis >= millis);
-      if (millis < notableSpell || isSeen) return [];
-      return [{ nodes: [leader], from, millis, endsWith: "leader", mayHaveHadLeader: false }];
-    },
+  const [first] = statements;
+  const isOfStudent =
+    cluster.test !== null ||
+    (first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === true);
+  const changes = endings.flatMap((ending, row): readonly ToldSpell[] => {
+    if (ending?.leaderless == null) return [];
+    const { least: millis, most, nodes, mayHaveHadLeader } = ending.leaderless;
+    const isListed =
+      millis >= notableSpell || (!isOfStudent && !ending.isHandover && millis >= 100);
+    const from = Math.min(ending.latest - lines.grain, leaderships[row + 1]?.from ?? Infinity);
+    return [{ nodes, from, millis, most, endsWith: "leader", mayHaveHadLeader, row, isListed }];
+  });
+  const spans = periodSpans(
+    changes.map(({ from, millis }) => ({ from, millis: millis + lines.grain })),
   );
-  const vacant = periodSpans(vacancies);
-  const others = seen.filter((spell) => !vacant.overlap(spell));
-  return [...others, ...vacancies].toSorted((one, other) => one.from - other.from);
+  const searches = leaderless.ofCluster.filter((spell) => !spans.overlap(spell));
+  const seen = searchSpells(searches, cluster, history, finder.nodeCount);
+  const spells = [...changes, ...seen]
+    // Beside the time in which the only node was down, a short spell says nothing.
+    .filter(({ millis }) => restart === undefined || millis >= notableSpell)
+    .toSorted((one, other) => one.from - other.from);
+  const mayHideSpells =
+    gaps.length > 0 ||
+    restart !== undefined ||
+    seen.length < searches.length ||
+    changes.length < leaderships.length - 1 ||
+    (spells.at(-1)?.endsWith !== "log" && !isLedToEnd(leaderships.at(-1)));
+  yield;
+  const told = { history, title, raftGroup, signs, endings, spells, mayHideSpells };
+  const { ofNodes } = leaderless;
+  return {
+    ...told,
+    standsOut: standingOut({ ...told, cluster, isOfStudent, restart, ofNodes, pathOf }),
+  };
+}
+
+/** The times in which nodes look for a leader, and which do not lie between two leaderships that follow each other. */
+function searchSpells(
+  searches: readonly LeaderlessSpell[],
+  { mayBeSeveralRuns }: LoggedCluster,
+  { leaderships, gaps }: LeaderHistory,
+  nodeCount: number,
+): readonly ToldSpell[] {
+  const showsWins = nodeCount > 1 && leaderships.some(({ basis }) => basis === "win");
+  const missesWins = leaderships.slice(1).some(({ basis }) => basis === "leaderWork");
+  const gapSpans = new Spans(
+    gaps.map(({ from, to }) => ({ from: from ?? -Infinity, to: to ?? Infinity })),
+  );
+  return searches.flatMap((spell) => {
+    const { nodes, from, millis, endsWith, first } = spell;
+    const mayHideWin = !showsWins || missesWins || gapSpans.overlap(spell);
+    // A known program says when it finds a leader. A student's line about it may not be understood.
+    if (mayBeSeveralRuns || (first.isGuess && mayHideWin)) return [];
+    // While a minority looks for a leader, a student's leader may work on in lines that are not understood.
+    const mayHaveHadLeader = mayHideWin || (first.isGuess && 2 * nodes.length <= nodeCount);
+    return {
+      nodes,
+      from,
+      millis,
+      most: null,
+      endsWith,
+      mayHaveHadLeader,
+      isListed: millis >= notableSpell,
+    };
+  });
 }
 
 const noSigns: readonly ChangeSign[] = [];
-
-function hasGivenUp({ end: { kind } }: Leadership): boolean {
-  return kind === "steppedDown" || kind === "lostMajority" || kind === "stopped";
-}
 
 /** True if nothing shows that the last leader was gone while the lines went on. */
 function isLedToEnd(last: Leadership | undefined): boolean {
   return last?.end.kind === "leadsOn" || last?.end.kind === "unread";
 }
 
-/** For each leadership, the first time at which the lines show that it is over; null if they show none. */
-function endTimesOf(
-  leaderships: readonly Leadership[],
-  spells: readonly ToldSpell[],
-): readonly (Millis | null)[] {
-  const starts = spells.filter(({ millis }) => millis >= notableSpell).map(({ from }) => from);
-  let next = 0;
-  return leaderships.map(({ from, end }, row) => {
-    while ((starts[next] ?? Infinity) <= (from ?? 0)) next++;
-    if (end.kind === "stopped") return end.time;
-    const first = Math.min(
-      ("time" in end ? end.time : null) ?? Infinity,
-      leaderships[row + 1]?.from ?? Infinity,
-      end.kind === "leadsOn" ? Infinity : (starts[next] ?? Infinity),
-    );
-    return first === Infinity ? null : first;
-  });
-}
-
-interface Facts extends Pick<ClusterAccount, "history" | "signs" | "spells"> {
+interface Facts extends Pick<ClusterAccount, "history" | "signs" | "endings" | "spells"> {
   readonly cluster: LoggedCluster;
-  readonly ends: readonly (Millis | null)[];
+  readonly isOfStudent: boolean;
   /** The last new start of the only node; undefined if there is none, or if several nodes have lines. */
   readonly restart: NodeStatement | undefined;
   readonly ofNodes: readonly LeaderlessSpell[];
@@ -286,14 +233,18 @@ const remarks: readonly ((facts: Facts) => Remarkable)[] = [
   storm,
   nobodyWins,
   frequentChanges,
-  changesWithSigns,
+  changeOfLeader,
   onlyNodeWasDown,
   gapsInHistory,
 ];
 
 /** A failed test matters more than all that stands out in other runs. */
 function standingOut(facts: Facts): StandingOut | null {
-  const failure = facts.cluster.test?.hasPassed === false ? "the test has failed" : null;
+  const { hasPassed = true, complaints = [] } = facts.cluster.test ?? {};
+  // After some complaints the tester ends the program, and no line names the test as failed.
+  const isAborted =
+    hasPassed === null && complaints.some(({ complaint }) => complaint.about !== "signal");
+  const failure = hasPassed === false || isAborted ? "the test has failed" : null;
   for (const [place, remarkOn] of remarks.entries()) {
     const remark = remarkOn(facts);
     if (remark === null) continue;
@@ -319,19 +270,41 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   return { text, size: 0, row };
 }
 
-function longWithoutLeader({ history, signs, spells, ends, ofNodes }: Facts): Remarkable {
-  const spell = longestOf(spells.filter(({ millis }) => millis >= longSpell)) ?? longestOf(ofNodes);
+function longWithoutLeader(facts: Facts): Remarkable {
+  const { history, spells, endings, ofNodes } = facts;
+  const ofCluster = longestOf(spells.filter(({ millis }) => millis >= longSpell));
+  const spell = ofCluster ?? longestOf(ofNodes);
   if (spell === undefined) return null;
-  const row = history.leaderships.findLastIndex(({ from }) => from !== null && from <= spell.from);
-  const leadership = history.leaderships[row];
+  const row =
+    ofCluster?.row ??
+    history.leaderships.findLastIndex(({ from }) => from !== null && from <= spell.from);
   // One node may lose a leader that leads on. Then the end of that leadership is another event.
-  const isItsEnd = Math.abs((ends[row] ?? Infinity) - spell.from) < notableSpell;
-  const how =
-    isItsEnd && leadership?.end.kind === "lostMajority"
-      ? `, after ${shownText(leadership.leader)} lost the majority`
-      : "";
-  const text = `${spellText(spell, history.offset)}${how}${signsText(isItsEnd ? signs[row] : [])}`;
+  const isItsEnd =
+    ofCluster?.row === row ||
+    Math.abs((endings[row]?.noticed ?? Infinity) - spell.from) < notableSpell;
+  const length = ofCluster && boundsText(ofCluster.millis, ofCluster.most);
+  const how = isItsEnd ? `${causeText(facts, row)}${evidenceText(facts, row)}` : "";
+  const text = `${spellText(spell, history.offset, length)}${how}`;
   return { text, size: spell.millis, row: row === -1 ? null : row };
+}
+
+/** How a leadership has ended, as it follows the name of the leader. */
+export const endingTexts = {
+  crashed: "ended without a stop",
+  silent: "fell silent",
+  stopped: "was stopped",
+  steppedDown: "stepped down",
+  lostMajority: "lost the majority",
+} as const;
+
+/** `, after n2 ended without a stop`; empty if no line shows how the leadership in this row ended. */
+export function causeText(
+  { history, endings }: Pick<Facts, "history" | "endings">,
+  row: number,
+): string {
+  const { kind = "unknown" } = endings[row] ?? {};
+  const leader = shownText(history.leaderships[row]?.leader ?? "");
+  return kind === "unknown" ? "" : `, after ${leader} ${endingTexts[kind]}`;
 }
 
 export function longestOf<T extends { readonly millis: Millis }>(all: readonly T[]): T | undefined {
@@ -341,9 +314,13 @@ export function longestOf<T extends { readonly millis: Millis }>(all: readonly T
   );
 }
 
-function signsText(signs: readonly ChangeSign[] | undefined): string {
-  const [first] = signs ?? [];
-  return first === undefined ? "" : `; ${signText(first)}`;
+function evidenceText({ signs, endings }: Facts, row: number): string {
+  const [sign] = signs[row] ?? [];
+  // A delay that the leader reports says more than its silence.
+  const isDelay =
+    sign?.kind === "slowDisk" || sign?.kind === "lateHeartbeat" || sign?.kind === "slowLoop";
+  const fact = isDelay && endings[row]?.kind === "silent" ? sign : (endings[row]?.evidence ?? sign);
+  return fact === undefined ? "" : `; ${signText(fact)}`;
 }
 
 function storm(facts: Facts): Remarkable {
@@ -369,39 +346,35 @@ function frequentChanges(facts: Facts): Remarkable {
   const { leaderships } = facts.history;
   const changes = leaderships.length - 1;
   const millis = (leaderships.at(-1)?.from ?? NaN) - (leaderships[0]?.from ?? NaN);
-  const isOfStudent = facts.cluster.test !== null || leaderships.some(({ isGuess }) => isGuess);
   const isOften = changes >= 5 && millis > 0 && millis / changes < 3_600_000;
-  if (isOfStudent || !isOften) return null;
+  if (facts.isOfStudent || !isOften) return null;
   const text = `a new leadership begins every ${lengthText(millis / changes)} on average${commonSignText(facts)}`;
   return { text, size: changes, row: null };
 }
 
-function changesWithSigns(facts: Facts): Remarkable {
-  const { history, signs } = facts;
-  const isTold = (each: Leadership, at: number) =>
-    each.end.kind === "lostMajority" || signs[at] !== noSigns;
-  // That a node is stopped at the end of its log is the usual way for a log to end.
-  const rows = history.leaderships.flatMap((each, at) => {
-    const isShutdown = at === history.leaderships.length - 1 && each.end.kind === "stopped";
-    return isTold(each, at) && !isShutdown ? at : [];
+/** Tells of the change that has cost the most time. The tests of a student change the leader on purpose. */
+function changeOfLeader(facts: Facts): Remarkable {
+  const { history, signs, endings } = facts;
+  const changes = endings.flatMap((ending, row) => {
+    // That a node is stopped at the end of its log is the usual way for a log to end.
+    const isShutdown = row === endings.length - 1 && ending?.kind === "stopped";
+    if (ending === null || isShutdown || (ending.isHandover && signs[row] === noSigns)) return [];
+    return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.least ?? 0) };
   });
-  const lost = rows.filter((at) => history.leaderships[at]?.end.kind === "lostMajority");
-  const row = lost.at(-1) ?? rows.at(-1) ?? -1;
-  const leadership = history.leaderships[row];
-  if (leadership === undefined || facts.cluster.test !== null) return null;
-  const time = facts.ends[row] ?? null;
-  const when = time === null ? "" : ` at ${logTimeText(time, history.offset)}`;
-  const leader = shownText(leadership.leader);
-  const loses =
-    lost.length > 1
-      ? `a leader loses the majority ${lost.length} times; the last one is ${leader}`
-      : `${leader} loses the majority`;
-  const what = lost.length > 0 ? loses : `the leadership of ${leader} ends`;
-  return {
-    text: `${what}${when}${signsText(signs[row])}`,
-    size: 10 * lost.length + rows.length,
-    row,
-  };
+  const worst = longestOf(changes);
+  // A node that was down learns of a change, but not how it came about.
+  const isUnwitnessed =
+    worst?.kind === "unknown" && facts.restart !== undefined && signs[worst.row] === noSigns;
+  if (worst === undefined || facts.isOfStudent || isUnwitnessed) return null;
+  const { kind, row, earliest, latest, noticed } = worst;
+  const leader = shownText(history.leaderships[row]?.leader ?? "");
+  const what =
+    kind === "unknown" ? `the leadership of ${leader} ended` : `${leader} ${endingTexts[kind]}`;
+  const when = `${latest - (earliest ?? -Infinity) < 1_500 ? "at" : "by"} ${logTimeText(Math.min(latest, noticed), history.offset)}`;
+  const others = changes.filter((each) => !each.isHandover && each !== worst).length;
+  const more =
+    others === 0 ? "" : `; ${counted(others, "more leadership")} ended without a handover`;
+  return { text: `${what} ${when}${evidenceText(facts, row)}${more}`, size: worst.millis, row };
 }
 
 function onlyNodeWasDown({ restart, history, pathOf }: Facts): Remarkable {

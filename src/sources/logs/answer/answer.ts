@@ -1,8 +1,8 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
-import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
-import { longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
+import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { causeText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
 import { nodeNamesText } from "./leaderless.ts";
 
 /** What a reader of logs wants to know first. Each is one line, in which outside text is escaped. */
@@ -96,44 +96,45 @@ function spanText(from: Millis, to: Millis, offset: number): string {
 }
 
 function leaderlessText(accounts: readonly ClusterAccount[]): string {
-  const longest = longestOf(
-    accounts.flatMap((account) => account.spells.map((spell) => ({ ...spell, account }))),
+  const spells = accounts.flatMap((account) =>
+    account.spells.map((spell) => ({ spell, account, millis: spell.millis })),
   );
+  const { spell, account } = longestOf(spells) ?? {};
   const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
-  const endsUnled = longest?.endsWith === "log";
-  const isUnshown =
-    longest === undefined || (longest.millis === 0 && longest.endsWith === "unknown");
-  if (isUnshown || (mayHide && longest.millis < 1000 && !endsUnled)) {
+  const length = boundsText(spell?.millis ?? 0, mayHide ? null : (spell?.most ?? null));
+  const saysLittle = length.startsWith("at least") && (spell?.millis ?? 0) < (mayHide ? 1000 : 100);
+  if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
     if (accounts.every(({ history }) => history.span === null))
       return "unknown, because the lines have no time that Raft Lab can read";
-    if (!mayHide) return "no line shows such a time";
+    if (!mayHide && spell === undefined) return "no line shows such a time";
     return accounts.some(({ history }) => history.gaps.length > 0)
       ? "unknown, because the history has a gap"
       : "unknown, because the lines do not show when each leader was lost and the next one was found";
   }
-  const { account, from, endsWith } = longest;
+  const { from, millis, endsWith, row } = spell;
+  const { offset, leaderships } = account.history;
   const where = accounts.length === 1 ? "" : ` in ${titleOf(account)}`;
-  const start = logTimeText(from, account.history.offset);
-  if (endsUnled && longest.millis < 1000) {
-    return `unknown, because the log ends without a known leader${where}, from ${start}, ${witnessText(longest)}`;
-  }
-  const end = endsUnled ? " to the end of the log" : "";
-  const isOpen = mayHide || endsWith !== "leader";
-  const least = isOpen && longest.millis >= 10 ? "at least " : "";
-  return `${least}${spellLength(longest)}${where}, from ${start}${end}, ${witnessText(longest)}`;
+  const start = `from ${logTimeText(from, offset)}`;
+  if (endsWith === "log" && millis < 1000)
+    return `unknown, because the log ends without a known leader${where}, ${start}${witnessText(spell)}`;
+  if (row === undefined)
+    return `${length}${where}, ${start}${endsWith === "log" ? " to the end of the log" : ""}${witnessText(spell)}`;
+  // Only the end of such a spell has a line.
+  const end = logTimeText(leaderships[row + 1]?.from ?? from, offset);
+  // A wide span of another change may hide a longer time than the one that has surely lasted longest.
+  const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
+    other.row !== undefined && (other.most ?? Infinity) > (spell.most ?? Infinity);
+  const more =
+    !length.startsWith("at least") && spells.some(mayBeLonger)
+      ? "; another may have been longer"
+      : "";
+  return `${length}${where}, until ${end}${witnessText(spell) || causeText(account, row)}${more}`;
 }
 
-/** A clock of whole seconds shows no time between two lines of one second. */
-function spellLength({ from, millis }: ToldSpell): string {
-  if (from % 1000 === 0 && millis % 1000 === 0)
-    return millis === 0 ? "under 1 s" : lengthText(millis).replace(".00", "");
-  return millis < 10 ? "under 0.01 s" : lengthText(millis);
-}
-
-/** Whose lines show the spell. */
+/** Whose lines show the spell, if that matters. */
 export function witnessText({ nodes, mayHaveHadLeader }: ToldSpell): string {
-  if (!mayHaveHadLeader) return `when ${nodeNamesText(nodes.slice(0, 1))} noticed it`;
-  return `as far as ${nodeNamesText(nodes.toSorted())} knew; other nodes may have had one`;
+  const who = nodeNamesText(nodes.toSorted());
+  return mayHaveHadLeader ? `, as far as ${who} knew; other nodes may have had one` : "";
 }
 
 function standsOutText(accounts: readonly ClusterAccount[]): string {

@@ -11,8 +11,8 @@ import {
 
 /** How a follower has left its leader for good. */
 export interface Departure {
-  /** The first line in which the node has no leader, and its time. */
-  readonly at: NodeStatement;
+  readonly node: string;
+  /** The time of the first line in which the node has no leader. */
   readonly time: Millis;
   /** The first line in which it tries to be elected, or votes for another node. */
   election: NodeStatement | null;
@@ -41,7 +41,7 @@ export function departuresFrom(
     if (!isInLaterTerm && (hasLeader || losesAgain || time > (known?.holdsUntil ?? 0)))
       left.delete(node);
     if (!seeksLeader(at) || isAboutOldElection(at, term, first.at.time)) continue;
-    const departure = left.get(node) ?? { at, time, election: null, holdsUntil: 0 };
+    const departure = left.get(node) ?? { node, time, election: null, holdsUntil: 0 };
     if (ofElections.has(said.kind)) departure.election ??= at;
     const leavesTerm = (termIn(at) ?? 0) > (term ?? Infinity);
     departure.holdsUntil = Math.max(
@@ -53,9 +53,9 @@ export function departuresFrom(
   const until = (statements[end] ?? statements.at(-1))?.time ?? 0;
   const all = [...left.values()].filter(({ holdsUntil }) => holdsUntil >= until);
   // A node that was down when the first one left knows nothing of that time.
-  return all.filter(({ at }) => (restarts.get(at.node) ?? -Infinity) <= (all[0]?.time ?? 0));
+  return all.filter(({ node }) => (restarts.get(node) ?? -Infinity) <= (all[0]?.time ?? 0));
 }
 
-/** A program may print several lines about one loss of its leader. */
-const sameEvent: Millis = 100;
+/** Lines that are closer than this may be about one event, and may be printed in any order. */
+export const sameEvent: Millis = 100;
 const ofElections: ReadonlySet<string> = new Set(["asks", "stands", "votes"]);

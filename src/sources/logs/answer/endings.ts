@@ -5,7 +5,7 @@ import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { clearEndOf, type LeaderSuccession } from "../leaders/leaderships.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
-import type { NodeStatement } from "../runs/node-statement.ts";
+import { leaderNamedIn, type NodeStatement } from "../runs/node-statement.ts";
 import { departuresFrom, type Departure } from "./departures.ts";
 import type { ChangeSigns, LineFact, LostConnection } from "./signs.ts";
 
@@ -13,10 +13,13 @@ import type { ChangeSigns, LineFact, LostConnection } from "./signs.ts";
 export interface Ending {
   /** `crashed`: the node ended without a stop. `silent`: it printed nothing, and came back without a start. */
   readonly kind: "crashed" | "silent" | "stopped" | "steppedDown" | "lostMajority" | "unknown";
+  /** True if the leader gave up of its own accord, and the next one won at once. */
   readonly isHandover: boolean;
   /** The leadership ended between these times. `earliest` is null if no line shows that it had lasted. */
   readonly earliest: Millis | null;
   readonly latest: Millis;
+  /** The time of the line in which the leader, or the deciding follower, has noticed it. */
+  readonly noticed: Millis;
   /** The line that shows a crash or a silence; null for the other kinds, which the leader prints itself. */
   readonly evidence: LineFact | null;
   /** The time until the next leader's win. Null if there is none, or if leaders may be missing in between. */
@@ -43,8 +46,10 @@ export interface EndingLines extends LeaderSuccession {
   readonly grain: Millis;
 }
 
-/** A busy machine runs a timer, or reads from a closed connection, up to this much too late. */
+/** A busy machine runs a timer or prints a line up to this much too late. */
 const delay: Millis = 500;
+/** It needs up to this long to end a killed process, close its connections, and let the other side see it. */
+const closing: Millis = 900;
 /** A new process may print lines for this long before it says that it starts. */
 const startUp: Millis = 3_000;
 
@@ -65,7 +70,7 @@ type Found = Pick<Ending, "kind" | "latest"> & { earliest: Millis; evidence?: Li
 
 /** Null if no line shows that the leadership ended, or if a gap in the history may hide when it did. */
 export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines): Ending | null {
-  const { statements, claims, leaderships, deciding, grain } = lines;
+  const { statements, claims, leaderships, signs, deciding, grain } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
   if (claim === undefined || withoutEnd.has(leaderships[row]?.end.kind)) return null;
   const until = next?.first.place ?? statements.length;
@@ -75,43 +80,50 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const deposed = Math.min(left[Math.min(deciding, left.length) - 1]?.time ?? won, won);
   if (Math.min(gaveUp, deposed) === Infinity) return null;
   const change = { claim, own, gaveUp, left, missed: left[0]?.time ?? won, deposed, won };
-  const isHandover = claim.heir !== undefined && claim.heir === next?.leader;
-  const announced = announcedEnd(change, isHandover, lines);
+  const hasHeir = claim.heir !== undefined && claim.heir === next?.leader;
+  const announced = announcedEnd(change, hasHeir, lines);
   const found = announced ?? unannouncedEnd(change, lines);
 
   const latest = found.latest + grain;
   const began = claim.basis === "win" ? claim.first.at.time : null;
   const bound = Math.max(found.earliest, began ?? -Infinity);
   const earliest = bound === -Infinity || bound > latest ? null : bound;
-  const nodes = announced === null ? left.map(({ at }) => at.node) : [claim.leader];
-  const isNamedByWitness =
-    next?.basis === "namedByOthers" && !next.first.at.isGuess && nodes.includes(next.first.at.node);
+  const nodes = announced === null ? left.map(({ node }) => node) : [claim.leader];
+  const isNamedByWitness = next?.basis === "namedByOthers" && namesLeader(next.first.at, nodes);
   const isInOrder = won < Infinity && until > claim.first.place && next?.mayBeOlder !== true;
   const isKnown = (next?.basis === "win" || isNamedByWitness) && isInOrder && !hasGapAfter;
-  const isOnlyMinority = found.kind === "unknown" && left.length > 0 && left.length < deciding;
-  const leaderless = {
-    least: Math.max(0, won - latest),
-    most: earliest === null ? null : won + grain - earliest,
-    nodes,
-    mayHaveHadLeader: isNamedByWitness || (announced === null && isOnlyMinority),
-  };
   const { kind, evidence = null } = found;
-  return { kind, isHandover, earliest, latest, evidence, leaderless: isKnown ? leaderless : null };
+  const least = Math.max(0, won - latest);
+  const isLeftByMinority =
+    !announced && kind === "unknown" && left.length > 0 && left.length < deciding;
+  const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
+  const mayHaveHadLeader = least > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
+  const most = earliest === null ? null : won + grain - earliest;
+  const leaderless = isKnown ? { least, most, nodes, mayHaveHadLeader } : null;
+  const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
+  const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
+  return { kind, isHandover: hasHeir || isPrompt, earliest, latest, noticed, evidence, leaderless };
+}
+
+/** True if a known program names a new leader, on a node that has seen the end of the last one. */
+function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
+  return !at.isGuess && leaderNamedIn(at) !== null && witnesses.includes(at.node);
 }
 
 const withoutEnd: ReadonlySet<string | undefined> = new Set(["leadsOn", "unread", "hidden"]);
 
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
-function announcedEnd(change: Change, isHandover: boolean, lines: EndingLines): Found | null {
+function announcedEnd(change: Change, hasHeir: boolean, lines: EndingLines): Found | null {
   const { own, gaveUp, left, deposed, won } = change;
-  const isMissedFirst = timeoutsOf(left).some(({ time }) => (time ?? 0) < gaveUp);
-  if (own === null || (!isHandover && (isMissedFirst || gaveUp > deposed))) return null;
+  const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   // The line comes a moment after the signal.
-  if (own.how === "stopped") return { kind: "stopped", earliest: gaveUp - delay, latest: gaveUp };
+  if (own?.how === "stopped" && gaveUp <= Math.min(timedOut, deposed) + lines.grain)
+    return { kind: "stopped", earliest: gaveUp - delay, latest: gaveUp };
+  if (own === null || (!hasHeir && (timedOut <= gaveUp || deposed < gaveUp))) return null;
   if (own.how === "lostMajority") return lossOfMajority(change, "lostMajority", lines);
   if (own.how !== "steppedDown") return null;
   // Some programs print no reason when they have lost the majority.
-  const mayLackMajority = !isHandover && !own.at.isGuess && won - gaveUp > 2 * delay;
+  const mayLackMajority = !hasHeir && !own.at.isGuess && won - gaveUp > closing + lines.grain;
   if (mayLackMajority) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };
 }
@@ -122,20 +134,21 @@ function lossOfMajority(
   kind: Ending["kind"],
   { signs, deciding }: EndingLines,
 ): Found {
-  const heard = gaveUp - (signs.timeoutAt(claim.first.at)?.most ?? Infinity) - delay;
+  const heard = gaveUp - signs.timeoutAt({ ...claim.first.at, time: gaveUp }).most - delay;
   const losses = signs
     .lossesBefore(gaveUp)
     .filter(({ node, time }) => node === claim.leader && time >= heard);
   const closed = losses.filter(({ isClosed }) => isClosed);
   const last = closed.at(-1)?.time ?? -Infinity;
-  if (new Set(closed.map(({ peer }) => peer)).size >= deciding)
-    return { kind: "lostMajority", earliest: last - delay, latest: last };
-  // hashicorp/raft prints how long ago it has heard from each follower.
-  const contacts = losses.flatMap(({ time, seconds }) =>
-    seconds === null ? [] : time - 1000 * seconds,
-  );
-  const contact = contacts.length === 0 ? -Infinity : Math.min(...contacts);
-  return { kind, earliest: Math.max(heard, contact - delay), latest: gaveUp };
+  if (firstOfEach(closed, "peer").length >= deciding)
+    return { kind: "lostMajority", earliest: last - closing, latest: last };
+  // hashicorp/raft prints how long ago it has heard from each follower. Its other lines name them by address.
+  const contacts = losses.flatMap(({ time, seconds }) => (seconds ? time - 1000 * seconds : []));
+  const contact = contacts.length === 0 ? -Infinity : Math.min(...contacts.slice(-deciding));
+  const earliest = Math.max(heard, contact - delay);
+  const failures = losses.filter(({ time, seconds }) => !seconds && time >= earliest);
+  const failed = earliest === -Infinity ? undefined : firstOfEach(failures, "peer")[deciding - 1];
+  return { kind, earliest, latest: failed?.time ?? gaveUp };
 }
 
 /** The end of a leader that was killed, paused or cut off. */
@@ -145,79 +158,67 @@ function unannouncedEnd(change: Change, lines: EndingLines): Found {
   const over = Math.min(gaveUp, deposed);
   const isRestarted = own?.how === "restarted";
   const life = signs.lastLineOf(claim, Math.min(over, isRestarted ? gaveUp - startUp : Infinity));
+  // A leader that is only cut off notices it about when its followers do.
+  const isLongGone = isRestarted || life.next - deposed > 2 * delay + grain;
+  const silentSince = life.isHole && life.time <= missed && isLongGone ? life.time : Infinity;
   const losses = signs.lossesBefore(over);
-  const complaint = losses.findLast(({ node }) => node === claim.leader);
+  const complaint = losses.findLast(({ node }) => node === claim.leader)?.time ?? -Infinity;
   // The lines before a start may be those of the new process, so they do not show that the old one outlived a loss.
-  const alive = Math.max(
-    (complaint?.time ?? -Infinity) + delay,
-    isRestarted ? -Infinity : life.time - delay,
-  );
+  const alive = Math.max(complaint + delay, isRestarted ? -Infinity : life.time - delay);
   const ofLeader = losses.filter((loss) => loss.time > alive && signs.mayBeOf(loss, claim.leader));
-  const { heard, latest, closed } = lossOfLeader(change, ofLeader, lines);
+  const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, lines);
   // A leader that prints on while it is missed was cut off, and its lines do not show since when.
-  const isQuiet = life.time <= Math.min(missed, latest);
-  // The system closes the connections of a process when it ends. A pause or a cut cable closes none.
-  const earliest = Math.max(
-    heard,
-    isQuiet ? life.time : -Infinity,
-    (closed?.time ?? -Infinity) - delay,
-  );
+  const earliest = Math.max(heard, life.time <= Math.min(missed, latest) ? life.time : -Infinity);
   const leader = shownText(claim.leader);
   const shown = (kind: Ending["kind"], { log, line }: LabLogLine, text: string): Found => {
-    return { kind, earliest, latest, evidence: { text, file: log.file, line } };
+    return { kind, earliest, latest, evidence: { text: leader + text, file: log.file, line } };
   };
   if (isRestarted && !own.at.isGuess)
-    return shown("crashed", own.at, `${leader} starts again, and no line shows its stop`);
-  const isSilent = life.isHole && life.time <= missed && life.next > deposed;
+    return shown("crashed", own.at, " starts again, and no line shows its stop");
+  const isSilent = silentSince < Infinity && own?.how !== "stopped";
   if (isSilent && life.next === Infinity && closed !== undefined)
-    return shown(
-      "crashed",
-      closed,
-      `the log of ${leader} ends, and ${shownText(closed.node)} loses its connection`,
-    );
-  // A leader that is only cut off notices it about when its followers do.
-  const isBackLate = life.next - deposed > 2 * delay + grain && gaveUp < life.next + startUp;
-  if (isSilent && isBackLate && own?.how !== "stopped")
-    return shown(
-      "silent",
-      life,
-      `${leader} prints nothing for ${lengthText(life.next - life.time)}`,
-    );
-  const isCutOff =
-    own?.how === "lostMajority" &&
-    (complaint?.time ?? -Infinity) >= Math.max(earliest, over - startUp);
+    return shown("crashed", closed, "'s log ends, and its connections close");
+  if (isSilent && gaveUp < life.next + startUp)
+    return shown("silent", life, ` prints nothing for ${lengthText(life.next - life.time)}`);
+  const isCutOff = own?.how === "lostMajority" && complaint >= Math.max(earliest, over - startUp);
   return { kind: isCutOff ? "lostMajority" : "unknown", earliest, latest };
 }
 
 /** When the followers have last heard the leader, and when it was surely gone, by their timeouts and connections. */
 function lossOfLeader(
-  { left, gaveUp, deposed }: Change,
+  { claim, left, gaveUp, deposed, won }: Change,
   losses: readonly LostConnection[],
+  silentSince: Millis,
   { signs, deciding }: EndingLines,
 ) {
   const timeouts = timeoutsOf(left);
-  const [first] = timeouts;
-  const { least = 0, most = Infinity } = (first && signs.timeoutAt(first)) ?? {};
+  const { least } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
+  const unheard = (timeouts[0]?.time ?? won) - least;
   // A follower that times out much later than the first one was itself held up.
-  const last = timeouts.findLast(({ time }) => (time ?? 0) - most <= (first?.time ?? 0) - least);
-  const heard = (last?.time ?? -Infinity) - most - delay;
+  const heardAt = timeouts.map((at) => (at.time ?? 0) - signs.timeoutAt(at).most);
+  const heard = Math.max(...heardAt.filter((time) => time <= unheard)) - delay;
   const recent = losses.filter(({ time }) => time >= heard);
-  const signals = [
-    ...left.map(({ at, time }) => ({ node: at.node, time })),
-    // A node of these programs also refuses its vote until it has waited for that long.
-    ...left.map(({ at, election }) => ({
-      node: at.node,
-      time: (election?.time ?? Infinity) - least,
-    })),
-    ...recent,
-  ].toSorted((one, other) => one.time - other.time);
-  const firsts = [...grouped(signals, ({ node }) => node).values()];
+  const firsts = firstOfEach([...left, ...recent], "node");
   const needed = left.length === 0 ? deciding : Math.min(deciding, firsts.length);
-  const latest = Math.min(gaveUp, deposed, firsts[needed - 1]?.[0]?.time ?? Infinity);
-  const closed = recent.find(
-    ({ isClosed, time }) => isClosed && Math.abs(time - latest) <= delay / 2,
-  );
-  return { heard, latest, closed };
+  // One follower may be cut off while the leader keeps its majority. But then the leader would complain of it.
+  const ofAll = least > 0 && silentSince <= unheard ? unheard : Infinity;
+  const gone = Math.min(gaveUp, deposed, firsts[needed - 1]?.time ?? won, ofAll);
+  // The system closes the connections of a process when it ends. A pause or a cut cable closes none.
+  const named = recent.find(({ peer }) => peer === claim.leader)?.time ?? Infinity;
+  const sure = silentSince <= named ? Math.min(gone, named) : gone;
+  const closed = recent.find(({ isClosed, time }) => isClosed && Math.abs(sure - time) < delay);
+  if (closed === undefined) return { heard, latest: gone, closed };
+  const latest = Math.min(gone, closed.time);
+  return { heard: Math.max(heard, closed.time - closing), latest, closed };
+}
+
+/** The first of these events for each node or peer, in order. */
+function firstOfEach<Key extends string, Event extends Record<Key, unknown> & { time: Millis }>(
+  events: readonly Event[],
+  key: Key,
+): readonly Event[] {
+  const sorted = events.toSorted((one, other) => one.time - other.time);
+  return [...grouped(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
 }
 
 function timeoutsOf(left: readonly Departure[]): readonly NodeStatement[] {

@@ -2,6 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { listed, shownText } from "../../text/index.ts";
 import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { moment } from "../lines/times.ts";
 import { refused } from "../programs/refusals.ts";
 import {
   leaderNamedIn,
@@ -9,6 +10,7 @@ import {
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
+import { lastFirstTerm } from "../runs/terms-across.ts";
 import { Spans } from "./spans.ts";
 
 /** A time in which some nodes knew no leader. A node whose log is missing may have had one. */
@@ -26,14 +28,10 @@ export interface LeaderlessSpell {
 }
 
 export interface Leaderless {
-  /** The spells in which no line of any node shows a leader: the longest one, and all that are notable. */
+  /** The spells in which no line of any node shows a leader: those of a second or more, and one at the end. */
   readonly ofCluster: readonly LeaderlessSpell[];
   /** The long spells of single nodes outside of the long spells of the cluster. */
   readonly ofNodes: readonly LeaderlessSpell[];
-  /** At how many changes of leader the lines show the time in between. */
-  readonly changesSeen: number;
-  /** True if the lines do not show how some spell ended. */
-  readonly hasUnknownEnd: boolean;
 }
 
 /** A spell of this length gets a row among the leaderships. */
@@ -66,8 +64,7 @@ export function* leaderlessIn(statements: readonly NodeStatement[]): Generator<v
   const ofNodes = [...nodes.values()]
     .flatMap((watch) => watch.finish())
     .filter((spell) => spell.millis >= longSpell && !long.overlap(spell));
-  const { changesSeen, hasUnknownEnd } = cluster;
-  const found = { ofCluster, ofNodes, changesSeen, hasUnknownEnd };
+  const found = { ofCluster, ofNodes };
   known.set(statements, found);
   return found;
 }
@@ -81,16 +78,16 @@ export function spellText(
     endsWith,
   }: Pick<LeaderlessSpell, "nodes" | "from" | "millis" | "endsWith">,
   offset: number,
+  length = `${endsWith === "leader" ? "" : "at least "}${lengthText(millis)}`,
 ): string {
   const period =
     endsWith === "log"
       ? `from ${logTimeText(from, offset)} to the end of the log`
       : periodText(from, from + millis, offset);
-  const length = `${endsWith === "leader" ? "" : "at least "}${lengthText(millis)}`;
   // The nodes may have noticed it at different times.
-  return nodes.length === 1
-    ? `${nodeNamesText(nodes)} knows no leader for ${length}, ${period}`
-    : `no node in these logs finds a leader for ${length}, ${period}`;
+  const who =
+    nodes.length === 1 ? `${nodeNamesText(nodes)} knows no` : "no node in these logs finds a";
+  return `${who} leader for ${length}, ${period}`;
 }
 
 export function nodeNamesText(nodes: readonly string[]): string {
@@ -127,11 +124,8 @@ interface OpenSpell {
 
 /** Follows the lines of a cluster, or of one node. */
 class Watch {
-  changesSeen = 0;
-  hasUnknownEnd = false;
   readonly #isOfCluster: boolean;
   readonly #spells: LeaderlessSpell[] = [];
-  #longest = -1;
   #open: OpenSpell | null = null;
   /** The last leader, until a line of its own shows that it leads no more. */
   #sitting: { readonly name: string; readonly term: Term | null; readonly at: Millis } | null =
@@ -207,12 +201,9 @@ class Watch {
     const from = first.time ?? 0;
     const millis = Math.max(0, (last.time ?? 0) - from);
     const isFirst = !this.#hadLeader;
-    if (endsWith === "leader" && !isFirst) this.changesSeen++;
-    if (endsWith === "unknown") this.hasUnknownEnd = true;
     // Every cluster begins without a leader.
-    const isOpening = isFirst && endsWith === "leader";
-    if (millis < notableSpell && (isOpening || millis <= this.#longest)) return;
-    this.#longest = Math.max(this.#longest, millis);
+    const isOpening = isFirst && endsWith === "leader" && (termIn(first) ?? 0) <= lastFirstTerm;
+    if (endsWith !== "log" && millis < (isOpening ? notableSpell : moment)) return;
     this.#spells.push({ nodes, first, last, from, millis, endsWith, isFirst });
   }
 }
@@ -227,7 +218,9 @@ export function isAboutOldElection(
   const isOfElection = at.said.kind === "stands" || at.said.kind === "votes";
   const isSoon = (at.time ?? 0) - (won ?? -Infinity) < lateLines;
   if (term === null || led === null) return isOfElection && isSoon;
-  return term < led || (term === led && isOfElection);
+  // A student's follower may print its new role before it increments its term.
+  const isNewTry = at.isGuess && at.said.kind === "stands" && !isSoon;
+  return term < led || (term === led && isOfElection && !isNewTry);
 }
 
 export function patienceAfter({ said: { kind }, isGuess }: NodeStatement): Millis {

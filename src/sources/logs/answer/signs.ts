@@ -1,6 +1,7 @@
 import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
+import { sameEvent } from "./departures.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
@@ -27,8 +28,9 @@ export interface ChangeSign extends LineFact {
 }
 
 /** `before it: m2 loses contact with m1 (m2.log:76)`. */
-export function signText({ isBefore, text, file, line }: ChangeSign): string {
-  return `${isBefore ? "before it" : "at about that time"}: ${text} (${logPlaceText(file, line)})`;
+export function signText({ isBefore, text, file, line }: LineFact & Partial<ChangeSign>): string {
+  const when = isBefore === undefined ? "" : isBefore ? "before it: " : "at about that time: ";
+  return `${when}${text} (${logPlaceText(file, line)})`;
 }
 
 export function logPlaceText(file: string, line: number): string {
@@ -75,6 +77,7 @@ interface Source {
   readonly shift: Millis;
   /** The cluster's nodes by the names of their processes; null where several share one. */
   readonly writers: ReadonlyMap<string, string | null> | null;
+  readonly onlyNode?: string | undefined;
 }
 
 /** Finds what the logs of a cluster say at a change of leader. */
@@ -113,15 +116,21 @@ export class ChangeSigns {
     this.#settings.sort(byTime);
   }
 
+  get nodeCount(): number {
+    return this.#byNode.size;
+  }
+
   /** The timeout that the log of this line has printed last. */
-  timeoutAt({ log, line, time }: NodeStatement): FollowerTimeout | null {
+  timeoutAt({ log, line, time }: NodeStatement): FollowerTimeout {
     const count = countWhile(this.#settings, (each) => each.time <= (time ?? 0));
     const recent = this.#settings.slice(Math.max(0, count - mostLooked), count);
-    const printed = recent.findLast((each) => each.log === log)?.said.timeout;
-    const program = placedAt(log, line)?.statement.program;
+    const printed = recent.findLast((each) => each.log === log);
     // These programs allow only multiples of their shortest timeout, which is 1 s.
-    const isOfHashicorp = program === "Consul" || program === "Nomad" || program === "Vault";
-    return printed ?? (isOfHashicorp ? { least: 800, most: Infinity } : null);
+    const isOfHashicorp = /Consul|Nomad|Vault/.test(placedAt(log, line)?.statement.program ?? "");
+    const { least = isOfHashicorp ? 800 : 0, most = Infinity } = printed?.said.timeout ?? {};
+    // Vault waits longer for a while after its start.
+    const isYoung = printed?.said.kind === "isConfigured" && (time ?? 0) - printed.time < 2 * most;
+    return { least, most: isYoung ? Infinity : most };
   }
 
   /** The connections that were lost just before this time, in order. */
@@ -143,11 +152,8 @@ export class ChangeSigns {
   /** The last line of any kind that a leader has printed up to this time. */
   lastLineOf({ leader, first, end }: LeaderClaim, time: Millis): SignOfLife {
     const own = this.#byNode.get(leader) ?? [];
-    const isBefore = (at: NodeStatement) => (at.time ?? 0) <= time;
-    const count = countWhile(
-      own,
-      (at) => isBefore(at) && (at.time ?? 0) < (end?.at.time ?? Infinity),
-    );
+    const ended = end?.at.time ?? Infinity;
+    const count = countWhile(own, (at) => (at.time ?? 0) <= time && (at.time ?? 0) < ended);
     const [last, next] = [own[count - 1], own[count]?.time ?? Infinity];
     const { log, line } = last ?? first.at;
     const printed = placedAt(log, line)?.statement;
@@ -160,10 +166,14 @@ export class ChangeSigns {
       .findLast(({ source }) =>
         source === "" ? this.#firsts.get(log)?.size === 1 : printed?.source.includes(source),
       );
-    if (hole === undefined || hole.from + shift < told.time || hole.from + shift > next)
+    if (
+      hole === undefined ||
+      told.time - (hole.from + shift) > sameEvent ||
+      hole.from + shift > next
+    )
       return told;
-    const to = Math.min(next, hole.to + shift);
-    return { log, line: hole.line, time: hole.from + shift, next: to, isHole: true };
+    const [from, to] = [Math.max(told.time, hole.from + shift), Math.min(next, hole.to + shift)];
+    return { log, line: hole.line, time: from, next: to, isHole: true };
   }
 
   /** The signs at the time `end`, at which the leadership ended. It began at `start`. */
@@ -190,7 +200,7 @@ export class ChangeSigns {
   }
 
   *#linesAround(time: Millis): Generator<SignLine> {
-    for (const { lines, shift, writers } of this.#sources) {
+    for (const { lines, shift, writers, onlyNode } of this.#sources) {
       const next = countWhile(lines, (each) => each.time <= time - shift);
       for (const at of lines.slice(Math.max(0, next - mostLooked), next + mostLooked)) {
         const after = at.time + shift - time;
@@ -202,7 +212,7 @@ export class ChangeSigns {
         }
         const { peer } = at.said;
         const said = { ...at.said, peer: peer === null ? null : (this.#names.get(peer) ?? peer) };
-        const node = this.#names.get(at.node) ?? writers.get(at.node) ?? "a node";
+        const node = this.#names.get(at.node) ?? writers.get(at.node) ?? onlyNode ?? "a node";
         yield { ...at, time: at.time + shift, node, said };
       }
     }
@@ -258,7 +268,7 @@ function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
     writers.set(process, writers.has(process) ? null : node);
     shift = (time ?? 0) - (printed?.time ?? time ?? 0);
   }
-  return { lines, shift, writers };
+  return { lines, shift, writers, onlyNode: firsts.length === 1 ? firsts[0]?.node : undefined };
 }
 
 function kindOf(said: StatementContent): ChangeSign["kind"] | null {

@@ -99,7 +99,8 @@ function electionsIn(
     const { said, node, isGuess } = each;
     logs.add(each.log);
     // An excerpt may begin when the candidate already counts its votes.
-    const counted = said.kind === "counts" && !isGuess ? said.term : null;
+    const isCounting = said.kind === "counts" || said.isOfCandidate === true;
+    const counted = isCounting && "term" in said && !isGuess ? said.term : null;
     const term = said.kind === "stands" || said.kind === "votes" ? termOf(each) : counted;
     if (term !== null && term > 0) terms.add(term);
     const reached = said.kind === "asks" ? 0 : (termOf(each) ?? 0);

@@ -54,9 +54,9 @@ export type LeadershipEnd =
   | { readonly kind: "lost"; readonly time: Millis | null }
   | { readonly kind: "leadsOn" };
 
-/** What a leader did after it was replaced. `silent`: it printed nothing more, though the others went on. */
+/** What a leader did after it was replaced. */
 export interface AfterReplacement {
-  readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn" | "silent";
+  readonly kind: Exclude<OwnEnd, "movedOn"> | "ledOn";
   readonly time: Millis | null;
 }
 
@@ -144,7 +144,7 @@ function endBeforeGap(
   claim: LeaderClaim,
   end: LeadershipEnd,
   gap: PlacedGap,
-  { lastPlaces }: Course,
+  { isOneNode }: Course,
 ): LeadershipEnd {
   if (end.kind === "leadsOn") return { kind: "hidden", time: null };
   if (!("time" in end) || end.kind === "lost" || end.kind === "restarted") return end;
@@ -152,7 +152,7 @@ function endBeforeGap(
   if (own === null) return { kind: "hidden", time: end.time };
   const isNextTerm = (termOf(own.at) ?? Infinity) <= (claim.term ?? 0) + 1;
   // In the log of one node, the gap is what the other nodes did. It hides none of this node's lines.
-  const isOnlyNode = lastPlaces.size === 1 && !own.at.isGuess;
+  const isOnlyNode = isOneNode && !own.at.isGuess;
   const isSure =
     isNextTerm || isOnlyNode || own.place < gap.place || own.at.said.former?.leader === null;
   return isSure ? end : { kind: "hidden", time: end.time };
@@ -162,10 +162,7 @@ function endBeforeGap(
 interface Course {
   /** False if the lines of several logs could not be put in order. */
   readonly isOrdered: boolean;
-  /** The place of each node's last statement. */
-  readonly lastPlaces: ReadonlyMap<string, number>;
-  /** The highest term in which a node says that it becomes a follower. */
-  readonly followed: Term;
+  readonly isOneNode: boolean;
   /** The highest term of an election, and the place of the last election. */
   readonly stood: { readonly term: Term; readonly place: number };
   /** The highest term that a node has reached. */
@@ -180,15 +177,14 @@ interface Course {
 }
 
 function courseOf(statements: readonly NodeStatement[]): Course {
-  const lastPlaces = new Map<string, number>();
   const stood = { term: 0, place: -1 };
   const retreats = new Map<string, NumberedStatement>();
   const logs = new Set<LabLog>();
   let leaderless: NodeStatement | null = null;
   let highest = 0;
-  let [followed, isTimed, isOneLog, hasFractions] = [0, true, true, false];
+  let [isOneNode, isTimed, isOneLog, hasFractions] = [true, true, true, false];
   for (const [place, at] of statements.entries()) {
-    lastPlaces.set(at.node, place);
+    if (at.node !== statements[0]?.node) isOneNode = false;
     if (at.time === null) isTimed = false;
     else if (at.time % 1000 !== 0) hasFractions = true;
     if (at.log !== statements[0]?.log) isOneLog = false;
@@ -199,24 +195,13 @@ function courseOf(statements: readonly NodeStatement[]): Course {
     if (kind === "stops" || kind === "follows") retreats.set(at.node, { at, place });
     if (leaderNamedIn(at) !== null) leaderless = null;
     else if (kind === "knowsLeader") leaderless = at;
-    if (kind === "follows") followed = Math.max(followed, termOf(at) ?? 0);
     if (kind !== "stands") continue;
     stood.term = Math.max(stood.term, termOf(at) ?? 0);
     stood.place = place;
   }
   const blur = hasFractions ? 250 : 2_000;
   const isOrdered = isTimed || isOneLog;
-  return {
-    isOrdered,
-    lastPlaces,
-    followed,
-    stood,
-    highest,
-    retreats,
-    leaderless,
-    logs: [...logs],
-    blur,
-  };
+  return { isOrdered, isOneNode, stood, highest, retreats, leaderless, logs: [...logs], blur };
 }
 
 /** The clocks of two machines may differ by so much, and no line shows it. */
@@ -362,11 +347,11 @@ function openEndOf(
 
 function afterReplacementOf(
   claim: LeaderClaim,
-  { first, term }: LeaderClaim,
+  { first }: LeaderClaim,
   course: Course,
 ): AfterReplacement | null {
   if (!course.isOrdered || claim.basis === "namedByOthers") return null;
-  const { last, leader } = claim;
+  const { last } = claim;
   const end = clearEndOf(claim);
   const isLater = ({ time }: NodeStatement) => {
     return time !== null && first.at.time !== null && time - first.at.time >= course.blur;
@@ -379,11 +364,5 @@ function afterReplacementOf(
   if (isLater(last.at) && (!last.at.isGuess || termOf(last.at) !== null)) {
     return { kind: "ledOn", time: last.at.time };
   }
-  // A student's node may have printed many lines that were not understood.
-  if (claim.first.at.isGuess) return null;
-  // Silence means something only if the program says when a node becomes a follower.
-  const isSilent = (course.lastPlaces.get(leader) ?? 0) < first.place && end === null;
-  return isSilent && term !== null && course.followed >= term
-    ? { kind: "silent", time: null }
-    : null;
+  return null;
 }

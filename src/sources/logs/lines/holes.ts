@@ -1,7 +1,7 @@
 import type { Millis } from "../../../raft/index.ts";
 import { prefixOf } from "./prefix.ts";
 import type { PlacedStatement } from "./statement.ts";
-import { timeInLine } from "./times.ts";
+import { moment, timeInLine } from "./times.ts";
 import { unwrapped } from "./unwrapped.ts";
 
 /** A time in which a process printed no line at all, about Raft or anything else. */
@@ -27,11 +27,13 @@ export class Holes {
   #linesLeft = mostInLog;
   /** The last look began at this line. */
   #lookedAt = -1;
+  #firstTime: Millis | null = null;
   #hasLeader = false;
 
   /** `before` returns the text up to the statement's line. */
   add({ line, statement: { said, time, isOfStudent } }: PlacedStatement, before: () => string) {
     if (time === null || isOfStudent) return;
+    this.#firstTime ??= time;
     const givesUp = said.kind === "losesQuorum" || (this.#hasLeader && said.kind === "follows");
     if (said.kind === "leads" || said.kind === "actsAsLeader") this.#hasLeader = true;
     if (!givesUp && said.kind !== "starts") return;
@@ -41,8 +43,7 @@ export class Holes {
 
   /** `text` is the end of the log, and `lines` is the number of its line breaks. */
   all(text: string, lines: number): readonly LogHole[] {
-    this.#linesLeft = mostInLook;
-    this.#lookBack(text, lines, Infinity);
+    if (this.#firstTime !== null) this.#lookBack(text, lines, Infinity);
     return this.#found.toSorted((one, other) => one.from - other.from);
   }
 
@@ -59,8 +60,10 @@ export class Holes {
       end = begin - 1;
       const { source, time, end: own } = prefixOf(printed);
       const from = (timeInLine(printed.slice(own)) ?? time)?.time;
-      if (from === undefined) continue;
       const to = next.get(source) ?? until;
+      // A line without a time may have another date, such as the day on which the program was built.
+      if (from === undefined || from < (this.#firstTime ?? Infinity) || from > to + moment)
+        continue;
       if (to - from >= shortestHole) this.#found.push({ source, line, from, to });
       next.set(source, from);
     }

@@ -84,6 +84,8 @@ interface SideRemarks {
   readonly isOfLeader?: true;
   /** True if only the line's tag shows the node as follower or candidate. It may have become one long before. */
   readonly isByTag?: true;
+  /** True if the line shows that its node is a candidate in the line's term. */
+  readonly isOfCandidate?: true;
   /** True if a line that names no writer says that the leader is new: `S2 is the new leader`. */
   readonly isNews?: true;
   /**

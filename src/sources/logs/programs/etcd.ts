@@ -239,6 +239,8 @@ function saidIn(text: string, node: string): StatementContent | null {
 function voteIn(text: string, term: Term | null): StatementContent | null {
   const voter = /^received (?:MsgVoteResp(?:onse)?|vote) from ([\da-f]{1,16})/.exec(text)?.[1];
   if (voter !== undefined) return { kind: "counts", voter, term };
+  if (/^received (?:MsgVoteResp(?:onse)?|vote) rejection from /.test(text))
+    return { kind: "knowsLeader", leader: null, term, isOfCandidate: true };
   const chosen = /\] (?:cast (?:MsgVote|vote)|voted) for ([\da-f]{1,16})\b/.exec(text)?.[1];
   if (chosen !== undefined) return { kind: "votes", candidate: chosen, term };
   const [, answer, request, candidate] =

@@ -9,7 +9,7 @@ import {
 import { clockAt, timeAtStart } from "../lines/times.ts";
 
 export const hashicorpWords =
-  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|is sealed|signal|hutting| stopped/;
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|root token gen|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */
 interface Frame {
@@ -154,7 +154,9 @@ function saidByProgram(module: string, text: string): StatementContent | null {
   if (/\bNo cluster leader\b/.test(text) && !/\brpc error\b|\bresponse code\b/i.test(text)) {
     return { kind: "knowsLeader", leader: null, term: null };
   }
-  if (module === "core") return /^vault is sealed:?$/.test(text) ? { kind: "stops" } : null;
+  // Vault also ends its first Raft when it has been initialized, and then starts another.
+  const seals = /^(?:vault is sealed|marked as sealed|root token generated):?$/;
+  if (module === "core") return seals.test(text) ? { kind: "stops" } : null;
   if (module === "rqlited" || module === "store") return saidByRqlite(text);
   if (module === "agent") {
     return /^Caught:? signal[:=] {0,2}(?:terminated|interrupt)/.test(text)

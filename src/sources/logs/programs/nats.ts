@@ -3,7 +3,7 @@ import { everyGroup, unframed, type Statement } from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 export const natsWords =
-  /ote|eader|ollow|quorum|ootstrapping|ecovering st|Stepping|append entry|Starting nats|INF\]   Name|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting/;
+  /ote|eader|ollow|quorum|ootstrapping|ecovering st|Stepping|append entry|Starting nats|INF\]   Name|g Shutdown|m Shutdown|\] Shutdown|\] Deleted|ver Exiting|Trapped "/;
 
 /** What every line of NATS begins with: `[70] 2025/03/02 10:15:04.101000 [DBG] `. */
 const begins = /\[\d{1,10}\] (\d{4}\/\d\d\/\d\d \d\d:\d\d:\d\d(?:\.\d{6})?) \[[A-Z]{3}\] /;
@@ -60,7 +60,7 @@ function noticeIn(line: string): Pick<Statement, "group" | "said"> | null {
 /** Reads a line in which the server starts, names itself or stops. */
 function ofProcess(line: string): Pick<Statement, "group" | "said"> | null {
   const [whole, starts, name] =
-    /\[INF\] (?:(Starting nats-server)| {2}Name: {1,9}(\S{1,100})|Initiating (?:JetStream )?Shutdown|Server Exiting)/.exec(
+    /\[(?:INF|DBG)\] (?:(Starting nats-server)|Trapped "(?:terminated|interrupt)"| {2}Name: {1,9}(\S{1,100})|Initiating (?:JetStream )?Shutdown|Server Exiting)/.exec(
       line,
     ) ?? [];
   if (whole === undefined) return null;

@@ -44,6 +44,10 @@ const forms: readonly ComplaintForm[] = [
   },
   // So has a member of MongoDB at the one from which it copies, which is most often the primary.
   { trouble: "lostConnection", pattern: /"Recreating cursor for oplog fetcher due to error"/ },
+  {
+    trouble: "lostConnection",
+    pattern: /"Heartbeat failed after max retries","attr":\{"target":"(?<peer>[^"]{1,255})"/,
+  },
   // TiKV
   {
     trouble: "lostConnection",
@@ -88,7 +92,7 @@ const forms: readonly ComplaintForm[] = [
 ];
 
 export const complaintWords =
-  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|LeaseTimeout|election-timeout|election = |INF\]   Version/;
+  /me inactive|to contact|heartbeat to|connection abort|Router connection c|pending peers i|e raft ready: |raft ready handling|disk slowness|outgoing Raft|RaftManager|slow controller|Readloop p|dequeue eval|cursor for oplog|Heartbeat failed a|LeaseTimeout|election-timeout|election = |INF\]   Version/;
 
 const closedByPeer =
   /\bEOF\b|(?:reset|closed) by peer|: Client Closed|: Read Error|"HostUnreachable: Error while/;

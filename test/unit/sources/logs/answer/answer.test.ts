@@ -50,9 +50,9 @@ test("a paused leader is told with the delay that it reports afterwards", () => 
     leaders:
       "Leaders: 2 leaderships (a and b) in 23 s of Raft lines, from 2025-03-02 10:00:01 to 10:00:24.",
     leaderless:
-      "Longest time without a leader: under 1 s, from 2025-03-02 10:00:10, when b noticed it.",
+      "Longest time without a leader: at most 10 s, until 2025-03-02 10:00:10, after a fell silent.",
     standsOut:
-      "Stands out: the leadership of a ends at 2025-03-02 10:00:10; at about that time: a is 15 s late with a heartbeat (a.log:5).",
+      "Stands out: a fell silent by 2025-03-02 10:00:10; at about that time: a is 15 s late with a heartbeat (a.log:5).",
     signs: [
       "at about that time: a is 15 s late with a heartbeat (a.log:5)",
       "at about that time: b loses contact with a (b.log:4)",
@@ -75,9 +75,12 @@ test("a leader that loses its majority is told with the lost connections, and th
   const { leaderless, standsOut, signs } = told({ "a.log": withoutMajority });
   assert.equal(
     leaderless,
-    `Longest time without a leader: 134 s, from 2025-03-02 10:00:10, as far as ${a} knew; other nodes may have had one.`,
+    `Longest time without a leader: 133 to 144 s, until 2025-03-02 10:02:24, as far as ${a} knew; other nodes may have had one.`,
   );
-  assert.match(standsOut, /knows no leader for 134 s, .* after \w+ lost the majority; before it: /);
+  assert.match(
+    standsOut,
+    /knows no leader for 133 to 144 s, .* after \w+ lost the majority; before it: /,
+  );
   assert.deepEqual(signs, [
     `before it: ${a} loses contact with ${c} (a.log:4)`,
     `before it: ${a} loses contact with ${b} (a.log:3)`,
@@ -149,7 +152,7 @@ test("a follower that never prints its leader has no time without one", () => {
     consul(12 * at + 1, `entering follower state: ${node} [Follower]" leader=`),
   ]);
   const { leaderless, signs } = told({ "three.log": lines });
-  assert.match(leaderless, /: unknown, because the (?:lines do not show when|history has a gap)/);
+  assert.match(leaderless, /: unknown, because the log ends without a known leader/);
   assert.equal(signs[0], "before it: 10.0.0.3:8300 hears nothing from 10.0.0.1:8300 (three.log:1)");
 });
 
@@ -162,10 +165,7 @@ test("a student's time without a leader is told only if wins are understood, and
     line(5, `S2 starts election for term ${term}`),
     line(5.5, `S2 becomes leader in term ${term}`),
   ];
-  assert.match(
-    told({ "out.log": run(3) }).leaderless,
-    /: (?:at least )?2\.50 s, from 10:00:03, when S1/,
-  );
+  assert.match(told({ "out.log": run(3) }).leaderless, /: 0\.5 to 5\.5 s, until 10:00:05/);
   assert.match(told({ "out.log": run(9) }).leaderless, /: unknown, because/);
   const withoutTimes = run(3).map((each) => each.slice(13));
   assert.match(told({ "out.log": withoutTimes }).leaderless, /because the lines have no time/);
@@ -255,7 +255,10 @@ test("followers that come back may elect a leader in a low term, and it is still
     ],
   });
   assert.match(leaders, /^Leaders: 3 leaderships \(\w+ and \w+\) in 143 s /);
-  assert.match(leaderless, /: 131 s, from 2025-03-02 10:00:10, when \w+ noticed it\.$/);
+  assert.match(
+    leaderless,
+    /: 130 to 141 s, until 2025-03-02 10:02:21, after a lost the majority\.$/,
+  );
 });
 
 test("a log that ends in an election gives no all-clear", () => {
@@ -271,8 +274,8 @@ test("nobody leads between a leader that gives up and the winner of the next ter
     const lines = [...wins(1, a, 2, b), etcd(10, `${a} became follower at term 2`)];
     return told({ "a.log": lines, "b.log": wins(550, b, term, a) }).leaderless;
   };
-  assert.match(until(3), / 540 s, from 2025-03-02 10:00:10/);
-  assert.doesNotMatch(until(5), /540 s/);
+  assert.match(until(3), / 539 (?:to 550 )?s, until 2025-03-02 10:09:10/);
+  assert.doesNotMatch(until(5), /5\d\d s/);
 });
 
 test("Consul and Nomad in one journal are two Raft groups of one run", () => {

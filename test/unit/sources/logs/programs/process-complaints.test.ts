@@ -14,9 +14,9 @@ const complaints: Readonly<Record<string, string | null>> = {
   [`{"level":"warn","ts":"2025-03-02T10:00:00.000Z","msg":"peer became inactive (message send to peer failed)","peer-id":"${b}"}`]: `lostConnection ${b}`,
   "2025-03-02 10:00:00.000000 W | wal: sync duration of 1.5s, expected less than 1s":
     "slowDisk 1.5",
-  [consul(0, "failed to contact: server-id=n2 time=2.5s")]: "lostConnection n2",
+  [consul(0, "failed to contact: server-id=n2 time=2.5s")]: "lostConnection n2 2.5",
   [consul(0, 'failed to heartbeat to: peer=10.0.0.2:8300 error="EOF"')]:
-    "lostConnection 10.0.0.2:8300",
+    "lostConnection 10.0.0.2:8300 true",
   "2025/03/02 10:00:00 [WARN] raft: Failed to contact 10.0.0.2:8300 in 500ms":
     "lostConnection 10.0.0.2:8300",
   '{"@level":"warn","@message":"failed to contact","@module":"storage.raft","@timestamp":"2025-03-02T10:00:00.000Z","server-id":"n2"}':
@@ -26,13 +26,13 @@ const complaints: Readonly<Record<string, string | null>> = {
   [`${cockroach}raft ready handling: 0.75s [append=0.70s]`]: "slowLoop 0.75",
   [`${cockroach}disk slowness detected: syncdata on file 3.log has been ongoing for 5.2s`]:
     "slowDisk 5.2",
-  [`${cockroach}while processing outgoing Raft queue to node 2: EOF:`]: "lostConnection n2",
+  [`${cockroach}while processing outgoing Raft queue to node 2: EOF:`]: "lostConnection n2 true",
   [`${kafka}[RaftManager id=1] Node 2 disconnected.`]: "lostConnection node 2",
   [`${kafka}[RaftManager id=1] Become candidate due to fetch timeout`]: "silence",
   [`${kafka}[QuorumController id=1] Exceptionally slow controller event noOp took 2100 ms.`]:
     "slowLoop 2.1",
   [`${kafka}[Producer clientId=p] Node 2 disconnected.`]: null,
-  [`${nats}Router connection closed: Stale Connection`]: "lostConnection 10.0.0.2",
+  [`${nats}Router connection closed: Stale Connection`]: "lostConnection 10.0.0.2:6222",
   [`${nats}Router connection closed: Duplicate Route`]: null,
   [`${nats}Readloop processing time: 1m4s`]: "slowLoop 64",
 };

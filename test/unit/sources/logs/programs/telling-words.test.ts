@@ -27,7 +27,7 @@ const details: Readonly<Record<string, readonly string[]>> = {
   "kraft.ts": ["RaftManager|QuorumController"],
   "mongodb.ts": [" than mine/", "/healthy primary/"],
   "nats.ts": ["JetStream cluster .{", "/^(?:Shutdown|Deleted)"],
-  "process-complaints.ts": ["RaftManager|QuorumController"],
+  "process-complaints.ts": ["RaftManager|QuorumController", "by peer|"],
   "rabbitmq.ts": ["rabbit_", "previous term was", "}) -> (["],
   "trouble.ts": ["exceeded-duration"],
 };

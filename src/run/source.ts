@@ -45,6 +45,8 @@ export interface Description {
   readonly summary?: readonly string[];
   /** Only of a played log: its summary and its gaps. */
   readonly story?: LogStory;
+  /** The logs whose lines `goToCode` opens. They are not saved. */
+  readonly logFiles?: readonly string[];
   /** What each of a program's own messages is taken for. If `isCorrected`, the user has said so. */
   readonly guesses?: readonly {
     readonly name: string;

@@ -89,7 +89,13 @@ export {
   type VoteReason,
 } from "./reasons/votes.ts";
 export type { LoggedFact, LoggedNode } from "./logged.ts";
-export { logStoryIn, type LogStory, type UnknownSpan } from "./log-story.ts";
+export {
+  logStoryIn,
+  type LogClock,
+  type LogStory,
+  type UnknownSpan,
+  type UnsureEnd,
+} from "./log-story.ts";
 export { Recorder } from "./recorder.ts";
 export { changesLogs, Replacements, type Replacement } from "./replacements.ts";
 export { Replay } from "./replay.ts";

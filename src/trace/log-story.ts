@@ -4,11 +4,27 @@ import { millisSchema } from "./schema-values.ts";
 
 const unknownSpanSchema = v.object({ from: millisSchema, to: millisSchema, text: v.string() });
 
+const unsureEndSchema = v.object({
+  node: v.string(),
+  term: v.number(),
+  from: millisSchema,
+  to: millisSchema,
+});
+
+const logClockSchema = v.object({
+  from: millisSchema,
+  shift: v.pipe(v.number(), v.finite()),
+  shows: v.picklist(["seconds", "time", "day"]),
+});
+
 const logStorySchema = v.object({
   /** The lines that sum up who led. */
   answer: v.pipe(v.array(v.string()), v.readonly()),
   /** In order. */
   gaps: v.pipe(v.array(unknownSpanSchema), v.readonly()),
+  /** Both are in order. A run that an older release has saved has neither. */
+  ends: v.exactOptional(v.pipe(v.array(unsureEndSchema), v.readonly())),
+  clocks: v.exactOptional(v.pipe(v.array(logClockSchema), v.readonly())),
 });
 
 /** What played logs say as a whole. The events alone do not tell it. */
@@ -16,6 +32,15 @@ export type LogStory = Readonly<v.InferOutput<typeof logStorySchema>>;
 
 /** A time of the run in which a leadership may be missing. `text` says what shows that. */
 export type UnknownSpan = Readonly<v.InferOutput<typeof unknownSpanSchema>>;
+
+/** The leadership of this node ended between two times of the run. Its term is 0 if it is unknown. */
+export type UnsureEnd = Readonly<v.InferOutput<typeof unsureEndSchema>>;
+
+/**
+ * From a time of the run on, the lines show the run's time plus `shift`: as seconds, as a time of day, or with
+ * the day, too.
+ */
+export type LogClock = Readonly<v.InferOutput<typeof logClockSchema>>;
 
 /** The story in the JSON of a saved run; undefined if it is damaged. */
 export function logStoryIn(text: string): LogStory | undefined {

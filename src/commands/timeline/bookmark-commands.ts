@@ -1,6 +1,5 @@
 import type { Bookmark } from "../../run/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
-import { timeText } from "../../views/wording/index.ts";
 import type { Refused } from "../host/answers.ts";
 import { bookmarkArgument } from "../host/arguments.ts";
 import type { CommandOffer, Host } from "../host/host.ts";
@@ -142,7 +141,7 @@ async function chosenBookmark(
 }
 
 function timeOf(seq: number, session: PanelSession): string {
-  return timeText(session.timeAt(seq), 1);
+  return session.timeText(session.timeAt(seq));
 }
 
 /** Refuses a command about a moment, because the panel has no run to show. */

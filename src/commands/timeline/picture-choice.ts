@@ -1,7 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { PictureKind, PictureRequest } from "../../views/pictures/index.ts";
 import type { PanelSession } from "../../views/presenter/index.ts";
-import { timeText } from "../../views/wording/index.ts";
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
 
@@ -75,12 +74,11 @@ export function pictureRequest(
   host: Host,
 ): PictureRequest {
   const opened = session.opened(span?.to);
-  const title = titleOf(kind, opened.picture.clock.time, host);
+  const title = titleOf(kind, session.timeText(opened.picture.clock.time), host);
   return { kind, opened, width: widths[kind], title, ...(span && { span }) };
 }
 
-function titleOf(kind: PictureKind, time: number, host: Host): string {
-  const at = timeText(time, 1);
+function titleOf(kind: PictureKind, at: string, host: Host): string {
   switch (kind) {
     case "cluster":
       return host.say("The Raft cluster at {0}", at);

@@ -5,7 +5,7 @@ import {
   type TourGuide,
 } from "../../commands/index.ts";
 import { liveClusterCommands } from "./cluster/commands.ts";
-import { logCommands, type LogState } from "./logs/commands.ts";
+import { goToLineOfLog, logCommands, type LogState } from "./logs/commands.ts";
 import { markClassCommand } from "./marking/mark-class.ts";
 import { showNodeOutput } from "./node-output/show-node-output.ts";
 import { ownNodesCommands } from "./own-nodes/commands.ts";
@@ -61,10 +61,11 @@ export function allCommands(state: FeatureState): AllCommands {
     ...logCommands(state),
     ...ownNodesCommands,
     ...ofRecordings,
-    "raftLab.goToCode": (raw, parts) =>
-      parts.panel.run?.description.about?.kind === "ownNodes"
-        ? goToOwnCode(raw, parts)
-        : ofRecordings["raftLab.goToCode"](raw),
+    "raftLab.goToCode": (raw, parts) => {
+      const kind = parts.panel.run?.description.about?.kind;
+      if (kind === "logs") return goToLineOfLog(raw, parts);
+      return kind === "ownNodes" ? goToOwnCode(raw, parts) : ofRecordings["raftLab.goToCode"](raw);
+    },
     "raftLab.followAccounts": showNodeOutput,
     "raftLab.writeReport": (raw, parts) =>
       writeReportCommand(raw, { ...parts, editors: state.reports }),

@@ -11,15 +11,18 @@ export interface LogsTask {
   readonly logs: readonly ({ readonly name: string; readonly text: string } | LabLog)[];
   /** The forms of line that the user has taught. */
   readonly forms: readonly LineForm[];
+  /** The names of the logs that the host can open in an editor. */
+  readonly logFiles?: readonly string[];
 }
 
 /** The run that the logs of another program describe. The result has the line of each event. */
-export function logsSource({ name, logs, forms }: LogsTask): RunSource<LoggedRun> {
+export function logsSource({ name, logs, forms, logFiles }: LogsTask): RunSource<LoggedRun> {
   return {
     description: {
       about: { kind: "logs", name },
       recorded: observedKinds,
       file: { name, problem: null },
+      ...(logFiles && { logFiles }),
     },
     bringsFindings: true,
     async feed(into, signal) {

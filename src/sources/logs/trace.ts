@@ -1,23 +1,26 @@
-import { addToGroup } from "../../platform/index.ts";
 import type { Millis, NodeId } from "../../raft/index.ts";
 import {
   emptyView,
   viewAfter,
   type ClusterHappening,
+  type LogClock,
   type LogStory,
   type MessageId,
   type NodeHappening,
   type TraceEvent,
   type UnknownSpan,
+  type UnsureEnd,
 } from "../../trace/index.ts";
 import { accountsInSteps, type ClusterAccount } from "./answer/account.ts";
 import { answerLines, answerOf } from "./answer/answer.ts";
+import { timeToWin } from "./leaders/claims.ts";
+import { clockKindOf } from "./lines/shown-time.ts";
 import { LinesAhead } from "./played/lines-ahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { isAddress } from "./runs/member-names.ts";
-import { isStatementOf, type NodeStatement } from "./runs/node-statement.ts";
+import { termOf, type NodeStatement } from "./runs/node-statement.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
 export interface LoggedTrace {
@@ -42,8 +45,8 @@ const linesInStep = 500;
 export function* traceOf(clusters: readonly LoggedCluster[]): Generator<void, LoggedTrace> {
   const writer = new Writer();
   for (const cluster of clusters) yield* writer.take(cluster);
-  const { events, lines, accounts, gaps } = writer;
-  return { events, lines, story: { answer: answerLines(answerOf(accounts)), gaps } };
+  const { events, lines, accounts, gaps, ends, clocks } = writer;
+  return { events, lines, story: { answer: answerLines(answerOf(accounts)), gaps, ends, clocks } };
 }
 
 class Writer implements OpenTrace {
@@ -51,11 +54,13 @@ class Writer implements OpenTrace {
   readonly lines: (NodeStatement | undefined)[] = [];
   readonly accounts: ClusterAccount[] = [];
   readonly gaps: UnknownSpan[] = [];
+  readonly ends: UnsureEnd[] = [];
+  readonly clocks: LogClock[] = [];
   view = emptyView;
   #time: Millis = 0;
   #statement: NodeStatement | undefined;
   #messages: MessageId = 0;
-  /** For each line that gives a vote, the message that carries the vote. */
+  /** For each line that counts a vote, the message that carries the vote. */
   readonly #sent = new Map<NodeStatement, MessageId>();
 
   *take(cluster: LoggedCluster): Generator<void, void> {
@@ -64,31 +69,36 @@ class Writer implements OpenTrace {
     this.#statement = undefined;
     this.#cluster({ kind: "testBegan", name: test?.name ?? (group || logsNameOf(statements)) });
     this.#nameMembers(cluster);
-    const { start, length } = spanOf(statements);
+    const { start, offset, length } = spanOf(statements);
     const pause = Math.min(longestPause, length * pausePart);
     const times = timesOf(statements, this.#time + pause, start);
+    const [shift, zone] = [start - this.#time - pause, offset * 60_000];
+    const shows = clockKindOf(start + zone, start + zone + length);
+    this.clocks.push({ from: this.#time, shift: shift + zone, shows });
     yield;
     const [account] = yield* accountsInSteps([cluster]);
     if (account !== undefined) this.accounts.push(account);
     yield;
-    const spans = account === undefined ? [] : unknownSpansOf(account.history, times);
-    for (const span of spans) this.gaps.push(span);
     const ahead = new LinesAhead();
     yield* ahead.read(statements);
+    const unknown = unknownSpansOf(cluster, account, { times, shift, ahead });
+    for (const gap of unknown.gaps) this.gaps.push(gap);
+    for (const end of unknown.ends) this.ends.push(end);
     const nodes = new LoggedNodes(this, ahead, account?.history.leaderships ?? []);
-    const votes = receivedVotes(statements);
-    const gaps = spans.toReversed();
+    const arrivals = arrivalsOfVotes(statements);
+    const doubts = unknown.doubts.toReversed();
     for (const [at, each] of statements.entries()) {
       const time = times[at] ?? this.#time;
-      while ((gaps.at(-1)?.from ?? Infinity) < time) {
+      for (let doubt = doubts.at(-1); doubt && doubt.time < time; doubt = doubts.at(-1)) {
+        doubts.pop();
         this.#statement = undefined;
-        this.#time = Math.max(this.#time, gaps.pop()?.from ?? 0);
-        nodes.doubtLeaders();
+        this.#time = Math.max(this.#time, doubt.time);
+        nodes.doubt(doubt);
       }
       this.#statement = each;
       this.#time = time;
       nodes.take(each, at);
-      this.#carryVote(each, votes);
+      this.#carryVote(each, arrivals.get(each));
       if (at % linesInStep === 0) yield;
     }
     if (test?.hasPassed != null) {
@@ -116,16 +126,14 @@ class Writer implements OpenTrace {
    * Sends a vote as a message, if a line reports its arrival. Otherwise we do not know if the vote arrived,
    * and the trace shows no message.
    */
-  #carryVote(statement: NodeStatement, { arrivals, sent }: Votes): void {
+  #carryVote(statement: NodeStatement, arrival: NodeStatement | undefined): void {
     const { node: from, said, time } = statement;
-    const given = sent.get(statement);
-    const arrived = given && this.#sent.get(given);
+    const arrived = this.#sent.get(statement);
     if (arrived !== undefined) return this.add(from, { kind: "received", id: arrived });
-    const arrival = arrivals.get(statement);
     const term = this.view.nodes.get(from)?.currentTerm ?? 0;
     if (arrival === undefined || said.kind !== "votes" || term === 0) return;
     const id = ++this.#messages;
-    this.#sent.set(statement, id);
+    this.#sent.set(arrival, id);
     const to = said.candidate;
     const message = { kind: "RequestVoteReply", from, to, term, voteGranted: true } as const;
     const delay = Math.max(1, (arrival.time ?? 0) - (time ?? 0));
@@ -166,41 +174,29 @@ function timesOf(
 }
 
 /** The time from the first line to the last. If the lines have no times, each takes a millisecond. */
-function spanOf(statements: readonly NodeStatement[]): {
-  readonly start: Millis;
-  readonly length: Millis;
-} {
-  const start = statements.find(({ time }) => time !== null)?.time ?? null;
-  if (start === null) return { start: 0, length: statements.length - 1 };
+function spanOf(statements: readonly NodeStatement[]) {
+  const { time: start, offset } = statements.find(({ time }) => time !== null) ?? { offset: 0 };
+  if (start == null) return { start: 0, offset, length: statements.length - 1 };
   const last = statements.findLast(({ time }) => time !== null)?.time ?? start;
-  return { start, length: Math.max(0, last - start) };
+  return { start, offset, length: Math.max(0, last - start) };
 }
 
-/** Votes that were given and also received. */
-interface Votes {
-  /** For each line that gives a vote, the line that reports its arrival. `sent` is the other way round. */
-  readonly arrivals: ReadonlyMap<NodeStatement, NodeStatement>;
-  readonly sent: ReadonlyMap<NodeStatement, NodeStatement>;
-}
-
-function receivedVotes(statements: readonly NodeStatement[]): Votes {
-  const open = new Map<string, NodeStatement[]>();
-  const [arrivals, sent] = [
-    new Map<NodeStatement, NodeStatement>(),
-    new Map<NodeStatement, NodeStatement>(),
-  ];
+/** For each line that gives a vote, the line that counts it. A vote that comes after the win is never counted. */
+function arrivalsOfVotes(statements: readonly NodeStatement[]) {
+  const open = new Map<string, NodeStatement>();
+  const arrivals = new Map<NodeStatement, NodeStatement>();
   for (const each of statements) {
-    if (isStatementOf(each, "votes") && each.said.candidate !== each.node) {
-      const key = `${each.node} ${each.said.candidate}`;
-      addToGroup(open, key, each);
-    }
-    if (!isStatementOf(each, "counts")) continue;
-    const vote = open.get(`${each.said.voter ?? ""} ${each.node}`)?.shift();
-    if (vote === undefined) continue;
-    arrivals.set(vote, each);
-    sent.set(each, vote);
+    const { node, said, time } = each;
+    if (said.kind === "votes" && said.candidate !== node)
+      open.set(`${node} ${said.candidate}`, each);
+    if (said.kind !== "counts") continue;
+    const vote = open.get(`${said.voter} ${node}`);
+    if (vote === undefined || arrivals.has(vote)) continue;
+    const [given, counted] = [termOf(vote), said.term ?? each.ownTerm];
+    const isSoon = (time ?? 0) - (vote.time ?? Infinity) <= timeToWin;
+    if (given === null || counted === null ? isSoon : given === counted) arrivals.set(vote, each);
   }
-  return { arrivals, sent };
+  return arrivals;
 }
 
 /**

@@ -119,7 +119,7 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
     { fill: "var(--bg)", stroke: "var(--faint)", "stroke-width": "1.2" },
   ],
   [
-    ".node.is-hearsay .node-outline",
+    ".node.is-without-log .node-outline",
     { "stroke-width": "2.2", "stroke-dasharray": "0.1 4.4", "stroke-linecap": "round" },
   ],
   [
@@ -365,12 +365,19 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
     },
   ],
   [
-    ".is-hearsay .lane-piece.is-leader",
+    ".is-without-log .lane-piece.is-leader",
     {
       fill: "color-mix(in srgb, var(--term) 40%, var(--bg))",
       stroke: "var(--term)",
       "stroke-width": "1.4",
       "stroke-dasharray": "2 2",
+    },
+  ],
+  [
+    ".lane-end",
+    {
+      fill: "color-mix(in srgb, var(--term, var(--muted)) 14%, var(--bg))",
+      stroke: "var(--term, var(--muted))",
     },
   ],
   [".timeline-gap", { fill: "var(--bg)", stroke: "var(--muted)", "stroke-dasharray": "3 2" }],

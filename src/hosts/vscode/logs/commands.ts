@@ -1,4 +1,5 @@
 import type { CommandHandlers } from "../window/command.ts";
+import type { Parts } from "../window/parts.ts";
 import type { LanguageClient } from "./language-client.ts";
 import { checkLogs, goToSameEntry, treatAsRaftLog } from "./log-commands.ts";
 import type { LogDetection } from "./log-detection.ts";
@@ -18,4 +19,9 @@ export function logCommands({ language, detection }: LogState) {
       (await import("./logs-entry.ts")).playLogs(raw, parts),
     "raftLab.teachForm": async (raw) => (await import("./logs-entry.ts")).teachForm(raw),
   } satisfies CommandHandlers;
+}
+
+/** `raftLab.goToCode`, while the panel plays logs. */
+export async function goToLineOfLog(raw: unknown, { panel }: Pick<Parts, "panel">) {
+  return await (await import("./logs-entry.ts")).goToLogLine(raw, panel);
 }

@@ -1,15 +1,20 @@
 import {
   Disposable,
+  l10n,
   Range,
   TextEditorRevealType,
   TextEditorSelectionChangeKind,
   ThemeColor,
+  ViewColumn,
   window,
   type TextEditor,
   type Uri,
 } from "vscode";
+import { fieldsOf } from "../../../commands/index.ts";
 import type { LoggedRun } from "../../../sources/files/index.ts";
 import type { Run } from "../../../run/index.ts";
+import type { HandlerShown } from "../ui/api.ts";
+import { refuse, type Refused } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 
 /**
@@ -38,6 +43,7 @@ export class LinesOfRun implements Disposable {
     logged: LoggedRun,
     uris: ReadonlyMap<string, Uri>,
   ): Disposable {
+    logsOfRuns.set(run, uris);
     return new LinesOfRun(panel, run, logged, uris);
   }
 
@@ -112,4 +118,27 @@ export class LinesOfRun implements Disposable {
     for (const [file, each] of this.#uris) if (each.toString() === uri) return file;
     return undefined;
   }
+}
+
+const logsOfRuns = new WeakMap<Run, ReadonlyMap<string, Uri>>();
+
+/** Opens the `{ file, line }` of a log that the panel plays. The panel stays in sight. */
+export async function goToLogLine(
+  raw: unknown,
+  { run, page }: ClusterPanel,
+): Promise<HandlerShown | Refused> {
+  const { file, line } = fieldsOf(raw);
+  const uri = run && typeof file === "string" ? logsOfRuns.get(run)?.get(file) : undefined;
+  if (uri === undefined || typeof line !== "number" || !Number.isInteger(line) || line < 1) {
+    return refuse(l10n.t("Choose a line in the summary of the logs on the cluster panel."));
+  }
+  const beside = window.visibleTextEditors.find(
+    ({ viewColumn }) => viewColumn !== undefined && viewColumn !== page?.viewColumn,
+  );
+  const selection = new Range(line - 1, 0, line - 1, 0);
+  await window.showTextDocument(uri, {
+    selection,
+    viewColumn: beside?.viewColumn ?? ViewColumn.Beside,
+  });
+  return { file: uri.fsPath, line };
 }

@@ -33,7 +33,8 @@ export async function playLogs(
       if ("refused" in found) return found;
       if (found.logs.length === 0) return refuseUnknown(name, found.remarks);
       const logs = found.logs.map(({ content }) => content);
-      const run = new Run(logsSource({ name: fileNameOf(uri), logs, forms }));
+      const logFiles = found.logs.map((log) => log.name);
+      const run = new Run(logsSource({ name: fileNameOf(uri), logs, forms, logFiles }));
       return { ...found, run, logged: await run.start(signal) };
     } catch (error) {
       if (signal.aborted) return undefined;

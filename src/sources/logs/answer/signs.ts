@@ -144,6 +144,22 @@ export class ChangeSigns {
       .toSorted(byTime);
   }
 
+  /** When another node first lost this one between two times. If the second is infinite, only a closing counts. */
+  lossOf(node: string, from: Millis, to: Millis): Millis | null {
+    const times = this.#sources.flatMap(({ lines, shift }) => {
+      const next = countWhile(lines, (each) => each.time <= from - shift);
+      const lost = lines.slice(next, next + 10 * mostLooked).find(({ said }) => {
+        if (said.kind !== "hasTrouble" || said.trouble !== "lostConnection") return false;
+        return (
+          (this.#names.get(said.peer ?? "") ?? said.peer) === node &&
+          (to < Infinity || said.isClosed)
+        );
+      });
+      return lost === undefined || lost.time + shift >= to ? [] : lost.time + shift;
+    });
+    return times.length === 0 ? null : Math.min(...times);
+  }
+
   /** A line about a closed connection often names no node, but only a port. */
   mayBeOf({ peer, isClosed }: LostConnection, node: string): boolean {
     return peer === node || (isClosed === true && !this.#byNode.has(peer ?? ""));

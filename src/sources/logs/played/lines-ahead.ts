@@ -12,8 +12,8 @@ const preludeKinds: ReadonlySet<string> = new Set(["follows", "names", "isCalled
 export class LinesAhead {
   /** The first line of each start. */
   readonly starts = new Set<number>();
-  /** The lines after which their node prints nothing more, or nothing until it starts again. */
-  readonly lastLines = new Set<number>();
+  /** The lines after which their node prints nothing more, each with the start that follows, if any. */
+  readonly lastLines = new Map<number, NodeStatement | null>();
   readonly #lastClaims = new Map<string, number>();
 
   *read(statements: readonly NodeStatement[]): Generator<void, void> {
@@ -25,7 +25,7 @@ export class LinesAhead {
       const next = later.get(each.node);
       const isPrelude = next?.start != null && isPreludeOf(next.start, each);
       if (isPrelude) this.starts.delete(next.at);
-      else if (next?.start !== null) this.lastLines.add(at);
+      else if (next?.start !== null) this.lastLines.set(at, next?.start ?? null);
       const start = isPrelude ? next.start : each.said.kind === "starts" ? each : null;
       if (start !== null) this.starts.add(at);
       later.set(each.node, { at, start });

@@ -20,6 +20,7 @@ import type { Leadership } from "../leaders/leaderships.ts";
 import type { PrintedState } from "../lines/statement.ts";
 import { termOf, type NodeStatement, type NodeStatementOf } from "../runs/node-statement.ts";
 import type { LinesAhead, OwnClaim } from "./lines-ahead.ts";
+import type { RoleDoubt } from "./unknown-spans.ts";
 
 /** The trace that is being written. */
 export interface OpenTrace {
@@ -68,10 +69,14 @@ export class LoggedNodes {
     if (this.#ahead.lastLines.has(at)) this.#silent.add(statement.node);
   }
 
-  /** A gap of the history begins, which may hide the end of a leadership. */
-  doubtLeaders(): void {
-    for (const { id, role } of this.#trace.view.nodes.values()) {
-      if (role === "leader") this.#mention(id, { kind: "roleUnknown" });
+  /** A leader is shown until its leadership may have ended, and while later lines show it at work. */
+  doubt({ node, that }: RoleDoubt): void {
+    for (const { id, role, currentTerm, logged } of this.#trace.view.nodes.values()) {
+      if (logged?.hasRole !== true || (node ?? id) !== id) continue;
+      const leadsOn = node !== null && this.#ahead.willSay(id, "leads", currentTerm, this.#at);
+      const isInDoubt =
+        role === "leader" ? that === "leads" && !leadsOn : that === "runs" && this.#silent.has(id);
+      if (isInDoubt) this.#mention(id, { kind: "roleUnknown" });
     }
   }
 

@@ -42,6 +42,6 @@ export function loggedIndexes({ logEnd, commitIndex }: LoggedNode, say: Say): re
 }
 
 /** Marks a node whose own log we do not have. */
-export function hearsayText(say: Say): string {
-  return say("hearsay");
+export function missingLogText(say: Say): string {
+  return say("log missing");
 }

@@ -2,7 +2,7 @@ import { unreachable, type NodeId } from "../../../raft/index.ts";
 import { isOfOwnNodes, type NodePicture, type Picture } from "../protocol/protocol.ts";
 import type { Say } from "../../wording/index.ts";
 import { blameOf } from "./failure.ts";
-import { hearsayText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
+import { missingLogText, loggedIndexes, loggedRoleText } from "./logged-node.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -145,7 +145,7 @@ export function entryCountText(count: number, say: Say): string {
 
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
 export function timerText(node: NodePicture, picture: Picture, time: number, say: Say): string {
-  if (node.logged !== undefined) return node.logged.isHearsay ? hearsayText(say) : "";
+  if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(say) : "";
   if (node.life !== "running") {
     const entries = entryCountText(node.lastLogIndex, say);
     // We do not know what a student's own node has saved.
@@ -181,8 +181,8 @@ function stateLabel(node: NodePicture, picture: Picture, say: Say): string {
   const role = shownRoleText(node, picture, say);
   if (node.logged !== undefined) {
     const term = isTermKnown(node) ? say("term {0}", node.currentTerm) : say("term unknown");
-    const hearsay = node.logged.isHearsay ? [say("known only from other nodes' lines")] : [];
-    return [name, role, term, ...loggedIndexes(node.logged, say), ...hearsay].join(", ");
+    const missing = node.logged.isHearsay ? [say("known only from other nodes' lines")] : [];
+    return [name, role, term, ...loggedIndexes(node.logged, say), ...missing].join(", ");
   }
   if (node.life !== "running") {
     const { currentTerm, lastLogIndex } = node;

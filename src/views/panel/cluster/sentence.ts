@@ -1,4 +1,5 @@
 import { isJoint } from "../../../raft/index.ts";
+import { momentTime } from "./moment-time.ts";
 import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
 import {
@@ -147,6 +148,12 @@ function loggedPieces(picture: Picture, say: Say): readonly SentencePiece[] {
           ),
         ]
       : candidates;
+  const end = source.story?.ends?.find(({ from, to }) => from <= clock.time && clock.time < to);
+  if (leader === undefined && end !== undefined) {
+    const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
+    const when = plain(say("Its leadership ends between {0} and {1}.", from, to));
+    return [strong(say("{0} may still lead.", nameOf(end.node))), when, ...election];
+  }
   if (leader === undefined) return [strong(say("No leader is known.")), ...election];
   const name = nameOf(leader.id);
   if (!isTermKnown(leader)) return [strong(say("{0} leads.", name)), ...election];

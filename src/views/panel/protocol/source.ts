@@ -37,6 +37,8 @@ export interface Source extends HostLimits {
   readonly summary?: readonly string[];
   /** The summary and the gaps of a played log. */
   readonly story?: LogStory;
+  /** The logs whose lines `goToCode` opens. A saved run has none. */
+  readonly logFiles?: readonly string[];
   /** What went wrong with a student's own nodes, oldest first. */
   readonly warnings?: readonly WarningPicture[];
   /** The names of the nodes' files that the user has changed. */

@@ -1,5 +1,6 @@
 import type { MarkPicture, MarkPictureKind, Picture } from "../protocol/protocol.ts";
-import { timeText, type Say } from "../../wording/index.ts";
+import type { Say } from "../../wording/index.ts";
+import { momentTime } from "../cluster/moment-time.ts";
 
 /** If there is no room for all marks, the kinds that come first in this list are kept. */
 export const markOrder = [
@@ -83,10 +84,10 @@ export function markBeside(
 
 /** The time and what happened last: `12.480 s, n2 wins term 4`. */
 export function momentText(
-  { clock, events, event }: Pick<Picture, "clock" | "events" | "event">,
+  { source, clock, events, event }: Pick<Picture, "source" | "clock" | "events" | "event">,
   time: number,
 ): string {
   const last = event ?? events.findLast(({ seq }) => seq <= clock.seq);
-  const shown = timeText(time, clock.runs ? 1000 : 1);
+  const shown = momentTime(source, time, clock.runs ? 1000 : 1);
   return last === undefined ? shown : `${shown}, ${last.text}`;
 }

@@ -1,5 +1,6 @@
 // What other code needs to draw the panel outside its page. A `document` must exist before this
 // file is loaded.
+export { momentTime } from "../cluster/moment-time.ts";
 export { sayIn, timeText, type Say } from "../../wording/index.ts";
 export { characterWidth, columnsThatFit, commandSize } from "../log-table/columns.ts";
 export { logTableShape } from "../log-table/shape.ts";

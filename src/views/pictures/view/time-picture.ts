@@ -11,7 +11,7 @@ import {
   timelineHatch,
   TimelineLanes,
   termColour,
-  timeText,
+  momentTime,
   zoomAfter,
   type LanesScene,
   type PanelModel,
@@ -59,7 +59,13 @@ export function timePicture(
   const quiet = messages.length === 0 ? null : quietIn(picture, window);
   const scale = quiet ? scaleAround(window, quiet, shape) : scaleOf(window, left, right);
   const ticks = quiet && ticksAround(window, quiet, { scale, shape });
-  const shown = { ...picture, source: stoppedSource, clock, messages };
+  const { story } = picture.source;
+  const shown = {
+    ...picture,
+    source: { ...stoppedSource, ...(story && { story }) },
+    clock,
+    messages,
+  };
   const scene: LanesScene = { picture: shown, shape, window, scale, ...(ticks && { ticks }) };
   const lanes = new TimelineLanes();
   lanes.draw(scene);
@@ -88,13 +94,13 @@ export function timePicture(
 }
 
 /** What happened in this part of the run. Commands and commits are left out, because there are many. */
-function toldOf({ timeline }: Picture, { from, to }: TimeSpan): string {
+function toldOf({ source, timeline }: Picture, { from, to }: TimeSpan): string {
   return timeline.marks
     .filter(
       ({ kind, time }) => kind !== "submit" && kind !== "commit" && time >= from && time <= to,
     )
     .slice(0, mostTold)
-    .map(({ time, text }) => `${timeText(time, 1)}: ${text}`)
+    .map(({ time, text }) => `${momentTime(source, time, 1)}: ${text}`)
     .join(". ");
 }
 

@@ -1,6 +1,7 @@
 import type { Member } from "../../../cluster/index.ts";
 import { entriesThatCount, type History, type Moment } from "../../../run/history/index.ts";
 import {
+  momentTime,
   decodePanelRequest,
   isOfOwnNodes,
   isPlayedByHand,
@@ -198,6 +199,11 @@ export class PanelSession {
 
   timeAt(seq: number): Millis {
     return this.#options.history.timeAt(seq);
+  }
+
+  /** A time as the panel shows it. */
+  timeText(time: Millis): string {
+    return momentTime(this.#options.source(), time);
   }
 
   get selection(): Selection | null {

@@ -35,6 +35,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     missing,
     summary,
     story,
+    logFiles,
     warnings,
   } = description;
   const outcome = verdict?.outcome ?? (isGoingOn ? null : "unfinished");
@@ -58,6 +59,7 @@ function sourceOf({ description, control, watch, isGoingOn }: Run, isGuided: boo
     ...(missing && { missing }),
     ...(summary && { summary }),
     ...(story && { story }),
+    ...(logFiles && { logFiles }),
     ...(warnings && { warnings }),
   };
 }

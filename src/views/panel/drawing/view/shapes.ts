@@ -108,5 +108,5 @@ export class NodeSign {
 export function nodeClasses({ role, isDown, isStale, logged }: NodeLook): string {
   if (isDown) return "node is-down";
   const known = logged?.hasRole === false ? "unknown" : role;
-  return `node is-${known}${isStale ? " is-stale" : ""}${logged?.isHearsay === true ? " is-hearsay" : ""}`;
+  return `node is-${known}${isStale ? " is-stale" : ""}${logged?.isHearsay === true ? " is-without-log" : ""}`;
 }

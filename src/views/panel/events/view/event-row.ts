@@ -1,4 +1,5 @@
-import { bareTimeText, type Say } from "../../../wording/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { iconOf } from "../event-filter.ts";
 import { leftOverText, printPlace, type ListLine } from "../print-list.ts";
 import { canBeDebugged, hostHas, type PrintLine, type Source } from "../../protocol/protocol.ts";
@@ -18,6 +19,7 @@ export interface EventRow {
 
 export function eventRow(line: ListLine, source: Source, say: Say, send: Send): EventRow {
   const button = momentButton(line, say);
+  button.prepend(html("span", "event-time", bareMomentTime(source, line.time)));
   const kind = "icon" in line ? "event" : line.kind;
   // A process prints lines, and does not say where in its code.
   const hasPlace = "file" in line && line.file !== "";
@@ -61,13 +63,12 @@ function placeLink(print: PrintLine, say: Say, send: Send): HTMLElement {
 }
 
 function buttonOf(
-  { seq, time }: ListLine,
+  { seq }: ListLine,
   look: string,
   sign: HTMLElement,
   ...words: readonly (Node | string)[]
 ): HTMLElement {
-  const when = html("span", "event-time", bareTimeText(time));
-  const button = html("div", `event is-${look}`, when, sign, html("span", "event-text", ...words));
+  const button = html("div", `event is-${look}`, sign, html("span", "event-text", ...words));
   button.setAttribute("role", "button");
   button.tabIndex = -1;
   button.dataset["seq"] = String(seq);

@@ -1,7 +1,8 @@
 import type { PanelModel } from "../../model.ts";
 import { listLines, type ListLine } from "../print-list.ts";
 import { canBeDebugged, isOfOwnNodes, type Picture, type Source } from "../../protocol/protocol.ts";
-import { bareTimeText, sayIn, type Say } from "../../../wording/index.ts";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
@@ -158,7 +159,7 @@ export class EventsView implements View {
       }
       next = row.element;
     }
-    const longest = bareTimeText(shown.at(-1)?.time ?? 0).length;
+    const longest = bareMomentTime(source, shown.at(-1)?.time ?? 0).length;
     this.#list.style.setProperty("--time-length", String(longest));
   }
 

@@ -10,6 +10,8 @@ import {
   type VerdictPicture,
 } from "../../protocol/protocol.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
+import { keepForButton } from "../../drawing/view/rove.ts";
+import { quotedParts, type QuotedPart } from "../quoted-lines.ts";
 import { missingPart } from "./own-nodes-head.ts";
 import { rulesLeftOut } from "./scenario-head.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
@@ -31,7 +33,8 @@ export function runHead(
     ${about === "" ? null : html`<p class="muted">${about}${seedPart(of, say)}</p>`}
     ${againButton(source, say, surroundings)} ${rulesLeftOut(without, say)}
     ${isObserved && story === undefined ? unrecorded(say, of) : null}
-    ${story && answerPart(story.answer, say)} ${missingPart(missing, say)} ${problemLine(file)}
+    ${story && answerPart(story.answer, source, say, surroundings)} ${missingPart(missing, say)}
+    ${problemLine(file)}
   `;
   return headOf(
     { label: say("Saved Run"), name, words, close: say("Close the Run") },
@@ -40,11 +43,27 @@ export function runHead(
 }
 
 /** Who led in a played log, in the words of `raft-lab leaders`. */
-function answerPart(answer: readonly string[], say: Say): TemplateResult {
+function answerPart(
+  answer: readonly string[],
+  { logFiles = [] }: Source,
+  say: Say,
+  { send }: ViewContext,
+): TemplateResult {
+  const shown = ({ text, place }: QuotedPart) =>
+    place === undefined
+      ? text
+      : html`<button
+          class="link-button"
+          title=${say("Open this line of the log")}
+          .textContent=${text}
+          @keydown=${keepForButton}
+          @click=${() => send({ kind: "run", command: "goToCode", ...place })}
+        ></button>`;
   return html`<div class="log-answer" role="group" tabindex="0" aria-label=${say("Summary")}>
     ${answer.map((line) => {
       const end = line.indexOf(":") + 1;
-      return html`<p><b>${line.slice(0, end)}</b>${line.slice(end)}</p>`;
+      const parts = quotedParts(line.slice(end), logFiles).map(shown);
+      return html`<p><b>${line.slice(0, end)}</b>${parts}</p>`;
     })}
   </div>`;
 }

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { timeText, type CitedSentence } from "../../../wording/index.ts";
+import type { CitedSentence } from "../../../wording/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { messageFaults } from "../../cluster/fault-actions.ts";
 import { flightStanding } from "../model.ts";
 import { canBeDebugged, isOfOwnNodes, type Detail } from "../../protocol/protocol.ts";
@@ -40,15 +41,15 @@ export function messagePart(detail: MessageDetail | null, scene: InspectorScene)
     }
     <h3>${say("Delivery")}</h3>
     ${factList([
-      { name: say("sent"), value: timeText(flight.sent), isCode: false },
+      { name: say("sent"), value: momentTime(picture.source, flight.sent), isCode: false },
       {
         name: flight.end === null ? say("arrives") : say("ended"),
         value:
           flight.end !== null
-            ? timeText(flight.end.time)
+            ? momentTime(picture.source, flight.end.time)
             : flight.arrival === null
               ? "–"
-              : timeText(flight.arrival),
+              : momentTime(picture.source, flight.arrival),
         isCode: false,
       },
     ])}`;

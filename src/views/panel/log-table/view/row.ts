@@ -9,7 +9,7 @@ import {
   timerOf,
 } from "../../cluster/node-look.ts";
 import { isOfOwnNodes, type Picture } from "../../protocol/protocol.ts";
-import { hearsayText, loggedIndexes } from "../../cluster/logged-node.ts";
+import { missingLogText, loggedIndexes } from "../../cluster/logged-node.ts";
 import { blameOf } from "../../cluster/failure.ts";
 import { BlameMark } from "../../drawing/view/blame-mark.ts";
 import { shortNames } from "../../cluster/short-names.ts";
@@ -96,10 +96,10 @@ export class RowMark {
     const { shape, columns, model, isCommittedNow } = scene;
     const isLeading = row.node.id === model.leader?.id;
     const isDown = row.node.life !== "running";
-    const hearsay = row.node.logged?.isHearsay === true ? " is-hearsay" : "";
+    const missing = row.node.logged?.isHearsay === true ? " is-without-log" : "";
     const blame = row.nodes.length === 1 ? blameOf(row.node.id, scene.picture) : undefined;
     set(this.element, {
-      class: `log-table-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}${hearsay}`,
+      class: `log-table-row${isLeading ? " is-leading" : ""}${isDown ? " is-down" : ""}${missing}`,
     });
     this.#blame.draw(blame, shape.cell < 17 ? 22 : 25, shape.cell / 2 - 6);
     // If there is a lane below the cells, the background covers this lane, but not the lane of the
@@ -292,8 +292,8 @@ function labelTerm({ node, nodes }: LogTableRow, { shape, model, picture, say }:
   if (node.logged !== undefined && model.columns.length === 0) {
     const hasNote = shape.row > 30;
     const role = `${shortTermOf(node)} ${shownRoleText(node, picture, say)}`;
-    const hearsay = node.logged.isHearsay ? [hearsayText(say)] : [];
-    return [role, ...(hasNote ? [] : [...hearsay, ...loggedIndexes(node.logged, say)])].join(" · ");
+    const missing = node.logged.isHearsay ? [missingLogText(say)] : [];
+    return [role, ...(hasNote ? [] : [...missing, ...loggedIndexes(node.logged, say)])].join(" · ");
   }
   const lengths = nodes.map(({ lastLogIndex }) => lastLogIndex);
   const [least, most] = [Math.min(...lengths), Math.max(...lengths)];
@@ -311,11 +311,11 @@ function noteOf(
 ): string {
   const isNarrow = shape.density === "narrow";
   if (node.logged !== undefined) {
-    const hearsay = node.logged.isHearsay ? [hearsayText(say)] : [];
+    const missing = node.logged.isHearsay ? [missingLogText(say)] : [];
     const indexes = loggedIndexes(node.logged, say);
     // Beside entries there is room for one of these.
     return (
-      model.columns.length === 0 ? [...hearsay, ...indexes] : [...indexes, ...hearsay].slice(-1)
+      model.columns.length === 0 ? [...missing, ...indexes] : [...indexes, ...missing].slice(-1)
     ).join(" · ");
   }
   if (node.life === "failed") return say("failed");

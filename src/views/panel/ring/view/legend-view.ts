@@ -93,7 +93,7 @@ function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonl
     [has("leader"), say("leader"), sign({ role: "leader" })],
     [up.length < all.length, down, sign({ isDown: true })],
     [isUnknown, say("role unknown"), doubt(false)],
-    [isHearsay, say("hearsay: its own log is missing"), doubt(true)],
+    [isHearsay, say("known only from other nodes' lines"), doubt(true)],
     [hasTimers, say("time left"), () => timerSign(term)],
   ];
   return meanings.filter(([isShown]) => isShown).map(([, ...meaning]) => meaning);

@@ -1,5 +1,5 @@
 import type { Chapter } from "../../../../run/history/index.ts";
-import { timeText } from "../../../wording/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import type { RunScene } from "./scene.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -33,7 +33,7 @@ class ChapterMark {
   readonly #sign = svg("text", { class: "timeline-chapter-sign", "text-anchor": "end" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#name, this.#sign);
 
-  draw({ name, from, end }: Chapter, to: number, { scale, shape, say }: RunScene): void {
+  draw({ name, from, end }: Chapter, to: number, { picture, scale, shape, say }: RunScene): void {
     const [left, right] = [scale.at(from), Math.max(scale.at(from) + 1, scale.at(to) - 1)];
     const y = shape.chapters;
     const outcome = end?.outcome ?? null;
@@ -51,7 +51,7 @@ class ChapterMark {
         : outcome === "passed"
           ? say("{0}: passed", name)
           : say("{0}: failed", name);
-    setText(this.#title, `${timeText(from, 1)}: ${verdict}`);
+    setText(this.#title, `${momentTime(picture.source, from, 1)}: ${verdict}`);
   }
 }
 

@@ -1,6 +1,7 @@
-import type { BookmarkPicture, Picture } from "../../protocol/protocol.ts";
+import type { BookmarkPicture, Picture, Source } from "../../protocol/protocol.ts";
 import type { Scale } from "../model.ts";
-import { timeText, type Say } from "../../../wording/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
 import { Pool, svg } from "../../drawing/view/svg.ts";
@@ -45,7 +46,7 @@ export class TimelineFlags {
     const all = bookmarks.map((bookmark) => [bookmark.seq, bookmark] as const);
     this.#flags.draw(all, (flag, bookmark) => {
       const isHere = clock.position === "past" && clock.seq === bookmark.seq;
-      flag.draw(bookmark, scale.at(bookmark.time), { shape, isHere, say });
+      flag.draw(bookmark, scale.at(bookmark.time), { shape, isHere, say, source: picture.source });
     });
     if (this.element.querySelector('[tabindex="0"]') === null) {
       this.element.querySelector(".timeline-flag")?.setAttribute("tabindex", "0");
@@ -93,7 +94,13 @@ class Flag {
       shape,
       isHere,
       say,
-    }: { readonly shape: TimelineShape; readonly isHere: boolean; readonly say: Say },
+      source,
+    }: {
+      readonly shape: TimelineShape;
+      readonly isHere: boolean;
+      readonly say: Say;
+      readonly source: Source;
+    },
   ): void {
     const key = JSON.stringify([text, time, x, shape.marks, isHere, shape.width]);
     if (key === this.#drawn) return;
@@ -106,7 +113,7 @@ class Flag {
     element.classList.toggle("is-here", isHere);
     element.dataset["seq"] = String(seq);
     element.dataset["vscodeContext"] = JSON.stringify({ webviewSection: "bookmark", seq });
-    const at = timeText(time, 1);
+    const at = momentTime(source, time, 1);
     this.#note.replaceChildren(html("b", "mono", at), text === "" ? "" : ` ${text}`);
     element.setAttribute(
       "aria-label",

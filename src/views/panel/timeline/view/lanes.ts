@@ -3,8 +3,9 @@ import { shownLeaderIn } from "../../cluster/voting.ts";
 import { isGoingOn, type MarkPicture, type NodePicture } from "../../protocol/protocol.ts";
 import { shortNames } from "../../cluster/short-names.ts";
 import { placeOn, type TimelineMessage } from "../message-paths.ts";
-import { lanePieces, ticksIn, type LanePiece } from "../model.ts";
-import { timeText } from "../../../wording/index.ts";
+import { lanePieces, type LanePiece } from "../model.ts";
+import { roundTicks } from "../ticks.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { hatchOf } from "../../drawing/view/hatch.ts";
 import { cross } from "../../drawing/view/shapes.ts";
 import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
@@ -14,9 +15,6 @@ import { laneY, type TimelineShape } from "./shape.ts";
 import { cutToFit, textSize, textWidth } from "../../drawing/view/text-size.ts";
 
 export const timelineHatch = "timeline-hatch-";
-
-/** The distance between the times below the lanes, in pixels. */
-const tickGap = 90;
 
 /**
  * The lanes. They show the part of the run within the brush: what each node was, and the messages
@@ -61,14 +59,14 @@ export class TimelineLanes {
   draw(scene: LanesScene): void {
     const { picture, shape, window, scale } = scene;
     const { left, right } = shape;
-    const times = scene.ticks?.times ?? ticksIn(window, right - left, tickGap);
-    const step = scene.ticks?.step ?? (times[1] ?? 0) - (times[0] ?? 0);
+    const { times, step } = scene.ticks ?? roundTicks(picture.source, window, right - left);
     // The button that returns to live covers the end of the line below, so no time stands there.
     const isPast = picture.clock.position === "past" && isGoingOn(picture.source);
     const room = isPast ? { ...shape, right: right - 124 } : shape;
     this.#ticks.draw(
       times.map((time) => [time, time] as const),
-      (tick, time) => tick.draw(scale.at(time), timeText(time, step === 0 ? 1000 : step), room),
+      (tick, time) =>
+        tick.draw(scale.at(time), momentTime(picture.source, time, step === 0 ? 1000 : step), room),
     );
     const leader = shownLeaderIn(picture);
     const nameOf = namesFor(scene);
@@ -106,7 +104,7 @@ export class TimelineLanes {
     for (const part of [this.#playhead, this.#plate, this.#now]) show(part, isInside);
     set(this.#playhead, { d: `M0 ${lanes - 8}V${height - 18}` });
     move(this.#playhead, x, 0);
-    const text = timeText(time, picture.clock.runs ? 100 : 1);
+    const text = momentTime(picture.source, time, picture.clock.runs ? 100 : 1);
     setText(this.#now, text);
     const wide = text.length * 6.6 + 18;
     const middle = Math.max(left + wide / 2 - 6, Math.min(right - wide / 2 + 6, x));
@@ -196,18 +194,20 @@ class Lane {
   readonly element = svg("g");
   readonly #name = svg("text", { "text-anchor": "end" });
   readonly #pieces: Pool<number, Piece>;
+  readonly #ends: Pool<number, EndMark>;
 
   constructor() {
-    const pieces = svg("g");
+    const [pieces, ends] = [svg("g"), svg("g")];
     this.#pieces = new Pool(pieces, () => new Piece());
-    this.element.append(this.#name, pieces);
+    this.#ends = new Pool(ends, () => new EndMark());
+    this.element.append(this.#name, pieces, ends);
   }
 
   draw(node: NodePicture, place: number, name: string, isLeader: boolean, scene: LanesScene): void {
     const { shape } = scene;
     const y = laneY(shape, place);
     move(this.element, 0, y);
-    set(this.element, { class: node.logged?.isHearsay === true ? "is-hearsay" : null });
+    set(this.element, { class: node.logged?.isHearsay === true ? "is-without-log" : null });
     setText(this.#name, name);
     set(this.#name, { x: shape.left - 8, y: 4, class: `lane-name${isLeader ? " is-leader" : ""}` });
     textSize(this.#name, laneNameSize(shape));
@@ -216,7 +216,30 @@ class Lane {
       pieces.map((piece, at) => [at, piece] as const),
       (mark, piece) => mark.draw(piece, scene),
     );
+    const { picture, window, scale } = scene;
+    const ends = (picture.source.story?.ends ?? []).flatMap(({ node: id, term, from, to }) => {
+      const [left, right] = [Math.max(from, window.from), Math.min(to, window.to)].map(scale.at);
+      if (id !== node.id || left === undefined || right === undefined || right - left < 2)
+        return [];
+      return { term, x: left, width: right - left - 1 };
+    });
+    this.#ends.draw([...ends.entries()], (mark, end) => mark.draw(end, shape));
   }
+}
+
+/** The end of a leader's bar in a played log. It is hollow, because the leadership ended somewhere in it. */
+class EndMark {
+  readonly element = svg("rect", { class: "lane-end", rx: 1.5 });
+
+  draw({ term, x, width }: Record<"term" | "x" | "width", number>, shape: TimelineShape): void {
+    const height = shape.isDense ? denseHeight("leader", shape) : barHeight("leader", shape);
+    this.element.style.setProperty("--term", termColour(term));
+    set(this.element, { x, width, y: -height / 2, height });
+  }
+}
+
+function barHeight(what: LanePiece["what"], { isPaper }: TimelineShape): number {
+  return (what === "leader" || what === "candidate" ? 9 : 4) * (isPaper ? 1.3 : 1);
 }
 
 class Piece {
@@ -235,8 +258,7 @@ class Piece {
     const x = scale.at(piece.from);
     const width = Math.max(0.5, scale.at(piece.to) - x - 1);
     const isDown = what === "down";
-    const thick = (what === "leader" || what === "candidate" ? 9 : 4) * (shape.isPaper ? 1.3 : 1);
-    const high = shape.isDense ? denseHeight(what, shape) : thick;
+    const high = shape.isDense ? denseHeight(what, shape) : barHeight(what, shape);
     this.element.style.setProperty("--term", termColour(term));
     const fill = what === "candidate" ? hatchOf(timelineHatch, term) : null;
     const box = {

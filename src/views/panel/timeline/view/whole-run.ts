@@ -1,7 +1,7 @@
 import { isGoingOn, type MarkPicture, type Picture } from "../../protocol/protocol.ts";
 import { branchMarks, thinned, type PlacedMark } from "../marks.ts";
 import { termBands, type TermBand } from "../model.ts";
-import { timeText } from "../../../wording/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { markSign } from "./mark-sign.ts";
 import { move, Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 import { TimelineChapters } from "./chapters.ts";
@@ -96,7 +96,7 @@ export class WholeRun {
     const signs = this.#shown.map(
       (placed) => [`${placed.mark.seq} ${placed.mark.kind}`, placed] as const,
     );
-    this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, shape));
+    this.#marks.draw(signs, (sign, { mark, x }) => sign.draw(mark, x, scene));
     const [from, to] = [clamp(scale.at(window.from), shape), clamp(scale.at(window.to), shape)];
     set(this.#brush, {
       x: from,
@@ -115,7 +115,7 @@ export class WholeRun {
     const { start, forgotten } = picture.timeline;
     show(this.#beginning, forgotten > 0);
     if (forgotten === 0) return;
-    setText(this.#start, `…${timeText(start, 1000)}`);
+    setText(this.#start, `…${momentTime(picture.source, start, 1000)}`);
     const place = shape.isNarrow
       ? { x: shape.left, y: shape.height - 3, "text-anchor": "start" }
       : { x: shape.left - 8, y: shape.marks, "text-anchor": "end" };
@@ -162,7 +162,7 @@ export class WholeRun {
     move(this.#knob, x, band + bandHeight + 4);
     show(this.#now, isNarrow);
     if (!isNarrow) return;
-    const text = timeText(time, picture.clock.runs ? 100 : 10);
+    const text = momentTime(picture.source, time, picture.clock.runs ? 100 : 10);
     setText(this.#now, text);
     // The text stands between the times at both ends. The later one of these is the longer.
     const aside = 24 + (this.#endText.length + text.length / 2) * 6.7;
@@ -175,10 +175,10 @@ export class WholeRun {
     show(end, shape.isNarrow);
     if (!shape.isNarrow) return;
     const exactness = (whole.to - whole.from) / 10;
-    setText(start, timeText(whole.from, exactness));
+    setText(start, momentTime(picture.source, whole.from, exactness));
     set(start, { x: shape.left, y: shape.height - 3 });
     const last = isGoingOn(picture.source) ? whole.to : picture.timeline.end;
-    this.#endText = timeText(last, exactness);
+    this.#endText = momentTime(picture.source, last, exactness);
     setText(end, this.#endText);
     set(end, { x: shape.right, y: shape.height - 3 });
   }
@@ -223,13 +223,13 @@ class MarkSign {
     this.element.append(this.#title, this.#area, this.#shape);
   }
 
-  draw(mark: MarkPicture, x: number, shape: TimelineShape): void {
+  draw(mark: MarkPicture, x: number, { picture, shape }: RunScene): void {
     move(this.element, x, shape.marks - 3);
     if (mark === this.#drawn) return;
     this.#drawn = mark;
     const { className, d } = markSign(mark.kind);
     set(this.element, { class: className });
     set(this.#shape, { d });
-    setText(this.#title, `${timeText(mark.time, 1)}: ${mark.text}`);
+    setText(this.#title, `${momentTime(picture.source, mark.time, 1)}: ${mark.text}`);
   }
 }

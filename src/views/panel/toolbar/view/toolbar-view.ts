@@ -4,7 +4,8 @@ import type { PanelModel } from "../../model.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/failure.ts";
 import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
-import { sayIn, timeText, type Say } from "../../../wording/index.ts";
+import { sayIn, type Say } from "../../../wording/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import { setText } from "../../drawing/view/svg.ts";
@@ -84,8 +85,8 @@ export class ToolbarView implements View {
   }
 
   /** The time, and the number of the event. If time stands still, it is exact to the millisecond. */
-  #drawClock({ clock }: Picture, time: number, say: Say): void {
-    setText(this.#now, timeText(time, clock.runs ? 100 : 1));
+  #drawClock({ source, clock }: Picture, time: number, say: Say): void {
+    setText(this.#now, momentTime(source, time, clock.runs ? 100 : 1));
     setText(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
   }
 

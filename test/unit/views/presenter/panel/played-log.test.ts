@@ -7,9 +7,12 @@ import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
 import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
 import { nodeLabel } from "../../../../../src/views/panel/cluster/node-look.ts";
+import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { quotedParts } from "../../../../../src/views/panel/heads/quoted-lines.ts";
 import type { Picture } from "../../../../../src/views/panel/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
+import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
@@ -85,7 +88,7 @@ const ofStudent = [
   "000310 LOG1 S1 appends (index 1, term 1) cmd 100",
 ];
 
-test("one node's log shows what its lines say of the peers, as hearsay", async () => {
+test("one node's log shows what its lines say of the peers, whose own logs are missing", async () => {
   const picture = endOf(await played(oneOfEtcd));
   assert.deepEqual(labelsIn(picture), [
     "a1, follower, term 6, last index 990",
@@ -252,4 +255,164 @@ test("a played log that a release has saved opens without its invented starts", 
   );
   assert.ok(texts.some((text) => text.startsWith("node 1 leads term 1.")));
   for (const text of texts) assert.doesNotMatch(text, /started|term 0/);
+});
+
+async function playedFiles(files: Readonly<Record<string, readonly string[]>>): Promise<Run> {
+  const logs = Object.entries(files).map(([name, lines]) => ({
+    name,
+    text: `${lines.join("\n")}\n`,
+  }));
+  const run = new Run(logsSource({ name: "logs", logs, forms: [] }));
+  await run.start(new AbortController().signal);
+  return run;
+}
+
+/** What a node is from which time on, by the clock that the panel shows. */
+function laneOf({ timeline, source }: Picture, node: string): readonly string[] {
+  return (timeline.lanes[node] ?? [])
+    .slice(1)
+    .map(({ from, what }) => `${momentTime(source, from, 100)} ${what}`);
+}
+
+const [a, b, c] = ["a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"];
+const wins = (seconds: number, node: string, term: number) =>
+  ["candidate", "leader"].map((role) => etcd(seconds, `${node} became ${role} at term ${term}`));
+const follows = (seconds: number, node: string, leader: string, term: number) => [
+  etcd(seconds, `${node} became follower at term ${term}`),
+  etcd(seconds, `raft.node: ${node} elected leader ${leader} at term ${term}`),
+];
+const startsAgain = (seconds: number, node: string, term: number) => [
+  etcd(seconds, `${node} became follower at term ${term}`),
+  etcd(
+    seconds,
+    `newRaft ${node} [peers: [], term: ${term}, commit: 8, applied: 0, lastindex: 9, lastterm: 2]`,
+  ),
+];
+const loses = (seconds: number, peer: string, error: string) =>
+  etcd(seconds, "peer became inactive (message send to peer failed)").replace(
+    /}$/,
+    `,"peer-id":"${peer}","error":"${error}"}`,
+  );
+
+const withKilledLeader = {
+  "n1.log": [...wins(0, a, 2), ...startsAgain(50, a, 2)],
+  "n2.log": [...follows(0, b, a, 2), loses(30, a, "EOF"), ...wins(31.5, b, 3)],
+  "n3.log": [...follows(0, c, a, 2), loses(30, a, "EOF"), ...follows(31.5, c, b, 3)],
+};
+
+test("a node has the name of its file, as in the summary", async () => {
+  const { members, source } = endOf(await playedFiles(withKilledLeader));
+  assert.deepEqual(
+    members.map(({ name }) => name),
+    ["n1", "n2", "n3"],
+  );
+  assert.match(source.story?.answer[0] ?? "", /\(n1 and n2\)/);
+});
+
+test("a killed leader's bar ends when it may have died, and not when it is replaced", async () => {
+  const run = await playedFiles(withKilledLeader);
+  assert.deepEqual(laneOf(endOf(run), "n1").slice(1), [
+    "10:00:00.0 leader",
+    "10:00:29.5 unknown",
+    "10:00:50.0 follower",
+  ]);
+  const sentenceAt = (time: number) =>
+    sentenceIn(new PanelSession(sessionOptionsOf(run)).opened(time + 300).picture);
+  assert.equal(sentenceAt(29_000), "n1 leads term 2.");
+  assert.equal(
+    sentenceAt(29_700),
+    "n1 may still lead. Its leadership ends between 10:00:29.5 and 10:00:30.0.",
+  );
+  assert.equal(sentenceAt(31_000), "No leader is known.");
+});
+
+test("a follower is unknown from the moment at which it is lost, or from its last line before a start", async () => {
+  const laneWith = async (leader: readonly string[], follower: readonly string[]) => {
+    const picture = endOf(
+      await playedFiles({
+        "n1.log": [...wins(0, a, 2), ...leader, etcd(90, `${a} became follower at term 3`)],
+        "n2.log": [...follows(1, b, a, 2), ...follower],
+      }),
+    );
+    return laneOf(picture, "n2").filter((each) => each < "10:01:30");
+  };
+  const [first, again] = ["10:00:01.0 follower", "10:01:00.0 follower"];
+  const restart = startsAgain(60, b, 2);
+  assert.deepEqual(await laneWith([loses(20, b, "EOF")], restart), [
+    first,
+    "10:00:20.0 unknown",
+    again,
+  ]);
+  assert.deepEqual(await laneWith([], restart), [first, "10:00:01.0 unknown", again]);
+  assert.deepEqual(await laneWith([loses(20, b, "EOF")], []), [first, "10:00:20.0 unknown"]);
+  // A quiet follower stays one, also after a timeout, or if it prints again without a start.
+  assert.deepEqual(await laneWith([], []), [first]);
+  assert.deepEqual(await laneWith([loses(20, b, "i/o timeout")], []), [first]);
+  assert.deepEqual(await laneWith([loses(20, b, "EOF")], follows(60, b, a, 2)), [first]);
+});
+
+test("a vote that was not counted does not fly into a later term", async () => {
+  const votes = (seconds: number, term: number) =>
+    etcd(
+      seconds,
+      `${b} [logterm: 1, index: 3, vote: 0] cast MsgVote for ${a} [logterm: 1, index: 3] at term ${term}`,
+    );
+  const counts = etcd(42.01, `${a} received MsgVoteResp from ${b} at term 3`);
+  const flightsWith = async (...lines: readonly string[]) => {
+    const run = await played(...wins(0, a, 2), votes(0.01, 2), ...lines, counts);
+    const flights = picturesOf(run).flatMap(({ messages }) => messages);
+    return [
+      ...new Set(
+        flights.map(({ term, sent, arrival }) => `${term} ${Math.round((arrival ?? 0) - sent)}`),
+      ),
+    ];
+  };
+  assert.deepEqual(await flightsWith(), []);
+  assert.deepEqual(await flightsWith(votes(42, 3)), ["3 10"]);
+});
+
+test("the times of the panel are those of the lines, in their time zone", async () => {
+  const line = (ts: string, term: number) =>
+    JSON.stringify({ ts, msg: `a1 became leader at term ${term}` });
+  const timesIn = async (...lines: readonly string[]) => {
+    const { source, timeline } = endOf(await played(...lines));
+    return timeline.marks
+      .filter(({ kind }) => kind === "leader")
+      .map(({ time }) => momentTime(source, time));
+  };
+  const first = line("2025-03-02T23:59:58.250+0200", 2);
+  assert.deepEqual(await timesIn(first, line("2025-03-02T23:59:59.000+0200", 3)), [
+    "23:59:58.250",
+    "23:59:59.000",
+  ]);
+  assert.deepEqual(await timesIn(first, line("2025-03-03T00:00:01.000+0200", 3)), [
+    "03-02 23:59:58.250",
+    "03-03 00:00:01.000",
+  ]);
+  const { source, timeline } = endOf(await played(...ofStudent));
+  const won = timeline.marks.find(({ kind }) => kind === "leader")?.time ?? 0;
+  assert.equal(momentTime(source, won), "0.031 s");
+});
+
+test("the times below the lanes are round by the clock of the lines", async () => {
+  const { source, timeline } = endOf(await played(...wins(3.7, a, 2), ...wins(40, a, 3)));
+  const { times } = roundTicks(source, { from: 0, to: timeline.end }, 500);
+  assert.deepEqual(
+    times.map((time) => momentTime(source, time)),
+    ["10:00:10.000", "10:00:20.000", "10:00:30.000", "10:00:40.000"],
+  );
+});
+
+test("a line that the summary quotes is a link, and a time or an address is none", () => {
+  const sentence =
+    "10.0.0.1:8300 stops at 03:54:49 (a/n1.log:127), as in n1.log:3 and (other.log:5).";
+  const parts = quotedParts(sentence, ["n1.log", "a/n1.log"]);
+  assert.equal(parts.map(({ text }) => text).join(""), sentence);
+  assert.deepEqual(
+    parts.flatMap(({ place }) => place ?? []),
+    [
+      { file: "a/n1.log", line: 127 },
+      { file: "n1.log", line: 3 },
+    ],
+  );
 });

@@ -1,0 +1,38 @@
+import type { Millis } from "../../../raft/index.ts";
+import type { LogClock } from "../../../trace/index.ts";
+import { bareTimeText, timeText } from "../../wording/index.ts";
+import type { Source } from "../protocol/protocol.ts";
+
+type Clocked = Pick<Source, "story">;
+
+/**
+ * The time of a moment for people to read. A played log has the clock of its lines, as its summary has:
+ * `03:54:49.120`. Other runs count from their beginning. See `timeText` for `exactness`.
+ */
+export function momentTime(source: Clocked, time: Millis, exactness: Millis = 1): string {
+  const clock = logClockAt(source, time);
+  if (clock === undefined) return timeText(time, exactness);
+  return `${byClock(clock, time, exactness)}${clock.shows === "seconds" ? " s" : ""}`;
+}
+
+/** The same without its unit, for a column of times. */
+export function bareMomentTime(source: Clocked, time: Millis): string {
+  const clock = logClockAt(source, time);
+  return clock === undefined ? bareTimeText(time) : byClock(clock, time, 1);
+}
+
+/** Each run in a played log has its own clock. */
+export function logClockAt({ story }: Clocked, time: Millis): LogClock | undefined {
+  return story?.clocks?.findLast(({ from }) => from <= time) ?? story?.clocks?.[0];
+}
+
+function byClock({ shift, shows }: LogClock, time: Millis, exactness: Millis): string {
+  const digits = exactness >= 1000 ? 0 : exactness >= 100 ? 1 : exactness >= 10 ? 2 : 3;
+  const printed = Math.max(0, Math.round(time + shift));
+  if (shows === "seconds") return (printed / 1000).toFixed(digits);
+  // A clock cuts off what it does not show. The time of a damaged file may be no date at all.
+  const text = new Date(Math.min(printed, lastDate)).toISOString().replace("T", " ");
+  return text.slice(shows === "day" ? 5 : 11, digits === 0 ? 19 : 20 + digits);
+}
+
+const lastDate = Date.UTC(9999, 0);

@@ -96,7 +96,7 @@ export const layerTable: readonly Layer[] = [
       "sources/go-tests",
       "sources/settings",
     ],
-    packages: ["valibot"],
+    packages: ["yauzl", "valibot"],
   },
   {
     folder: "sources/own-nodes",
@@ -275,7 +275,7 @@ export const layerTable: readonly Layer[] = [
       "teaching/report",
       "sources/settings",
     ],
-    packages: ["yauzl", "valibot"],
+    packages: ["valibot"],
   },
   {
     folder: "teaching/checklist",

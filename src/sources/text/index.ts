@@ -12,6 +12,7 @@ export { Findings, type Details, type ProblemKind } from "./findings.ts";
 export { boundsOf, firstColumn, noLines, readLines, type Lines } from "./lines.ts";
 export {
   beginsAsLog,
+  isArchive,
   isNamedAsLog,
   logPartOf,
   mayBeLog,

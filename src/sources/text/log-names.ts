@@ -14,6 +14,11 @@ export function mayBeLog(name: string): boolean {
   );
 }
 
+/** True if the name says that the file is an archive whose logs Raft Lab can read. */
+export function isArchive(name: string): boolean {
+  return /\.(?:zip|tgz|tar|tar\.gz)$/i.test(name);
+}
+
 /** True if the name says that the file is a log. If such a file is not read, the user is told. */
 export function isNamedAsLog(name: string): boolean {
   return (

@@ -11,6 +11,7 @@ import {
   type LabLog,
 } from "../../../sources/logs/index.ts";
 import {
+  findInArchives,
   findInFolders,
   findNamed,
   standardInput,
@@ -18,7 +19,7 @@ import {
   type FoundFiles,
   type SkippedFile,
 } from "../../../sources/files/node/index.ts";
-import { listed } from "../../../sources/text/index.ts";
+import { isArchive, listed } from "../../../sources/text/index.ts";
 import { readingFindings } from "../check/check-folder.ts";
 import { foldersFrom } from "../folders.ts";
 import { accountsText, type AccountsOfLogs } from "./accounts-text.ts";
@@ -35,9 +36,10 @@ RabbitMQ, MongoDB, or of your own Raft for MIT 6.5840. It begins with three line
 leaders there were, the longest time without one, and what stands out. Then it prints who led
 when, how each leadership ended, what the logs say just before that, and what it has read.
 It finds the logs in and below a folder by their content. Give it the logs of all nodes of a
-cluster. Use - for standard input:
+cluster: as files, in a .tar.gz or .zip, or as an export from Loki or CloudWatch. Use - for
+standard input:
 
-  kubectl logs --prefix -l component=etcd | raft-lab leaders -
+  kubectl logs --prefix --tail=-1 -l component=etcd | raft-lab leaders -
 
   --all   print every row; without it, long series of rows, runs and groups are folded
 
@@ -59,7 +61,13 @@ async function leaders(
 ): Promise<number> {
   const [first] = paths;
   if (first === undefined) throw new UsageError("name a FILE or FOLDER");
-  const gathered: Gathered = { groups: [], remarks: new Set(), skipped: [], documents: [] };
+  const gathered: Gathered = {
+    groups: [],
+    remarks: new Set(),
+    skipped: [],
+    documents: [],
+    archives: new Set(),
+  };
   const named: LabLog[] = [];
   for (const path of paths) {
     try {
@@ -67,6 +75,9 @@ async function leaders(
     } catch (error) {
       return fail(terminal, unreadText(path, errorName(error)));
     }
+  }
+  for await (const found of findInArchives("", [...gathered.archives], { onlyLogs: true })) {
+    gathered.groups.push(taken(found, found.below, "", gathered));
   }
   const groups = [named, ...gathered.groups].filter((logs) => logs.length > 0);
   let read: LogsRead = { read: noLinesRead, skipped: gathered.skipped };
@@ -105,6 +116,8 @@ interface Gathered {
   readonly remarks: Set<string>;
   readonly skipped: SkippedFile[];
   readonly documents: string[];
+  /** The named archives are read together, because each may hold one node. */
+  readonly archives: Set<string>;
 }
 
 /** The search below a folder ends after this many folders. */
@@ -114,7 +127,10 @@ const mostFolders = 10_000;
 async function gather(path: string, gathered: Gathered): Promise<readonly LabLog[]> {
   const options = { onlyLogs: true };
   if (path === standardInput || !(await stat(path)).isDirectory()) {
-    return taken(await findNamed([path], options), "", dirname(path), gathered);
+    if (!isArchive(path))
+      return taken(await findNamed([path], options), "", dirname(path), gathered);
+    gathered.archives.add(path);
+    return [];
   }
   // If the named folder itself cannot be read, the command fails.
   await readdir(path);

@@ -1,5 +1,6 @@
-import { commands, l10n, Location, Uri, window, workspace } from "vscode";
+import { commands, FileType, l10n, Location, Uri, window, workspace } from "vscode";
 import type { WhatWasRead } from "../../../sources/logs/index.ts";
+import { isArchive, listed } from "../../../sources/text/index.ts";
 import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -25,6 +26,7 @@ export async function checkLogs(
   const reading = [
     ...(read === undefined ? [] : readingSentences(read)),
     ...skippedSentence(skipped),
+    ...(await archivesSentence(folder)),
   ];
   if (files === 0) {
     const text = l10n.t(
@@ -50,6 +52,21 @@ export async function checkLogs(
     offers,
   );
   return { folder: folder.fsPath, files, errors, warnings };
+}
+
+/** A problem is shown at its line in an editor, and a file in an archive has no editor. */
+async function archivesSentence(folder: Uri): Promise<readonly string[]> {
+  const entries = await workspace.fs.readDirectory(folder).then(undefined, () => []);
+  const names = entries.flatMap(([name, type]) =>
+    type === FileType.File && isArchive(name) ? name : [],
+  );
+  if (names.length === 0) return [];
+  return [
+    l10n.t(
+      'Not checked, because they are archives: {0}. Unpack them, choose "Play These Logs", or run raft-lab check on them in a terminal.',
+      listed(names, 4),
+    ),
+  ];
 }
 
 /** Only an unread line can close a gap. If no leader was found at all, a guess may also have misread the wins. */

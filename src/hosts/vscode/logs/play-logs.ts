@@ -2,7 +2,7 @@ import { FileType, l10n, Uri, ViewColumn, workspace, type TextDocument } from "v
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import { isNamedAsLog } from "../../../sources/text/index.ts";
+import { isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import { logsToPlay, fileNoticeText, mostBytesToPlay } from "../../../sources/files/node/index.ts";
@@ -87,14 +87,15 @@ async function logsAt(
   const open = documentAt(uri);
   const isFolder =
     open === undefined && ((await workspace.fs.stat(uri)).type & FileType.Directory) !== 0;
-  if (open !== undefined || uri.scheme !== "file") {
+  if ((open !== undefined && !isArchive(uri.path)) || uri.scheme !== "file") {
     return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }
   const read = await logsToPlay(uri.fsPath, { forms, limit: mostBytesToPlay, signal });
   if (read.kind === "tooLarge") return refuseLarge(uri, read.bytes);
-  const named = (file: string) => (isFolder ? file : fileNameOf(uri));
+  const named = (file: string) =>
+    isFolder ? file : fileNameOf(uri) + file.slice(uri.fsPath.length);
   const logs = read.found.logs.map((log) => {
-    const [name, at] = [named(log.file), isFolder ? Uri.joinPath(uri, log.file) : uri];
+    const [name, at] = [named(log.file), Uri.joinPath(uri, isFolder ? "." : "..", named(log.file))];
     const edited = documentAt(at);
     const content =
       edited?.isDirty === true ? { name, text: edited.getText() } : { ...log, file: name };

@@ -1,7 +1,8 @@
 import { createReadStream } from "node:fs";
 import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
-import { basename, dirname, join, posix } from "node:path";
+import { basename, dirname, join, posix, resolve } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import { runFoldersIn } from "../../../platform/node/index.ts";
 import {
   hasTwinAmong,
@@ -17,10 +18,12 @@ import {
   mayBePrinted,
   beginsAsLog,
   bytesLookedAt,
+  isArchive,
   isNamedAsLog,
   isPassedOver,
   reportFormOf,
 } from "../../text/index.ts";
+import { archiveLogs } from "./archive-logs.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
@@ -48,6 +51,8 @@ export class FoundFiles {
   readonly skipped: SkippedFile[] = [];
   /** The Markdown files. One may quote a log, but it is read only if the user names it. */
   readonly documents: string[] = [];
+  /** The archives in the folder. Each is read as a folder of its own. */
+  readonly archives: string[] = [];
   /** The path from the folder that the user named to the one from which the files are named. */
   readonly below: string;
   /** The `raft-lines.json` with which the logs were read. */
@@ -89,15 +94,42 @@ export interface FindOptions {
 
 /**
  * Reads the files of a folder. If it has none about Raft, and the folders in it each hold one node of a
- * cluster, it reads those.
+ * cluster, it reads those. If it still has none, it reads its archives.
  *
  * @throws the system's error if the folder cannot be read
  */
 export async function findInFolder(folder: string, options: FindOptions = {}): Promise<FoundFiles> {
   const found = await readFolder(folder, "", options);
-  if (found.texts.size === 0 && found.logs.length === 0)
-    await addNodeFolders(found, folder, options);
+  if (found.texts.size > 0) return found;
+  if (found.logs.length === 0) await addNodeFolders(found, folder, options);
+  if (found.logs.length === 0) await addArchives(found, folder, found.archives, options);
+  else tellOf(found, found.archives, "beside");
   return found;
+}
+
+function tellOf(found: FoundFiles, archives: readonly string[], why: "beside" | "several"): void {
+  for (const name of archives) found.notices.push({ name, notice: { kind: "archive", why } });
+}
+
+/** Adds the logs in these archives, if they are of one cluster. */
+async function addArchives(
+  found: FoundFiles,
+  root: string,
+  archives: readonly string[],
+  options: FindOptions,
+): Promise<void> {
+  const clusters: (readonly LabLog[])[] = [];
+  for await (const each of findInArchives(root, archives, options)) {
+    addRemarks(found, each);
+    if (each.logs.length > 0) clusters.push(logsFromAbove(each));
+  }
+  if (clusters.length > 1) tellOf(found, archives, "several");
+  else found.logs.push(...clusters.flat());
+}
+
+function addRemarks(found: FoundFiles, { below, notices, skipped }: FoundFiles): void {
+  found.notices.push(...notices.map((each) => ({ ...each, name: pathBelow(below, each.name) })));
+  found.skipped.push(...skipped.map((each) => ({ ...each, file: pathBelow(below, each.file) })));
 }
 
 /** The folder itself, or else that of its newest run of own nodes, if it has no node files. Never rejects. */
@@ -129,7 +161,8 @@ async function addNodeFolders(
     if (level.length > depth * mostNodes) return;
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
-    for await (const each of findInFolders(folder, level, () => (isReadable = false), options)) {
+    const read = eachFolder(folder, level, () => (isReadable = false), options);
+    for await (const each of withNodesTogether(read)) {
       options.signal?.throwIfAborted();
       const isOwnCluster = each.below !== "" && each.logs.length + each.texts.size > 0;
       if (isOwnCluster) return;
@@ -143,10 +176,7 @@ async function addNodeFolders(
       // The lines of the other nodes may not be understood. Then only the names show that these are nodes.
       if (more.length === 0 && !hasTwinAmong(first, nodes)) return;
       found.logs.push(...cluster.logs);
-      for (const { below: path, notices, skipped } of below) {
-        found.notices.push(...notices.map((each) => ({ ...each, name: `${path}/${each.name}` })));
-        found.skipped.push(...skipped.map((each) => ({ ...each, file: `${path}/${each.file}` })));
-      }
+      for (const each of below) addRemarks(found, each);
       return;
     }
     const deeper = level.map((path) => foldersIn(folder, path).catch(() => []));
@@ -168,23 +198,92 @@ const mostNodes = 32;
 /** The logs of a node may lie as deep as in `node1/var/log`. */
 const deepestLogs = 3;
 
+type Failed = (folder: string, error: string) => void;
+
 /**
- * Reads these folders below `root`, one after the other. The logs of folders that each hold one node of a
- * cluster come last, and together. `failed` hears of a folder that cannot be read.
+ * Reads these folders below `root`, one after the other, and then the archives in them. The logs of folders that
+ * each hold one node of a cluster come last, and together. `failed` hears of a folder that cannot be read.
  */
-export async function* findInFolders(
+export function findInFolders(
   root: string,
   folders: readonly string[],
-  failed: (folder: string, error: string) => void,
+  failed: Failed,
   options: FindOptions = {},
 ): AsyncGenerator<FoundFiles> {
-  const held: { path: string; logs: readonly LabLog[] }[] = [];
+  async function* all(): AsyncGenerator<FoundFiles> {
+    const archives: string[] = [];
+    const onDisk = new Map<string, string>();
+    for await (const found of eachFolder(root, folders, failed, options)) {
+      archives.push(...found.archives.map((name) => posix.join(found.below, name)));
+      for (const log of logsFromAbove(found)) onDisk.set(markOf(log), log.file);
+      yield found;
+    }
+    for (const archive of archives) yield* foldersOfArchive(root, archive, options, onDisk);
+  }
+  return withNodesTogether(all());
+}
+
+/** Reads archives as `findInFolders` reads folders. Their paths begin at `root`, or are absolute. */
+export function findInArchives(
+  root: string,
+  archives: readonly string[],
+  options: FindOptions = {},
+): AsyncGenerator<FoundFiles> {
+  async function* all(): AsyncGenerator<FoundFiles> {
+    for (const archive of archives) yield* foldersOfArchive(root, archive, options, new Map());
+  }
+  return withNodesTogether(all());
+}
+
+async function* eachFolder(
+  root: string,
+  folders: readonly string[],
+  failed: Failed,
+  options: FindOptions,
+): AsyncGenerator<FoundFiles> {
   for (const path of folders) {
     const found = await readFolder(root, path, options).catch((error: unknown) => {
       failed(path, errorName(error));
       return null;
     });
-    if (found === null) continue;
+    if (found !== null) yield found;
+  }
+}
+
+/** An archive often lies beside the folder into which it was unpacked. `onDisk` has those logs by their marks. */
+async function* foldersOfArchive(
+  root: string,
+  archive: string,
+  { forms, goesOn, signal }: FindOptions,
+  onDisk: ReadonlyMap<string, string>,
+): AsyncGenerator<FoundFiles> {
+  const path = await realpath(resolve(root, archive));
+  const lines = await taughtLines(dirname(path));
+  const { logs, notices } = await archiveLogs(path, forms ?? lines?.forms ?? [], goesOn);
+  signal?.throwIfAborted();
+  const top = new FoundFiles(archive, null);
+  top.notices.push(...notices);
+  const folders = new Map([[".", top]]);
+  for (const [name, read] of [...logs].toSorted(([one], [other]) => (one < other ? -1 : 1))) {
+    const [folder, file] = [posix.dirname(name), posix.basename(name)];
+    const found = getOrInsert(folders, folder, () => new FoundFiles(`${archive}/${folder}`, null));
+    const instead = read === null ? undefined : onDisk.get(markOf(read.document));
+    if (instead === undefined) take(found, file, read, false);
+    else found.notices.push({ name: file, notice: { kind: "copy", instead } });
+  }
+  for (const found of folders.values()) yield withoutEarlierRuns(found);
+}
+
+/** The same for a log and its copy. */
+function markOf({ file, statements }: LabLog): string {
+  return JSON.stringify([basename(file), statements.length, statements[0], statements.at(-1)]);
+}
+
+async function* withNodesTogether(folders: AsyncIterable<FoundFiles>): AsyncGenerator<FoundFiles> {
+  const held: { path: string; logs: readonly LabLog[] }[] = [];
+  for await (const found of folders) {
+    // An archive of one node usually holds a folder of its own name: `n1.tar.gz/n1`.
+    const path = found.below.replace(/(?<=^|\/)([^/]{1,255})(\.[a-z.]{3,6})\/\1(?=\/|$)/, "$1$2");
     if (found.texts.size === 0 && mayHoldOneNode({ path, logs: found.logs })) {
       held.push({ path, logs: logsFromAbove(found) });
       found.logs = [];
@@ -198,8 +297,13 @@ export async function* findInFolders(
   }
 }
 
+/** The path of a named archive stays as the user wrote it. */
+function pathBelow(below: string, name: string): string {
+  return [below, name].filter((part) => part !== "").join("/");
+}
+
 function logsFromAbove({ below, logs }: FoundFiles): LabLog[] {
-  return logs.map((log) => ({ ...log, file: `${below}/${log.file}` }));
+  return logs.map((log) => ({ ...log, file: pathBelow(below, log.file) }));
 }
 
 /** The path that means the standard input, as in `kubectl logs etcd-0 | raft-lab leaders -`. */
@@ -219,7 +323,8 @@ export async function findNamed(
   const forms = options.forms ?? found.lines?.forms ?? [];
   for (const path of new Set(paths)) {
     const name = basename(path);
-    if (path === standardInput) {
+    if (isArchive(name)) found.archives.push(path);
+    else if (path === standardInput) {
       const file = "standard input";
       take(found, file, await readPieces(process.stdin, file, forms), true);
     } else if (!(await stat(path)).isFile()) {
@@ -230,6 +335,7 @@ export async function findNamed(
       if (found.texts.has(name)) found.paths.set(name, path);
     } else await readLog(found, path, await realpath(path), true, options);
   }
+  await addArchives(found, "", found.archives, options);
   await readMembersBeside(found);
   return found;
 }
@@ -264,8 +370,13 @@ async function readFolder(root: string, below: string, options: FindOptions): Pr
     const { name } = entry;
     if (entry.isDirectory()) continue;
     if (isOtherLog(name)) await readLog(found, name, join(folder, name), false, options);
+    else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
+  return withoutEarlierRuns(found);
+}
+
+function withoutEarlierRuns(found: FoundFiles): FoundFiles {
   const earlier = ofEarlierRuns(found.logs);
   found.logs = found.logs.filter((log) => !earlier.has(log));
   for (const { file } of earlier)
@@ -331,6 +442,11 @@ async function readLog(
 function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: boolean): void {
   const log = read && { ...read.document, file };
   const isLog = log !== null && (isLogOfRaft(log) || (isWanted && log.statements.length > 0));
+  if (read?.notice?.kind === "empty") {
+    if (isWanted || isNamedAsLog(basename(file)))
+      found.notices.push({ name: file, notice: read.notice });
+    return;
+  }
   const isRemark = read?.notice?.kind === "utf16" || read?.notice?.kind === "longLines";
   if (read?.notice != null && (isLog || !isRemark)) {
     found.notices.push({ name: file, notice: read.notice });

@@ -12,6 +12,7 @@ export {
   otherLogsIn,
 } from "./lab-files.ts";
 export {
+  findInArchives,
   findInFolder,
   findInFolders,
   findNamed,
@@ -22,6 +23,7 @@ export {
   type FoundFiles,
   type SkippedFile,
 } from "./find-files.ts";
+export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { gunzipped } from "./gunzipped.ts";
 export { logsToPlay, mostBytesToPlay } from "./logs-to-play.ts";
 export { printsBelow } from "./go-files.ts";

@@ -110,6 +110,8 @@ export async function readPieces(
         start += piece;
         if (reportFormOf(start) !== null)
           return new Reading(forms).result(name, { kind: "report" });
+        if (start.startsWith("PK\u0003\u0004") || /^ustar(?:\0| {2}\0)/.test(start.slice(257)))
+          return new Reading(forms).result(name, { kind: "archive", why: "unnamed" });
       }
       // `join` makes a flat string, whose characters are read faster than those of a sum.
       const text = [rest, piece].join("");
@@ -126,6 +128,7 @@ export async function readPieces(
   } catch (error) {
     damage = damageOf(error);
   }
+  if (start === "") damage ??= { kind: "empty" };
   // The last line before a damage may be cut, as "term 1" of "term 12".
   const last = damage === null ? `${rest}\n` : rest.slice(0, rest.lastIndexOf("\n") + 1);
   reading.take(last, done, last.length);

@@ -20,6 +20,9 @@ export type FileNotice =
   | { readonly kind: "damaged" }
   /** The file is compressed, but not with gzip. */
   | { readonly kind: "packed" }
+  /** The file is an archive or lies in one, and was not read, or only in part. */
+  | { readonly kind: "archive"; readonly why: keyof typeof aboutArchives }
+  | { readonly kind: "empty" }
   /** The file is a lab report, whatever its name says. */
   | { readonly kind: "report" }
   /** The file is an older part of a student's log, and no newer part goes on from it. */
@@ -42,6 +45,8 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   torn: "torn-file",
   damaged: "torn-file",
   packed: "unreadable",
+  archive: "unreadable",
+  empty: "empty-file",
   report: "unreadable",
   earlierRun: "not-compared",
   cut: "long-log",
@@ -75,6 +80,10 @@ export function fileNoticeText(notice: FileNotice): string {
       return "This compressed file is damaged. It was read as far as possible, but lines may be missing or wrong.";
     case "packed":
       return "Raft Lab unpacks only gzip, so this file was not read. Unpack it first.";
+    case "archive":
+      return aboutArchives[notice.why];
+    case "empty":
+      return "This file is empty.";
     case "report":
       return "This file is a lab report and not a log, so it was not read.";
     case "earlierRun":
@@ -102,3 +111,20 @@ const whats: Readonly<Record<"folder" | "special", string>> = {
   folder: "a folder",
   special: "a pipe or a device",
 };
+
+const aboutArchives = {
+  large:
+    "This archive holds more than 1 GB or more than 20,000 files, so it was not read. Unpack the logs that you need.",
+  damaged:
+    "This archive is damaged or incomplete. It was read as far as possible, so logs or lines may be missing.",
+  nested: "This archive lies in another one, so it was not read. Unpack the outer one first.",
+  password: "This file is encrypted with a password, so it was not read. Unpack it first.",
+  method: "Raft Lab cannot read the compression method of this file. Unpack it first.",
+  leadsOut: "A file in this archive was not read, because its path leads out of the archive.",
+  unnamed:
+    "This is an archive, so it was not read as a log. Save it with the ending .tar.gz, .tar or .zip, and name that file.",
+  beside:
+    "This archive was not read, because the folder has logs of its own. Name the archive itself to read it.",
+  several:
+    'This archive holds logs that do not belong together, so none was used. "raft-lab leaders" and "raft-lab check --recursive" on its folder read each cluster by itself.',
+} as const;

@@ -1,7 +1,6 @@
-import yauzl from "yauzl";
+import { zipMembers, type ArchiveMember } from "../../../sources/files/node/index.ts";
 import { bytesLookedAt } from "../../../sources/text/index.ts";
 import { pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
-import { pathInZip } from "./zip-names.ts";
 
 /** The path of a zip on disk, or the bytes of a zip that lies in another zip. */
 export type ZipSource = string | Buffer;
@@ -11,8 +10,6 @@ export interface OpenZip {
   readonly close: () => void;
 }
 
-const options = { decodeStrings: false, autoClose: false } as const;
-
 /**
  * Lists the files in a zip. Nothing is unpacked to disk, and a file is unpacked only when it is read. `path`
  * is the path of the zip inside the submission, or "" if the zip is the submission.
@@ -21,55 +18,40 @@ const options = { decodeStrings: false, autoClose: false } as const;
  */
 export async function openZip(source: ZipSource, path: string, budget: Budget): Promise<OpenZip> {
   const at = path === "" ? "The zip" : path;
-  const zip = await asked(at, () =>
-    typeof source === "string"
-      ? yauzl.openPromise(source, options)
-      : yauzl.fromBufferPromise(source, options),
-  );
+  const zip = await asked(at, () => zipMembers(source));
   try {
-    budget.takeFiles(at, zip.entryCount);
-    const files: HeldFile[] = [];
-    await asked(at, async () => {
-      for await (const entry of zip.eachEntry()) {
-        const inside = pathInZip(entry.fileName, (entry.generalPurposeBitFlag & utf8Flag) !== 0);
-        if (inside === undefined || inside.endsWith("/")) continue;
-        const full = pathIn(path, inside);
-        const read = () => unpacked(zip, entry, full, budget);
-        const readStart = () => startOfEntry(zip, entry);
-        files.push({ path: full, bytes: entry.uncompressedSize, onDisk: null, read, readStart });
-      }
+    budget.takeFiles(at, zip.count);
+    const files = (await asked(at, zip.list)).flatMap((member): readonly HeldFile[] => {
+      if (member.path === undefined) return [];
+      const full = pathIn(path, member.path);
+      const read = () => unpacked(member, full, budget);
+      const readStart = () => startOfMember(member);
+      return [{ path: full, bytes: member.bytes, onDisk: null, read, readStart }];
     });
-    return { files, close: () => zip.close() };
+    return { files, close: zip.close };
   } catch (error) {
     zip.close();
     throw error;
   }
 }
 
-const utf8Flag = 0x800;
-
-async function unpacked(
-  zip: yauzl.ZipFile,
-  entry: yauzl.Entry,
-  path: string,
-  budget: Budget,
-): Promise<Uint8Array> {
-  if (entry.isEncrypted()) throw new UnreadableSubmission(`${path} is encrypted with a password.`);
-  if (!entry.canDecodeFileData()) {
+async function unpacked(member: ArchiveMember, path: string, budget: Budget): Promise<Uint8Array> {
+  if (member.obstacle === "password")
+    throw new UnreadableSubmission(`${path} is encrypted with a password.`);
+  if (member.obstacle === "method") {
     throw new UnreadableSubmission(`${path} uses a compression method that Raft Lab cannot read.`);
   }
-  budget.take(path, entry.uncompressedSize);
+  budget.take(path, member.bytes);
   return asked(path, async () => {
-    const pieces: Buffer[] = [];
-    // The stream fails as soon as the file turns out larger than the zip says.
-    for await (const piece of await zip.openReadStreamPromise(entry)) pieces.push(piece);
+    const pieces: Uint8Array[] = [];
+    for await (const piece of member.pieces()) pieces.push(piece);
     return Buffer.concat(pieces);
   });
 }
 
-async function startOfEntry(zip: yauzl.ZipFile, entry: yauzl.Entry): Promise<Uint8Array> {
+async function startOfMember(member: ArchiveMember): Promise<Uint8Array> {
   let start = Buffer.alloc(0);
-  for await (const piece of await zip.openReadStreamPromise(entry)) {
+  for await (const piece of member.pieces()) {
     start = Buffer.concat([start, piece]);
     if (start.length >= bytesLookedAt) break;
   }

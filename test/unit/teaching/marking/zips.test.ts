@@ -6,7 +6,7 @@ import { test, type TestContext } from "node:test";
 import { markSubmission, readFileIn, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { Budget, limits } from "../../../../src/teaching/marking/reading/held-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
-import { pathInZip } from "../../../../src/teaching/marking/reading/zip-names.ts";
+import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
 import { zipOf, type Zipped, type ZipForm } from "../../../support/zip-of.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -32,12 +32,12 @@ test("names in zips are read in every code page", () => {
     [Buffer.from("\x9abung\\caf\x82.log", "latin1"), false, "Übung/café.log"],
     [Buffer.from("./a//b.log"), true, "a//b.log"],
   ];
-  for (const [bytes, isUtf8, path] of cases) assert.equal(pathInZip(bytes, isUtf8), path);
+  for (const [bytes, isUtf8, path] of cases) assert.equal(pathInArchive(bytes, isUtf8), path);
 });
 
 test("no path leads out of a zip", async () => {
   for (const path of ["../a.log", "a/../../b.log", "/etc/a.log", "C:\\a.log", "a\\..\\..\\b.log"]) {
-    assert.equal(pathInZip(Buffer.from(path), true), undefined, path);
+    assert.equal(pathInArchive(Buffer.from(path), true), undefined, path);
   }
   const bytes = zipOf([
     { name: "../127.0.0.1_8000.log", content: entry },

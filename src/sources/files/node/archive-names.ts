@@ -1,8 +1,8 @@
 /**
- * The path of a file in a zip, with slashes. Undefined for a path that leads out of the zip's folder; no
+ * The path of a file in an archive, with slashes. Undefined for a path that leads out of its folder; no
  * ordinary program writes such a path.
  */
-export function pathInZip(bytes: Uint8Array, isUtf8: boolean): string | undefined {
+export function pathInArchive(bytes: Uint8Array, isUtf8: boolean): string | undefined {
   const path = decoded(bytes, isUtf8)
     // Programs on Windows may write backslashes.
     .replaceAll("\\", "/")

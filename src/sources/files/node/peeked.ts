@@ -1,0 +1,33 @@
+import { bytesLookedAt } from "../../text/index.ts";
+
+export interface Peeked {
+  /** The first bytes: at least `bytesLookedAt`, if there are so many. */
+  readonly start: Buffer;
+  /** All pieces, from the first one on. An error of the source is thrown here, at its place. */
+  readonly all: AsyncIterable<Uint8Array>;
+  /** Ends the source, if `all` is not read. */
+  readonly close: () => Promise<unknown>;
+}
+
+/** Shows how a stream begins, which can be read only once. */
+export async function peeked(pieces: AsyncIterable<Uint8Array>): Promise<Peeked> {
+  const source = pieces[Symbol.asyncIterator]();
+  let start = Buffer.alloc(0);
+  let next = source.next();
+  for (; start.length < bytesLookedAt; next = source.next()) {
+    const step = await next.catch(() => null);
+    if (step === null || step.done === true) break;
+    start = Buffer.concat([start, step.value]);
+  }
+  next.catch(() => {});
+  const close = async () => source.return?.();
+  async function* all(): AsyncGenerator<Uint8Array> {
+    try {
+      if (start.length > 0) yield start;
+      for (let step = await next; step.done !== true; step = await source.next()) yield step.value;
+    } finally {
+      await close();
+    }
+  }
+  return { start, all: all(), close };
+}

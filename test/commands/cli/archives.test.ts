@@ -1,0 +1,170 @@
+import assert from "node:assert/strict";
+import { readdir } from "node:fs/promises";
+import { test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { longTest } from "../../support/long-test.ts";
+import { tarOf, type Tarred } from "../../support/tar-of.ts";
+import { commandOn, vaultLogOf } from "../../support/vault-logs.ts";
+import { zipOf } from "../../support/zip-of.ts";
+
+const nodes = ["n1", "n2", "n3"];
+const logs = nodes.map((node) => ({ name: `${node}.log`, content: vaultLogOf(node) }));
+const inFolder = (folder: string) => logs.map((log) => ({ ...log, name: `${folder}/${log.name}` }));
+const asFiles = (files: readonly Tarred[]) =>
+  Object.fromEntries(files.map(({ name, content }) => [name, content]));
+const tgzOf = (files: readonly Tarred[]) => gzipSync(tarOf(files));
+const packers = { "b.tar.gz": tgzOf, "b.tgz": tgzOf, "b.tar": tarOf, "b.zip": zipOf };
+const wholeCluster = /Read 3 logs: 1 run with lines of 3 nodes, 2 leaderships/;
+
+for (const [name, pack] of Object.entries(packers)) {
+  test(`${name} gives the answer of a folder, with the lines of each file, and nothing is unpacked`, async (t) => {
+    for (const command of ["leaders", "check"]) {
+      const plain = await commandOn(t, asFiles(inFolder(name)), command, name);
+      assert.match(plain.printed, /n2\.log:3\b/);
+      for (const path of [name, "."]) {
+        const { printed, folder } = await commandOn(t, { [name]: pack(logs) }, command, path);
+        assert.equal(
+          printed.replace(" in 1 folder", ""),
+          plain.printed.replace(" in 1 folder", ""),
+        );
+        assert.deepEqual(await readdir(folder), [name]);
+      }
+    }
+  });
+
+  test(`a rotated part in ${name} is unpacked, and the files after it are read`, async (t) => {
+    const lines = vaultLogOf("n1").split(/(?<=\n)/);
+    const files = [
+      { name: "n1.log.1.gz", content: gzipSync(lines.slice(0, -1).join("")) },
+      { name: "core.gz", content: gzipSync(Buffer.alloc(3_000_000)) },
+      { name: "n1.log", content: lines.slice(-1).join("") },
+      ...logs.slice(1),
+    ];
+    const { printed } = await commandOn(t, { [name]: pack(files) }, "leaders", name);
+    assert.match(printed, /Read 4 logs: 1 run with lines of 3 nodes, 2 leaderships/);
+    assert.doesNotMatch(printed, /information/);
+  });
+
+  test(`what ${name} holds and is not read is named`, async (t) => {
+    const others = [
+      { name: "old.zip", content: zipOf(logs) },
+      { name: "../n4.log", content: vaultLogOf("n1") },
+      { name: "n5.log", content: "" },
+      { name: "__MACOSX/n1.log", content: vaultLogOf("n1") },
+      { name: "odd\n\u001B[31m.log.1.gz", content: "no gzip" },
+    ];
+    const { printed } = await commandOn(t, { [name]: pack([...others, ...logs]) }, "leaders", name);
+    assert.match(printed, wholeCluster);
+    assert.match(printed, /old\.zip .*lies in another one/);
+    assert.match(printed, /its path leads out of the archive/);
+    assert.match(printed, /n5\.log .*is empty/);
+    assert.match(printed, /odd.*\.log\.1\.gz .*is damaged/);
+    assert.ok(!printed.includes("\u001B"));
+  });
+
+  test(`${name} is called damaged if it breaks off`, async (t) => {
+    const whole = pack(logs);
+    const { printed } = await commandOn(
+      t,
+      { [name]: whole.subarray(0, whole.length * 0.6) },
+      "leaders",
+      name,
+    );
+    assert.match(printed, /This archive is damaged or incomplete/);
+  });
+}
+
+test("a wrong checksum of a tar.gz is told", async (t) => {
+  const packed = tgzOf(logs);
+  packed.fill(0, packed.length - 8, packed.length - 4);
+  assert.match((await commandOn(t, { "b.tgz": packed }, "leaders", "b.tgz")).printed, /damaged/);
+});
+
+test("long names are read in each form of tar, and a link is not followed", async (t) => {
+  const folder = `${"ü".repeat(60)}`;
+  const [first, second, third] = inFolder(folder);
+  assert.ok(first && second && third);
+  const tar = tarOf([
+    { name: "././@LongLink", type: "L", content: `${first.name}\0` },
+    { ...first, name: "cut" },
+    { name: "PaxHeader", type: "x", content: `12 mtime=10\n137 path=${second.name}\n` },
+    { ...second, name: "cut" },
+    third,
+    { name: `${folder}/n4.log`, type: "2", content: "" },
+  ]);
+  const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
+  assert.match(printed, wholeCluster);
+  assert.ok(printed.includes(`b.tar/${folder}/n2.log:3`));
+  assert.doesNotMatch(printed, /n4/);
+});
+
+test("an archive for each node is one cluster", async (t) => {
+  const files = nodes.map((node) => ({
+    name: `${node}.tar.gz`,
+    content: tgzOf([{ name: `${node}/vault.log`, content: vaultLogOf(node) }]),
+  }));
+  for (const command of ["leaders", "check"]) {
+    for (const paths of [["."], files.map(({ name }) => name)]) {
+      assert.match((await commandOn(t, asFiles(files), command, ...paths)).printed, wholeCluster);
+    }
+  }
+});
+
+test("two clusters in one archive are never judged together", async (t) => {
+  const files = { "b.zip": zipOf([...inFolder("monday"), ...inFolder("tuesday")]) };
+  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /Read 6 logs: 2 runs/);
+  assert.match(
+    (await commandOn(t, files, "check --recursive", ".")).printed,
+    /Read 6 logs: 2 runs/,
+  );
+  const { code, printed } = await commandOn(t, files, "check", "b.zip");
+  assert.match(printed, /logs that do not belong together/);
+  assert.equal(code, 3);
+});
+
+test("an archive beside its unpacked files does not count twice", async (t) => {
+  const files = { "b.zip": zipOf(logs), ...asFiles(logs) };
+  assert.match((await commandOn(t, files, "leaders", ".")).printed, wholeCluster);
+  const { printed } = await commandOn(t, files, "check", ".");
+  assert.match(printed, wholeCluster);
+  assert.match(printed, /b\.zip .*This archive was not read/);
+});
+
+test("an archive under another name is not read as one log, and a password is named", async (t) => {
+  const files = { "b.gz": tgzOf(logs), "b.zip": zipOf(logs, { isEncrypted: true }) };
+  const unnamed = await commandOn(t, files, "leaders", "b.gz");
+  assert.match(unnamed.printed, /This is an archive, so it was not read as a log/);
+  assert.equal(unnamed.code, 3);
+  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /n1\.log .*password/);
+});
+
+const refusal =
+  /^\S+ information unreadable This archive holds more than 1 GB or more than 20,000 files/;
+
+test("an archive that says it is too large is refused before it is unpacked", async (t) => {
+  const files = {
+    "b.zip": zipOf(logs, { saidBytes: 400_000_000 }),
+    "b.tgz": tgzOf([...logs, { name: "huge.log", content: "", saidBytes: 2_000_000_000 }]),
+  };
+  for (const name of Object.keys(files)) {
+    const { code, printed } = await commandOn(t, files, "leaders", name);
+    assert.match(printed, refusal);
+    assert.equal(code, 3);
+  }
+});
+
+longTest(
+  "too many files, and a compressed file that grows past the limit, are refused",
+  async (t) => {
+    const many = Array.from({ length: 20_001 }, (_, at) => ({ name: `${at}.go`, content: "" }));
+    const megabytes = gzipSync(Buffer.alloc(10_000_000, `${"0".repeat(999)}\n`));
+    const bomb = {
+      name: "n4.log.1.gz",
+      content: Buffer.concat(Array.from({ length: 200 }, () => megabytes)),
+    };
+    const files = { "a.zip": zipOf(many), "a.tgz": tgzOf(many), "b.zip": zipOf([...logs, bomb]) };
+    for (const name of Object.keys(files)) {
+      assert.match((await commandOn(t, files, "leaders", name)).printed, refusal);
+    }
+  },
+);

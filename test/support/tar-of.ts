@@ -1,0 +1,26 @@
+/** An entry of a tar archive. */
+export interface Tarred {
+  readonly name: string;
+  readonly content: string | Buffer;
+  /** "0" is a file, "2" a symbolic link, and "L" and "x" hold the name of the next entry. */
+  readonly type?: string;
+  /** A false size, if the archive must lie about it. */
+  readonly saidBytes?: number;
+}
+
+/** The bytes of a tar archive in the form of POSIX. */
+export function tarOf(entries: readonly Tarred[]): Buffer {
+  const blocks = entries.flatMap(({ name, content, type = "0", saidBytes }) => {
+    const [header, bytes] = [Buffer.alloc(512), Buffer.from(content)];
+    const folderEnd = Buffer.byteLength(name) > 100 ? name.lastIndexOf("/") : -1;
+    header.write(name.slice(folderEnd + 1), 0, 100);
+    header.write((saidBytes ?? bytes.length).toString(8).padStart(11, "0"), 124);
+    header.write(`        ${type}`, 148);
+    header.write("ustar\u000000", 257);
+    header.write(name.slice(0, Math.max(0, folderEnd)), 345, 155);
+    const sum = header.reduce((all, byte) => all + byte, 0);
+    header.write(`${sum.toString(8).padStart(6, "0")}\0`, 148);
+    return [header, bytes, Buffer.alloc(-bytes.length & 511)];
+  });
+  return Buffer.concat([...blocks, Buffer.alloc(1024)]);
+}

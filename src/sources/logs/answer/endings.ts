@@ -80,8 +80,8 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const deposed = Math.min(left[Math.min(deciding, left.length) - 1]?.time ?? won, won);
   if (Math.min(gaveUp, deposed) === Infinity) return null;
   const change = { claim, own, gaveUp, left, missed: left[0]?.time ?? won, deposed, won };
-  const hasHeir = claim.heir !== undefined && claim.heir === next?.leader;
-  const announced = announcedEnd(change, hasHeir, lines);
+  const isTransferred = claim.handsOverTo !== undefined && claim.handsOverTo === next?.leader;
+  const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
 
   const latest = found.latest + grain;
@@ -102,7 +102,15 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const leaderless = isKnown ? { least, most, nodes, mayHaveHadLeader } : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
-  return { kind, isHandover: hasHeir || isPrompt, earliest, latest, noticed, evidence, leaderless };
+  return {
+    kind,
+    isHandover: isTransferred || isPrompt,
+    earliest,
+    latest,
+    noticed,
+    evidence,
+    leaderless,
+  };
 }
 
 /** True if a known program names a new leader, on a node that has seen the end of the last one. */
@@ -113,17 +121,17 @@ function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
 const withoutEnd: ReadonlySet<string | undefined> = new Set(["leadsOn", "unread", "hidden"]);
 
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
-function announcedEnd(change: Change, hasHeir: boolean, lines: EndingLines): Found | null {
+function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines): Found | null {
   const { own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   // The line comes a moment after the signal.
   if (own?.how === "stopped" && gaveUp <= Math.min(timedOut, deposed) + lines.grain)
     return { kind: "stopped", earliest: gaveUp - delay, latest: gaveUp };
-  if (own === null || (!hasHeir && (timedOut <= gaveUp || deposed < gaveUp))) return null;
+  if (own === null || (!isTransferred && (timedOut <= gaveUp || deposed < gaveUp))) return null;
   if (own.how === "lostMajority") return lossOfMajority(change, "lostMajority", lines);
   if (own.how !== "steppedDown") return null;
   // Some programs print no reason when they have lost the majority.
-  const mayLackMajority = !hasHeir && !own.at.isGuess && won - gaveUp > closing + lines.grain;
+  const mayLackMajority = !isTransferred && !own.at.isGuess && won - gaveUp > closing + lines.grain;
   if (mayLackMajority) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };
 }

@@ -1,9 +1,8 @@
-import type { Term } from "../../../raft/index.ts";
 import { rangeInLine, type TextPlace } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
 import { receivingLines, sendingLine, lineTextOf } from "./message-search.ts";
-import type { NodeStatement } from "../runs/node-statement.ts";
+import { termNamedIn, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The logs of other programs in a folder, and the clusters that they describe. */
 export interface LabLogs {
@@ -103,12 +102,8 @@ function isSendOf(received: NodeStatement, sent: NodeStatement): boolean {
 
 /** True if both lines have the same term. A line without a term fits every term. */
 function areSameTerm(one: NodeStatement, other: NodeStatement): boolean {
-  const [first, second] = [termIn(one), termIn(other)];
+  const [first, second] = [termNamedIn(one), termNamedIn(other)];
   return first === null || second === null || first === second;
-}
-
-function termIn({ said, ownTerm }: NodeStatement): Term | null {
-  return ("term" in said ? said.term : null) ?? ownTerm;
 }
 
 /** The place of the whole line. */

@@ -3,18 +3,19 @@ import type { Millis, Term } from "../../../raft/index.ts";
 import {
   leaderNamedIn,
   statementsInStep,
+  termNamedIn,
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
 import type { FormerLeader } from "../lines/statement.ts";
-import { basisRanks, beliefIn } from "./belief.ts";
-import type { ClaimDoubt, LeaderClaim, NumberedStatement, OwnEnd } from "./leader-claim.ts";
+import type { GapSign, LeaderClaim, NumberedStatement, OwnEnd } from "./leader-claim.ts";
 
 export interface WeighedClaims {
   /** The leaderships, in the order of their first lines. */
-  readonly believed: readonly LeaderClaim[];
-  readonly doubts: readonly ClaimDoubt[];
-  /** The lines of the claims that are not believed. */
+  readonly confirmed: readonly LeaderClaim[];
+  /** The lines that show a leader, but fit no leadership. */
+  readonly doubts: readonly GapSign[];
+  /** The guessed lines of the claims that are not confirmed. */
   readonly unused: readonly NodeStatement[];
 }
 
@@ -25,10 +26,10 @@ const knownClaims = new WeakMap<readonly NodeStatement[], WeighedClaims>();
 export function* claimsIn(
   statements: readonly NodeStatement[],
 ): Generator<void, readonly LeaderClaim[]> {
-  return (yield* weighedClaimsIn(statements)).believed;
+  return (yield* weighedClaimsIn(statements)).confirmed;
 }
 
-/** Finds the claims of a cluster. A weak claim is not believed if better lines contradict it. */
+/** Finds the claims of a cluster. A claim that is too weak for a leadership shows that one may be missing. */
 export function* weighedClaimsIn(
   statements: readonly NodeStatement[],
 ): Generator<void, WeighedClaims> {
@@ -39,287 +40,242 @@ export function* weighedClaimsIn(
     claims.take({ at, place });
     if (place % statementsInStep === statementsInStep - 1) yield;
   }
-  const beliefs = grouped(claims.all, beliefIn(claims.all));
-  const doubted = beliefs.get("doubted") ?? [];
+  const byVerdict = grouped(claims.all, isConfirmedAmong(claims.all));
+  const weak = byVerdict.get(false) ?? [];
+  const doubts = weak.map(({ leader: node, term, first: step }): GapSign => {
+    return { kind: "leader", node, terms: term === null ? null : { from: term, to: term }, step };
+  });
   const found: WeighedClaims = {
-    believed: (beliefs.get("believed") ?? []).toSorted((a, b) => a.first.place - b.first.place),
-    doubts: [
-      ...doubted.map(({ leader: node, term, first: step }): ClaimDoubt => {
-        return { kind: "leader", node, term, step };
-      }),
-      ...claims.doubts.values(),
-    ],
-    unused: [...doubted, ...(beliefs.get("explained") ?? [])].flatMap(
-      (claim) => claims.guessedLines.get(claim) ?? [],
-    ),
+    confirmed: (byVerdict.get(true) ?? []).toSorted((a, b) => a.first.place - b.first.place),
+    doubts: [...doubts, ...claims.doubts.values()],
+    unused: weak.flatMap((claim) => claims.guessedLines.get(claim) ?? []),
   };
   knownClaims.set(statements, found);
   return found;
 }
 
+/** Two lines that one event causes, in different threads, are at most this far apart. */
+const sameEvent = 100;
+/** A line this long after another one may be of a later election. */
+const shortestTimeout = 300;
+/** All nodes have told of a change of leader within this time. */
+const sameChange = 1_000;
+/** A winner gets its votes within this time, also from a slow disk or over the tester's unreliable network. */
+export const timeToWin = 3_000;
+
+const basisRanks = { namedByOthers: 0, leaderWork: 1, win: 2 } as const;
+
+/**
+ * A node often prints its old role with a new term, just before it steps down; and a follower may print its old
+ * term with its new leader. So a claim without a win is weighed against the others.
+ */
+function isConfirmedAmong(claims: readonly LeaderClaim[]): (claim: LeaderClaim) => boolean {
+  const wins = claims.filter(({ basis }) => basis === "win");
+  const logsWithWins = new Set(wins.map(({ first }) => first.at.log));
+  const firstWin = wins[0]?.first;
+  const best = new Map<Term | null, number>();
+  for (const { term, basis } of claims) {
+    if (term !== null) best.set(term, Math.max(basisRanks[basis], best.get(term) ?? 0));
+  }
+  return ({ basis, term, first, last, wasElected }) => {
+    const { isGuess, log } = first.at;
+    if (basis === "win" || (basis === "leaderWork" && !isGuess)) return true;
+    if (basisRanks[basis] < (best.get(term) ?? 0)) return false;
+    if (!isGuess || firstWin === undefined) return true;
+    // The log may begin after a win. Later, a program that prints its wins would have printed this one.
+    const isBeforeAllWins = log === firstWin.at.log && first.place < firstWin.place;
+    const worksLong = millisBetween(first, last) >= shortestTimeout;
+    const printsNoWins = basis === "leaderWork" && !logsWithWins.has(log);
+    return isBeforeAllWins || (term !== null && (wasElected || worksLong || printsNoWins));
+  };
+}
+
 interface NodeState {
-  /** The election that the node has started and not yet won. */
-  election: { term: Term | null; readonly hasStood: boolean; time: Millis | null } | null;
-  /** The highest term that the node has printed as its own; null if there is none. */
-  term: Term | null;
-  /** The node's last leadership. */
+  /** The election that the node has started, or in which it got a vote, and that it has not yet won. */
+  election?: { term: Term | null; hasStood: boolean; step: NumberedStatement } | undefined;
+  /** The last leadership that the node's own lines show. */
   claim: LeaderClaim | null;
-  /** The leadership of another node that this node has named last. */
-  heard?: LeaderClaim | undefined;
+  /** Its last leadership in each term, by the lines of any node. The key null has the last one of all. */
+  readonly byTerm: Map<Term | null, LeaderClaim>;
   /** The last vote for the node that has no term. */
   vote?: NumberedStatement;
 }
 
-/** Other threads of a candidate may print their lines this long after its win. */
-const lateMillis = 100;
-/** A winner gets its votes within this time, also from a slow disk or over the tester's unreliable network. */
-export const timeToWin = 3_000;
+type OwnBasis = "win" | "leaderWork";
 
 class Claims {
   readonly all: LeaderClaim[] = [];
   /** At most one for each node between two claims. */
-  readonly doubts = new Map<string, ClaimDoubt>();
-  /** The lines of the claims that may turn out not to be believed. */
+  readonly doubts = new Map<string, GapSign>();
+  /** The lines of the claims that may turn out not to be confirmed. */
   readonly guessedLines = new Map<LeaderClaim, NodeStatement[]>();
   readonly #nodes = new Map<string, NodeState>();
-  /** The claims with a known term, by leader and then by term. */
-  readonly #byTerm = new Map<string, Map<Term | null, LeaderClaim>>();
-  /** The last claim of each leader. */
-  readonly #byLeader = new Map<string, LeaderClaim>();
 
   take(step: NumberedStatement): void {
     const { at } = step;
     const { said } = at;
     const node = this.#stateOf(at.node);
-    const term = termOf(at);
-    if (said.former !== undefined) this.#recall(node, said.former, step);
-    if (said.kind === "leads") this.#lead(node, step, "win");
-    else if (said.kind === "actsAsLeader") this.#lead(node, step, "leaderWork");
-    else {
-      // Only a leader can lose its majority. The log may begin after its win.
-      if (said.kind === "losesQuorum" && node.claim === null) this.#lead(node, step, "leaderWork");
-      if (isLate(at, node.claim)) return;
+    if (said.former !== undefined) this.#takeFormer(node, said.former, step);
+    // Only a leader can lose its majority. The log may begin after its win.
+    if (said.kind === "losesQuorum" && node.claim === null) this.#lead(node, step, "leaderWork");
+    let claim: LeaderClaim | undefined;
+    if (said.kind === "leads") claim = this.#lead(node, step, "win");
+    else if (said.kind === "actsAsLeader") {
+      claim = this.#lead(node, step, "leaderWork");
+      if (claim !== undefined && said.handsOverTo !== undefined)
+        claim.handsOverTo = said.handsOverTo;
+    } else if (!isLateRequest(step, node.claim)) {
       if (node.claim !== null) noteEnd(node.claim, step);
-      this.#campaign(node, step);
+      this.#followElection(node, step);
       const leader = leaderNamedIn(at);
-      if (leader !== null) {
-        node.heard = this.#hear(leader, step);
-        if (node.heard !== undefined) node.heard.lost = undefined;
-        if (said.kind === "knowsLeader") this.#noteLine(node.heard, at);
-      }
+      if (leader !== null) claim = this.#hear(leader, step);
+      if (claim !== undefined) claim.lost = undefined;
     }
-    if (said.kind === "actsAsLeader" && said.heir !== undefined && node.claim !== null) {
-      node.claim.heir = said.heir;
+    if (claim !== undefined && claim.basis !== "win" && at.isGuess) {
+      addToGroup(this.guessedLines, claim, at);
     }
-    if (term !== null) node.term = Math.max(term, node.term ?? 0);
   }
 
-  #noteLine(claim: LeaderClaim | undefined, at: NodeStatement): void {
-    if (claim === undefined || claim.basis === "win" || !at.isGuess) return;
-    addToGroup(this.guessedLines, claim, at);
-  }
-
-  #doubt(kind: ClaimDoubt["kind"], node: string, step: NumberedStatement): void {
-    getOrInsert(this.doubts, `${this.all.length} ${node}`, () => ({
-      kind,
-      node,
-      term: null,
-      step,
-    }));
+  #doubt(kind: GapSign["kind"], node: string, step: NumberedStatement): void {
+    const key = `${this.all.length} ${node}`;
+    if (!this.doubts.has(key)) this.doubts.set(key, { kind, node, terms: null, step });
   }
 
   #stateOf(name: string): NodeState {
-    return getOrInsert(this.#nodes, name, () => ({ election: null, term: null, claim: null }));
-  }
-
-  #termsOf(leader: string): Map<Term | null, LeaderClaim> {
-    return getOrInsert(this.#byTerm, leader, () => new Map());
+    return getOrInsert(this.#nodes, name, () => ({ claim: null, byTerm: new Map() }));
   }
 
   /** Follows the term of an election. Some programs print the start before they increment the term. */
-  #campaign(node: NodeState, step: NumberedStatement): void {
-    const { at } = step;
-    const { said } = at;
-    if (said.kind === "stands") node.election = { term: termOf(at), hasStood: true, time: at.time };
-    else if (said.kind === "starts") node.election = null;
+  #followElection(node: NodeState, step: NumberedStatement): void {
+    const { said, isGuess } = step.at;
+    const term = termNamedIn(step.at);
+    if (said.kind === "stands") node.election = { term, hasStood: true, step };
     // A follower cannot win. If it does, the line of its next election is missing.
-    else if (said.kind === "follows" && !at.isGuess) node.election = null;
-    else if (said.kind === "counts") raise(node, said.term ?? at.ownTerm, at.time);
-    else if (said.kind === "votes") raise(this.#stateOf(said.candidate), termOf(at), at.time);
-    if (said.kind === "votes" && termOf(at) === null) this.#stateOf(said.candidate).vote = step;
+    if (said.kind === "starts" || (said.kind === "follows" && !isGuess)) node.election = undefined;
+    if (said.kind !== "votes" && said.kind !== "counts") return;
+    const candidate = said.kind === "votes" ? this.#stateOf(said.candidate) : node;
+    const { election, claim } = candidate;
+    if (term === null && said.kind === "votes") candidate.vote = step;
+    const leadsInUnknownTerm = election === undefined && claim?.end === null && claim.term === null;
+    // A vote may arrive after the win.
+    if (term === null || term <= (claim?.term ?? -1) || leadsInUnknownTerm) return;
+    const hasStood = election?.hasStood === true;
+    candidate.election = { term: Math.max(term, election?.term ?? 0), hasStood, step };
   }
 
-  #lead(node: NodeState, step: NumberedStatement, basis: "win" | "leaderWork"): void {
+  /** Takes a line in which the node wins or acts as leader, and returns its leadership. */
+  #lead(node: NodeState, step: NumberedStatement, basis: OwnBasis): LeaderClaim | undefined {
+    const { election, claim: before } = node;
     const printed = termOf(step.at);
-    const { election } = node;
-    // Long after its election, a win is that of a later one, whose lines are missing.
-    const age = (step.at.time ?? 0) - (election?.time ?? Infinity);
-    const newest = this.all.at(-1);
-    const isNewer =
-      newest?.term == null
-        ? (newest?.first.at.time ?? 0) > (election?.time ?? Infinity)
-        : newest.term > (election?.term ?? 0);
-    const isAnnounced = newest !== undefined && announces(newest, step);
-    const isOvertaken = age > 3 * lateMillis && isNewer && !isAnnounced;
-    const isOver = age > timeToWin || isOvertaken;
-    if (election !== null && printed === null && basis === "win" && isOver) election.term = null;
     // A leader's term never goes back. Such a line shows the term of an entry or of a message.
-    const isOlder = (printed ?? Infinity) < (node.claim?.term ?? 0) && node.claim?.end === null;
-    if (isOlder && basis === "leaderWork" && step.at.isGuess) return;
-    // Nobody is elected in term 0: such a candidate has printed its term before the increment.
-    const term = printed ?? (election?.term === 0 ? null : (election?.term ?? null));
-    const wasElected = election !== null && (election.term ?? term) === term;
-    const known =
-      this.#continued(node, step.at, term, basis) ??
-      (isAnnounced ? this.#renamed(newest, step.at.node, term) : null);
-    if (basis === "win" || wasElected) node.election = null;
+    const isOlder = before?.end === null && (printed ?? Infinity) < (before.term ?? 0);
+    if (isOlder && basis === "leaderWork" && step.at.isGuess) return undefined;
+    const age = election && basis === "win" ? millisBetween(election.step, step) : 0;
+    // Nobody is elected in term 0. Long after its election, a win is that of a later one, whose lines are missing.
+    const term = printed ?? (age > timeToWin ? null : election?.term || null);
+    const wasElected = election !== undefined && (election.term ?? term) === term;
+    const newest = this.all.at(-1);
+    const known = this.#continued(node, step, term, basis) ?? announcedBy(newest, step);
+    const claim = known ?? this.#add(step.at.node, term, basis, step);
     if (known === null) {
-      const hasLedOn = node.claim?.end === null || (term ?? 0) <= (node.term ?? -1);
-      const mayBeStale = node.claim !== null && !wasElected && hasLedOn;
-      if (node.claim?.end === null) node.claim.end = endAt(step, "movedOn");
-      node.claim = this.#add(step.at.node, term, basis, step);
-      Object.assign(node.claim, { isTermPrinted: printed !== null, wasElected, mayBeStale });
-      if (age > 3 * lateMillis && basis === "win") node.claim.isLateWin = true;
-      if (isOvertaken && term === null) node.claim.mayBeOlder = true;
-      this.#noteLine(node.claim, step.at);
-      return;
+      claim.isLateWin = age > shortestTimeout;
+      const isOvertaken = (newest?.first.place ?? 0) > (election?.step.place ?? Infinity);
+      claim.mayBeOlder = claim.isLateWin && isOvertaken && term === null;
+    } else if (printed === null) this.#doubtIfLongAfter(known, step, basis);
+    if (known === null || claim.basis === "namedByOthers") {
+      if (before?.end === null) before.end = endAt(step, "movedOn");
+      node.claim = Object.assign(claim, { leader: step.at.node, isTermPrinted: false });
+      node.byTerm.set(null, claim);
+      if (term !== null) this.#setTerm(claim, term);
     }
-    if (printed === null) this.#doubtSameLeadership(known, step, basis);
-    // A vote so long after the win is of a later election.
-    const sinceWin = node.vote === undefined ? 0 : millisBetween(known.first, node.vote);
-    if (printed === null && sinceWin > timeToWin) this.#doubt("leader", known.leader, step);
-    if (basisRanks[basis] > basisRanks[known.basis]) {
-      if (known.basis === "namedByOthers" && node.claim?.end === null) {
-        node.claim.end = endAt(step, "movedOn");
-      }
-      if (known.basis === "namedByOthers") node.claim = known;
-      Object.assign(known, { basis, first: step, wasElected: wasElected || known.wasElected });
-    }
-    if (printed !== null) this.#setTerm(known, printed, true);
-    this.#noteLine(known, step.at);
-    // A line that was read as the end is refuted if the leader works on, long after it.
-    const pause = (step.at.time ?? 0) - (known.end?.at.time ?? Infinity);
-    const isRefuted = printed !== null && known.end?.at.isGuess === true && pause > 10 * lateMillis;
-    if (isRefuted && known === node.claim) known.end = null;
-    if (known.end === null) known.last = step;
-    const isAtOnce = step.at.time !== null && Math.abs(pause) < lateMillis;
-    known.actsAfterEnd = known.end !== null && (known.actsAfterEnd === true || !isAtOnce);
-  }
-
-  /** A line without a term is taken for the leadership before it. Long after that one, it may be of a new one. */
-  #doubtSameLeadership(
-    known: LeaderClaim,
-    step: NumberedStatement,
-    basis: "win" | "leaderWork",
-  ): void {
-    const isWinAgain = basis === "win" && known.basis === "win";
-    const before = isWinAgain ? (known.end ?? known.last) : known.end;
-    if (before === null || millisBetween(before, step) < (step.at.isGuess ? 3 : 1) * lateMillis)
-      return;
-    this.#doubt(isWinAgain ? "secondWin" : "leader", known.leader, step);
+    if (printed !== null) this.#setTerm(Object.assign(claim, { isTermPrinted: true }), printed);
+    if (basisRanks[basis] > basisRanks[claim.basis]) Object.assign(claim, { basis, first: step });
+    if (basis === "win" || wasElected) node.election = undefined;
+    claim.wasElected ||= wasElected;
+    if (claim.end === null) claim.last = step;
+    else claim.actsAfterEnd = true;
+    return claim;
   }
 
   /** The leadership that a line of the leader belongs to; null if the line begins a new one. */
   #continued(
-    { claim, election, vote }: NodeState,
-    at: NodeStatement,
+    { claim, election, vote, byTerm }: NodeState,
+    step: NumberedStatement,
     term: Term | null,
-    basis: "win" | "leaderWork",
+    basis: OwnBasis,
   ): LeaderClaim | null {
     const hasStood = election?.hasStood === true;
-    const same = term === null ? undefined : this.#termsOf(at.node).get(term);
+    const same = term === null ? undefined : byTerm.get(term);
     // A node that stands for a term again, after it has led in it, belongs to another run.
-    if (same !== undefined) return same.end !== null && hasStood && basis === "win" ? null : same;
+    if (same !== undefined) return same.end !== null && hasStood ? null : same;
     if (claim === null || hasStood) return null;
-    const isNewest = claim === this.all.at(-1);
+    const isLongAfter = (later = claim.first) =>
+      millisBetween(claim.first, later) >= shortestTimeout;
     if (term !== null) {
-      // The first lines of a leader may show the term that its win did not print.
-      const isOpen = claim.end === null && !claim.isTermPrinted;
-      const isNext = claim.term === null || (claim.last === claim.first && term === claim.term + 1);
-      // A win may be printed in two lines, and only the second has the term.
-      const isSoon = (at.time ?? 0) - (claim.first.at.time ?? Infinity) <= 10 * lateMillis;
-      return isOpen && isNext && (basis === "leaderWork" || (isNewest && isSoon)) ? claim : null;
+      // A later line may show the term that the win did not print, or that the candidate had not yet raised.
+      const lacksThisTerm = !claim.isTermPrinted && term <= (claim.term ?? term) + 1;
+      const isNewWin = basis === "win" && isLongAfter(step);
+      return claim.end === null && lacksThisTerm && !isNewWin ? claim : null;
     }
-    // A node that has led for a while gets no vote and does not win. So it has stood again, in an unread line.
-    const isLongAfter = ({ time }: NodeStatement) =>
-      (time ?? 0) - (claim.first.at.time ?? Infinity) >= 3 * lateMillis;
-    const hasStoodAgain =
-      (vote !== undefined && isLongAfter(vote.at)) ||
-      (claim.basis === "leaderWork" && isLongAfter(at));
-    if (basis === "win") return claim.end === null && isNewest && !hasStoodAgain ? claim : null;
     // A thread may send one more heartbeat after the node has stepped down.
-    return claim.end === null || isNewest || claim.basis === "win" ? claim : null;
+    if (basis === "leaderWork") return claim;
+    // A node that has led for a while gets no vote and does not win. So it has stood again, in an unread line.
+    const hasStoodAgain = isLongAfter(vote) || (claim.basis === "leaderWork" && isLongAfter(step));
+    return claim.end === null && claim === this.all.at(-1) && !hasStoodAgain ? claim : null;
   }
 
-  /** Gives the leadership that a follower has announced to the node that wins it. */
-  #renamed(claim: LeaderClaim, leader: string, term: Term | null): LeaderClaim {
-    this.#byLeader.set(leader, Object.assign(claim, { leader, alias: claim.leader }));
-    if (term !== null) this.#setTerm(claim, term, false);
-    return claim;
+  /** A line without a term is taken for the leadership before it. Long after that one, it may be of a new one. */
+  #doubtIfLongAfter(known: LeaderClaim, step: NumberedStatement, basis: OwnBasis): void {
+    const { leader, first, last, end } = known;
+    const winsAgain = basis === "win" && known.basis === "win";
+    const since = winsAgain ? (end ?? last) : end;
+    if (since !== null && millisBetween(since, step) >= shortestTimeout) {
+      this.#doubt(winsAgain ? "secondWin" : "leader", leader, step);
+    }
+    const { vote = first } = this.#stateOf(leader);
+    if (millisBetween(first, vote) > timeToWin) this.#doubt("leader", leader, step);
   }
 
-  /** Returns the leadership that the line is about; undefined if that is unknown. */
+  /** Takes a line in which a node names its leader. Returns that leadership; undefined if it is unknown. */
   #hear(leader: string, step: NumberedStatement): LeaderClaim | undefined {
-    const { said } = step.at;
-    const term = ("term" in said ? said.term : null) ?? step.at.ownTerm;
+    const term = termNamedIn(step.at) || null;
     const newest = this.all.at(-1);
-    if (term === null || term === 0) {
-      if (newest?.leader === leader) return newest;
+    const { election, claim: own, byTerm } = this.#stateOf(leader);
+    if (term !== null) {
+      if (byTerm.has(term)) return byTerm.get(term);
+      if (newest?.leader === leader && newest.term === null) return this.#setTerm(newest, term);
+      const wasElected = election?.term === term;
+      return Object.assign(this.#add(leader, term, "namedByOthers", step), { wasElected });
+    }
+    if (newest?.leader === leader) return newest;
+    if (own !== null) {
       // Without a term, the line may be about any leadership that the leader has printed itself.
-      const own = this.#stateOf(leader).claim;
-      if (own?.end != null && millisBetween(own.end, step) >= 10 * lateMillis) {
-        this.#doubt("leader", leader, step);
-      }
-      if (own !== null) return undefined;
-      if (newest !== undefined && takesAlias(newest, leader, said.isNickname === true))
-        return newest;
-      return this.#add(leader, null, "namedByOthers", step);
+      if (millisBetween(own.end ?? step, step) >= sameChange) this.#doubt("leader", leader, step);
+      return undefined;
     }
-    const known = this.#termsOf(leader).get(term);
-    if (known !== undefined) return known;
-    // A follower may hear of a leader that has just stepped down for a later term.
-    const isGoing = (newest?.end ?? newest?.lost) === undefined;
-    const endedLater = newest?.end != null && (termOf(newest.end.at) ?? 0) > term;
-    if (newest?.leader !== leader || newest.term !== null || !(isGoing || endedLater)) {
-      const { election, claim } = this.#stateOf(leader);
-      const isOfMessage = "term" in said && said.term !== null;
-      const mayBeStale = (claim?.term ?? 0) > term || (newest?.leader === leader && !isOfMessage);
-      const wasElected = election?.term === term && isOfMessage;
-      return Object.assign(this.#add(leader, term, "namedByOthers", step), {
-        wasElected,
-        mayBeStale,
-      });
-    }
-    this.#setTerm(newest, term, false);
-    return newest;
+    const isByAlias = takesAlias(newest, leader, step.at.said.isNickname === true);
+    return isByAlias ? newest : this.#add(leader, null, "namedByOthers", step);
   }
 
-  /** Reads who has led until this line. The log may begin after the win. */
-  #recall(node: NodeState, { leader, term, why }: FormerLeader, step: NumberedStatement): void {
-    const name = leader ?? step.at.node;
-    const known = term === null ? this.#byLeader.get(name) : this.#termsOf(name).get(term);
+  /** Takes a line that says who has led until now. The log may begin after the win. */
+  #takeFormer(node: NodeState, { leader, term, why }: FormerLeader, step: NumberedStatement): void {
+    const known = this.#stateOf(leader ?? step.at.node).byTerm.get(term);
     if (leader === null) {
-      if (known !== undefined && term === null)
-        this.#doubtSameLeadership(known, step, "leaderWork");
-      const claim = known ?? this.#add(name, term, "leaderWork", step);
-      if (node.claim?.end !== null) node.claim = claim;
-      if (claim.end === null && why !== undefined) claim.why = why;
-      claim.end ??= endAt(step, "steppedDown");
+      if (known !== undefined && term === null) this.#doubtIfLongAfter(known, step, "leaderWork");
+      node.claim = known ?? this.#add(step.at.node, term, "leaderWork", step);
+      if (node.claim.end === null && why !== undefined) node.claim.why = why;
+      node.claim.end ??= endAt(step, "steppedDown");
       return;
     }
-    const { heard } = node;
     const newest = this.all.at(-1);
     // A node that was cut off may name its old leader after the others have elected a new one.
-    const isUpToDate =
-      newest === undefined || newest === heard || (newest.end ?? newest.lost) !== undefined;
-    const isHeard =
-      heard !== undefined && (heard.leader === name || takesAlias(heard, name, false));
-    const isAgain =
-      term === null && heard !== undefined && known?.basis === "namedByOthers" && isUpToDate;
-    let claim = isHeard && term === null ? heard : isAgain ? undefined : known;
-    if (claim === undefined && isUpToDate) claim = this.#add(name, term, "namedByOthers", step);
+    const isNewestOver = newest === undefined || (newest.end ?? newest.lost) !== undefined;
+    const hasLostOther = newest !== known && newest?.lost?.at.node === step.at.node;
+    const hasLedAgain = term === null && known?.basis === "namedByOthers" && hasLostOther;
+    let claim = hasLedAgain ? undefined : known;
+    if (claim === undefined && term === null && takesAlias(newest, leader, false)) claim = newest;
+    if (isNewestOver) claim ??= this.#add(leader, term, "namedByOthers", step);
     if (claim !== undefined) claim.lost ??= step;
-    node.heard = claim;
   }
 
   #add(
@@ -328,30 +284,18 @@ class Claims {
     basis: LeaderClaim["basis"],
     first: NumberedStatement,
   ): LeaderClaim {
-    const claim: LeaderClaim = {
-      leader,
-      term,
-      isTermPrinted: term !== null,
-      basis,
-      first,
-      last: first,
-      wasElected: false,
-      mayBeStale: false,
-      end: null,
-    };
+    const known = { leader, term, isTermPrinted: term !== null, basis, first, last: first };
+    const claim: LeaderClaim = { wasElected: false, end: null, ...known };
     this.all.push(claim);
-    this.#byLeader.set(leader, claim);
-    if (term !== null) this.#termsOf(leader).set(term, claim);
+    this.#stateOf(leader).byTerm.set(null, claim).set(term, claim);
     return claim;
   }
 
-  #setTerm(claim: LeaderClaim, term: Term, isPrinted: boolean): void {
-    if (claim.term !== term) {
-      this.#termsOf(claim.leader).delete(claim.term);
-      this.#termsOf(claim.leader).set(term, claim);
-    }
-    claim.term = term;
-    claim.isTermPrinted = isPrinted;
+  #setTerm(claim: LeaderClaim, term: Term): LeaderClaim {
+    const { byTerm } = this.#stateOf(claim.leader);
+    if (claim.term !== null) byTerm.delete(claim.term);
+    byTerm.set(term, claim);
+    return Object.assign(claim, { term });
   }
 }
 
@@ -359,34 +303,28 @@ class Claims {
  * True if a line may mean this leader by another name, as Consul has a host name and an address for each node.
  * Two addresses can be compared, and so can two nicknames.
  */
-function takesAlias(claim: LeaderClaim, name: string, isNickname: boolean): boolean {
-  if (claim.alias === name) return true;
+function takesAlias(claim: LeaderClaim | undefined, name: string, isNickname: boolean): boolean {
+  if (claim === undefined) return false;
   const areOfOneKind =
     (claim.first.at.said.isNickname === true) === isNickname ||
     (name.includes(":") && claim.leader.includes(":"));
-  const isOpen = claim.end === null && claim.lost === undefined && claim.alias === undefined;
-  if (isOpen && !areOfOneKind) claim.alias = name;
+  if (claim.end === null && claim.lost === undefined && !areOfOneKind) claim.alias ??= name;
   return claim.alias === name;
 }
 
 /** A follower may name the winner in the moment of the win, also by its host while the winner has only its address. */
-function announces(
-  { basis, leader, term, first, lost, alias }: LeaderClaim,
-  win: NumberedStatement,
-): boolean {
-  const { node, said, time } = win.at;
-  const isByHost =
-    basis === "namedByOthers" && first.at.said.isNickname === true && !leader.includes(":");
-  const isByAddress = said.kind === "leads" && node.includes(":") && (alias ?? node) === node;
-  const isSameMoment = time !== null && Math.abs(millisBetween(first, win)) < 10 * lateMillis;
-  const isByName =
-    basis === "namedByOthers" && said.kind === "leads" && leader === node && term === null;
-  return (isByName || (isByHost && isByAddress)) && isSameMoment && lost === undefined;
+function announcedBy(claim: LeaderClaim | undefined, win: NumberedStatement): LeaderClaim | null {
+  const { node, said } = win.at;
+  if (claim?.basis !== "namedByOthers" || claim.term !== null || said.kind !== "leads") return null;
+  const isSameChange = Math.abs(millisBetween(claim.first, win)) < sameChange;
+  const isByHost = isSameChange && node.includes(":") && takesAlias(claim, node, false);
+  if (isByHost) claim.alias = claim.leader;
+  return isByHost || (isSameChange && claim.leader === node) ? claim : null;
 }
 
-/** 0 if one of the lines has no time. */
-function millisBetween({ at: one }: NumberedStatement, { at: other }: NumberedStatement): number {
-  return one.time === null || other.time === null ? 0 : other.time - one.time;
+/** NaN if one of the lines has no time. Then they are neither near nor far apart. */
+export function millisBetween(one: NumberedStatement, other: NumberedStatement): Millis {
+  return (other.at.time ?? NaN) - (one.at.time ?? NaN);
 }
 
 /** Names each field, because an object that begins with a spread takes several times the memory. */
@@ -394,59 +332,34 @@ function endAt({ at, place }: NumberedStatement, how: OwnEnd): LeaderClaim["end"
   return { at, place, how };
 }
 
-/** Notes that a node gets a vote in this term. */
-function raise(node: NodeState, term: Term | null, time: Millis | null): void {
-  // A vote may arrive after the win, or after the node has gone on.
-  if (term === null || term < (node.term ?? 0) || term <= (node.claim?.term ?? -1)) return;
-  if (node.election === null) {
-    if (node.claim?.end !== null || node.claim.term !== null)
-      node.election = { term, hasStood: false, time };
-  } else Object.assign(node.election, { term: Math.max(term, node.election.term ?? 0), time });
-}
-
-/** True for a request for votes that is printed after the win. It starts no new election. */
-function isLate(at: NodeStatement, claim: LeaderClaim | null): boolean {
+/** True for a request for votes that another thread prints after the win. It starts no new election. */
+function isLateRequest(step: NumberedStatement, claim: LeaderClaim | null): boolean {
+  const { at } = step;
   if (at.said.kind !== "stands" || !at.isGuess || claim?.end !== null) return false;
-  const [term, won] = [termOf(at), claim.first.at.time];
-  if (at.time !== null && won !== null && at.time - won >= lateMillis) return false;
-  return term === null ? at.time !== null : term === claim.term;
+  return termOf(at) === null && millisBetween(claim.first, step) < sameEvent;
 }
 
 function noteEnd(claim: LeaderClaim, step: NumberedStatement): void {
-  const { at } = step;
-  if (claim.end === null) {
-    const how = endIn(at, claim.term);
-    if (how !== null) claim.end = endAt(step, how);
-    return;
-  }
+  const { end, term } = claim;
+  const how = endIn(step.at, term);
   // While etcd starts, it says that it becomes a follower in its old term. It has not stepped down.
-  const before = claim.end.at;
-  const isSoon = (at.time ?? Infinity) - (before.time ?? 0) < lateMillis;
-  const isOfStart = at.said.kind === "starts" && !at.isGuess && isSoon && termOf(before) !== null;
-  if (isOfStart && claim.end.how === "steppedDown") claim.end = endAt(step, "restarted");
+  const wasStarting =
+    how === "restarted" &&
+    end?.how === "steppedDown" &&
+    termOf(end.at) !== null &&
+    millisBetween(end, step) < sameEvent;
+  if (how !== null && (end === null || wasStarting)) claim.end = endAt(step, how);
 }
 
 /** How a line of a leader ends its leadership of the term `led`; null if it does not. */
 function endIn(at: NodeStatement, led: Term | null): OwnEnd | null {
   const { said } = at;
+  if (said.kind === "starts") return "restarted";
+  if (said.kind === "stops") return "stopped";
+  if (said.kind === "losesQuorum") return "lostMajority";
   const term = termOf(at);
-  const isLater = term !== null && led !== null && term > led;
-  const isOlder = term !== null && led !== null && term < led;
-  switch (said.kind) {
-    case "starts":
-      return "restarted";
-    case "stops":
-      return "stopped";
-    case "losesQuorum":
-      return "lostMajority";
-    case "follows":
-      if (term === 0 && !at.isGuess) return "restarted";
-      return isOlder ? null : "steppedDown";
-    case "stands":
-      return isLater || term === null || led === null ? "movedOn" : null;
-    case "votes":
-      return isLater || (term === null && said.candidate !== at.node) ? "movedOn" : null;
-    default:
-      return isLater ? "movedOn" : null;
-  }
+  if (said.kind === "follows") return (term ?? Infinity) < (led ?? 0) ? null : "steppedDown";
+  if (term !== null && led !== null) return term > led ? "movedOn" : null;
+  const votesForOther = said.kind === "votes" && term === null && said.candidate !== at.node;
+  return said.kind === "stands" || votesForOther ? "movedOn" : null;
 }

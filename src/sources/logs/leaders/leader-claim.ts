@@ -16,8 +16,6 @@ export interface LeaderClaim {
   last: NumberedStatement;
   /** True if the leader was a candidate in this term, or got a vote in it. */
   wasElected: boolean;
-  /** True if the first line may show a role or a leader of another term. */
-  mayBeStale: boolean;
   /** True if the term is that of an election which began well before the win. */
   isLateWin?: boolean;
   /** True if another node has won since this election began. Late votes may have made a leader of an old term. */
@@ -29,7 +27,7 @@ export interface LeaderClaim {
   /** Why the leader gave up, if its line says so. */
   why?: string;
   /** The node to which the leader began to transfer its leadership. */
-  heir?: string;
+  handsOverTo?: string;
   /** The first line in which a follower has lost this leader, unless a later line names the leader again. */
   lost?: NumberedStatement | undefined;
   /** The other name by which lines call this leader. */
@@ -45,10 +43,20 @@ export interface NumberedStatement {
   readonly place: number;
 }
 
-/** A line that shows a leader, but fits no leadership. */
-export interface ClaimDoubt {
-  readonly kind: "leader" | "secondWin";
-  readonly node: string;
-  readonly term: Term | null;
+/** One reason to think that a leadership is missing. */
+export interface GapSign {
+  /**
+   * - `terms`: the line has a later term, and no line shows the elections before it.
+   * - `outcome`: the line is of an election that may have been won, and no line shows by whom.
+   * - `leader`: the line shows `node` as leader, but no line confirms it.
+   * - `secondWin`: `node` wins again, and no line shows that it lost in between.
+   * - `unread`: the line seems to tell of a win, but was not understood.
+   */
+  readonly kind: "terms" | "outcome" | "leader" | "secondWin" | "unread";
+  /** The first and the last term that may have had a leader; null if the lines do not show them. */
+  readonly terms: { readonly from: Term; readonly to: Term } | null;
   readonly step: NumberedStatement;
+  /** Each is set if it is not that of the statement. */
+  readonly node?: string;
+  readonly line?: number;
 }

@@ -89,7 +89,7 @@ export function* successionInSteps(cluster: Lines): Generator<void, LeaderSucces
 }
 
 function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccession> {
-  const { believed: found, doubts } = yield* weighedClaimsIn(statements);
+  const { confirmed: found, doubts } = yield* weighedClaimsIn(statements);
   yield;
   const course = courseOf(statements);
   yield;
@@ -120,8 +120,9 @@ function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccessio
     const isOfNext = gap?.evidence.kind === "terms" && gap.terms?.from === (claim.term ?? NaN) + 1;
     const term = isOfNext && claim.isLateWin === true && !isTermPrinted ? null : claim.term;
     const { file } = log;
-    const isHandedOver = claim.heir !== undefined && claim.heir === successors[row]?.leader;
-    const why = isHandedOver ? `it handed over to ${claim.heir}` : claim.why;
+    const isHandedOver =
+      claim.handsOverTo !== undefined && claim.handsOverTo === successors[row]?.leader;
+    const why = isHandedOver ? `it handed over to ${claim.handsOverTo}` : claim.why;
     const leadership = {
       file,
       line,

@@ -154,7 +154,7 @@ type Event =
       readonly kind: "actsAsLeader";
       readonly term: Term | null;
       /** Set if the node begins to transfer its leadership to this node. */
-      readonly heir?: string;
+      readonly handsOverTo?: string;
     }
   /** The node's process starts, for the first time or again. */
   | { readonly kind: "starts"; readonly term: Term | null; readonly members?: readonly string[] }

@@ -291,6 +291,10 @@ function leaderNamedIn(
     ) ?? [];
   if (led === undefined) return null;
   if (from !== undefined) return { kind: "knowsLeader", leader: from, term: Number(led) };
-  const heir = /\bleadership to ([\da-f]{1,16})\b/.exec(text)?.[1];
-  return { kind: "actsAsLeader", term: Number(led), ...(heir !== undefined && { heir }) };
+  const handsOverTo = /\bleadership to ([\da-f]{1,16})\b/.exec(text)?.[1];
+  return {
+    kind: "actsAsLeader",
+    term: Number(led),
+    ...(handsOverTo !== undefined && { handsOverTo }),
+  };
 }

@@ -44,6 +44,11 @@ export function termOf({ said, ownTerm }: NodeStatement): Term | null {
   }
 }
 
+/** The term that the line is about. It may be that of a message or an entry, and not that of the node. */
+export function termNamedIn({ said, ownTerm }: NodeStatement): Term | null {
+  return ("term" in said ? said.term : null) ?? ownTerm;
+}
+
 /** The leader that the line names: the node itself, or the one that it follows. Null if there is none. */
 export function leaderNamedIn({ node, said }: NodeStatement): string | null {
   switch (said.kind) {

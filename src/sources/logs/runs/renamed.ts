@@ -61,7 +61,9 @@ function renamedIn(said: StatementContent, nameOf: (name: string) => string): St
       return leader == null || leader === said.leader ? said : { ...said, leader };
     }
     case "actsAsLeader":
-      return said.heir === undefined ? said : { ...said, heir: nameOf(said.heir) };
+      return said.handsOverTo === undefined
+        ? said
+        : { ...said, handsOverTo: nameOf(said.handsOverTo) };
     case "differsInTime":
       return { ...said, other: nameOf(said.other) };
     case "names":

@@ -85,9 +85,12 @@ test("a candidate that gives up is no gap if every node has lines by then", () =
   );
 });
 
-test("terms without lines are no gap if the wins of all nodes are read, but no start", () => {
+test("terms without lines are a gap also if only wins are read, because a node may have no lines", () => {
   const win = (node: string, term: number) => `${node} becomes leader in term ${term}`;
-  assert.doesNotMatch(told(win("S0", 1), win("S1", 4), win("S2", 5)), /\(/);
+  assert.equal(
+    told(win("S0", 1), win("S1", 4), win("S2", 5)),
+    "S0 1 hidden, (terms 2-3), S1 4 replaced, S2 5 leadsOn",
+  );
   assert.match(told(win("S0", 1), win("S1", 4)), /\(terms 2-3\)/);
 });
 
@@ -156,7 +159,7 @@ test("with a gap the summary says at least, quotes the commonest unread form, an
   assert.doesNotMatch(summary(...wins("S0", 1), ...unread), /at least|Not understood/);
 });
 
-test("the lines of a claim that is not believed do not count as understood", () => {
+test("the lines of a claim that is not confirmed do not count as understood", () => {
   const beats = Array.from({ length: 5 }, () => "S2 sends heartbeats");
   assert.match(summary(...winsWithoutTerm("S0"), ...beats), /Understood 2 of 7 lines/);
 });

@@ -77,6 +77,51 @@ test("the term of a win is that of the node's election, and else unknown", () =>
   }
 });
 
+test("a win long after the node's election does not take that term", () => {
+  assert.match(
+    rows([1, "S0", stands(4)], [9, "S0", leads(null)])[0] ?? "",
+    /S0 leads term unknown/,
+  );
+});
+
+test("a certain line of a leader counts, although another node has won its term", () => {
+  const lines: readonly Line[] = [
+    [1, "S0", leads(2)],
+    [2, "S1", acts(2)],
+  ];
+  assert.equal(leadershipsOf(statementsOf(lines)).length, 2);
+  assert.equal(leadershipsOf(statementsOf(lines, true)).length, 1);
+});
+
+test("a node that was cut off does not put its old leader after the new one", () => {
+  const loses: StatementContent = {
+    kind: "asks",
+    term: null,
+    former: { leader: "S0", term: null },
+  };
+  const lines = statementsOf([
+    [1, "S1", leads(2)],
+    [5, "S2", loses],
+  ]);
+  assert.deepEqual(
+    leadershipsOf(lines).map(({ leader }) => leader),
+    ["S1"],
+  );
+});
+
+test("a follower that names a leader long after its end shows a gap", () => {
+  const lastEnd = (seconds: number) => {
+    const lines: readonly Line[] = [
+      [1, "S0", leads(null)],
+      [2, "S0", follows(null)],
+      [2, "S1", leads(null)],
+    ];
+    return leadershipsOf(statementsOf([...lines, [seconds, "S2", knows("S0", null)]])).at(-1)?.end
+      .kind;
+  };
+  assert.deepEqual([lastEnd(2.1), lastEnd(9)], ["leadsOn", "hidden"]);
+});
+
 test("a vote or a heartbeat corrects a term that was printed before the increment", () => {
   const vote: Line = [1, "S1", { kind: "votes", candidate: "S0", term: 5 }];
   const expected = ["2.000 s S0 leads term 5 leads at the end of the log"];

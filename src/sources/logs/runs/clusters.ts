@@ -31,13 +31,13 @@ import {
 } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
+import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import { hasTermWonTwice, mayBeginAgain, splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
 import { withRabbitNames } from "./own-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
 import { allRenamed, type NewNames } from "./renamed.ts";
-import { isReused, splitByReuse } from "./reused-names.ts";
 import { wholeLogs } from "./whole-logs.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
@@ -246,7 +246,8 @@ function* clustersOfLogs(
     parts.push(...(joinedLogs(log) ?? [yield* sortedAcrossSources(log)]));
   }
   const statements = yield* inContext(yield* inOrder(parts));
-  const hasReusedName = isReused(group);
+  // A queue may be deleted and declared again, and each shard has a replica set.
+  const hasReusedName = group === replicaSet || isRabbitGroup(group);
   const areNamesUnique =
     group === metaGroup ||
     hasReusedName ||
@@ -260,12 +261,10 @@ function* clustersOfLogs(
     const nameOf = (node: string) => names.get(node) ?? node;
     const each = yield* withMemberNames(withIds, names);
     // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
-    const mayComeAgain =
-      !hasReusedName && ((group === "" && !areNamesUnique) || mayBeginAgain(each));
-    const sure = (part: Statements) => ({ statements: part, mayBeSeveralRuns: false });
+    const mayComeAgain = hasReusedName || (group === "" && !areNamesUnique) || mayBeginAgain(each);
     const runs = mayComeAgain
-      ? yield* splitByNewRuns(each)
-      : (hasReusedName ? splitByReuse(each) : [each]).map(sure);
+      ? yield* splitByNewRuns(each, hasReusedName)
+      : [{ statements: each, mayBeSeveralRuns: false }];
     const nodes = new Set(withIds.map(({ node }) => node));
     const members = listed([...new Set(each.map(({ node }) => node))].toSorted());
     clusters.push(

@@ -23,9 +23,10 @@ const linesLate = 3;
 
 const electing: ReadonlySet<string> = new Set(["stands", "votes", "leads", "actsAsLeader"]);
 
-/** Splits the statements of nodes whose names come again in every run, such as `S1`. */
+/** Splits the statements of a cluster into runs. `isNameReused` if a new cluster of its name is nothing rare. */
 export function* splitByNewRuns(
   statements: readonly NodeStatement[],
+  isNameReused = false,
 ): Generator<void, readonly RunStatements[]> {
   const winning = statements.some(({ said }) => said.kind === "leads") ? "leads" : "actsAsLeader";
   const leftovers = new Leftovers();
@@ -35,7 +36,7 @@ export function* splitByNewRuns(
     const to = yield* run.endAfter(from);
     const isOnly = to - from === statements.length;
     // In a log of several runs, a term that comes again may always be of a run that we did not find.
-    const doubtAt = Math.min(run.doubtAt, isOnly ? Infinity : run.repeatAt);
+    const doubtAt = Math.min(run.doubtAt, isOnly && !isNameReused ? Infinity : run.repeatAt);
     const unsure = doubtAt < to ? statements[doubtAt] : undefined;
     const own = isOnly
       ? { statements, mayBeSeveralRuns: false }
@@ -70,17 +71,11 @@ function isFarBack(term: Term, reached: Term): boolean {
   return term < reached && term <= Math.max(lastFirstTerm, reached / 2);
 }
 
-/** True if two lines tell of a win in the same term, and another win or candidate lies between them. */
 export function hasTermWonTwice(statements: readonly NodeStatement[]): boolean {
-  const won = new Set<Term>();
-  let last: NodeStatement | undefined;
-  return statements.some((each) => {
-    const term = each.said.kind === "leads" ? termOf(each) : null;
-    if (each.said.kind === "stands") last = undefined;
-    if (term === null || (last?.node === each.node && termOf(last) === term)) return false;
-    last = each;
-    return won.size === won.add(term).size;
-  });
+  const won = statements.flatMap((each) =>
+    each.said.kind === "leads" ? (termOf(each) ?? []) : [],
+  );
+  return new Set(won).size < won.length;
 }
 
 interface Win {
@@ -113,7 +108,7 @@ class Past {
 class RunSoFar {
   /** The place of the first sign of a new run that the lines neither confirm nor refute. */
   doubtAt = Infinity;
-  /** The first place at which a node stands for an old term, or one of the first terms gets a second leader. */
+  /** The first place at which a node is in an old term again, or one of the first terms gets a second leader. */
   repeatAt = Infinity;
   readonly #statements: readonly NodeStatement[];
   /** If a program prints no wins, the lines of a leader at work stand for them. */
@@ -158,13 +153,13 @@ class RunSoFar {
     const [{ node, time, said }, term] = [each, termOf(each)];
     this.#nodes.set(node, past);
     [past.time, this.#time] = [time ?? past.time, time ?? this.#time];
-    if (said.kind === "stands") {
-      // A candidate may print several lines in a row.
-      const standsAgain = term === past.term && past.entered <= past.stood && at > past.stood + 1;
-      if (standsAgain || (term ?? Infinity) < past.term)
-        this.repeatAt = Math.min(this.repeatAt, at);
-      [past.stood, past.sought] = [at, term];
-    }
+    const isCandidate = said.kind === "stands";
+    // A candidate may print several lines in a row, and a voter may answer a candidate of an old term.
+    const standsAgain = isCandidate && term === past.term && past.entered <= past.stood;
+    const own = isCandidate ? term : said.kind === "votes" ? each.ownTerm : null;
+    const isRepeat = (standsAgain && at > past.stood + 1) || (own ?? Infinity) < past.term;
+    if (isRepeat) this.repeatAt = Math.min(this.repeatAt, at);
+    if (isCandidate) [past.stood, past.sought] = [at, term];
     if (said.kind === "stops" || said.kind === "starts") past.hasStopped = said.kind === "stops";
     if (said.kind === "follows") past.followed = at;
     if (needsLeader.has(said.kind)) past.hadLeader = Math.min(past.hadLeader, at);
@@ -184,14 +179,15 @@ class RunSoFar {
     if (silence >= pause) return silence >= longPause ? "longPause" : "pause";
     if (at < past.weighed) return null;
     if (isAnyStart(each)) return "start";
-    if (term === null || (said.kind !== "stands" && said.kind !== "leads")) return null;
+    // A guess may take the term of another node for that of the writer, except in a candidacy or a win.
+    const isOwnTerm = !each.isGuess || said.kind === "stands" || said.kind === "leads";
+    if (term === null || !isOwnTerm) return null;
     // A log may lack the first elections of a run. But clusters that run at the same time make no pause.
     const falls = isFarBack(term, past.term) && !(term > lastFirstTerm && silence < moment);
     // Followers may print no terms. Then a new run shows only in an election that the cluster has left behind.
     const isLeftBehind = this.#firstWins.has(term) && term < (this.#highestWin?.term ?? 0);
-    return falls || (isLeftBehind && (term > past.term || said.kind === "stands"))
-      ? "termGoesBack"
-      : null;
+    const isNewToNode = term > past.term || said.kind === "stands";
+    return falls || (isLeftBehind && isNewToNode) ? "termGoesBack" : null;
   }
 
   #isNewRun(at: number, sign: Sign, past: Past): boolean {
@@ -231,7 +227,7 @@ class RunSoFar {
     let win: Win | undefined;
     for (; at < from + linesAhead && win === undefined; at++) {
       const each = this.#statements[at];
-      if (each === undefined) break;
+      if (each === undefined || 2 * goOn.size > this.#nodes.size) break;
       const { node, said } = each;
       const [term, before] = [termOf(each), this.#nodes.get(node)?.term];
       if (said.kind === "stands") stood.set(node, term);
@@ -291,9 +287,8 @@ class RunSoFar {
 
   /** NaN if one of the lines has no time. */
   #distance(field: "time" | "line", one: number, other: number): number {
-    return Math.abs(
-      (this.#statements[other]?.[field] ?? NaN) - (this.#statements[one]?.[field] ?? NaN),
-    );
+    const [then, now] = [this.#statements[one]?.[field], this.#statements[other]?.[field]];
+    return Math.abs((now ?? NaN) - (then ?? NaN));
   }
 
   /**

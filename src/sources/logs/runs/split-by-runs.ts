@@ -30,7 +30,7 @@ export function splitByRuns(
     const showsRun = statements.some(
       (each) => termOf(each) !== null || each.said.kind === "leads" || "index" in each.said,
     );
-    return { statements, speakers, usual: new Set(showsRun || usual.length > 1 ? usual : []) };
+    return { statements, speakers, usual: new Set(showsRun ? usual : []) };
   });
   const runs = splitByPrograms(spoken).flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
@@ -72,9 +72,7 @@ function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
 
 /** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly Spoken[]): readonly Spoken[] {
-  const counts = grouped(
-    logs.flatMap(({ usual }) => [...usual]),
-    (node) => node,
-  );
+  const nodes = logs.flatMap(({ usual }) => [...usual]);
+  const counts = grouped(nodes, (node) => node);
   return logs.filter(({ usual }) => [...usual].some((node) => counts.get(node)?.length !== 1));
 }

@@ -22,20 +22,19 @@ export function lastStateOf(lines: readonly Line[]): LastState {
   const won = lines.findLastIndex(({ said }) => said.kind === "leads");
   const win = lines[won];
   // If a win has no term, the winner's candidacy has.
-  const isOfWinner = (line: Line, at: number) => at <= won && line.node === win?.node;
-  const last = lines.findLast((line, at) => hasTerm(line) && (won === -1 || isOfWinner(line, at)));
+  const own = win ? lines.filter(({ node }, at) => at <= won && node === win.node) : lines;
+  const last = own.findLast((line) => (printedTerm(line) ?? 0) > 0);
   return { term: printedTerm(last) ?? 0, leader: leaderIn(win ?? last), hasWin: won !== -1 };
 }
 
 /**
+ * Compares the terms of the lines after a heading, or at the start of a file, with those before.
+ *
  * - `beginAgain`: a term of the lines before comes again, so these are of another cluster.
  * - `goOn`: the lines begin while a leader is at work, or with a candidate for a later term.
  * - `rise`: the terms are higher, but a new cluster whose first elections were not printed looks the same.
  */
-export type TermsAcross = "beginAgain" | "goOn" | "rise" | "unknown";
-
-/** Compares the terms of the lines after a heading, or at the start of a file, with those before. */
-export function termsAcross(before: LastState, lines: readonly Line[]): TermsAcross {
+export function termsAcross(before: LastState, lines: readonly Line[]) {
   let highest = 0;
   /** True after an election without a term, until a later term shows that it was not the first one. */
   let isUnplaced = false;
@@ -48,7 +47,8 @@ export function termsAcross(before: LastState, lines: readonly Line[]): TermsAcr
     const isFirstElection = electing.has(kind) && term <= 1;
     const isWonAgain =
       before.hasWin && (isFirstElection || (kind === "leads" && term <= before.term));
-    const hasOtherLeader = term === before.term && areOthers(leaderIn(line), before.leader);
+    const leader = term === before.term && before.leader !== null ? leaderIn(line) : null;
+    const hasOtherLeader = leader !== null && leader !== before.leader;
     if (isWonAgain || hasOtherLeader) return "beginAgain";
     highest = Math.max(highest, term);
     if (term > before.term) isUnplaced = false;
@@ -74,21 +74,19 @@ export const needsLeader: ReadonlySet<string> = new Set([
 ]);
 
 /** The term in a line, whoever's it is. The term of an entry may be old, and does not count. */
-export function printedTerm(line: Line | undefined): Term | null {
+function printedTerm(line: Line | undefined): Term | null {
   if (line === undefined) return null;
   const { said, ownTerm } = line;
   return ("term" in said && said.kind !== "appends" ? said.term : null) ?? ownTerm;
 }
 
-export function hasTerm(line: Line): boolean {
-  return (printedTerm(line) ?? 0) > 0;
+/** The first term above 0 in these lines; 0 if there is none. */
+export function firstTermIn(lines: readonly Line[]): Term {
+  return lines.map(printedTerm).find((term) => (term ?? 0) > 0) ?? 0;
 }
 
 /** What a line says about another node is too often misread to part two runs. */
 function leaderIn(line: Line | undefined): string | null {
-  return line?.said.kind === "leads" || line?.said.kind === "actsAsLeader" ? line.node : null;
-}
-
-function areOthers(one: string | null, other: string | null): boolean {
-  return one !== null && other !== null && nodeIdentityOf(one) !== nodeIdentityOf(other);
+  const isLeader = line?.said.kind === "leads" || line?.said.kind === "actsAsLeader";
+  return isLeader && line.node !== null ? nodeIdentityOf(line.node) : null;
 }

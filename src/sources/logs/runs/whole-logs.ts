@@ -1,14 +1,12 @@
 import type { Millis } from "../../../raft/index.ts";
 import { logPartOf } from "../../text/index.ts";
 import { moment } from "../lines/times.ts";
-import { Linked } from "./apart.ts";
 import type { LabLog } from "./document.ts";
 import {
-  hasTerm,
+  firstTermIn,
   lastFirstTerm,
   lastStateOf,
   needsLeader,
-  printedTerm,
   termsAcross,
 } from "./terms-across.ts";
 import { nodeInName } from "./writers.ts";
@@ -41,40 +39,35 @@ const entriesBehind = 20;
 export function wholeLogs(logs: readonly LabLog[]): readonly WholeLog[] {
   if (logs.length === 1) return [{ files: logs, mayFollow: undefined }];
   const all = logs.map(edgesOf).toSorted(olderFirst);
-  const [before, undecided] = [new Map<LabLog, LabLog>(), new Map<LabLog, LabLog>()];
-  const [continued, chains] = [new Set<LabLog>(), new Linked()];
-  const link = (older: LabLog, newer: LabLog) => {
-    before.set(newer, older);
-    continued.add(older);
-    chains.link(older.file, newer.file);
+  const chains = new Map(logs.map((log) => [log, [log]]));
+  const chainOf = ({ log }: Edges) => chains.get(log) ?? [];
+  const undecided = new Map<LabLog | undefined, LabLog>();
+  const link = (older: Edges, newer: Edges) => {
+    chainOf(older).push(...chainOf(newer));
+    for (const log of chainOf(newer)) chains.set(log, chainOf(older));
   };
   const lastParts = new Map<string, Edges>();
   for (const newer of all) {
     const older = lastParts.get(newer.whole);
-    if (older !== undefined && isNextPart(older, newer)) link(older.log, newer.log);
+    if (older !== undefined && isNextPart(older, newer)) link(older, newer);
     lastParts.set(newer.whole, newer);
   }
   for (const [at, newer] of all.entries()) {
-    if (before.has(newer.log)) continue;
+    if (chainOf(newer)[0] !== newer.log) continue;
     const near = all.slice(Math.max(0, at - mostCompared), at).toReversed();
     const possible = [...near, ...all.slice(at + 1, at + mostCompared)]
-      .filter(({ log }) => !continued.has(log) && chains.of(log.file) !== chains.of(newer.log.file))
+      .filter((older) => chainOf(older).at(-1) === older.log && chainOf(older) !== chainOf(newer))
       .filter((older) => mayPrecede(older, newer));
     const nearestInTime = possible.find((older) => pauseBetween(older, newer) !== null);
     const found = nearestInTime === undefined ? possible : [nearestInTime];
     const [sure, likely] = ["sure", "likely"].map((evidence) =>
       found.find((older) => continuation(older, newer, false) === evidence),
     );
-    if (sure !== undefined) link(sure.log, newer.log);
+    if (sure !== undefined) link(sure, newer);
     else if (likely !== undefined) undecided.set(newer.log, likely.log);
   }
-  return logs
-    .filter((log) => !continued.has(log))
-    .map((newest) => {
-      const files = [newest];
-      for (let log = before.get(newest); log !== undefined; log = before.get(log)) files.push(log);
-      return { files: files.toReversed(), mayFollow: undecided.get(files.at(-1) ?? newest) };
-    });
+  const whole = [...chains].filter(([log, files]) => files.at(-1) === log);
+  return whole.map(([, files]) => ({ files, mayFollow: undecided.get(files[0]) }));
 }
 
 /**
@@ -120,7 +113,7 @@ function edgesOf(log: LabLog) {
     began: all.find(({ time }) => time !== null)?.time ?? null,
     ended: all.findLast(({ time }) => time !== null)?.time ?? null,
     opening,
-    firstTerm: printedTerm(opening.find(hasTerm)) ?? 0,
+    firstTerm: firstTermIn(opening),
     last: lastStateOf(lines),
     firstIndex: indexes[0] ?? 0,
     lastIndex: indexes.at(-1) ?? 0,
@@ -190,7 +183,7 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
   const mayOpenQuietly =
     firstTerm <= lastFirstTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
   if (terms === "beginAgain" || mayOpenQuietly) return "none";
-  if (terms === "goOn" || firstTerm > (isRotated ? 1 : lastFirstTerm)) {
+  if (terms === "goOn" || firstTerm > lastFirstTerm) {
     const termsJoin = firstTerm > 0 && firstTerm <= older.last.term + 1;
     const entriesJoin = firstIndex > 1 && Math.abs(firstIndex - older.lastIndex) <= entriesBehind;
     return pause !== null || termsJoin || entriesJoin ? "sure" : "likely";

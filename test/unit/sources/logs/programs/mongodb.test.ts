@@ -63,6 +63,15 @@ test("a replica set that is initiated again may have another primary in term 1",
   assert.deepEqual(codes(files), []);
 });
 
+test("two primaries of one election are an error also in term 1", () => {
+  const files = {
+    "1.log": [...begins("a"), ...wins(1, 1, "c")],
+    "2.log": [...begins("b"), ...wins(1, 1, "c")],
+  };
+  assert.match(codes(files).join(), /election-safety/);
+  assert(foundIn(files).some(({ severity }) => severity === "error"));
+});
+
 test("a member that votes for two others in one term is reported, but not a dry run", () => {
   const twice = (isTrial: boolean) => [
     ...begins("c"),

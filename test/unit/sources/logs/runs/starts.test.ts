@@ -58,11 +58,14 @@ test("a member whose clock is ahead does not begin a run when it starts after th
   );
 });
 
-function clustersOf(lines: readonly string[]) {
+function runsIn(lines: readonly string[]) {
   const folder = new LabFolder();
   folder.set("etcd.log", `${lines.join("\n")}\n`, "labLog");
-  return clustersIn(folder.view().labLogs).map(({ statements }) => statements.length);
+  return clustersIn(folder.view().labLogs);
 }
+
+const clustersOf = (lines: readonly string[]) =>
+  runsIn(lines).map(({ statements }) => statements.length);
 
 test("the line that announces a new start belongs to the new cluster", () => {
   const run = (seconds: number) => [
@@ -88,7 +91,10 @@ test("a vote that is printed late does not begin another queue of the same name"
       `granting vote for {'%2F_mail','rabbit@r0'} with last {index, term} {1,1} for term ${term} previous term was ${own}`,
     );
   assert.deepEqual(clustersOf([vote(12, 11), vote(10, 12)]), [2]);
-  assert.deepEqual(clustersOf([vote(12, 11), vote(1, 0)]), [1, 1]);
+  const isUnsure = (...lines: readonly string[]) =>
+    runsIn(lines).map((run) => run.mayBeSeveralRuns);
+  assert.deepEqual(isUnsure(vote(12, 11), vote(10, 12)), [false]);
+  assert.deepEqual(isUnsure(vote(12, 11), vote(1, 0)), [true]);
 });
 
 test("the high terms of a candidate that is cut off do not split the start of its cluster", () => {

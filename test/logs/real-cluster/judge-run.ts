@@ -53,6 +53,7 @@ export function judgeRun(
     const about = `${leader} from ${clock(from)}, term ${term ?? "unknown"},`;
     mistakes.push({ kind: "invented", about, text: "did not win then, or is told twice" });
   }
+  mistakes.push(...mistakesInOtherSpells(accounts, truth, offsets));
   const admitsGaps = accounts.some(({ history }) => history.isAtLeast.leaderships);
   const ends: JudgedEnd[] = [];
   for (const real of truth.leaderships) {
@@ -167,11 +168,32 @@ function* mistakesInEnd(
   }
 }
 
+/** A time without a leader that is not told as lying between two leaderships must not cover a true leadership. */
+function* mistakesInOtherSpells(
+  accounts: readonly ClusterAccount[],
+  { leaderships }: TrueRun,
+  offsets: readonly Millis[],
+): Generator<RunMistake> {
+  for (const { from, millis, row, mayHaveHadLeader } of accounts.flatMap(({ spells }) => spells)) {
+    if (row !== undefined || mayHaveHadLeader) continue;
+    const coversLeader = (ahead: Millis) =>
+      leaderships.some((real) => {
+        const ledUntil = real.endsAt[0]?.from ?? Infinity;
+        return (
+          Math.min(ledUntil, from + millis - ahead) - Math.max(real.from, from - ahead) > tolerance
+        );
+      });
+    if (!offsets.every(coversLeader)) continue;
+    const about = `the time without a leader from ${clock(from)}`;
+    yield { kind: "span", about, text: `has a leader within its ${seconds(millis)}` };
+  }
+}
+
 function isRightKind(kind: Ending["kind"], { fault, hasSteppedDown }: TrueLeadership): boolean {
   const isRight: Readonly<Record<Ending["kind"], boolean>> = {
     unknown: fault !== "none",
     crashed: fault === "killed",
-    stopped: fault === "stopped",
+    stopped: fault === "stopped" || fault === "initialized",
     // A busy machine can hold up the leader, or both followers.
     silent: fault === "paused" || fault === "unforced",
     lostMajority: fault === "lostMajority" || fault === "unforced",
@@ -199,7 +221,7 @@ function lengthsAfter({ endsAt, nextWin }: TrueLeadership, end = Infinity): read
   );
 }
 
-/** The stated span must contain one of the times without a leader, and none may be longer. */
+/** The stated span must contain one of the times without a leader, and none may be longer unless the line says so. */
 function* mistakesInLongest(line: string, truth: TrueRun): Generator<RunMistake> {
   const stated = statedLongest(line);
   if (stated === "unknown") return;
@@ -212,7 +234,7 @@ function* mistakesInLongest(line: string, truth: TrueRun): Generator<RunMistake>
   const all = [[beforeFirst], ...afterEach].filter((lengths) => lengths.length > 0);
   const isReached = all.some((lengths) => overlapsOne(stated, lengths));
   const isExceeded = all.some((lengths) => !overlapsOne({ from: 0, to: stated.to }, lengths));
-  if (isReached && !isExceeded) return;
+  if (isReached && (!isExceeded || line.includes("another may have been longer"))) return;
   const shortestOf = (lengths: readonly TimeWindow[]) =>
     Math.min(...lengths.map(({ from }) => from));
   const [longest = []] = all.toSorted((one, other) => shortestOf(other) - shortestOf(one));

@@ -34,9 +34,18 @@ export interface TrueLeadership {
  *   be committed after the first, but the node acts as leader until the second. No moment in between counts.
  * - `stopped`: any moment from the signal to the leader's own line that it steps down, or else to its last line
  *   or the next win. It leads on while it shuts down, with or without a handover.
+ * - `initialized`: Vault stops its Raft after `init`, and starts it again in the same process. Any moment counts
+ *   from its own line that it stops Raft to its line that it is a follower.
  * - `unforced`: the trial did nothing, so only a bound is known: the leader's own line, or the next win.
  */
-export type TrueFault = "killed" | "paused" | "lostMajority" | "stopped" | "unforced" | "none";
+export type TrueFault =
+  | "killed"
+  | "paused"
+  | "lostMajority"
+  | "stopped"
+  | "initialized"
+  | "unforced"
+  | "none";
 
 export interface TimeWindow {
   readonly from: Millis;
@@ -58,6 +67,7 @@ const ownLines = {
     "JetStream cluster new metadata leader",
     '"oldState":"PRIMARY"',
   ],
+  raftStop: ["core: stopping raft active node"],
   // Nomad and Vault do not say to which peer a connection is lost.
   lostConnection: [
     "lost TCP streaming connection with remote peer",
@@ -131,6 +141,10 @@ function endOf(
   const signal = Math.min(killed, stopped, paused, alone);
   if (signal === Infinity || signal > over) {
     if (over === Infinity) return { fault: "none", endsAt: [] };
+    const raftStop = own.find(has("raftStop"))?.time ?? Infinity;
+    if (raftStop <= over && !truth.some(({ text }) => text.startsWith("did: SIG"))) {
+      return { fault: "initialized", endsAt: [{ from: raftStop, to: over }] };
+    }
     return { fault: "unforced", endsAt: [{ from: win.time, to: over }] };
   }
   if (signal === alone) {
@@ -177,6 +191,7 @@ export function disagreementsWithApi(
   const unseen = leaderships.filter(
     (each) =>
       each.fault !== "unforced" &&
+      each.fault !== "initialized" &&
       !claims.some(
         (claim) =>
           isOf(claim, each) && claim.time >= each.from && claim.time <= (each.nextWin ?? Infinity),

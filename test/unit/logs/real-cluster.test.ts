@@ -59,6 +59,18 @@ test("the truth runs from the signal to the winner's own line", () => {
   ]);
 });
 
+test("the first leadership of Vault ends when it stops its Raft after init", () => {
+  const log = [
+    { time: 1000, text: "storage.raft: election won: term=2 tally=1" },
+    { time: 1500, text: "core: root token generated" },
+    { time: 3000, text: "core: stopping raft active node" },
+    { time: 3200, text: "storage.raft: entering follower state" },
+    { time: 3300, text: "storage.raft: election won: term=3 tally=1" },
+  ];
+  const [first] = trueRunOf({ truth: [], logs: new Map([["n1", log]]) }).leaderships;
+  assert.deepEqual([first?.fault, first?.endsAt], ["initialized", [{ from: 3000, to: 3200 }]]);
+});
+
 test("a run has no truth if the API names a leader whose win has no line", () => {
   assert.deepEqual(disagreementsWithApi(run, truth.leaderships), []);
   assert.notDeepEqual(disagreementsWithApi(run, truth.leaderships.toSpliced(paused, 1)), []);
@@ -91,6 +103,23 @@ test("a span is too wide beyond 1 s only if the loss of the connection is logged
   assert.deepEqual(withLength(killed, 500, 1600), ["wide"]);
   assert.deepEqual(withLength(killed, 500, null), ["wide"]);
   assert.deepEqual(withLength(paused, 500, 1600), []);
+});
+
+test("no time without a leader may cover a true leadership", () => {
+  const withSpell = (from: string, millis: number) => {
+    const spell = {
+      nodes: [],
+      from: at(from),
+      millis,
+      most: null,
+      endsWith: "unknown",
+      mayHaveHadLeader: false,
+      isListed: true,
+    } as const;
+    return mistakesWith((account) => ({ ...account, spells: [spell] }));
+  };
+  assert.deepEqual(withSpell("03:54:50.000", 20_000), []);
+  assert.deepEqual(withSpell("03:54:50.000", 29_000), ["span"]);
 });
 
 test("a kind of end must be right or unknown", () => {

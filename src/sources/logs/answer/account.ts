@@ -125,6 +125,7 @@ function* accountOf(
     signs: finder,
     deciding: Math.ceil(Math.max(3, finder.nodeCount) / 2),
     grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
+    clockError: cluster.clockError ?? 0,
   };
   const afterGaps = new Set(gaps.map(({ before }) => before));
   const endings: (Ending | null)[] = [];
@@ -228,6 +229,7 @@ type Remarkable = Omit<StandingOut, "rank"> | null;
 
 /** The most important one is first. */
 const remarks: readonly ((facts: Facts) => Remarkable)[] = [
+  uncertainReading,
   twoLeaders,
   longWithoutLeader,
   storm,
@@ -253,6 +255,13 @@ function standingOut(facts: Facts): StandingOut | null {
     return { ...remark, rank: rank + remarks.length + 1, text: `${failure}, and ${remark.text}` };
   }
   return failure === null ? null : { rank: remarks.length + 1, size: 0, text: failure, row: null };
+}
+
+function uncertainReading({ cluster: { contradiction }, pathOf }: Facts): Remarkable {
+  if (contradiction === undefined) return null;
+  const place = logPlaceText(pathOf(contradiction.at.log.file), contradiction.at.line);
+  const text = `the logs cannot be read with certainty: ${contradiction.text} (${place})`;
+  return { text, size: 0, row: null };
 }
 
 function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remarkable {

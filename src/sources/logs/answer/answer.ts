@@ -17,9 +17,13 @@ export interface LogAnswer {
 /** The answer for all these runs and Raft groups together. If there are several, it names the one it means. */
 export function answerOf(accounts: readonly ClusterAccount[]): LogAnswer {
   const isInDoubt = accounts.some(({ history }) => history.runDoubt !== undefined);
+  const uncertain = accounts.filter(({ history }) => history.isUncertain === true).length;
+  const border = isInDoubt ? ", but the borders of a run are unsure" : "";
+  const why = "the logs cannot be read with certainty";
+  const isUnknown = uncertain > 0 && uncertain === accounts.length;
   return {
-    leaders: `Leaders: ${leadersText(accounts)}${isInDoubt ? ", but the borders of a run are unsure" : ""}.`,
-    leaderless: `Longest time without a leader: ${leaderlessText(accounts)}.`,
+    leaders: `Leaders: ${leadersText(accounts)}${uncertain > 0 ? `, but ${why}` : border}.`,
+    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${why}` : leaderlessText(accounts)}.`,
     standsOut: `Stands out: ${standsOutText(accounts)}.`,
   };
 }

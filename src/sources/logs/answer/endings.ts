@@ -44,6 +44,8 @@ export interface EndingLines extends LeaderSuccession {
   readonly deciding: number;
   /** A clock of whole seconds shows a time that is up to this much too early. */
   readonly grain: Millis;
+  /** How far the clocks of two nodes may still be apart. */
+  readonly clockError: Millis;
 }
 
 /** A busy machine runs a timer or prints a line up to this much too late. */
@@ -70,7 +72,7 @@ type Found = Pick<Ending, "kind" | "latest"> & { earliest: Millis; evidence?: Li
 
 /** Null if no line shows that the leadership ended, or if a gap in the history may hide when it did. */
 export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines): Ending | null {
-  const { statements, claims, leaderships, signs, deciding, grain } = lines;
+  const { statements, claims, leaderships, signs, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
   if (claim === undefined || withoutEnd.has(leaderships[row]?.end.kind)) return null;
   const until = next?.first.place ?? statements.length;
@@ -84,9 +86,9 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
 
-  const latest = found.latest + grain;
+  const latest = found.latest + grain + clockError;
   const began = claim.basis === "win" ? claim.first.at.time : null;
-  const bound = Math.max(found.earliest, began ?? -Infinity);
+  const bound = Math.max(found.earliest, began ?? -Infinity) - clockError;
   const earliest = bound === -Infinity || bound > latest ? null : bound;
   const nodes = announced === null ? left.map(({ node }) => node) : [claim.leader];
   const isNamedByWitness = next?.basis === "namedByOthers" && namesLeader(next.first.at, nodes);

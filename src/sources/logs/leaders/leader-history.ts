@@ -32,6 +32,8 @@ export interface LeaderHistory {
   readonly clocks: readonly string[];
   /** What the lines leave open about where the run begins or ends. Not set if they leave no doubt. */
   readonly runDoubt?: string;
+  /** Set if the reading contradicts itself. What stands out says why. */
+  readonly isUncertain?: true;
 }
 
 export function leaderHistoriesIn(logs: readonly LabLog[]): readonly LeaderHistory[] {
@@ -65,8 +67,9 @@ export function leaderHistoryOf(cluster: LoggedCluster): LeaderHistory {
     refusals,
     span: from == null || to == null ? null : { from, to },
     offset: first?.offset ?? 0,
-    clocks: wrongClocks.flatMap((each) => clockText(each) ?? []),
+    clocks: wrongClocks.map(clockText),
     ...(doubt !== undefined && { runDoubt: doubt }),
+    ...(cluster.contradiction !== undefined && { isUncertain: true }),
   };
 }
 

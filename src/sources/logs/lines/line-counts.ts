@@ -13,6 +13,8 @@ export interface LineCounts {
 
 export interface CountedLines extends LineCounts {
   readonly unread: UnreadLines;
+  /** The first line that is understood, if it seems to have a date or a time that was not read. */
+  unreadDate?: number;
 }
 
 export function noLineCounts(): CountedLines {
@@ -30,7 +32,8 @@ export function countLine(
     counts.missed++;
     noteUnread(counts.unread, text, line);
   } else if (statement !== null && isOfNode(statement) && !isAboutProcess(statement.said)) {
-    counts.understood++;
+    const isFirst = counts.understood++ === 0;
+    if (isFirst && statement.time === null && dateOrTime.test(text)) counts.unreadDate = line;
     if (statement.isGuess) counts.guesses++;
   }
 }
@@ -39,6 +42,8 @@ export function countLine(
 function hidesWin({ isGuess, said: { kind } }: Statement, text: string): boolean {
   return isGuess && harmless.has(kind) && seemsToWin(text);
 }
+
+const dateOrTime = /\b\d{4}[-/]\d\d[-/]\d\d|\b\d\d:\d\d:\d\d\b/;
 
 const harmless: ReadonlySet<string> = new Set(["counts", "names", "starts", "commits", "appends"]);
 

@@ -163,7 +163,7 @@ function saidByProgram(module: string, text: string): StatementContent | null {
       ? { kind: "stops" }
       : null;
   }
-  if (!/^(?:consul|nomad|agent\.server)$/.test(module)) return null;
+  if (!/^(?:consul|nomad|agent\.server|agent\.client)$/.test(module)) return null;
   // The program learns of both a moment after the library, and the line names neither node nor term.
   if (text.startsWith("cluster leadership acquired")) return announcesWin;
   if (text.startsWith("cluster leadership lost")) return stepsDown();

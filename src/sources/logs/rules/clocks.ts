@@ -6,18 +6,24 @@ import { placeOfLine, related } from "./places.ts";
 
 const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
+/** A smaller difference in milliseconds is corrected, too, but it misleads nobody who reads the logs. */
+const leastTold = 100;
+
 /** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
 export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
   for (const wrong of cluster.wrongClocks) {
-    const text = clockText(wrong);
-    if (text === null) continue;
+    if (Math.abs(wrong.ahead) < leastTold) continue;
     const { at, proof } = wrong;
+    const sign =
+      proof.length > 0
+        ? "Messages seem to arrive before they are sent"
+        : "The logs show the same events at different times";
     found.add(at.log.file, clocks, () => ({
       range: placeOfLine(at).range,
-      text: `Messages seem to arrive before they are sent. So ${text}. Raft Lab compares the logs by corrected times.`,
-      because: [proof?.sent, proof?.received].flatMap((each) => {
-        return each ? related(each, statementText(each.said, shownText(each.node), null)) : [];
-      }),
+      text: `${sign}. So ${clockText(wrong)}. Raft Lab compares the logs by corrected times.`,
+      because: proof.map((each) =>
+        related(each, statementText(each.said, shownText(each.node), null)),
+      ),
     }));
   }
   const told = new Set<string>();

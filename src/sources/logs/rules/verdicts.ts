@@ -64,7 +64,7 @@ export class LogVerdicts {
       const mayBeMixed =
         cluster.mayBeSeveralRuns || (cluster.test === null && this.#mixed.has(breach.at.log));
       const doubt = mayBeMixed
-        ? "these lines may be of different runs"
+        ? (cluster.contradiction?.text ?? "these lines may be of different runs")
         : doubtAbout(breach, kind, cluster, isMisread);
       const { file, range } = placeOfLine(breach.at);
       if (doubt === null) {

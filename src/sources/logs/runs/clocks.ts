@@ -1,13 +1,16 @@
-import { addToGroup } from "../../../platform/index.ts";
+import { grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
+import { secondsText } from "../lines/statement-text.ts";
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
 import { KnownNodes } from "./nodes.ts";
-import { secondsText } from "../lines/statement-text.ts";
+import { quarterHour, zonesOf } from "./time-zones.ts";
 
 // The logs of several hosts are put in order by their times, but the clocks of the hosts may differ. Then a node
 // seems to vote before the candidate asks. As no message arrives before it is sent, the messages between two
 // hosts tell how far their clocks can be apart.
+
+type Statements = readonly NodeStatement[];
 
 /** A node whose clock differs from those of the others. */
 export interface WrongClock {
@@ -16,101 +19,70 @@ export interface WrongClock {
   readonly ahead: Millis;
   /** A line of the node that shows it, if there is one. Otherwise the first line of its log. */
   readonly at: NodeStatement;
-  /** Two lines about one message that seems to arrive too early; null if the other logs tell it together. */
-  readonly proof: { readonly sent: NodeStatement; readonly received: NodeStatement } | null;
+  /** Two lines about one message that seems to arrive too early. Empty if no single message shows it. */
+  readonly proof: Statements;
 }
-
-/** Smaller differences are corrected, too, but they mislead nobody who reads the logs. */
-const leastTold: Millis = 100;
 
 /** A program may print a line a little after it has sent the message that the line is about. */
 const printedLate: Millis = 10;
-
 /** More clocks are not compared. The time for it grows with the third power of their number. */
 const mostClocks = 50;
+/** Messages must show a difference at least so exactly. Two of them take less, also by a clock of whole seconds. */
+const mostUnsure: Millis = 2500;
 
 /**
- * Finds the nodes whose clocks must be wrong, in steps of a few milliseconds. A clock counts as right unless
- * messages in both directions tell how wrong it is. If they contradict each other, a clock was set meanwhile, and
- * none is corrected.
+ * Finds the nodes whose clocks must be wrong, in steps of a few milliseconds. `clockError` is how far the corrected
+ * clocks may still be apart, as far as the lines show it. For `areWhole` and `contradiction`, see `zonesOf`.
  */
-export function* wrongClocks(
-  logs: readonly (readonly NodeStatement[])[],
-): Generator<void, readonly WrongClock[]> {
-  const clocks = linesOfNodes(logs);
-  if (clocks.length < 2 || clocks.length > mostClocks) return [];
+export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) {
+  const clocks = logs.length < 2 ? [] : linesOfNodes(logs);
+  if (clocks.length < 2 || clocks.length > mostClocks)
+    return { wrong: [], clockError: 0, contradiction: undefined };
+  const { zones, contradiction } = yield* zonesOf(clocks, areWhole);
   const messages = yield* messagesBetween(clocks);
-  const most = messages && mostApart(messages, clocks.length);
-  if (messages === null || most === null) return [];
-  const ahead = leastCorrection(most);
-  return clocks.flatMap(([first], clock): readonly WrongClock[] => {
+  const skews = skewsOf(messages, zones);
+  const ahead = zones.map((zone, clock) => zone + (skews.get(clock)?.ahead ?? 0));
+  const wrong = clocks.flatMap(([first], clock): readonly WrongClock[] => {
     const own = ahead[clock] ?? 0;
-    const ofNode = messages.filter(({ from, to }) => from === clock || to === clock);
-    if (first === undefined || own === 0 || !areOfOneRun(ofNode, clocks)) return [];
-    const [proof = null] = ofNode
-      .filter(({ millis }) => millis < 0)
+    if (first === undefined || own === 0) return [];
+    const [early] = messages
+      .filter(({ from, to, millis }) => millis < 0 && (from === clock || to === clock))
       .toSorted((one, other) => one.millis - other.millis);
-    const at = proof?.to === clock ? proof.received : (proof?.sent ?? first);
+    const proof = early === undefined ? [] : [early.sent, early.received];
+    const at = proof.find(({ node }) => node === first.node) ?? first;
     return [{ node: first.node, ahead: own, at, proof }];
   });
-}
-
-/**
- * False if the messages may be of two runs. When a cluster is created anew, its first terms come again. If one log is
- * of the first day and another of the second, the clocks seem to differ by a day. But the logs then have no time in
- * common, and a second election would not fit, too.
- */
-function areOfOneRun(
-  messages: readonly Sent[],
-  clocks: readonly (readonly NodeStatement[])[],
-): boolean {
-  const begin = (clock: number): Millis => clocks[clock]?.[0]?.time ?? 0;
-  const end = (clock: number): Millis => clocks[clock]?.at(-1)?.time ?? 0;
-  return (
-    new Set(messages.map(({ term }) => term)).size > 1 ||
-    messages.some(({ from, to }) => begin(from) <= end(to) && begin(to) <= end(from))
+  const clockError = messages.reduce(
+    (most, message) => Math.max(most, -longestTime(message, ahead)),
+    Math.max(0, ...[...skews.values()].map(({ error }) => error)),
   );
+  const isZoneFound = [...skews.values()].some((skew) => Math.abs(skew.ahead) >= quarterHour);
+  return { wrong, clockError, contradiction: isZoneFound ? undefined : contradiction };
 }
 
-/** Tells by how much a clock is wrong; null if the difference is too small to tell. */
-export function clockText({ node, ahead }: WrongClock): string | null {
-  if (Math.abs(ahead) < leastTold) return null;
-  const by = secondsText(Math.abs(ahead) / 1000);
+/** Tells by how much a clock is wrong. */
+export function clockText({ node, ahead }: WrongClock): string {
+  const millis = Math.abs(ahead);
+  const by = millis < 100 ? `${Math.round(millis)} ms` : secondsText(millis / 1000);
   return `the clock of ${shownText(node)} is about ${by} ${ahead > 0 ? "ahead of" : "behind"} those of the other nodes`;
 }
 
-/** The statements of a log, with the times that a right clock would have shown. */
-export function corrected(
-  statements: readonly NodeStatement[],
-  wrong: readonly WrongClock[],
-): readonly NodeStatement[] {
-  // A node with a wrong clock has its logs for itself.
-  const ahead = wrong.find(({ node }) => node === statements[0]?.node)?.ahead ?? 0;
-  if (ahead === 0) return statements;
-  return statements.map((each) => {
-    return each.time === null ? each : { ...each, time: each.time - ahead };
-  });
+/** The statements of a log whose clock is so far ahead, with the times that a right clock would have shown. */
+export function corrected(log: Statements, ahead: Millis = 0): Statements {
+  if (ahead === 0) return log;
+  return log.map((each) => (each.time === null ? each : { ...each, time: each.time - ahead }));
 }
 
-/**
- * The lines of each node. A node can have several logs, because long logs are cut into parts. Nodes that share a
- * log are left out: its lines are in order already.
- */
-function linesOfNodes(
-  logs: readonly (readonly NodeStatement[])[],
-): readonly (readonly NodeStatement[])[] {
-  const ofNode = new Map<string, (readonly NodeStatement[])[]>();
-  const sharing = new Set<string>();
-  const timeOf = (log: readonly NodeStatement[]): Millis => log[0]?.time ?? 0;
-  for (const log of logs.toSorted((one, other) => timeOf(one) - timeOf(other))) {
-    const nodes = new Set<string>();
-    for (const { node } of log) nodes.add(node);
-    for (const node of nodes) {
-      addToGroup(ofNode, node, log);
-      if (nodes.size > 1) sharing.add(node);
-    }
+/** The lines of each node, from all parts of its log. Nodes that share a log share a clock, and are left out. */
+function linesOfNodes(logs: readonly Statements[]): readonly Statements[] {
+  const sharing = new Set<string | undefined>();
+  for (const log of logs) {
+    for (const { node } of log) if (node !== log[0]?.node) sharing.add(node).add(log[0]?.node);
   }
-  return [...ofNode].flatMap(([node, parts]) => (sharing.has(node) ? [] : [parts.flat()]));
+  const own = logs
+    .filter(([first]) => first !== undefined && !sharing.has(first.node))
+    .toSorted(([one], [other]) => (one?.time ?? 0) - (other?.time ?? 0));
+  return [...grouped(own, ([first]) => first?.node).values()].map((parts) => parts.flat());
 }
 
 /** A message from one node to another. Both are named by the place of their clock. */
@@ -124,167 +96,108 @@ interface Sent {
   readonly millis: Millis;
 }
 
+/** How long a message took at most, if the clocks are so far ahead. The journal leaves out parts of a second. */
+function longestTime({ from, to, millis, received }: Sent, ahead: readonly Millis[]): Millis {
+  const leftOut = (received.time ?? 1) % 1000 === 0 ? 1000 : 0;
+  return millis + leftOut + (ahead[from] ?? 0) - (ahead[to] ?? 0);
+}
+
 /**
- * Pairs the lines that send a message with those that receive it, in steps of a few milliseconds.
+ * Pairs the lines that send a message with those that receive it. If several lines fit, as after a restart, the
+ * earliest send and the latest receipt count: such a pair proves least.
  *
- * Returns null if a node starts with a lower term than before. Then the cluster was created anew, and each term may
- * come twice. So a message of one day would be paired with that of another.
+ * When a cluster is created anew, its terms come again, and a message of one day would be paired with that of
+ * another. So there are no pairs if a node falls to a lower term, or if one election is all that logs of different
+ * times have in common.
  */
-function* messagesBetween(
-  clocks: readonly (readonly NodeStatement[])[],
-): Generator<void, readonly Sent[] | null> {
+function* messagesBetween(clocks: readonly Statements[]): Generator<void, readonly Sent[]> {
   const known = new KnownNodes();
-  const pairs = new Pairs();
+  const sends = new Map<string, { readonly from: number; readonly sent: NodeStatement }>();
+  const receipts = new Map<string, Pick<Sent, "term" | "to" | "received"> & { what: string }>();
   for (const [clock, lines] of clocks.entries()) {
     const stood = new Set<Term>();
-    for (const [place, each] of lines.entries()) {
-      const { term, before } = known.take(each);
-      const { said } = each;
-      if (said.kind === "follows" && term < before.term) return null;
-      if (said.kind === "stands") stood.add(term);
+    for (const [place, at] of lines.entries()) {
+      if (place % statementsInStep === 0) yield;
+      const { term: own, before } = known.take(at);
+      const { said, time } = at;
+      if (said.kind === "follows" && own < before.term) return [];
+      if (said.kind === "stands") stood.add(own);
       const printed = "term" in said ? said.term : null;
+      const term = printed ?? own;
       // A vote without a term may be a late one of the node's election before.
-      const mayBeLate = said.kind === "counts" && printed === null && stood.has(term - 1);
-      if (!mayBeLate) pairs.take(each, printed ?? term, clock);
-      if (place % statementsInStep === statementsInStep - 1) yield;
-    }
-    yield;
-  }
-  return pairs.all();
-}
-
-/** A line that sends or receives a message. */
-interface End {
-  readonly message: string;
-  readonly term: Term;
-  readonly clock: number;
-  readonly at: NodeStatement;
-  readonly time: Millis;
-}
-
-/**
- * If several lines fit, as after a restart, the earliest send and the latest receipt count: such a pair proves
- * least.
- */
-class Pairs {
-  readonly #sent = new Map<string, End>();
-  readonly #received = new Map<string, End>();
-
-  take(at: NodeStatement, term: Term, clock: number): void {
-    const { time } = at;
-    // If no line has told the term yet, the message could be of any term.
-    if (time === null || term === 0) return;
-    for (const what of sendsOf(at)) {
-      const message = `${term} ${what}`;
-      const other = this.#sent.get(message);
-      if (other === undefined || time < other.time) {
-        this.#sent.set(message, { message, term, clock, at, time });
-      }
-    }
-    const what = receiptOf(at);
-    if (what === null) return;
-    const message = `${term} ${what}`;
-    const other = this.#received.get(`${clock} ${message}`);
-    if (other === undefined || time > other.time) {
-      this.#received.set(`${clock} ${message}`, { message, term, clock, at, time });
+      const mayBeLate = said.kind === "counts" && printed === null && stood.has(own - 1);
+      if (time === null || term === 0 || mayBeLate) continue;
+      const [sent, received] = messagesOf(at).map((what) => what && `${term} ${what}`);
+      if (sent && time < (sends.get(sent)?.sent.time ?? Infinity))
+        sends.set(sent, { from: clock, sent: at });
+      if (received)
+        receipts.set(`${clock} ${received}`, { what: received, term, to: clock, received: at });
     }
   }
-
-  all(): readonly Sent[] {
-    return [...this.#received.values()].flatMap(({ message, term, clock: to, at, time }) => {
-      const sent = this.#sent.get(message);
-      if (sent === undefined || sent.clock === to) return [];
-      const millis = time - sent.time;
-      return [{ term, from: sent.clock, to, sent: sent.at, received: at, millis }];
-    });
-  }
+  const messages = [...receipts.values()].flatMap(({ what, term, to, received }): Sent[] => {
+    const { from = to, sent = received } = sends.get(what) ?? {};
+    const millis = (received.time ?? 0) - (sent.time ?? 0);
+    return from === to ? [] : [{ term, from, to, sent, received, millis }];
+  });
+  const beginsBeforeEnd = (one: number, other: number) =>
+    (clocks[one]?.[0]?.time ?? 0) <= (clocks[other]?.at(-1)?.time ?? 0);
+  const isOneRun =
+    messages.some(({ term }) => term !== messages[0]?.term) ||
+    messages.some(({ from, to }) => beginsBeforeEnd(from, to) && beginsBeforeEnd(to, from));
+  return isOneRun ? messages : [];
 }
 
-/** The messages that the node sends when it prints this line. */
-function sendsOf({ node, said }: NodeStatement): readonly string[] {
+/** The message that the node sends with this line, and the one that must have arrived before. Empty for none. */
+function messagesOf({ node, said }: NodeStatement): readonly [sent: string, received: string] {
   switch (said.kind) {
     case "stands":
-      return [`request of ${node}`];
+      return [`request of ${node}`, ""];
     case "votes":
-      return [`vote of ${node} for ${said.candidate}`];
-    case "leads":
-      return [`heartbeat of ${node}`];
-    default:
-      return [];
-  }
-}
-
-/** The message that must have arrived before the node prints this line; null if there is none. */
-function receiptOf({ node, said }: NodeStatement): string | null {
-  switch (said.kind) {
-    case "votes":
-      return `request of ${said.candidate}`;
+      return [`vote of ${node} for ${said.candidate}`, `request of ${said.candidate}`];
     case "counts":
-      return said.voter === null ? null : `vote of ${said.voter} for ${node}`;
+      return ["", said.voter === null ? "" : `vote of ${said.voter} for ${node}`];
+    case "leads":
+      return [`heartbeat of ${node}`, ""];
     case "knowsLeader":
-      return said.leader === null ? null : `heartbeat of ${said.leader}`;
     case "follows":
-      return said.leader === undefined ? null : `heartbeat of ${said.leader}`;
+      return ["", said.leader == null ? "" : `heartbeat of ${said.leader}`];
     default:
-      return null;
+      return ["", ""];
   }
-}
-
-/** For two clocks: how far the second can be ahead of the first. */
-type MostApart = readonly (readonly Millis[])[];
-
-/** Also follows the messages over other nodes. Null if no clocks fit all messages. */
-function mostApart(messages: readonly Sent[], count: number): MostApart | null {
-  const most = Array.from({ length: count }, (_, from) =>
-    Array.from({ length: count }, (__, to) => (from === to ? 0 : Infinity)),
-  );
-  const at = (from: number, to: number): Millis => most[from]?.[to] ?? Infinity;
-  const limit = (from: number, to: number, millis: Millis): void => {
-    const row = most[from];
-    if (row !== undefined && millis < at(from, to)) row[to] = millis;
-  };
-  for (const { from, to, millis, received } of messages) {
-    limit(from, to, millis + printedLate + leftOut(received));
-  }
-  for (let over = 0; over < count; over++) {
-    for (let from = 0; from < count; from++) {
-      for (let to = 0; to < count; to++) limit(from, to, at(from, over) + at(over, to));
-    }
-  }
-  return most.some((row, clock) => (row[clock] ?? 0) < 0) ? null : most;
-}
-
-/** How much later than its time a line may be printed: the journal and others leave out parts of a second. */
-function leftOut({ time }: NodeStatement): Millis {
-  return time !== null && time % 1000 === 0 ? 1000 : 0;
 }
 
 /**
- * If messages leave it open by more than this how far two clocks are apart, nothing is corrected. It is more than
- * two messages take, if their lines show whole seconds.
+ * How far clocks are ahead beside their zones, so that all messages fit. The clock that agrees with most others
+ * counts as right. If the messages contradict each other, a clock was set meanwhile, and none is corrected.
  */
-const mostUnsure: Millis = 2500;
-
-/**
- * How far each clock is ahead, so that all messages fit. The clock that agrees with most of the others counts as
- * right. The clocks that fit it count as right, too.
- */
-function leastCorrection(most: MostApart): readonly Millis[] {
+function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
+  const skews = new Map<number, { readonly ahead: Millis; readonly error: Millis }>();
+  const clocks = [...zones.keys()];
+  /** For two clocks: how far the second can be ahead of the first, also by messages over other nodes. */
+  const most = clocks.map((from) => clocks.map((to) => (from === to ? 0 : Infinity)));
   const at = (from: number, to: number): Millis => most[from]?.[to] ?? Infinity;
-  const agreeing = most.map((row, clock) => {
-    return row.filter((there, to) => {
-      const least = Math.min(there, at(to, clock));
-      return least >= 0 && least < mostUnsure;
-    }).length;
+  const limit = (from: number, to: number, millis: Millis) =>
+    most[from]?.splice(to, 1, Math.min(millis, at(from, to)));
+  for (const each of messages) limit(each.from, each.to, longestTime(each, zones) + printedLate);
+  for (const over of clocks) {
+    for (const from of clocks)
+      for (const to of clocks) limit(from, to, at(from, over) + at(over, to));
+  }
+  if (clocks.some((clock) => at(clock, clock) < 0)) return skews;
+  const agreeing = clocks.map((clock) => {
+    const gaps = clocks.map((other) => Math.min(at(clock, other), at(other, clock)));
+    return gaps.filter((gap) => gap >= 0 && gap < mostUnsure).length;
   });
-  const right = agreeing.indexOf(Math.max(...agreeing));
-  const ahead = new Map<number, Millis>([[right, 0]]);
-  for (const clock of most.keys()) {
-    if (clock === right) continue;
-    const lowest = Math.max(...[...ahead].map(([other, by]) => by - at(clock, other)));
-    const highest = Math.min(...[...ahead].map(([other, by]) => by + at(other, clock)));
-    if (lowest <= 0 && highest >= 0) ahead.set(clock, 0);
-    else if (highest - lowest < mostUnsure) ahead.set(clock, (lowest + highest) / 2);
+  skews.set(agreeing.indexOf(Math.max(...agreeing)), { ahead: 0, error: 0 });
+  for (const clock of clocks.filter((each) => !skews.has(each))) {
+    const lowest = Math.max(...[...skews].map(([other, by]) => by.ahead - at(clock, other)));
+    const highest = Math.min(...[...skews].map(([other, by]) => by.ahead + at(other, clock)));
+    const [middle, error] = [(lowest + highest) / 2, highest - lowest];
+    const zone = Math.round(middle / quarterHour) * quarterHour;
+    if (lowest <= 0 && highest >= 0) skews.set(clock, { ahead: 0, error: 0 });
+    else if (error >= mostUnsure) continue;
+    else if (lowest <= zone && zone <= highest) skews.set(clock, { ahead: zone, error: 0 });
+    else skews.set(clock, { ahead: middle, error });
   }
-  return [...most.keys()].map((clock) => ahead.get(clock) ?? 0);
+  return skews;
 }

@@ -1,8 +1,17 @@
 import { addToGroup, getOrInsert } from "../../../platform/index.ts";
+import type { Millis } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
 import { listed } from "../../text/index.ts";
 import { isUnique, splitByMembers } from "./apart.ts";
-import { corrected, wrongClocks, type WrongClock } from "./clocks.ts";
+import { comparedClocks, corrected, type WrongClock } from "./clocks.ts";
+import {
+  contradictionIn,
+  oldestFirst,
+  withFieldsReread,
+  withoutLostElections,
+  withWinsFirst,
+  type Contradiction,
+} from "./contradictions.ts";
 import type { LabLog } from "./document.ts";
 import {
   anotherRunText,
@@ -15,9 +24,9 @@ import {
   hasDate,
   haveCommonClock,
   inOrder,
+  goesBack,
   joinedLogs,
-  oldestFirst,
-  sortedAcrossSources,
+  logsOfSources,
 } from "./in-order.ts";
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
@@ -41,6 +50,7 @@ import { allRenamed, type NewNames } from "./renamed.ts";
 import { wholeLogs } from "./whole-logs.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
+import { quarterHour } from "./time-zones.ts";
 import { firstDated, Years } from "./years.ts";
 
 export type { Test } from "./log-parts.ts";
@@ -68,11 +78,15 @@ export interface LoggedCluster {
   readonly mayBeSeveralRuns: boolean;
   /** What the lines leave open about where the run begins or ends, as a sentence. */
   readonly doubt?: string | undefined;
+  /** Set if the reading contradicts itself, and no other one fits. Then `mayBeSeveralRuns` is true, too. */
+  readonly contradiction?: Contradiction | undefined;
   readonly statements: readonly NodeStatement[];
   /** The names in `statements`, by the ids and addresses that the lines have. A log's `troubles` need them. */
   readonly names?: NewNames;
   /** The nodes whose times were corrected in `statements`. Of the nodes in one log, one is named. */
   readonly wrongClocks: readonly WrongClock[];
+  /** How far the times of two nodes may still be apart, where lines show that their clocks differ. */
+  readonly clockError?: Millis;
 }
 
 type Statements = readonly NodeStatement[];
@@ -96,11 +110,8 @@ export function* clustersInSteps(
   const outside = new Map<string, Statements[]>();
   const dated = firstDated(logs);
   const areMixed = mixPrograms(logs);
-  const [ofStudents, nameless, toldClocks] = [
-    new Set<LabLog>(),
-    new Set<LabLog>(),
-    new Set<LabLog>(),
-  ];
+  const [ofStudents, nameless] = [new Set<LabLog>(), new Set<LabLog>()];
+  const toldClocks = new Map<LabLog | undefined, Millis>();
   /** For the first file of a log, the file from which it may go on. */
   const undecided = new Map<LabLog, LabLog>();
   for (const { files, mayFollow } of wholeLogs(logs)) {
@@ -139,12 +150,13 @@ export function* clustersInSteps(
       clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: title })) : found);
     }
   }
-  const all = inLineOrder(clusters.flat()).map((cluster) => {
+  const all: LoggedCluster[] = [];
+  for (const cluster of inLineOrder(clusters.flat())) {
     const log = cluster.statements[0]?.log;
-    return log !== undefined && nameless.has(log)
-      ? { ...cluster, mayBeSeveralRuns: true }
-      : cluster;
-  });
+    const contradiction = cluster.contradiction ?? (yield* contradictionIn(cluster.statements));
+    const isUnsure = contradiction !== undefined || (log !== undefined && nameless.has(log));
+    all.push(isUnsure ? { ...cluster, contradiction, mayBeSeveralRuns: true } : cluster);
+  }
   return logs.length < 2 ? all : withDoubtsBetween(all, undecided);
 }
 
@@ -180,7 +192,7 @@ function* clustersOfTests(
     });
   });
   const all = parts.map(({ statements }): Statements => statements);
-  const spelt = isOfStudent ? yield* withOneSpelling(all) : all;
+  const spelt = isOfStudent ? yield* withFieldsReread(yield* withOneSpelling(all)) : all;
   const leftovers = new Map<string, Leftovers>();
   const clusters: LoggedCluster[] = [];
   for (const [place, { test, group }] of parts.entries()) {
@@ -223,29 +235,31 @@ function* runsOfSection(
 
 /**
  * The clusters in logs that belong together. `name` is their name if they are only one cluster. A log in
- * `toldClocks` was already said to have a wrong clock.
+ * `toldClocks` was already said to have a wrong clock. Its time zone holds for the further Raft groups, too.
  */
 function* clustersOfLogs(
   printed: readonly Statements[],
   name: string,
   group: string,
   isOfStudent: boolean,
-  toldClocks: Set<LabLog>,
+  toldClocks: Map<LabLog | undefined, Millis>,
   { files, aliases }: Record<"files" | "aliases", NewNames>,
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
-  const wrong = yield* wrongClocks(spelt);
-  const untold = wrong.filter(({ at: { log } }) => !toldClocks.has(log));
-  for (const { at } of untold) toldClocks.add(at.log);
-  const logs = spelt.map((each) => corrected(each, wrong));
+  const areWhole = group === "" || group === metaGroup || group === replicaSet;
+  const { logs, untold, clockError, contradiction } = yield* onOneClock(
+    spelt,
+    areWhole,
+    toldClocks,
+  );
   if (isOfStudent) {
-    return named(yield* runsOfStudent(logs), { name, isApart: false, wrongClocks: untold });
+    // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
+    const isUnsure = logs.length > spelt.length && !logs.every(hasDate);
+    const runs = yield* runsOfStudent(yield* withFieldsReread(logs), isUnsure);
+    return named(runs, { name, isApart: false, wrongClocks: untold, clockError });
   }
-  const parts: Statements[] = [];
-  for (const log of logs.map(oldestFirst)) {
-    parts.push(...(joinedLogs(log) ?? [yield* sortedAcrossSources(log)]));
-  }
-  const statements = yield* inContext(yield* inOrder(parts));
+  const ordered = withoutLostElections(yield* inContext(yield* inOrder(logs)));
+  const { statements, ...early } = yield* withWinsFirst(ordered);
   // A queue may be deleted and declared again, and each shard has a replica set.
   const hasReusedName = group === replicaSet || isRabbitGroup(group);
   const areNamesUnique =
@@ -278,18 +292,41 @@ function* clustersOfLogs(
         names: new Map(
           [...nodes, ...aliases.keys()].map((id) => [id, nameOf(aliases.get(id) ?? id)]),
         ),
+        clockError: Math.max(clockError, early.waited),
+        contradiction: apart.length === 1 ? (contradiction ?? early.contradiction) : undefined,
       }),
     );
   }
   return clusters.flat();
 }
 
+/** Gives each node whose lines are out of order, or whose clock is wrong, a log of its own with corrected times. */
+function* onOneClock(
+  files: readonly Statements[],
+  areWhole: boolean,
+  zones: Map<LabLog | undefined, Millis>,
+) {
+  const whole = files.flatMap((log) =>
+    joinedLogs(oldestFirst(corrected(log, zones.get(log[0]?.log)))),
+  );
+  const ofSources = whole.map(logsOfSources);
+  const { wrong, ...left } = yield* comparedClocks(ofSources.flat(), areWhole);
+  const untold = wrong.filter(({ at }) => !zones.has(at.log));
+  for (const { at, ahead } of untold) {
+    const hasOwnFile = ofSources.flat().filter(([first]) => first?.log === at.log).length === 1;
+    zones.set(at.log, hasOwnFile && ahead % quarterHour === 0 ? ahead : 0);
+  }
+  const logs = whole
+    .flatMap((log, at) => (wrong.length > 0 || goesBack(log) ? (ofSources[at] ?? []) : [log]))
+    .map((log) => corrected(log, wrong.find(({ node }) => node === log[0]?.node)?.ahead));
+  return { ...left, logs, untold };
+}
+
 /** The runs in a student's logs. Only a common clock shows which runs of several logs belong together. */
-function* runsOfStudent(files: readonly Statements[]): Generator<void, readonly RunStatements[]> {
-  const logs: Statements[] = [];
-  for (const file of files) logs.push(...(joinedLogs(file) ?? [yield* sortedAcrossSources(file)]));
-  // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
-  const isUnsure = logs.length > files.length && !files.every(hasDate);
+function* runsOfStudent(
+  logs: readonly Statements[],
+  isUnsure: boolean,
+): Generator<void, readonly RunStatements[]> {
   if (logs.length === 1 || haveCommonClock(logs)) {
     const runs = yield* splitByNewRuns(yield* inOrder(logs));
     return runs.map((run) => (isUnsure ? { ...run, mayBeSeveralRuns: true } : run));
@@ -316,7 +353,7 @@ function named(
     name,
     wrongClocks: clocks,
     ...common
-  }: Pick<LoggedCluster, "isApart" | "wrongClocks" | "names"> & { name: string },
+  }: Omit<LoggedCluster, keyof RunStatements | "test" | "group"> & { name: string },
 ): readonly LoggedCluster[] {
   const log = runs[0]?.statements[0]?.log;
   const isOneLog = runs.every(({ statements }) => statements.every((each) => each.log === log));

@@ -154,12 +154,13 @@ class Scanner {
   }
 
   /**
-   * True for the 1 of `term2 1 becomes leader`, `[VOTE] 1 wins` and `[7] 1 wins`. The 7 may be a term, a thread or
-   * the writer, so it is taken for none of them.
+   * True for the 1 of `term2 1 becomes leader`, `[VOTE] 1 wins`, `[7] 1 wins` and `7: 1 wins`. The 7 may be a term, a
+   * thread or the writer, so it is taken for none of them.
    */
   #isSubject(start: number): boolean {
     const tokens = this.#tokens;
-    const isAfterFront = tokens.at(-1)?.word === "TERM" || tokens.every(isOfFront);
+    const isAfterNumber = /^\d{1,3}: $/.test(this.#line.slice(0, start));
+    const isAfterFront = isAfterNumber || tokens.at(-1)?.word === "TERM" || tokens.every(isOfFront);
     if (!isAfterFront || !/\s/.test(this.#line[start - 1] ?? "")) return false;
     const verb = this.#match(/ {1,2}([A-Za-z]{2,12})\b/y)?.[1] ?? "";
     // Without an object, the number is a count: `[VOTE] 3 received`.
@@ -175,10 +176,10 @@ class Scanner {
     return true;
   }
 
-  /** True for the 7 of `[node 1] (7) becomes leader`. It may be a term or a thread, but is no second node. */
+  /** True for the 7 of `[node 1] (7) wins` and `(elect:7) wins`. It may be a term, a thread or a line, but is no node. */
   #isAsideOfNode(before: string): boolean {
-    const isInRound = before.endsWith("(") && this.#line[this.#at] === ")";
-    return isInRound && this.#tokens.at(-1)?.word === "NODE";
+    const isAfterNode = before.endsWith("(") && this.#tokens.at(-1)?.word === "NODE";
+    return this.#line[this.#at] === ")" && (isAfterNode || /[A-Za-z]:$/.test(before));
   }
 
   #identifier(written: string, start: number): void {

@@ -1,3 +1,4 @@
+import { statementsIn, readStatement, type LabLog } from "../../../../src/sources/logs/index.ts";
 import { lab } from "../files/lab.ts";
 
 /** The ids of three members of etcd. */
@@ -41,4 +42,22 @@ export function foundIn(files: Readonly<Record<string, readonly string[]>>) {
       message,
     })),
   );
+}
+
+/** These files as logs, each with its text. */
+export function logsOf(files: Readonly<Record<string, readonly string[]>>): readonly LabLog[] {
+  return Object.entries(files).map(([file, texts]) => {
+    const text = texts.join("\n");
+    const starts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)];
+    const lines = { text, starts, isEnded: false, lines: texts.map((line) => readStatement(line, 0, line.length)) };
+    return {
+      kind: "labLog",
+      file,
+      ...statementsIn(lines),
+      lines,
+      forms: [],
+      unread: null,
+      counts: null,
+    };
+  });
 }

@@ -2,7 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { resultOf } from "../../../../../src/cluster/index.ts";
 import { LabFolder, runIn } from "../../../../../src/sources/files/index.ts";
-import { a, b, c, etcd, foundIn } from "../operations.ts";
+import { clustersIn, leaderHistoryOf } from "../../../../../src/sources/logs/index.ts";
+import { a, b, c, consul, etcd, foundIn, logsOf } from "../operations.ts";
 
 // The logs of three hosts, whose clocks may be wrong.
 
@@ -191,4 +192,57 @@ test("if two logs have no time in common, one election may be of two clusters", 
   const first = (lines: readonly string[]) => lines.filter((line) => line.includes("at term 2"));
   assert.equal(clocksIn({ "a.log": one, "b.log": two }).length, 1);
   assert.deepEqual(foundIn({ "a.log": first(one), "b.log": first(two) }), []);
+});
+
+const clusterOf = (files: Readonly<Record<string, readonly string[]>>) =>
+  clustersIn(logsOf(files))[0];
+const timesIn = (files: Readonly<Record<string, readonly string[]>>) =>
+  clusterOf(files)?.statements.map(({ time }) => time);
+
+test("after a time zone is corrected, the times are exact, also in files that were joined", () => {
+  const zoned = logs({ b: 5.75 * 3600 });
+  assert.deepEqual(timesIn(zoned), timesIn(logs({})));
+  assert.deepEqual(timesIn({ "all.log": Object.values(zoned).flat() }), timesIn(logs({})));
+  assert.equal(clusterOf(zoned)?.clockError, 0);
+});
+
+test("a clock that is some milliseconds wrong is named, and the cluster says how unsure its times are", () => {
+  const cluster = clusterOf(logs({ b: 0.06 }));
+  assert.ok(cluster !== undefined);
+  assert.match(leaderHistoryOf(cluster).clocks.join(), /^the clock of b is about \d\d ms ahead/);
+  const left = Math.abs((cluster.wrongClocks[0]?.ahead ?? 0) - 60);
+  assert.ok((cluster.clockError ?? 0) > left && (cluster.clockError ?? 0) < 60);
+});
+
+/** The leader, and a follower that prints at these seconds. No line pairs a message with its receipt. */
+function silentFollower(...seconds: readonly number[]) {
+  const state = (at: number, node: string, role: string) =>
+    consul(
+      at,
+      `entering ${role} state: ${role}="Node at ${node}:8300 [${role === "leader" ? "Leader" : "Follower"}]"`,
+    );
+  return clusterOf({
+    "n1.log": [
+      state(0.1, "h1", "follower"),
+      state(30.1, "h1", "leader"),
+      state(90.1, "h1", "follower"),
+    ],
+    "n2.log": seconds.map((at) => state(at, "h2", "follower")),
+  });
+}
+
+test("a log without messages is in another time zone if its events fit only after a shift", () => {
+  const cluster = silentFollower(7200 + 12.1, 7200 + 30.11);
+  assert.deepEqual(
+    cluster?.wrongClocks.map(({ node, ahead }) => [node, ahead]),
+    [["n2", 7_200_000]],
+  );
+  assert.equal(cluster.contradiction, undefined);
+});
+
+test("a log that may be in another time zone is in doubt if no event confirms it", () => {
+  const cluster = silentFollower(7200 + 12.1, 7200 + 50.1);
+  assert.deepEqual(cluster?.wrongClocks, []);
+  assert.match(cluster.contradiction?.text ?? "", /another time zone/);
+  assert.equal(silentFollower(7200 + 400, 7200 + 450)?.contradiction, undefined);
 });

@@ -30,6 +30,8 @@ table(
   [ 4 ] becomes leader ⇒ node 4 leads
   4 becomes leader ⇒ node 4 leads
   4: becomes leader ⇒ node 4 leads
+  7: 4 becomes leader ⇒ node 4 leads
+  S4 -7 (becomeLeader:658)Become LEADER ⇒ S4 leads
   L[4] becomes leader ⇒ node 4 leads
   4(7) becomes leader ⇒ node 4 leads (own term 7)
   me=4 becomes leader ⇒ node 4 leads

@@ -1,6 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { boundsOf } from "../../text/index.ts";
-import type { LabLog, LabLogLine } from "../runs/document.ts";
+import { lineQuote, type LabLog, type LabLogLine } from "../runs/document.ts";
 import { isSameMessage, readMessageLine, type MessageLine } from "../programs/message-line.ts";
 import { frameOf } from "../programs/student.ts";
 
@@ -62,13 +61,7 @@ function search(
 }
 
 function messageIn(log: LabLog, line: number): MessageLine | null {
-  return readMessageLine(lineTextOf(log, line));
-}
-
-export function lineTextOf({ lines }: LabLog, line: number): string {
-  if (lines === null) return "";
-  const [from, to] = boundsOf(lines.text, lines.starts, line);
-  return lines.text.slice(from, to);
+  return readMessageLine(lineQuote({ log, line }) ?? "");
 }
 
 /** Finds the last line of a log up to this time, with a binary search. Lines without a time are skipped. */
@@ -78,7 +71,7 @@ function lineBefore(log: LabLog, time: Millis): number {
     const middle = (low + high) >> 1;
     let at = middle;
     let found: Millis | null = null;
-    while (at < high && (found = frameOf(lineTextOf(log, at)).time) === null) at++;
+    while (at < high && (found = frameOf(lineQuote({ log, line: at }) ?? "").time) === null) at++;
     if (found === null || found > time) high = middle;
     else low = at + 1;
   }

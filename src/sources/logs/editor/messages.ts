@@ -1,7 +1,7 @@
 import { rangeInLine, type TextPlace } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
-import { receivingLines, sendingLine, lineTextOf } from "./message-search.ts";
+import { lineQuote, lineRange, type LabLog, type LabLogLine } from "../runs/document.ts";
+import { receivingLines, sendingLine } from "./message-search.ts";
 import { termNamedIn, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The logs of other programs in a folder, and the clusters that they describe. */
@@ -25,15 +25,11 @@ export function sendOf(at: LabLogLine, logs: LabLogs): LabLogLine | null {
 /** Finds the lines that receive the message which this line sends. */
 export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
-  const answers = found === null ? [] : receivesOfStatement(found);
-  const lines = [...answers, ...receivingLines(at, logs.logs)];
-  const isOfThis = (each: LabLogLine) => {
-    const send = sendOf(each, logs);
-    return send?.log === at.log && send.line === at.line;
-  };
+  const answers = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
+  const lines = [...answers.slice(0, mostReceivers), ...receivingLines(at, logs.logs)];
   return lines
     .filter((each, place) => lines.findIndex((other) => isSameLine(each, other)) === place)
-    .filter(isOfThis);
+    .filter((each) => isSameLine(at, sendOf(each, logs)));
 }
 
 /** The search for receivers ends after this many. */
@@ -60,24 +56,13 @@ function sendOfStatement({ statement, place, all }: FoundStatement): LabLogLine 
     const first = all.find((other) => isSendOf(statement, other) || other === statement);
     return first === undefined || first === statement ? null : first;
   }
-  for (let at = place - 1; at >= 0; at--) {
-    const other = all[at];
-    if (other !== undefined && isSendOf(statement, other)) return other;
-  }
+  const earlier = all.findLast((other, at) => at < place && isSendOf(statement, other));
+  if (earlier !== undefined) return earlier;
   // The clocks of two machines may differ, so the message may seem to be sent after it arrived. A later line
   // in another log is accepted if it is the only one that fits.
   const later = all.slice(place + 1).filter((other) => isSendOf(statement, other));
   const [only] = later;
   return only === undefined || later.length > 1 || only.log === statement.log ? null : only;
-}
-
-function receivesOfStatement({ statement, all }: FoundStatement): readonly LabLogLine[] {
-  const lines: LabLogLine[] = [];
-  for (const other of all) {
-    if (lines.length === mostReceivers) break;
-    if (isSendOf(other, statement)) lines.push(other);
-  }
-  return lines;
 }
 
 /** True if the message sent in `sent` may be the one that `received` receives or answers. */
@@ -111,9 +96,9 @@ export function placeIn({ log, line }: LabLogLine): TextPlace {
   const { file } = log;
   // The text of a log that is not open is not kept, but the lengths of its lines about Raft are.
   if (log.lines === null) return { file, range: lineRange(log, line) };
-  return { file, range: rangeInLine(line, 0, lineTextOf(log, line).length) };
+  return { file, range: rangeInLine(line, 0, lineQuote({ log, line })?.length ?? 0) };
 }
 
-function isSameLine(one: LabLogLine, other: LabLogLine): boolean {
-  return one.log === other.log && one.line === other.line;
+function isSameLine(one: LabLogLine, other: LabLogLine | null): boolean {
+  return one.log === other?.log && one.line === other.line;
 }

@@ -23,11 +23,8 @@ function itemsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem
   const { test, group, statements } = cluster;
   const terms = termsOf(document, cluster);
   if (test === null && group === "") return terms;
-  const last = Math.max(
-    test?.line ?? 0,
-    statements.at(-1)?.line ?? 0,
-    ...linesOfComplaints(cluster),
-  );
+  const ends = [test, statements.at(-1), test?.complaints.at(-1)];
+  const last = Math.max(...ends.map((each) => each?.line ?? 0));
   const detail = test?.hasPassed === false ? "failed" : test?.hasPassed === true ? "passed" : "";
   const first = test?.line ?? statements[0]?.line ?? 0;
   return [
@@ -39,10 +36,6 @@ function itemsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem
       children: terms,
     },
   ];
-}
-
-function linesOfComplaints({ test }: LoggedCluster): readonly number[] {
-  return test?.complaints.map(({ line }) => line) ?? [];
 }
 
 /**

@@ -5,7 +5,7 @@ import type { LeaderClaim, OwnEnd, NumberedStatement } from "./leader-claim.ts";
 import { gapsIn, type HistoryGap, type PlacedGap } from "./gaps.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
-import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import { leaderNamedIn, termNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
 
 /** The time in which one node led. */
 export interface Leadership {
@@ -332,10 +332,7 @@ function openEndOf(
   course: Course,
 ): LeadershipEnd {
   if (term !== null && course.highest > term) return { kind: "unclear" };
-  const isCurrent = (at: NodeStatement) => {
-    const printed = ("term" in at.said ? at.said.term : null) ?? at.ownTerm;
-    return (printed ?? Infinity) >= (term ?? 0);
-  };
+  const isCurrent = (at: NodeStatement) => (termNamedIn(at) ?? Infinity) >= (term ?? 0);
   // Of a leader that has printed its leadership itself, such a line is already the end.
   const retreat = basis === "namedByOthers" ? course.retreats.get(leader) : undefined;
   const hasRetreated = retreat !== undefined && retreat.place > last.place && isCurrent(retreat.at);

@@ -1,4 +1,4 @@
-import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
+import { addToGroup, countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Term } from "../../../raft/index.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 import { valueAt, type Places } from "./places.ts";
@@ -41,14 +41,12 @@ export function* sightingsIn(
     const own = counts.get(writer) ?? 0;
     counts.set(writer, own + 1);
     const term = valueAt(line, places.get(line.group)?.term ?? null);
-    const list = getOrInsert(sightings, line.group, () => []);
-    const order = hasOwnLogs && !isTimed ? null : at;
-    list.push({
+    addToGroup(sightings, line.group, {
       writer,
       hasNode: node !== null,
       run,
       term: term === null ? null : Number(term),
-      at: order,
+      at: hasOwnLogs && !isTimed ? null : at,
       own,
     });
   }

@@ -2,7 +2,8 @@ import { counted } from "../../../cluster/index.ts";
 import { grouped } from "../../../platform/index.ts";
 import { clustersInSteps, type LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
-import { leaderHistoryOf } from "../leaders/leader-history.ts";
+import { termNamedIn } from "../runs/node-statement.ts";
+import { successionOf } from "../leaders/leaderships.ts";
 import { readByForm, type LineForm } from "../programs/line-form.ts";
 import { readTemplate, startPlace } from "../lines/line-template.ts";
 import { readStatement } from "../programs/read-line.ts";
@@ -118,9 +119,8 @@ function* tried(
 /** True if the line is understood today, and with a node or a term that the form would not find. */
 function losesDetail(taught: Statement | null, today: Statement | null): boolean {
   if (taught === null || today?.said.kind !== taught.said.kind) return false;
-  const hasTerm = ({ said, ownTerm }: Statement) =>
-    (("term" in said ? said.term : null) ?? ownTerm) !== null;
-  return (today.node !== null && taught.node === null) || (hasTerm(today) && !hasTerm(taught));
+  const losesTerm = termNamedIn(today) !== null && termNamedIn(taught) === null;
+  return losesTerm || (today.node !== null && taught.node === null);
 }
 
 function lettersOf(texts: readonly string[]): string {
@@ -174,17 +174,13 @@ export function* resultWith(
   const withLeader: LoggedCluster[] = [];
   let count = 0;
   for (const cluster of yield* clustersInSteps(logs)) {
-    const { length } = leaderHistoryOf(cluster).leaderships;
+    const { length } = successionOf(cluster).leaderships;
     if (length > 0) withLeader.push(cluster);
     count += length;
     yield;
   }
   const { runs } = runsAndGroups(withLeader);
   const part = sample.isWhole ? "" : ` (in a sample of ${sample.lines.length} lines)`;
-  if (count === 0) return { leaderships: 0, text: `no leader${part}` };
-  const led = counted(count, "leadership");
-  return {
-    leaderships: count,
-    text: `${led} in ${counted(runs, "run")}${part}`,
-  };
+  const found = `${counted(count, "leadership")} in ${counted(runs, "run")}`;
+  return { leaderships: count, text: `${count === 0 ? "no leader" : found}${part}` };
 }

@@ -1,3 +1,4 @@
+import { getOrInsert, grouped } from "../../../platform/index.ts";
 import type { LineGroup } from "./log-sample.ts";
 
 /** These words take turns in one place of a line, too, but name no node. */
@@ -22,23 +23,17 @@ function* namesAt(
 ): Generator<void, readonly string[]> {
   const families = new Map<string, Map<string, LineGroup>>();
   for (const group of groups) {
-    const text = group.texts.join("\n");
-    for (const { 0: word, index } of [...text.matchAll(/\p{L}{1,30}/gu)].slice(
-      position,
-      position + 1,
-    )) {
-      if (notAName.test(word) || index >= (group.texts[0]?.length ?? 0)) continue;
-      const key = `${text.slice(0, index)}\t${text.slice(index + word.length)}`;
-      families.set(key, (families.get(key) ?? new Map<string, LineGroup>()).set(word, group));
-    }
     yield;
+    const found = [...(group.texts[0] ?? "").matchAll(/\p{L}{1,30}/gu)][position];
+    if (found === undefined || notAName.test(found[0])) continue;
+    const text = group.texts.join("\n");
+    const key = `${text.slice(0, found.index)}\t${text.slice(found.index + found[0].length)}`;
+    getOrInsert(families, key, () => new Map<string, LineGroup>()).set(found[0], group);
   }
   const shared = [...families.values()].filter(({ size }) => size >= 2 && size <= 12);
   const words = shared.flatMap((family) => [...family.keys()]);
-  const counts = new Map<string, number>();
-  for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
   // Each node prints several kinds of lines, and most lines are of some node.
-  const names = [...counts].flatMap(([word, count]) => (count >= 2 ? [word] : []));
+  const names = [...grouped(words, String)].flatMap(([word, all]) => (all.length > 1 ? word : []));
   const named = shared.flatMap((family) => names.flatMap((name) => family.get(name) ?? []));
   const isMost = linesOf(new Set(named)) * 2 > linesOf(groups);
   return names.length >= 3 && names.length <= 12 && isMost ? names : [];

@@ -1,3 +1,4 @@
+import { addToGroup, getOrInsert } from "../../../platform/index.ts";
 import { valueLabelOf, suggestionIn, tellsOfBecoming } from "./form-words.ts";
 import type { LineGroup, LogSample, SampledLine } from "./log-sample.ts";
 
@@ -92,14 +93,9 @@ class Pools {
   add(group: LineGroup): void {
     for (const at of positionsIn(group)) {
       const key = keyOf(group, at);
-      const [groups, seen] = [
-        this.#groups.get(key) ?? [],
-        this.#values.get(key) ?? new Set<string>(),
-      ];
-      groups.push(group);
+      addToGroup(this.#groups, key, group);
+      const seen = getOrInsert(this.#values, key, () => new Set());
       for (const { values } of group.lines) if (seen.size <= mostNodes) seen.add(values[at] ?? "");
-      this.#groups.set(key, groups);
-      this.#values.set(key, seen);
     }
   }
 

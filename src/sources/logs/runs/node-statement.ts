@@ -45,7 +45,7 @@ export function termOf({ said, ownTerm }: NodeStatement): Term | null {
 }
 
 /** The term that the line is about. It may be that of a message or an entry, and not that of the node. */
-export function termNamedIn({ said, ownTerm }: NodeStatement): Term | null {
+export function termNamedIn({ said, ownTerm }: Pick<Statement, "said" | "ownTerm">): Term | null {
   return ("term" in said ? said.term : null) ?? ownTerm;
 }
 

@@ -13,8 +13,9 @@ const unsureEndSchema = v.object({
 
 const logClockSchema = v.object({
   from: millisSchema,
-  shift: v.pipe(v.number(), v.finite()),
-  shows: v.picklist(["seconds", "time", "day"]),
+  first: v.pipe(v.number(), v.finite()),
+  at: millisSchema,
+  length: millisSchema,
 });
 
 const logStorySchema = v.object({
@@ -37,8 +38,8 @@ export type UnknownSpan = Readonly<v.InferOutput<typeof unknownSpanSchema>>;
 export type UnsureEnd = Readonly<v.InferOutput<typeof unsureEndSchema>>;
 
 /**
- * From a time of the run on, the lines show the run's time plus `shift`: as seconds, as a time of day, or with
- * the day, too.
+ * The clock of the lines from a time of the run on. It shows `first` at the run's time `at`, and the last line
+ * comes `length` later.
  */
 export type LogClock = Readonly<v.InferOutput<typeof logClockSchema>>;
 

@@ -14,13 +14,13 @@ import {
 import { accountsInSteps, type ClusterAccount } from "./answer/account.ts";
 import { answerLines, answerOf } from "./answer/answer.ts";
 import { timeToWin } from "./leaders/claims.ts";
-import { clockKindOf } from "./lines/shown-time.ts";
 import { LinesAhead } from "./played/lines-ahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { isAddress } from "./runs/member-names.ts";
 import { termOf, type NodeStatement } from "./runs/node-statement.ts";
+import { othersIn } from "./runs/renamed.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
 export interface LoggedTrace {
@@ -72,9 +72,13 @@ class Writer implements OpenTrace {
     const { start, offset, length } = spanOf(statements);
     const pause = Math.min(longestPause, length * pausePart);
     const times = timesOf(statements, this.#time + pause, start);
-    const [shift, zone] = [start - this.#time - pause, offset * 60_000];
-    const shows = clockKindOf(start + zone, start + zone + length);
-    this.clocks.push({ from: this.#time, shift: shift + zone, shows });
+    const shift = start - this.#time - pause;
+    this.clocks.push({
+      from: this.#time,
+      first: start + offset * 60_000,
+      at: start - shift,
+      length,
+    });
     yield;
     const [account] = yield* accountsInSteps([cluster]);
     if (account !== undefined) this.accounts.push(account);
@@ -111,7 +115,7 @@ class Writer implements OpenTrace {
 
   #nameMembers(cluster: LoggedCluster): void {
     const { statements, test } = cluster;
-    const members = membersIn(cluster).toSorted(inOrder);
+    const members = membersIn(cluster).toSorted(new Intl.Collator("en", { numeric: true }).compare);
     const printing = new Set(statements.map(({ node }) => node));
     // A node that printed nothing may be missing. None is missing if the tester counts as many nodes as we
     // found.
@@ -204,32 +208,11 @@ function arrivalsOfVotes(statements: readonly NodeStatement[]) {
  * tell which belong together. So if a node prints its address, names that are no addresses do not count.
  */
 function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
-  const named = new Set(statements.flatMap(nodesIn));
   const printing = new Set(statements.map(({ node }) => node));
+  // A candidate that is refused may be no member.
+  const others = statements.flatMap(({ said }) => (said.kind === "refuses" ? [] : othersIn(said)));
   const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
-  return [...named].filter((node) => !haveAddresses || isAddress(node) || printing.has(node));
-}
-
-/** The nodes that a line names. */
-function nodesIn({ node, said }: NodeStatement): readonly NodeId[] {
-  switch (said.kind) {
-    case "votes":
-      return [node, said.candidate];
-    case "counts":
-      return said.voter === null ? [node] : [node, said.voter];
-    case "knowsLeader":
-      return said.leader === null ? [node] : [node, said.leader];
-    case "follows":
-      return said.leader === undefined ? [node] : [node, said.leader];
-    case "names":
-      return [node, ...said.nodes];
-    case "starts":
-      return [node, ...(said.members ?? [])];
-    default:
-      return [node];
-  }
-}
-
-function inOrder(one: NodeId, other: NodeId): number {
-  return one.localeCompare(other, "en", { numeric: true });
+  return [...new Set([...printing, ...others])].filter(
+    (node) => !haveAddresses || isAddress(node) || printing.has(node),
+  );
 }

@@ -63,6 +63,20 @@ suite("logs of other programs", () => {
     await screenshot("play-logs-clicked");
   });
 
+  test("a line that the summary quotes is opened, and no line of another file", async function () {
+    this.timeout(60_000);
+    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    const file = join(folder, "output.log");
+    await writeFile(file, `${lines.join("\n")}\n`);
+    await vscode.commands.executeCommand("raftLab.playLogs", vscode.Uri.file(folder));
+    const open = (name: string) =>
+      vscode.commands.executeCommand<object>("raftLab.goToCode", { file: name, line: 5 });
+    assert.deepEqual(await open("output.log"), { file, line: 5 });
+    const editor = vscode.window.activeTextEditor;
+    assert.equal(editor?.document.getText(editor.selection), lines[4]);
+    assert.ok("refused" in (await open("other.log")));
+  });
+
   test("from a line that receives a vote one goes to the line that gives it, and back", async function () {
     this.timeout(60_000);
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-messages-"));

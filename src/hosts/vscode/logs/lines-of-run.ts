@@ -2,6 +2,7 @@ import {
   Disposable,
   l10n,
   Range,
+  Selection,
   TextEditorRevealType,
   TextEditorSelectionChangeKind,
   ThemeColor,
@@ -136,9 +137,12 @@ export async function goToLogLine(
     ({ viewColumn }) => viewColumn !== undefined && viewColumn !== page?.viewColumn,
   );
   const selection = new Range(line - 1, 0, line - 1, 0);
-  await window.showTextDocument(uri, {
+  const editor = await window.showTextDocument(uri, {
     selection,
     viewColumn: beside?.viewColumn ?? ViewColumn.Beside,
   });
+  // The line is selected from its end, so that its beginning stays in sight.
+  const { range } = editor.document.lineAt(editor.selection.active);
+  editor.selection = new Selection(range.end, range.start);
   return { file: uri.fsPath, line };
 }

@@ -144,20 +144,17 @@ export class ChangeSigns {
       .toSorted(byTime);
   }
 
-  /** When another node first lost this one between two times. If the second is infinite, only a closing counts. */
-  lossOf(node: string, from: Millis, to: Millis): Millis | null {
-    const times = this.#sources.flatMap(({ lines, shift }) => {
+  /** When another node first lost this one between two times. A closed connection counts before a timeout. */
+  lossOf(node: string, from: Millis, to: Millis): Millis | undefined {
+    const losses = this.#sources.flatMap(({ lines, shift }) => {
       const next = countWhile(lines, (each) => each.time <= from - shift);
-      const lost = lines.slice(next, next + 10 * mostLooked).find(({ said }) => {
-        if (said.kind !== "hasTrouble" || said.trouble !== "lostConnection") return false;
-        return (
-          (this.#names.get(said.peer ?? "") ?? said.peer) === node &&
-          (to < Infinity || said.isClosed)
-        );
+      return lines.slice(next, next + 10 * mostLooked).flatMap(({ said, time }) => {
+        const isLoss = said.kind === "hasTrouble" && said.trouble === "lostConnection";
+        const isOfNode = isLoss && (this.#names.get(said.peer ?? "") ?? said.peer) === node;
+        return isOfNode && time + shift < to ? { ...said, time: time + shift } : [];
       });
-      return lost === undefined || lost.time + shift >= to ? [] : lost.time + shift;
     });
-    return times.length === 0 ? null : Math.min(...times);
+    return (losses.sort(byTime).find(({ isClosed }) => isClosed) ?? losses[0])?.time;
   }
 
   /** A line about a closed connection often names no node, but only a port. */
@@ -166,7 +163,10 @@ export class ChangeSigns {
   }
 
   /** The last line of any kind that a leader has printed up to this time. */
-  lastLineOf({ leader, first, end }: LeaderClaim, time: Millis): SignOfLife {
+  lastLineOf(
+    { leader, first, end }: Pick<LeaderClaim, "leader" | "first" | "end">,
+    time: Millis,
+  ): SignOfLife {
     const own = this.#byNode.get(leader) ?? [];
     const ended = end?.at.time ?? Infinity;
     const count = countWhile(own, (at) => (at.time ?? 0) <= time && (at.time ?? 0) < ended);

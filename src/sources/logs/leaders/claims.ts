@@ -247,7 +247,11 @@ class Claims {
       const wasElected = election?.term === term;
       return Object.assign(this.#add(leader, term, "namedByOthers", step), { wasElected });
     }
-    if (newest?.leader === leader) return newest;
+    if (newest?.leader === leader) {
+      // The line had the leader's nickname, so any other nickname is another node.
+      if (step.at.said.isNickname !== undefined) newest.alias ??= leader;
+      return newest;
+    }
     if (own !== null) {
       // Without a term, the line may be about any leadership that the leader has printed itself.
       if (millisBetween(own.end ?? step, step) >= sameChange) this.#doubt("leader", leader, step);

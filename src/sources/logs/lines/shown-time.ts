@@ -16,13 +16,6 @@ export function logTimeText(time: Millis, offset: number): string {
     : text.slice(0, 19).replace("T", " ");
 }
 
-/** What a clock must show of these times and those between them, to agree with `logTimeText`. */
-export function clockKindOf(from: Millis, to: Millis): "seconds" | "time" | "day" {
-  if (from < 1e10) return "seconds";
-  const [first, last] = [from, to].map((time) => logTimeText(time, 0).slice(0, -8));
-  return first === last ? "time" : "day";
-}
-
 /** `from 2025-03-02 10:15:04 to 10:19:40`. The same date is not repeated. */
 export function periodText(from: Millis, to: Millis, offset: number): string {
   const [first, last] = [logTimeText(from, offset), logTimeText(to, offset)];

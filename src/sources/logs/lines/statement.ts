@@ -76,7 +76,7 @@ export function isAboutProcess({ kind }: Statement["said"]): boolean {
 interface SideRemarks {
   /** The leader until this line, as the line's node knew it. */
   readonly former?: FormerLeader;
-  /** True if the line may call the leader by another name than the leader's own lines do. */
+  /** True if the line may call the leader by another name than its own lines do; false once it is renamed. */
   readonly isNickname?: boolean;
   /** Ids that the line has, each with the address or the name of the same node. */
   readonly aliases?: readonly (readonly [id: string, name: string])[];

@@ -35,24 +35,21 @@ export function unknownSpansOf(
     if (ending == null || from === null || isPrinted) continue;
     const earliest = Math.max(from, ending.earliest ?? from);
     const latest = Math.min(ending.latest, leaderships[row + 1]?.from ?? Infinity);
-    ends.push({
-      node,
-      term: term ?? 0,
-      from: Math.max(0, earliest - shift),
-      to: Math.max(0, latest - shift),
-    });
+    const [since = 0, to = 0] = [earliest, latest].map((time) => Math.max(0, time - shift));
+    ends.push({ node, term: term ?? 0, from: since, to });
     // Without a sign of life after its win, the leader would never be seen on the ring.
-    if (earliest - from >= shortestSeen)
-      doubts.push({ time: earliest - shift, node, that: "leads" });
-    doubts.push({ time: latest - shift, node, that: "leads" });
+    if (earliest - from >= shortestSeen) doubts.push({ time: since, node, that: "leads" });
+    doubts.push({ time: to, node, that: "leads" });
   }
   const signs = new ChangeSigns(cluster);
-  for (const [at, start] of ahead.lastLines) {
-    const { node, time } = cluster.statements[at] ?? { node: "", time: null };
-    if (time === null) continue;
-    // A healthy follower prints nothing for days. Only a closed connection or a new start shows that it ended.
-    const lost = signs.lossOf(node, time, start?.time ?? Infinity) ?? (start && time);
-    if (lost !== null) doubts.push({ time: lost - shift, node, that: "runs" });
+  // A healthy follower prints nothing for days. Only a lost connection or a new start shows that it ended.
+  for (const [place, start] of ahead.lastLines) {
+    const at = cluster.statements[place];
+    if (at?.time == null) continue;
+    const own = { leader: at.node, first: { at, place }, end: null };
+    const alive = start === null ? signs.lastLineOf(own, Infinity).time : at.time;
+    const lost = signs.lossOf(at.node, alive, start?.time ?? Infinity) ?? (start && alive);
+    if (lost !== null) doubts.push({ time: lost - shift, node: at.node, that: "runs" });
   }
   gaps.sort((one, other) => one.from - other.from);
   return { gaps, ends, doubts: doubts.toSorted((one, other) => one.time - other.time) };

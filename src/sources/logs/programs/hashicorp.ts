@@ -40,32 +40,19 @@ export function readHashicorpLine(line: string): Statement | null {
   const program = programOf(module, source);
   const place = { time: time?.time ?? null, offset: time?.offset ?? 0, source };
   const aliases = addressesIn(text);
-  return {
-    ...unframed,
-    ...place,
-    program,
-    node,
-    said: aliases.length === 0 ? said : { ...said, aliases },
-  };
+  const named = aliases.length === 0 ? said : { ...said, aliases };
+  return { ...unframed, ...place, program, node, said: named };
 }
 
-/** Reads `{Voter n1 10.0.0.1:8201}`, `ID:n1 Address:10.0.0.1:8201}` and `leader=10.0.0.1:8201 leader-id=n1`. */
+/** `{Voter n1 10.0.0.1:8201}` or `ID:n1 Address:10.0.0.1:8201}`, and `leader=10.0.0.1:8201 leader-id=n1`. */
+const members = /(?:\bID[:=]|oter )([\w.-]{1,80}) (?:Address[:=])?([\w.:[\]-]{1,100})[} ]/g;
+const leaders = /="?([\w.:[\]-]{1,100})"? (?:last-)?leader-id="?([\w.-]{1,80})(?![\w.:-])/g;
+
 function addressesIn(text: string): readonly (readonly [string, string])[] {
-  const words = text.split(" ");
-  const valueAt = (at: number) =>
-    /^(?:ID:|Address:|[\w-]{1,20}=)?"?([^"}]{0,100})/.exec(words[at] ?? "")?.[1] ?? "";
-  return words.flatMap((word, at) => {
-    // A long line is cut, and its last address may be, too.
-    const isMember =
-      /^Address(?::[^}]{1,100}\}|=)/.test(word) ||
-      (words[at - 2]?.endsWith("oter") === true && /^[^=}]{1,100}\}/.test(word));
-    const isLeader = /^(?:last-)?leader-id=/.test(word);
-    if (!isMember && !isLeader) return [];
-    const [id, address] = isMember
-      ? [valueAt(at - 1), valueAt(at)]
-      : [valueAt(at), valueAt(at - 1)];
-    return id === "" || !address.includes(":") ? [] : [[id, address] as const];
-  });
+  return [
+    ...[...text.matchAll(members)].map(([, id = "", address = ""]) => [id, address] as const),
+    ...[...text.matchAll(leaders)].map(([, address = "", id = ""]) => [id, address] as const),
+  ].filter(([, address]) => address.includes(":"));
 }
 
 /** Before 2019, the library's module is `raft` in every program. Then only the journal names the program. */

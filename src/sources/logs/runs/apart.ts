@@ -1,5 +1,6 @@
 import { grouped } from "../../../platform/index.ts";
-import { leaderNamedIn, type NodeStatement } from "./node-statement.ts";
+import type { NodeStatement } from "./node-statement.ts";
+import { othersIn } from "./renamed.ts";
 
 /**
  * Splits statements into those of clusters that have no node in common: a folder may hold the logs of two
@@ -16,11 +17,10 @@ export function splitByMembers(
   const known = new Set<string>();
   /** The nodes whose last line counts their own vote. If such a node wins, it is the only member. */
   const alone = new Set<string>();
-  for (const each of statements) {
-    const { node, said } = each;
+  for (const { node, said } of statements) {
     if (alone.delete(node) && said.kind === "leads") known.add(node);
     if (said.kind === "counts" && said.voter === node) alone.add(node);
-    const others = namedIn(each).filter((other) => other != null);
+    const others = othersIn(said);
     for (const other of others) clusters.link(node, other);
     if (said.kind === "names" || others.some((other) => other !== node)) known.add(node);
   }
@@ -32,14 +32,6 @@ export function splitByMembers(
 /** True if no other node in the world has this name: it is an address, or an id of etcd. */
 export function isUnique(node: string): boolean {
   return /[.:]/.test(node) || /^[\da-f]{9,16}$/.test(node);
-}
-
-function namedIn(statement: NodeStatement): readonly (string | null)[] {
-  const { said } = statement;
-  if (said.kind === "votes" || said.kind === "refuses") return [said.candidate];
-  if (said.kind === "counts") return [said.voter];
-  if (said.kind === "names") return said.nodes;
-  return said.kind === "starts" ? (said.members ?? []) : [leaderNamedIn(statement)];
 }
 
 /** Names that are linked, directly or through others. */

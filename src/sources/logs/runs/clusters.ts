@@ -31,19 +31,13 @@ import {
 import { inContext } from "./in-context.ts";
 import { Leftovers, type RunStatements } from "./leftovers.ts";
 import { LogParts, type LogSection, type Test } from "./log-parts.ts";
-import {
-  aliasesIn,
-  namesByFile,
-  namesOfFiles,
-  printedNames,
-  withMemberNames,
-} from "./member-names.ts";
+import { aliasesIn, namesByFile, namesOfFiles, withMemberNames } from "./member-names.ts";
 import { replicaSet } from "../programs/mongodb.ts";
 import { metaGroup } from "../programs/nats.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
 import { hasTermWonTwice, mayBeginAgain, splitByNewRuns } from "./new-runs.ts";
 import type { NodeStatement } from "./node-statement.ts";
-import { withRabbitNames } from "./own-names.ts";
+import { rabbitNames } from "./own-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
 import { allRenamed, type NewNames } from "./renamed.ts";
@@ -132,20 +126,26 @@ export function* clustersInSteps(
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
   const files = namesOfFiles([...outside.values()]);
-  for (const [title, printed] of withRabbitNames(outside)) {
-    const aliases = aliasesIn(printed);
+  const ofRabbit = rabbitNames(outside);
+  for (const [title, printed] of outside) {
+    const aliases = isRabbitGroup(title) ? ofRabbit : aliasesIn(printed);
     const ofLogs: Statements[] = [];
     for (const log of printed) ofLogs.push(yield* allRenamed(log, aliases));
     const group = isProgram(title) ? "" : title;
     const areSplit = group === "" || ofLogs.some(isOfStudent);
     const sets = areSplit ? splitByRuns(ofLogs, isOfStudent) : [ofLogs];
+    const naming = { files, aliases };
     for (const set of sets) {
       yield;
       const name = sets.length === 1 ? title : joined(title, logsOf(set));
-      const found = yield* clustersOfLogs(set, name, group, set.some(isOfStudent), toldClocks, {
-        files,
-        aliases,
-      });
+      const found = yield* clustersOfLogs(
+        set,
+        name,
+        group,
+        set.some(isOfStudent),
+        toldClocks,
+        naming,
+      );
       const isOneOfMany = title !== "" && title !== replicaSet;
       clusters.push(isOneOfMany ? found.map((each) => ({ ...each, raftGroup: title })) : found);
     }
@@ -271,27 +271,23 @@ function* clustersOfLogs(
   const byFile = namesByFile(statements, files);
   for (const withIds of apart) {
     yield;
-    const names = byFile.size > 0 ? byFile : printedNames(withIds);
-    const nameOf = (node: string) => names.get(node) ?? node;
-    const each = yield* withMemberNames(withIds, names);
+    const { statements: each, names } = yield* withMemberNames(withIds, byFile, aliases);
     // Each cluster of Kafka has its own node 1. An excerpt of any program may lack the lines of a new start.
     const mayComeAgain = hasReusedName || (group === "" && !areNamesUnique) || mayBeginAgain(each);
     const runs = mayComeAgain
       ? yield* splitByNewRuns(each, hasReusedName)
       : [{ statements: each, mayBeSeveralRuns: false }];
-    const nodes = new Set(withIds.map(({ node }) => node));
     const members = listed([...new Set(each.map(({ node }) => node))].toSorted());
     clusters.push(
       named(runs, {
         name: apart.length === 1 ? name : joined(hasReusedName ? name : "", members),
         // Shards, and queues on different nodes, are right to have no node in common.
         isApart: apart.length > 1 && !hasReusedName,
-        wrongClocks: untold
-          .filter(({ node }) => nodes.has(node))
-          .map((clock) => ({ ...clock, node: nameOf(clock.node) })),
-        names: new Map(
-          [...nodes, ...aliases.keys()].map((id) => [id, nameOf(aliases.get(id) ?? id)]),
-        ),
+        wrongClocks: untold.flatMap((clock) => {
+          const node = names.get(clock.node);
+          return node === undefined ? [] : { ...clock, node };
+        }),
+        names,
         clockError: Math.max(clockError, early.waited),
         contradiction: apart.length === 1 ? (contradiction ?? early.contradiction) : undefined,
       }),

@@ -20,13 +20,14 @@ export function aliasesIn(logs: readonly Statements[]): NewNames {
     for (const each of log) {
       const { node, said, time } = each;
       if (said.aliases !== undefined) ids.push(...said.aliases);
-      if (said.kind === "leads" || said.kind === "follows")
-        win = said.kind === "leads" ? each : null;
+      if (said.kind === "leads") win = each;
+      if (said.kind === "follows") win = null;
+      if (said.kind !== "knowsLeader" || said.leader === null || win?.node !== node) continue;
       // The other programs print a nickname only for another node.
-      const isHost = said.isNickname === true && said.context === undefined;
-      const host = isHost && said.kind === "knowsLeader" ? said.leader : null;
-      const isAfterWin = win?.node === node && (time ?? NaN) - (win.time ?? NaN) <= announcedWithin;
-      if (host !== null && !isAddress(host) && isAfterWin) hosts.push([node, host]);
+      const isHost =
+        said.isNickname === true && said.context === undefined && !isAddress(said.leader);
+      if (isHost && (time ?? NaN) - (win.time ?? NaN) <= announcedWithin)
+        hosts.push([node, said.leader]);
     }
   }
   const announced: Pairs = [...unambiguous(hosts)].map(([node, host]) => [host, node]);
@@ -40,9 +41,8 @@ export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNam
     for (const { log } of statements) files.add(log.file);
   }
   for (const depth of [1, 2, 3]) {
-    const names = [...files]
-      .map((file) => [file, nameIn(file, depth)] as const)
-      .filter(([, name]) => name !== "");
+    const all: Pairs = [...files].map((file) => [file, nameIn(file, depth)]);
+    const names = all.filter(([, name]) => name !== "");
     if (new Set(names.map(([, name]) => name)).size > 1) return new Map(names);
   }
   return new Map();
@@ -77,31 +77,29 @@ export function namesByFile(statements: Statements, files: NewNames): NewNames {
   return names;
 }
 
-/** The names that the members of etcd print. A member and the one that replaces it keep their ids, too. */
-export function printedNames(statements: Statements): NewNames {
-  const names = new Map<string, string>();
-  for (const { node, said } of statements) if (said.kind === "isCalled") names.set(node, said.name);
-  const all = [...names.values()];
-  for (const [id, name] of names) {
-    if (all.indexOf(name) !== all.lastIndexOf(name)) names.set(id, `${name} (${id})`);
+/**
+ * Calls the nodes of a cluster by their files, or else the members of etcd by the names that they print. A member
+ * and the one that replaces it keep their ids, too. `names` has each node that prints, and each alias.
+ */
+export function* withMemberNames(statements: Statements, byFile: NewNames, aliases: NewNames) {
+  const own = new Map<string, string>();
+  for (const { node, said } of statements) {
+    own.set(
+      node,
+      byFile.get(node) ?? (said.kind === "isCalled" ? said.name : own.get(node)) ?? node,
+    );
   }
-  return names;
-}
-
-/** Renames the nodes of a cluster. A nickname that can now mean only one node is a nickname no more. */
-export function* withMemberNames(
-  statements: Statements,
-  names: NewNames,
-): Generator<void, Statements> {
-  const nodes = new Set<string>();
-  for (const { node } of statements) nodes.add(node);
-  const haveAddresses = [...nodes].every(isAddress);
-  const known = new Set([...nodes].map((node) => names.get(node) ?? node));
-  return yield* allRenamed(
-    statements,
-    names,
-    (name) => known.has(name) || (haveAddresses && isAddress(name)),
-  );
+  const all = [...own.values()];
+  for (const [id, name] of own) {
+    if (all.indexOf(name) !== all.lastIndexOf(name)) own.set(id, `${name} (${id})`);
+  }
+  // If each node prints its address, any other address is another node.
+  const haveAddresses = [...own.keys()].every(isAddress);
+  const isExact = (name: string) => all.includes(name) || (haveAddresses && isAddress(name));
+  const changed = new Map([...own].filter(([id, name]) => id !== name));
+  const ofAliases = [...aliases].map(([id, node]) => [id, own.get(node) ?? node] as const);
+  const names: NewNames = new Map([...ofAliases, ...own]);
+  return { statements: yield* allRenamed(statements, changed, isExact), names };
 }
 
 export function isAddress(name: string): boolean {

@@ -1,59 +1,36 @@
-import type { NodeStatement } from "./node-statement.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import { isRabbitGroup } from "../programs/rabbitmq.ts";
-
-/** The statements of several logs, by group, and then by log. */
-type Groups = ReadonlyMap<string, readonly (readonly NodeStatement[])[]>;
+import type { NodeStatement } from "./node-statement.ts";
+import type { NewNames } from "./renamed.ts";
 
 /**
- * Gives the nodes of RabbitMQ their own names. Their lines name only other nodes, so a node is first called
- * by its file, host or container. But the other nodes name the leader of each term, and the node that becomes
- * leader in this term must be the one. If that leaves several names, the node keeps the first one.
+ * The own names of the nodes of RabbitMQ. Their lines name only other nodes, so a node is first called by its
+ * file, host or container. But the other nodes name the leader of each term, and the node that becomes leader in
+ * this term must be the one. If that leaves several names, the node keeps the first one.
  */
-export function withRabbitNames(groups: Groups): Groups {
-  const names = ownNames(groups);
-  if (names.size === 0) return groups;
-  const rename = (each: NodeStatement) => ({ ...each, node: names.get(each.node) ?? each.node });
-  return new Map(
-    [...groups].map(([group, logs]) => {
-      return [group, isRabbitGroup(group) ? logs.map((log) => log.map(rename)) : logs];
-    }),
-  );
-}
-
-function ownNames(groups: Groups): ReadonlyMap<string, string> {
-  const possible = new Map<string, ReadonlySet<string>>();
+export function rabbitNames(
+  groups: ReadonlyMap<string, readonly (readonly NodeStatement[])[]>,
+): NewNames {
+  const possible = new Map<string, readonly string[]>();
   for (const [group, logs] of groups) {
-    if (!isRabbitGroup(group)) continue;
-    const statements = logs.flat();
-    const named = leadersNamedIn(statements);
-    const candidates = statements.flatMap(({ said }) =>
-      said.kind === "votes" ? said.candidate : [],
-    );
-    for (const name of [...[...named.values()].flatMap((names) => [...names]), ...candidates]) {
+    const statements = isRabbitGroup(group) ? logs.flat() : [];
+    /** The names of the leaders of each term, as their followers tell them. */
+    const named = new Map<number | null, Set<string>>();
+    for (const { said } of statements) {
+      const leader = said.kind === "follows" && said.term !== null ? said.leader : undefined;
+      if (said.kind === "follows" && leader)
+        getOrInsert(named, said.term, () => new Set()).add(leader);
+      const name = said.kind === "votes" ? said.candidate : leader;
       // A host or a pod usually has the name that stands behind the @.
-      const host = name.slice(name.indexOf("@") + 1).split(".")[0];
-      if (host !== undefined && !possible.has(host)) possible.set(host, new Set([name]));
+      const host = name?.slice(name.indexOf("@") + 1).split(".")[0];
+      if (name && host) getOrInsert(possible, host, () => [name]);
     }
     for (const { node, said } of statements) {
-      const names = said.kind === "leads" ? named.get(said.term ?? 0) : undefined;
+      const names = said.kind === "leads" ? named.get(said.term) : undefined;
       if (names === undefined) continue;
-      const before = possible.get(node) ?? names;
-      possible.set(node, new Set([...before].filter((name) => names.has(name))));
+      possible.set(node, possible.get(node)?.filter((name) => names.has(name)) ?? [...names]);
     }
   }
-  return new Map(
-    [...possible].flatMap(([node, [name, ...others]]) => {
-      return name === undefined || others.length > 0 || name === node ? [] : [[node, name]];
-    }),
-  );
-}
-
-/** The names of the leaders of each term, as their followers tell them. */
-function leadersNamedIn(statements: readonly NodeStatement[]): ReadonlyMap<number, Set<string>> {
-  const named = new Map<number, Set<string>>();
-  for (const { said } of statements) {
-    if (said.kind !== "follows" || said.leader === undefined || said.term === null) continue;
-    named.set(said.term, (named.get(said.term) ?? new Set()).add(said.leader));
-  }
-  return named;
+  const sure = [...possible].filter(([, names]) => names.length === 1);
+  return new Map(sure.map(([node, [name = node]]) => [node, name]));
 }

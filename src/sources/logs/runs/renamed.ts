@@ -1,8 +1,20 @@
-import { leaderNamedIn, statementsInStep, type NodeStatement } from "./node-statement.ts";
+import { statementsInStep, type NodeStatement } from "./node-statement.ts";
 import type { StatementContent } from "../lines/statement.ts";
 
 /** For names that lines have, the name that the node has instead. */
 export type NewNames = ReadonlyMap<string, string>;
+
+/** The fields in which a line names one other node. */
+const fields = ["candidate", "voter", "leader", "handsOverTo", "other"] satisfies Field[];
+type Field<Content = StatementContent> = Content extends unknown ? keyof Content : never;
+type Naming = StatementContent & Partial<Record<(typeof fields)[number], string | null>>;
+
+/** The nodes that a line names, besides the one that printed it and its former leader. */
+export function othersIn(said: Naming): readonly string[] {
+  if (said.kind === "names") return said.nodes;
+  if (said.kind === "starts") return said.members ?? [];
+  return fields.map((field) => said[field]).filter((name) => name != null);
+}
 
 /** Renames the nodes, in steps. A leader's name that `isExact` is no nickname: it can mean no other node. */
 export function* allRenamed(
@@ -13,64 +25,33 @@ export function* allRenamed(
   if (names.size === 0) return statements;
   const nameOf = (name: string) => names.get(name) ?? name;
   const all: NodeStatement[] = [];
-  for (const printed of statements) {
-    let each = renamed(printed, nameOf);
-    if (each.said.isNickname === true && isExact(leaderNamedIn(each) ?? "")) {
-      each = { ...each, said: { ...each.said, isNickname: false } };
-    }
-    if (all.push(each) % statementsInStep === 0) yield;
+  for (const each of statements) {
+    const [node, changes] = [nameOf(each.node), changesIn(each.said, nameOf, isExact)];
+    const said = changes === null ? each.said : Object.assign({ ...each.said }, changes);
+    all.push(node === each.node && changes === null ? each : { ...each, node, said });
+    if (all.length % statementsInStep === 0) yield;
   }
   return all;
 }
 
-/** The statement with another name for each node in it. It is the same object if no name changes. */
-export function renamed(statement: NodeStatement, nameOf: (name: string) => string): NodeStatement {
-  const [node, said] = [
-    nameOf(statement.node),
-    withFormer(renamedIn(statement.said, nameOf), nameOf),
-  ];
-  return node === statement.node && said === statement.said
-    ? statement
-    : { ...statement, node, said };
-}
-
-function withFormer(said: StatementContent, nameOf: (name: string) => string): StatementContent {
-  const { former } = said;
-  if (former === undefined) return said;
-  const why = former.why?.replace(/^.{1,100}(?= had a newer term$)/, nameOf);
-  const leader = former.leader && nameOf(former.leader);
-  return { ...said, former: { ...former, leader, ...(why !== undefined && { why }) } };
-}
-
-function renamedIn(said: StatementContent, nameOf: (name: string) => string): StatementContent {
-  switch (said.kind) {
-    case "votes":
-    case "refuses": {
-      const candidate = said.candidate && nameOf(said.candidate);
-      const leader = "leader" in said && { leader: nameOf(said.leader) };
-      if (candidate === null || (candidate === said.candidate && !leader)) return said;
-      return { ...said, candidate, ...leader };
-    }
-    case "counts": {
-      const voter = said.voter && nameOf(said.voter);
-      return voter === said.voter ? said : { ...said, voter };
-    }
-    case "follows":
-    case "knowsLeader": {
-      const leader = said.leader && nameOf(said.leader);
-      return leader == null || leader === said.leader ? said : { ...said, leader };
-    }
-    case "actsAsLeader":
-      return said.handsOverTo === undefined
-        ? said
-        : { ...said, handsOverTo: nameOf(said.handsOverTo) };
-    case "differsInTime":
-      return { ...said, other: nameOf(said.other) };
-    case "names":
-      return { ...said, nodes: said.nodes.map(nameOf) };
-    case "starts":
-      return said.members === undefined ? said : { ...said, members: said.members.map(nameOf) };
-    default:
-      return said;
+/** Null if no name changes. Most lines of a long log are then not copied. */
+function changesIn(
+  said: Naming,
+  nameOf: (name: string) => string,
+  isExact: (name: string) => boolean,
+) {
+  const changes: Partial<Record<keyof Naming | "nodes" | "members", unknown>> = {};
+  for (const field of fields) {
+    const name = said[field];
+    if (name != null && nameOf(name) !== name) changes[field] = nameOf(name);
   }
+  if (said.kind === "names") changes.nodes = said.nodes.map(nameOf);
+  if (said.kind === "starts" && said.members) changes.members = said.members.map(nameOf);
+  if (said.isNickname === true && isExact(nameOf(said.leader ?? ""))) changes.isNickname = false;
+  if (said.former !== undefined) {
+    const why = said.former.why?.replace(/^.{1,100}(?= had a newer term$)/, nameOf);
+    const leader = said.former.leader && nameOf(said.former.leader);
+    changes.former = { ...said.former, leader, ...(why !== undefined && { why }) };
+  }
+  return Object.keys(changes).length === 0 ? null : changes;
 }

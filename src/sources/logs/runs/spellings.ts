@@ -1,5 +1,5 @@
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
-import { allRenamed, renamed } from "./renamed.ts";
+import { allRenamed, othersIn } from "./renamed.ts";
 
 /**
  * Gives each node of a student's program one name. `S2`, `Server 2`, `node2`, `[2]` and `2` are one node, and
@@ -10,14 +10,10 @@ export function* withOneSpelling(
 ): Generator<void, readonly (readonly NodeStatement[])[]> {
   /** How many lines each name has printed. */
   const lines = new Map<string, number>();
-  const note = (name: string) => {
-    if (!lines.has(name)) lines.set(name, 0);
-    return name;
-  };
   for (const log of logs) {
     for (const [at, each] of log.entries()) {
       lines.set(each.node, (lines.get(each.node) ?? 0) + 1);
-      renamed(each, note);
+      for (const name of othersIn(each.said)) lines.set(name, lines.get(name) ?? 0);
       if (at % statementsInStep === statementsInStep - 1) yield;
     }
   }

@@ -1,7 +1,13 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { LogClock } from "../../../trace/index.ts";
 import { bareTimeText, timeText } from "../../wording/index.ts";
 import type { Source } from "../protocol/protocol.ts";
+
+/** The lines show the run's time plus `shift`: as seconds, as a time of day, or with the day, too. */
+interface ShownClock {
+  readonly from: Millis;
+  readonly shift: Millis;
+  readonly shows: "seconds" | "time" | "day";
+}
 
 type Clocked = Pick<Source, "story">;
 
@@ -22,11 +28,23 @@ export function bareMomentTime(source: Clocked, time: Millis): string {
 }
 
 /** Each run in a played log has its own clock. */
-export function logClockAt({ story }: Clocked, time: Millis): LogClock | undefined {
-  return story?.clocks?.findLast(({ from }) => from <= time) ?? story?.clocks?.[0];
+export function logClockAt({ story }: Clocked, time: Millis): ShownClock | undefined {
+  const clock = story?.clocks?.findLast(({ from }) => from <= time) ?? story?.clocks?.[0];
+  if (clock === undefined) return undefined;
+  const { from, first, at, length } = clock;
+  const isOneDay = Math.floor(first / day) === Math.floor((first + length) / day);
+  return {
+    from,
+    shift: first - at,
+    shows: first < firstDate ? "seconds" : isOneDay || first < firstDay ? "time" : "day",
+  };
 }
 
-function byClock({ shift, shows }: LogClock, time: Millis, exactness: Millis): string {
+const day = 86_400_000;
+/** The clock of a lab begins at 0. A time of day without a date is read as one before the year 2000. */
+const [firstDate, firstDay] = [1e10, Date.UTC(2000, 0)];
+
+function byClock({ shift, shows }: ShownClock, time: Millis, exactness: Millis): string {
   const digits = exactness >= 1000 ? 0 : exactness >= 100 ? 1 : exactness >= 10 ? 2 : 3;
   const printed = Math.max(0, Math.round(time + shift));
   if (shows === "seconds") return (printed / 1000).toFixed(digits);

@@ -24,7 +24,7 @@ export function roundTicks(
     const isInSight = round >= window.from && round <= window.to && round + shift >= 0;
     // Where another run begins, its first round time may be too near to the last one of the run before.
     const hasRoom = round - (times.at(-1) ?? -Infinity) > 0.99 * step;
-    if (isInSight && hasRoom && logClockAt(source, round) === clock) times.push(round);
+    if (isInSight && hasRoom && logClockAt(source, round)?.from === clock?.from) times.push(round);
   }
   return { times, step };
 }

@@ -49,16 +49,22 @@ function answerPart(
   say: Say,
   { send }: ViewContext,
 ): TemplateResult {
-  const shown = ({ text, place }: QuotedPart) =>
-    place === undefined
-      ? text
-      : html`<button
-          class="link-button"
-          title=${say("Open this line of the log")}
-          .textContent=${text}
-          @keydown=${keepForButton}
-          @click=${() => send({ kind: "run", command: "goToCode", ...place })}
-        ></button>`;
+  // A button would not break with its line, and would leave the bracket behind it alone on the next one.
+  const shown = ({ text, place }: QuotedPart) => {
+    if (place === undefined) return text;
+    const open = () => send({ kind: "run", command: "goToCode", ...place });
+    return html`<a
+      role="link"
+      tabindex="0"
+      title=${say("Open this line of the log")}
+      .textContent=${text}
+      @click=${open}
+      @keydown=${(event: KeyboardEvent) => {
+        keepForButton(event);
+        if (event.key === "Enter") open();
+      }}
+    ></a>`;
+  };
   return html`<div class="log-answer" role="group" tabindex="0" aria-label=${say("Summary")}>
     ${answer.map((line) => {
       const end = line.indexOf(":") + 1;

@@ -118,6 +118,18 @@ test("a host is the winner that announces it, also if a follower prints it first
   assert.doesNotMatch(saidIn(files), /oak|elm/);
 });
 
+test("a leader whose host is known is not taken for the next host, whose log is missing", () => {
+  const files = {
+    "a.log": [...leads(1, one, 2), elected(1, "oak")],
+    "b.log": [
+      consul(0, `entering follower state: follower="Node at ${two} [Follower]"`),
+      elected(1.1, "oak"),
+      elected(9, "ash"),
+    ],
+  };
+  assert.deepEqual(leadersIn(files), ["a", "ash"]);
+});
+
 test("a host that a leader names long after its win is not that leader", () => {
   assert.match(saidIn({ "consul.log": [...leads(1, one, 2), elected(30, "elm")] }), /elm/);
 });

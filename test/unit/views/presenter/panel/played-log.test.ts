@@ -16,6 +16,7 @@ import { roundTicks } from "../../../../../src/views/panel/timeline/ticks.ts";
 import { PanelSession } from "../../../../../src/views/presenter/panel/panel-session.ts";
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { lab } from "../../../sources/files/lab.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
@@ -309,19 +310,25 @@ test("a node has the name of its file, as in the summary", async () => {
   assert.match(source.story?.answer[0] ?? "", /\(n1 and n2\)/);
 });
 
-test("a killed leader's bar ends when it may have died, and not when it is replaced", async () => {
+test("a killed leader's bar ends where the summary says, and not when it is replaced", async () => {
+  const texts = Object.entries(withKilledLeader).map(([file, lines]) => [file, lines.join("\n")]);
+  const ending = lab(Object.fromEntries(texts)).accounts()[0]?.endings[0];
+  const [earliest, latest] = [ending?.earliest, ending?.latest].map((time) =>
+    new Date(time ?? NaN).toISOString().slice(11, 21),
+  );
+  assert.match(`${earliest} ${latest}`, /^10:00:29\.\d 10:00:30\.\d$/);
   const run = await playedFiles(withKilledLeader);
   assert.deepEqual(laneOf(endOf(run), "n1").slice(1), [
     "10:00:00.0 leader",
-    "10:00:29.5 unknown",
+    `${earliest} unknown`,
     "10:00:50.0 follower",
   ]);
   const sentenceAt = (time: number) =>
     sentenceIn(new PanelSession(sessionOptionsOf(run)).opened(time + 300).picture);
-  assert.equal(sentenceAt(29_000), "n1 leads term 2.");
+  assert.equal(sentenceAt(28_900), "n1 leads term 2.");
   assert.equal(
-    sentenceAt(29_700),
-    "n1 may still lead. Its leadership ends between 10:00:29.5 and 10:00:30.0.",
+    sentenceAt(29_950),
+    `n1 may still lead. Its leadership ends between ${earliest} and ${latest}.`,
   );
   assert.equal(sentenceAt(31_000), "No leader is known.");
 });
@@ -345,9 +352,13 @@ test("a follower is unknown from the moment at which it is lost, or from its las
   ]);
   assert.deepEqual(await laneWith([], restart), [first, "10:00:01.0 unknown", again]);
   assert.deepEqual(await laneWith([loses(20, b, "EOF")], []), [first, "10:00:20.0 unknown"]);
-  // A quiet follower stays one, also after a timeout, or if it prints again without a start.
+  // A node that stops gives up its own connections, too.
+  const twice = [loses(10, b, "context canceled"), loses(20, b, "EOF")];
+  assert.deepEqual(await laneWith(twice, restart), [first, "10:00:20.0 unknown", again]);
+  // A quiet follower stays one, also if it is lost and then prints anything without a start.
   assert.deepEqual(await laneWith([], []), [first]);
-  assert.deepEqual(await laneWith([loses(20, b, "i/o timeout")], []), [first]);
+  const other = etcd(25, "peer became active");
+  assert.deepEqual(await laneWith([loses(20, b, "i/o timeout")], [other]), [first]);
   assert.deepEqual(await laneWith([loses(20, b, "EOF")], follows(60, b, a, 2)), [first]);
 });
 

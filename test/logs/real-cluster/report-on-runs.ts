@@ -13,7 +13,7 @@ interface Judged extends RunVerdict {
   readonly form: string;
 }
 
-/** Judges each run in each form, and prints the result. Returns true if nothing is wrong or unanswered. */
+/** Judges each run in each form, and prints the result. Returns true if nothing is wrong, doubted or unanswered. */
 export async function reportOnRuns(
   folders: readonly string[],
   forms: readonly OperatorForm[],
@@ -52,7 +52,7 @@ export async function reportOnRuns(
   console.log(widthTable(all.filter(({ form }) => form === first)).join("\n"));
   console.log(`\n${formTable(all).join("\n")}`);
   return (
-    hasTruth && all.every(({ answer, mistakes }) => answer !== "none" && mistakes.length === 0)
+    hasTruth && all.every(({ answer, mistakes }) => answer === "given" && mistakes.length === 0)
   );
 }
 

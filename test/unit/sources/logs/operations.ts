@@ -49,7 +49,12 @@ export function logsOf(files: Readonly<Record<string, readonly string[]>>): read
   return Object.entries(files).map(([file, texts]) => {
     const text = texts.join("\n");
     const starts = [0, ...[...text.matchAll(/\n/g)].map(({ index }) => index + 1)];
-    const lines = { text, starts, isEnded: false, lines: texts.map((line) => readStatement(line, 0, line.length)) };
+    const lines = {
+      text,
+      starts,
+      isEnded: false,
+      lines: texts.map((line) => readStatement(line, 0, line.length)),
+    };
     return {
       kind: "labLog",
       file,

@@ -1,4 +1,5 @@
 import { encodingOf } from "../../cluster/index.ts";
+import { exportReaderFor } from "./export-rows.ts";
 import { isHidden } from "./original-name.ts";
 import { bytesLookedAt, reportFormOf } from "./report-form.ts";
 
@@ -36,7 +37,7 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
   if (bytes.includes(0)) return false;
   const text = new TextDecoder().decode(bytes);
   // A log in JSON has a whole object on each line.
-  if (/\.json$/i.test(name)) return /^\{ ?"/.test(text);
+  if (/\.json$/i.test(name)) return /^\{ ?"/.test(text) || exportReaderFor(name, text) !== null;
   return !/^(?:#!|<[?!]|package \w|diff --git )/.test(text);
 }
 

@@ -13,6 +13,7 @@ import {
 } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import type { LoggedRun } from "../../../sources/files/index.ts";
+import { isArchive } from "../../../sources/text/index.ts";
 import type { Run } from "../../../run/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
@@ -132,6 +133,9 @@ export async function goToLogLine(
   const uri = run && typeof file === "string" ? logsOfRuns.get(run)?.get(file) : undefined;
   if (uri === undefined || typeof line !== "number" || !Number.isInteger(line) || line < 1) {
     return refuse(l10n.t("Choose a line in the summary of the logs on the cluster panel."));
+  }
+  if (typeof file === "string" && file.split("/").slice(0, -1).some(isArchive)) {
+    return refuse(l10n.t("This line is in an archive. Unpack it to open the log."));
   }
   const beside = window.visibleTextEditors.find(
     ({ viewColumn }) => viewColumn !== undefined && viewColumn !== page?.viewColumn,

@@ -1,8 +1,13 @@
-import { FileType, l10n, Uri, ViewColumn, workspace, type TextDocument } from "vscode";
+import { FileType, l10n, Range, Uri, ViewColumn, workspace, type TextDocument } from "vscode";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import { isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
+import {
+  bytesLookedAt,
+  exportReaderFor,
+  isArchive,
+  isNamedAsLog,
+} from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import { logsToPlay, fileNoticeText, mostBytesToPlay } from "../../../sources/files/node/index.ts";
@@ -87,7 +92,10 @@ async function logsAt(
   const open = documentAt(uri);
   const isFolder =
     open === undefined && ((await workspace.fs.stat(uri)).type & FileType.Directory) !== 0;
-  if ((open !== undefined && !isArchive(uri.path)) || uri.scheme !== "file") {
+  // The rows of an export must be sorted by node and time, which only the reader of files does.
+  const start = open?.getText(new Range(0, 0, 100, 0)).slice(0, bytesLookedAt) ?? "";
+  const isPlain = !isArchive(uri.path) && exportReaderFor(uri.path, start) === null;
+  if ((open !== undefined && isPlain) || uri.scheme !== "file") {
     return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }
   const read = await logsToPlay(uri.fsPath, { forms, limit: mostBytesToPlay, signal });
@@ -98,7 +106,9 @@ async function logsAt(
     const [name, at] = [named(log.file), Uri.joinPath(uri, isFolder ? "." : "..", named(log.file))];
     const edited = documentAt(at);
     const content =
-      edited?.isDirty === true ? { name, text: edited.getText() } : { ...log, file: name };
+      edited?.isDirty === true && log.parts === undefined
+        ? { name, text: edited.getText() }
+        : { ...log, file: name };
     return { uri: at, name, content };
   });
   const notices = read.found.notices.filter(({ notice }) => notice.kind !== "utf16");

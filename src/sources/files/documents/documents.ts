@@ -20,6 +20,7 @@ import {
   type ObjectFile,
   type StorageDocumentContent,
 } from "./object-file.ts";
+import { withJoinedParts } from "./joined-parts.ts";
 
 /** A file of a folder after it was read. A document never changes: an edit makes a new one. */
 export type Document =
@@ -136,7 +137,7 @@ export function* readDocument(
         (...place) => (isReport ? null : readStatement(...place, forms)),
         linesInSpan,
       );
-      return {
+      return withJoinedParts({
         kind,
         file,
         ...statementsIn(lines),
@@ -144,7 +145,7 @@ export function* readDocument(
         forms,
         unread: unreadIn(text),
         counts: null,
-      };
+      });
     }
     case "wire":
     case null:

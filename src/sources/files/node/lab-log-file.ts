@@ -17,11 +17,14 @@ import {
   noLineCounts,
   type PlacedStatement,
 } from "../../logs/index.ts";
-import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
+import { bytesLookedAt, exportReaderFor, reportFormOf, type ReadExport } from "../../text/index.ts";
+import { withJoinedParts } from "../documents/joined-parts.ts";
+import { exportedLogs, piecesOfRows, placedInExport, wholeExport } from "./exported-logs.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LogDecoder } from "./log-decoder.ts";
 import type { FileNotice } from "./notice.ts";
+import { peeked } from "./peeked.ts";
 import { SharedTexts } from "./shared-texts.ts";
 import { WordSearch } from "./word-search.ts";
 
@@ -95,6 +98,63 @@ export async function readPieces(
   forms: readonly LineForm[],
   goesOn?: GoesOn,
 ): Promise<ReadLog | null> {
+  const { start, all, close } = await peeked(pieces);
+  const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
+  const readRows = exportReaderFor(name, text);
+  if (readRows !== null) return readExport(all, readRows, name, forms, goesOn);
+  const notice = whyNoLog(text);
+  if (notice !== null) return close().then(() => new Reading(forms).result(name, notice));
+  const read = await readText(all, name, forms, goesOn);
+  return read && { ...read, document: withJoinedParts(read.document) };
+}
+
+function whyNoLog(start: string): FileNotice | null {
+  if (reportFormOf(start) !== null) return { kind: "report" };
+  const isArchive =
+    start.startsWith("PK\u0003\u0004") || /^ustar(?:\0| {2}\0)/.test(start.slice(257));
+  return isArchive ? { kind: "archive", why: "unnamed" } : null;
+}
+
+/** An export is held in memory, because its rows must be sorted. The notice names this limit, too. */
+const mostExportBytes = 200_000_000;
+
+/** Reads the lines of each node in an export as if they were a file of their own. */
+async function readExport(
+  pieces: AsyncIterable<Uint8Array>,
+  readRows: ReadExport,
+  name: string,
+  forms: readonly LineForm[],
+  goesOn?: GoesOn,
+): Promise<ReadLog | null> {
+  const [decoder, unread] = [new LogDecoder(), new Reading(forms)];
+  let text = "";
+  let notice: FileNotice | null = null;
+  try {
+    for await (const bytes of pieces) {
+      text += decoder.decode(bytes);
+      if (text.length > mostExportBytes)
+        return unread.result(name, { kind: "export", why: "large" });
+      if ((await goesOn?.(unread, 0)) === false) return null;
+    }
+  } catch (error) {
+    notice = damageOf(error);
+  }
+  const { logs, isWhole } = await exportedLogs(readRows(Buffer.from(text, "latin1").toString()));
+  if (!isWhole) notice ??= { kind: "export", why: "broken" };
+  const parts: ReadLog[] = [];
+  for (const log of logs) {
+    const read = await readText(piecesOfRows(log), name, forms, goesOn);
+    if (read !== null) parts.push(placedInExport(read, log));
+  }
+  return wholeExport(parts, notice) ?? unread.result(name, notice);
+}
+
+async function readText(
+  pieces: AsyncIterable<Uint8Array>,
+  name: string,
+  forms: readonly LineForm[],
+  goesOn?: GoesOn,
+): Promise<ReadLog | null> {
   const reading = new Reading(forms);
   let rest = "";
   /** This much of `rest` was read already. It is kept because it shows whether the text has columns. */
@@ -102,17 +162,11 @@ export async function readPieces(
   const decoder = new LogDecoder();
   let damage: FileNotice | null = null;
   const longLines = new Set<number>();
-  let start = "";
+  let isEmpty = true;
   try {
     for await (const bytes of pieces) {
       const piece = decoder.decode(bytes);
-      if (start.length < bytesLookedAt) {
-        start += piece;
-        if (reportFormOf(start) !== null)
-          return new Reading(forms).result(name, { kind: "report" });
-        if (start.startsWith("PK\u0003\u0004") || /^ustar(?:\0| {2}\0)/.test(start.slice(257)))
-          return new Reading(forms).result(name, { kind: "archive", why: "unnamed" });
-      }
+      isEmpty &&= piece === "";
       // `join` makes a flat string, whose characters are read faster than those of a sum.
       const text = [rest, piece].join("");
       const end = Math.max(done, endOfWholeLines(text));
@@ -128,7 +182,7 @@ export async function readPieces(
   } catch (error) {
     damage = damageOf(error);
   }
-  if (start === "") damage ??= { kind: "empty" };
+  if (isEmpty) damage ??= { kind: "empty" };
   // The last line before a damage may be cut, as "term 1" of "term 12".
   const last = damage === null ? `${rest}\n` : rest.slice(0, rest.lastIndexOf("\n") + 1);
   reading.take(last, done, last.length);
@@ -243,7 +297,9 @@ class Reading implements ReadSoFar {
     const { unread, isFull } = this;
     const statements = this.#kept.all();
     const isOfRaft =
-      unread !== null || statements.length > 0 || this.#counts.missed >= fewestStatements;
+      unread !== null ||
+      statements.length + this.#kept.troubles.length > 0 ||
+      this.#counts.missed >= fewestStatements;
     if (!isOfRaft && damage === null) return null;
     const document = {
       kind: "labLog",

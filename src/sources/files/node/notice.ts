@@ -22,6 +22,8 @@ export type FileNotice =
   | { readonly kind: "packed" }
   /** The file is an archive or lies in one, and was not read, or only in part. */
   | { readonly kind: "archive"; readonly why: keyof typeof aboutArchives }
+  /** The file is an export from a store of logs, and was not read, or only in part. */
+  | { readonly kind: "export"; readonly why: keyof typeof aboutExports }
   | { readonly kind: "empty" }
   /** The file is a lab report, whatever its name says. */
   | { readonly kind: "report" }
@@ -46,7 +48,8 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   damaged: "torn-file",
   packed: "unreadable",
   archive: "unreadable",
-  empty: "empty-file",
+  export: "unreadable",
+  empty: "empty-log",
   report: "unreadable",
   earlierRun: "not-compared",
   cut: "long-log",
@@ -82,6 +85,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return "Raft Lab unpacks only gzip, so this file was not read. Unpack it first.";
     case "archive":
       return aboutArchives[notice.why];
+    case "export":
+      return aboutExports[notice.why];
     case "empty":
       return "This file is empty.";
     case "report":
@@ -127,4 +132,12 @@ const aboutArchives = {
     "This archive was not read, because the folder has logs of its own. Name the archive itself to read it.",
   several:
     'This archive holds logs that do not belong together, so none was used. "raft-lab leaders" and "raft-lab check --recursive" on its folder read each cluster by itself.',
+} as const;
+
+const aboutExports = {
+  large:
+    "This export has more than 200 MB, so it was not read. Export a shorter time, or the plain lines of each node.",
+  broken: "This export is damaged or incomplete. It was read up to the point where it breaks off.",
+  unlabelled:
+    "This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with the pod, host or stream of each line.",
 } as const;

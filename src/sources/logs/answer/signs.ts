@@ -268,11 +268,12 @@ const knownTroubles = new WeakMap<LabLog, readonly SignLine[]>();
 function sourceOf(log: LabLog, firsts: readonly NodeStatement[]): Source {
   const lines =
     knownTroubles.get(log) ??
-    log.troubles
-      .flatMap(({ line, statement: { time, node, source, said } }) =>
+    [log, ...(log.quietParts ?? [])]
+      .flatMap((part) => part.troubles.map((placed) => ({ part, ...placed })))
+      .flatMap(({ part, line, statement: { time, node, source, said } }) =>
         time === null || (said.kind !== "hasTrouble" && said.kind !== "isConfigured")
           ? []
-          : { log, line, time, said, node: node ?? nodeOfSource(source) },
+          : { log: part, line, time, said, node: node ?? nodeOfSource(source) },
       )
       .toSorted(byTime);
   knownTroubles.set(log, lines);

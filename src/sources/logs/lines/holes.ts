@@ -28,15 +28,18 @@ export class Holes {
   /** The last look began at this line. */
   #lookedAt = -1;
   #firstTime: Millis | null = null;
+  #lastTime: Millis = -Infinity;
   #hasLeader = false;
 
   /** `before` returns the text up to the statement's line. */
   add({ line, statement: { said, time, isOfStudent } }: PlacedStatement, before: () => string) {
     if (time === null || isOfStudent) return;
-    this.#firstTime ??= time;
+    this.#firstTime = Math.min(this.#firstTime ?? time, time);
+    const goesBack = time < this.#lastTime - moment;
+    this.#lastTime = time;
     const givesUp = said.kind === "losesQuorum" || (this.#hasLeader && said.kind === "follows");
     if (said.kind === "leads" || said.kind === "actsAsLeader") this.#hasLeader = true;
-    if (!givesUp && said.kind !== "starts") return;
+    if (!givesUp && !goesBack && said.kind !== "starts") return;
     this.#hasLeader = false;
     if (this.#linesLeft > 0) this.#lookBack(before(), line, time);
   }
@@ -60,10 +63,11 @@ export class Holes {
       end = begin - 1;
       const { source, time, end: own } = prefixOf(printed);
       const from = (timeInLine(printed.slice(own)) ?? time)?.time;
-      const to = next.get(source) ?? until;
+      const after = next.get(source) ?? until;
       // A line without a time may have another date, such as the day on which the program was built.
-      if (from === undefined || from < (this.#firstTime ?? Infinity) || from > to + moment)
-        continue;
+      if (from === undefined || from < (this.#firstTime ?? Infinity)) continue;
+      // If the time goes back, the log of another node was appended to this one.
+      const to = from > after + moment ? Infinity : after;
       if (to - from >= shortestHole) this.#found.push({ source, line, from, to });
       next.set(source, from);
     }

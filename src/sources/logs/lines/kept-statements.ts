@@ -1,6 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutWrongCounter } from "./counter-unit.ts";
 import type { NodeTrouble, PlacedStatement, Statement } from "./statement.ts";
+import { moment } from "./times.ts";
 
 /** Lines of one node that say the same. The first one is kept at once, and the last one when the series ends. */
 interface Series {
@@ -29,6 +30,7 @@ export class KeptStatements {
   readonly troubles: PlacedStatement[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
+  #time: Millis = -Infinity;
 
   /** The statements that are kept for sure, in any order. */
   get soFar(): readonly PlacedStatement[] {
@@ -37,6 +39,9 @@ export class KeptStatements {
 
   add(placed: PlacedStatement): void {
     const { statement } = placed;
+    // The log of another node may have been appended, which complains at the same times.
+    if ((statement.time ?? NaN) < this.#time - moment) this.#complained.clear();
+    this.#time = statement.time ?? this.#time;
     if (statement.said.kind === "hasTrouble") return this.#addTrouble(placed, statement.said);
     const { kind } = statement.said;
     if (kind === "isConfigured") return void this.troubles.push(placed);

@@ -41,7 +41,7 @@ import { rabbitNames } from "./own-names.ts";
 import { withPhasesJoined } from "./phases.ts";
 import { isProgram, mixPrograms } from "./processes.ts";
 import { allRenamed, type NewNames } from "./renamed.ts";
-import { wholeLogs } from "./whole-logs.ts";
+import { logsOfNodes } from "./logs-of-nodes.ts";
 import { withOneSpelling } from "./spellings.ts";
 import { splitByRuns } from "./split-by-runs.ts";
 import { quarterHour } from "./time-zones.ts";
@@ -108,7 +108,7 @@ export function* clustersInSteps(
   const toldClocks = new Map<LabLog | undefined, Millis>();
   /** For the first file of a log, the file from which it may go on. */
   const undecided = new Map<LabLog, LabLog>();
-  for (const { files, mayFollow } of wholeLogs(logs)) {
+  for (const { files, mayFollow } of logsOfNodes(logs)) {
     if (files[0] !== undefined && mayFollow !== undefined) undecided.set(files[0], mayFollow);
     const parts = new LogParts(files, new Years(dated), areMixed);
     yield* parts.read();

@@ -1,5 +1,5 @@
 import { countWhile } from "../../../platform/index.ts";
-import { nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
+import { logPartOf, nodeOf, boundsOf, type Lines, type TextRange } from "../../text/index.ts";
 import { Holes, type LogHole } from "../lines/holes.ts";
 import { KeptStatements } from "../lines/kept-statements.ts";
 import { lineCountsIn, noLineCounts, type CountedLines } from "../lines/line-counts.ts";
@@ -27,6 +27,13 @@ export interface LabLog {
   readonly unread: string | null;
   /** Null if the text is kept. Then the lines are counted only when somebody asks. */
   readonly counts: CountedLines | null;
+  /** Set if the file holds the logs of several nodes. Each has its oldest line first, wherever that stands. */
+  readonly parts?: readonly Pick<LabLog, "ownFile" | "statements" | "troubles" | "holes">[];
+  /** Set for one such part: the file that holds it, and the name that a file of its own would have. */
+  readonly whole?: LabLog;
+  readonly ownFile?: string;
+  /** The rotated parts of this log that have only troubles. */
+  readonly quietParts?: readonly LabLog[];
 }
 
 const knownCounts = new WeakMap<LabLog, CountedLines>();
@@ -107,8 +114,8 @@ const notOfRaft: ReadonlySet<string> = new Set([
 ]);
 
 /** True if a file that was found in a folder is a log about Raft. */
-export function isLogOfRaft({ file, statements, unread, counts }: LabLog): boolean {
-  if (unread !== null) return true;
+export function isLogOfRaft({ file, statements, troubles, unread, counts }: LabLog): boolean {
+  if (unread !== null || (troubles.length > 0 && logPartOf(file).mark !== "")) return true;
   if (statements.every(({ statement }) => statement.group === everyGroup)) return false;
   if (statements.length >= fewestStatements) return true;
   // The log of a node may have just one line that we understand, and it may name the second leader.
@@ -127,7 +134,8 @@ export function lineQuote({ log, line }: LabLogLine): string | null {
   return log.lines.text.slice(...boundsOf(log.lines.text, log.lines.starts, line));
 }
 
-export function placedAt({ statements }: LabLog, line: number): PlacedStatement | undefined {
+export function placedAt(log: LabLog, line: number): PlacedStatement | undefined {
+  const { statements } = log.whole ?? log;
   const found = statements[countWhile(statements, (each) => each.line < line)];
   return found?.line === line ? found : undefined;
 }

@@ -46,7 +46,7 @@ export class LogParts {
     this.#files = files;
     this.#years = years;
     const whole = {
-      file: files.at(-1)?.file ?? "",
+      file: files.at(-1)?.ownFile ?? files.at(-1)?.file ?? "",
       statements: files.flatMap(({ statements }) => statements),
     };
     this.writers = new Writers(whole);

@@ -38,7 +38,7 @@ export function aliasesIn(logs: readonly Statements[]): NewNames {
 export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNames {
   const files = new Set<string>();
   for (const statements of groups.filter((logs) => logs.length > 1).flat()) {
-    for (const { log } of statements) files.add(log.file);
+    for (const { log } of statements) files.add(log.ownFile ?? log.file);
   }
   for (const depth of [1, 2, 3]) {
     const all: Pairs = [...files].map((file) => [file, nameIn(file, depth)]);
@@ -50,7 +50,7 @@ export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNam
 
 /** Such a name tells the program, the role, or how the lines were caught. */
 const noName =
-  /^(?:[\d_:T -]{0,40}|(?:std)?(?:out|err)|output|nohup|logs?|var|server|node|raft|app|run|debug|(?:sys|journal)(?:log)?|messages|controller|leader|follower|old|new|before|after|etcd|consul|nomad|vault|rqlite|kafka|nats|tikv|cockroach|rabbit(?:mq)?|mongo(?:db?)?)$/i;
+  /^(?:[\d_:T -]{0,40}|(?:std)?(?:out|err)|output|nohup|logs?|var|server|node|raft|app|run|debug|(?:sys|journal)(?:log)?|messages|controller|leader|follower|old|new|before|after|etcd|consul|nomad|vault|rqlite|kafka|nats|tikv|cockroach|rabbit(?:mq)?|mongo(?:db?)?)$|\(from line /i;
 const longestName = 40;
 
 /** A part of the path, counted from its end, without the suffixes of a log. Empty if it names no node. */
@@ -68,7 +68,7 @@ export function namesByFile(statements: Statements, files: NewNames): NewNames {
     if (said.kind === "isCalled") owners.set(said.name, node);
   }
   for (const { node, log } of statements) {
-    const name = files.get(log.file);
+    const name = files.get(log.ownFile ?? log.file);
     if (name === undefined) return new Map();
     const hasOtherName = getOrInsert(names, node, () => name) !== name;
     const isOfOtherNode = getOrInsert(owners, name, () => node) !== node;

@@ -83,6 +83,8 @@ export class Processes {
   readonly #byPlaceAndId = new Map<string, Source>();
   /** The last process of each service, by place. */
   readonly #latest = new Map<string, Process[]>();
+  /** Several nodes may print into one file. So a start is that of the member that names itself next. */
+  readonly #namedAfter = new Map<Statement, string>();
 
   constructor(log: Pick<LabLog, "file" | "statements">, areMixed: boolean) {
     this.#log = log;
@@ -119,6 +121,9 @@ export class Processes {
         all.push(added);
         return added;
       });
+      const before = process.last.statement;
+      const members = before.said.kind === "starts" ? before.said.members : undefined;
+      if (node !== null && members?.includes(node) === true) this.#namedAfter.set(before, node);
       process.last = seen;
       if (node !== null && !process.nodes.has(group)) process.nodes.set(group, node);
       if (said.kind === "isCalled" && group === everyGroup) process.name ??= said.name;
@@ -136,10 +141,6 @@ export class Processes {
     const { service } = process;
     if (service === null) return this.#toldBySystemd(process.place, said, time);
     const isOfProcess = statement.group === everyGroup;
-    // The log of another node begins, which was appended to this one.
-    if (isOfProcess && time !== null && time < (service.time ?? time) - moment) {
-      for (const groups of Object.values(service.since)) groups.clear();
-    }
     service.time = time ?? service.time;
     const isNew = service.process !== process;
     const restart = isNew ? inEachGroup(service, { kind: "starts", term: null }, time) : [];
@@ -151,7 +152,7 @@ export class Processes {
       if (said.kind === "isCalled") service.name = said.name;
       return [...restart, ...inEachGroup(service, said, time)];
     }
-    service.node = statement.node ?? service.node;
+    service.node = statement.node ?? this.#namedAfter.get(statement) ?? service.node;
     const node = service.node ?? service.name;
     const group = statement.group || ((this.#areMixed ? process.program : null) ?? "");
     // NATS has an id in the lines of its groups, and other servers call it by its name.

@@ -53,7 +53,10 @@ test("a log in UTF-16 is read, and that is told", async (t) => {
 
 test("a file that says nothing of Raft is none", async (t) => {
   assert.equal(await read(t, "the vote is over\nnothing\n"), null);
-  assert.equal(await read(t, ""), null);
+});
+
+test("an empty file is called empty", async (t) => {
+  assert.deepEqual((await read(t, ""))?.notice, { kind: "empty" });
 });
 
 /** What the pieces of a log say, each statement with its line. */

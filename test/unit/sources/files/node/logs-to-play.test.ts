@@ -6,6 +6,7 @@ import { gzipSync } from "node:zlib";
 import { Run } from "../../../../../src/run/index.ts";
 import { logsSource } from "../../../../../src/sources/files/index.ts";
 import { logsToPlay, readLineForms } from "../../../../../src/sources/files/node/index.ts";
+import { zipOf } from "../../../../support/zip-of.ts";
 import { folderFor } from "../../live/folders.ts";
 
 const { forms } = readLineForms(
@@ -32,6 +33,17 @@ const wins = (node: number) => `S${node} starts election for T1\nS${node} become
 test("folders that each hold one node are played as one cluster, also with compressed logs", async (t) => {
   const files = { "node1/output": wins(1), "node2/out.log.gz": gzipSync(wins(2)) };
   assert.deepEqual(await played(t, files), [...Object.keys(files), "election-safety"]);
+});
+
+test("the logs in an archive are played, and count for the limit", async (t) => {
+  const zipWith = (times: number) =>
+    zipOf([1, 2].map((node) => ({ name: `s${node}.log`, content: wins(node).repeat(times) })));
+  assert.deepEqual(await played(t, { "b.zip": zipWith(1) }), [
+    "b.zip/s1.log",
+    "b.zip/s2.log",
+    "election-safety",
+  ]);
+  assert.deepEqual(await played(t, { "b.zip": zipWith(100) }), { kind: "tooLarge", bytes: null });
 });
 
 test("logs are played with the forms that the editor has found", async (t) => {

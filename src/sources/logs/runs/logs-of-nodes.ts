@@ -1,0 +1,29 @@
+import { grouped } from "../../../platform/index.ts";
+import { logPartOf } from "../../text/index.ts";
+import type { LabLog } from "./document.ts";
+import { wholeLogs, type WholeLog } from "./whole-logs.ts";
+
+/**
+ * Joins rotated files, and splits those that hold several nodes: an export, or files that were joined with `cat`.
+ * Most lines do not name their node, so the log of each node must be read by itself.
+ */
+export function logsOfNodes(logs: readonly LabLog[]): readonly WholeLog[] {
+  const nameOf = (log?: LabLog) => logPartOf(log?.file ?? "").whole;
+  const isQuiet = (log: LabLog) => log.statements.length === 0 && log.troubles.length > 0;
+  const quiet = grouped(logs.filter(isQuiet), nameOf);
+  const wholes = wholeLogs(logs.filter((log) => !isQuiet(log)));
+  const byName = grouped(wholes, ({ files }) => nameOf(files[0]));
+  return wholes.flatMap(({ files, mayFollow }): WholeLog | WholeLog[] => {
+    const split = files.flatMap(
+      (whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole,
+    );
+    if (split.length > files.length)
+      return split.map((log) => ({ files: [log], mayFollow: undefined }));
+    const [first] = split;
+    const quietParts = byName.get(nameOf(first))?.length === 1 && quiet.get(nameOf(first));
+    return {
+      files: first && quietParts ? split.with(0, { ...first, quietParts }) : split,
+      mayFollow,
+    };
+  });
+}

@@ -1,0 +1,209 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { gzipSync } from "node:zlib";
+import { commandOn, vaultLines, vaultLogOf, type VaultLine } from "../../support/vault-logs.ts";
+
+type Write = (lines: readonly VaultLine[]) => string;
+
+const nodes = ["n1", "n2", "n3"];
+const iso = ({ time }: VaultLine) => time.toISOString();
+const nanos = ({ time }: VaultLine) => `${time.getTime()}000000`;
+const plain = (line: VaultLine) => iso(line).slice(0, -1).replace("T", " ");
+const quoted = (text: string) => `"${text.replaceAll('"', '""')}"`;
+const labels = ({ node }: VaultLine) => ({ app: "vault", instance: "one-host", pod: node });
+
+function rows(header: readonly string[], row: (line: VaultLine) => string): Write {
+  return (lines) => `${[...header, ...lines.map(row)].join("\n")}\n`;
+}
+
+const inspector = rows(["labels,Time,Line"], (line) =>
+  [JSON.stringify(labels(line)), plain(line), line.text].map(quoted).join(","),
+);
+
+/** In these forms, each row is a line of the file, or has its message in a line of its own. */
+const forms: Readonly<Record<string, Write>> = {
+  "grafana-inspector.csv": inspector,
+  "grafana-explore.csv": rows(['\uFEFF"Date","Time","Line","tsNs","id","app","pod"'], (line) =>
+    [
+      iso(line),
+      line.time.getTime(),
+      quoted(line.text),
+      nanos(line),
+      "a_1",
+      "vault",
+      line.node,
+    ].join(","),
+  ),
+  "spreadsheet.csv": (lines) =>
+    rows(
+      ["sep=;", "Time;host;Line"],
+      (line) => `${plain(line)};${line.node};${quoted(line.text)}`,
+    )(lines).replaceAll("\n", "\r\n"),
+  "logcli.txt": rows(
+    [],
+    (line) => `${iso(line).slice(0, 19)}Z {pod="${line.node}", stream="stderr"}   ${line.text}`,
+  ),
+  "logcli.jsonl": rows([], (line) =>
+    JSON.stringify({ labels: labels(line), line: line.text, timestamp: iso(line) }),
+  ),
+  "insights.csv": rows(
+    ["@timestamp,@message,@logStream"],
+    (line) => `${plain(line)},${quoted(line.text)},${line.node}`,
+  ),
+  "insights.json": (lines) =>
+    JSON.stringify(
+      lines.map((line) => ({
+        "@timestamp": plain(line),
+        "@message": line.text,
+        "@logStream": line.node,
+      })),
+      null,
+      4,
+    ),
+  "filter-log-events.json": (lines) => {
+    const events = lines.map(({ node, time, text }) => ({
+      logStreamName: node,
+      timestamp: time.getTime(),
+      message: text,
+    }));
+    return JSON.stringify({ events }, null, 4);
+  },
+  "aws-logs-tail.log": rows(
+    [],
+    (line) =>
+      `${iso(line)
+        .slice(0, -1)
+        .replace(/(\.\d+)$/, "$1000")
+        .replace(".000000", "")}+00:00 ${line.node} ${line.text}`,
+  ),
+};
+
+/** These forms are one line of text, so their rows are counted. */
+const denseForms: Readonly<Record<string, Write>> = {
+  "grafana.json": (lines) =>
+    JSON.stringify(
+      lines.map((line) => ({ line: line.text, timestamp: nanos(line), fields: labels(line) })),
+    ),
+  "get-query-results.json": (lines) => {
+    const results = lines.map((line) =>
+      Object.entries({
+        "@timestamp": plain(line),
+        "@message": line.text,
+        "@logStream": line.node,
+      }).map(([field, value]) => ({ field, value })),
+    );
+    return JSON.stringify({ results, status: "Complete" });
+  },
+  "loki-api.json": (lines) => {
+    const result = nodes.map((pod) => ({
+      stream: { pod },
+      values: lines.filter(({ node }) => node === pod).map((line) => [nanos(line), line.text]),
+    }));
+    return JSON.stringify({ status: "success", data: { resultType: "streams", result } });
+  },
+};
+
+/** The answer without the places of lines, and without the number of files. */
+async function answerOn(
+  t: TestContext,
+  files: Readonly<Record<string, string | Buffer>>,
+  path = ".",
+) {
+  const { printed } = await commandOn(t, files, "leaders", path);
+  return printed.replaceAll(/\(\S+:\d+\)|Read \d logs?/g, "").replaceAll(/ +/g, " ");
+}
+
+const separate = Object.fromEntries(nodes.map((node) => [`${node}.log`, vaultLogOf(node)]));
+
+for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
+  test(`${name} gives the answer of a file for each node, in either order`, async (t) => {
+    const expected = await answerOn(t, separate);
+    assert.match(expected, /n1 leads term 2 [\s\S]*n2 leads term 3 /);
+    for (const text of [write(vaultLines), write(vaultLines.toReversed())]) {
+      assert.equal(await answerOn(t, { [name]: text }), expected);
+      const { printed } = await commandOn(t, { [name]: text }, "check", name);
+      assert.match(printed, /1 file: 0 errors, 0 warnings/);
+      if (name in denseForms) continue;
+      const line = text.split("\n").findIndex((each) => each.includes("heartbeat timeout")) + 1;
+      assert.ok(printed.includes(`n2 hears nothing from n1 (${name}:${line})`), printed);
+    }
+  });
+}
+
+test("an export may be compressed, or in UTF-16", async (t) => {
+  const [text, expected] = [inspector(vaultLines.toReversed()), await answerOn(t, separate)];
+  assert.equal(await answerOn(t, { "e.csv.gz": gzipSync(text) }), expected);
+  assert.equal(await answerOn(t, { "e.csv": Buffer.from(`\uFEFF${text}`, "utf16le") }), expected);
+});
+
+test("an export to S3 has a folder for each stream, whose lines are not sorted", async (t) => {
+  const files = nodes.map((node) => {
+    const own = vaultLines.filter((line) => line.node === node);
+    const text = rows(
+      [],
+      (line) => `${iso(line)} ${line.text}`,
+    )([...own.slice(2), ...own.slice(0, 2)]);
+    return [`task/${node}/000000.gz`, gzipSync(text)] as const;
+  });
+  assert.equal(await answerOn(t, Object.fromEntries(files)), await answerOn(t, separate));
+});
+
+test("a line without a time has that of the store", async (t) => {
+  const lines = vaultLines.map((line) => ({ ...line, text: line.text.slice(25) }));
+  assert.match(
+    await answerOn(t, { "e.csv": inspector(lines.toReversed()) }),
+    /09:00:06 n1 leads[\s\S]*09:01:30 n2 leads/,
+  );
+});
+
+test("without labels, only the lines that name their node are used, and the user is told", async (t) => {
+  const header = ['Common labels: {"app":"vault"}', "Line limit: 1000", "", ""];
+  const write = rows(header, (line) => `${line.time.getTime()}\t${iso(line)}\t${line.text}`);
+  const answer = await answerOn(t, { "e.txt": write(vaultLines.toReversed()) });
+  assert.match(answer, /09:00:06 10\.4\.0\.1:8201 leads[\s\S]*09:01:30 10\.4\.0\.2:8201 leads/);
+  assert.match(answer, /does not say which one printed each line/);
+  assert.doesNotMatch(answer, /start(?:s|ed) again/);
+  const ofOneNode = await answerOn(t, {
+    "e.txt": write(vaultLines.filter(({ node }) => node === "n1")),
+  });
+  assert.doesNotMatch(ofOneNode, /does not say which/);
+});
+
+test("an export that breaks off is read up to there, and the user is told", async (t) => {
+  for (const name of ["insights.json", "grafana-inspector.csv"]) {
+    const text = forms[name]?.(vaultLines) ?? "";
+    const answer = await answerOn(t, { [name]: text.slice(0, text.lastIndexOf("follower state")) });
+    assert.match(answer, /n2 leads term 3[\s\S]*This export is damaged or incomplete/);
+  }
+});
+
+test("the lines of syslog are no export, although they begin as those of aws logs tail", async (t) => {
+  const write = rows(
+    [],
+    (line) => `${iso(line).slice(0, 19)}+00:00 ${line.node} vault[7]: ${line.text}`,
+  );
+  assert.match(
+    await answerOn(t, { syslog: write(vaultLines) }),
+    /1 run with lines of 3 nodes, 2 leaderships/,
+  );
+});
+
+const byAddress = (answer: string) => answer.replaceAll(/\bn(\d)\b/g, "10.4.0.$1:8201");
+
+test("files that were joined with cat give the answer of the separate files, in any order", async (t) => {
+  const expected = byAddress(await answerOn(t, separate));
+  for (const order of ["123", "132", "213", "231", "312", "321"]) {
+    const joined = order.replaceAll(/\d/g, (node) => vaultLogOf(`n${node}`));
+    assert.equal(await answerOn(t, { "all.log": joined }), expected, order);
+  }
+});
+
+test("a start is not told of the node before it, also if the time does not go back", async (t) => {
+  const leading = vaultLines.filter(({ node }) => node === "n1").slice(0, -1);
+  const later = vaultLines.filter(({ node }) => node === "n3").slice(2);
+  for (const lines of [[...leading, ...later], vaultLines]) {
+    const answer = await answerOn(t, { "all.log": rows([], ({ text }) => text)(lines) });
+    assert.match(answer, /10\.4\.0\.1:8201 leads term 2/);
+    assert.doesNotMatch(answer, /10\.4\.0\.1:8201 (?:starts again|ended without)/);
+  }
+});

@@ -257,7 +257,10 @@ class Claims {
       if (millisBetween(own.end ?? step, step) >= sameChange) this.#doubt("leader", leader, step);
       return undefined;
     }
-    const isByAlias = takesAlias(newest, leader, step.at.said.isNickname === true);
+    // A host that is announced long after a win is the winner of another election.
+    const isLate =
+      newest !== undefined && newest.alias !== leader && millisBetween(newest.first, step) > 60_000;
+    const isByAlias = !isLate && takesAlias(newest, leader, step.at.said.isNickname === true);
     return isByAlias ? newest : this.#add(leader, null, "namedByOthers", step);
   }
 

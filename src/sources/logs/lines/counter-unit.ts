@@ -21,31 +21,19 @@ function isCounted(time: Millis | null): time is Millis {
   return time !== null && time < 1e10;
 }
 
-/** The first and the last time that the counter shows in a test. */
-interface Shown {
-  readonly first: Millis;
-  last: Millis;
-}
-
 function isContradicted(statements: readonly PlacedStatement[]): boolean {
-  let seen: Shown | null = null;
-  let before: (Shown & { readonly took: Millis }) | null = null;
+  let [first, last] = [NaN, NaN];
+  let before = { first, last, took: NaN };
   for (const { statement } of statements) {
     const { said, time } = statement;
-    if (said.kind === "testBegins") seen = null;
-    else if (said.kind === "testEnds" && said.took !== undefined && seen !== null) {
-      const { first, last }: Shown = seen;
-      if (last - first > 2 * said.took + 1000) return true;
-      // The counter goes on from one test to the next, unless each test has a process of its own.
-      const isTooSlow =
-        before !== null && first > before.last && first - before.first < before.took / 5;
-      if (isTooSlow && last - first < said.took / 5) return true;
-      before = { first, last, took: said.took };
-      seen = null;
-    } else if (isCounted(time)) {
-      seen ??= { first: time, last: time };
-      seen.last = time;
-    }
+    if (isCounted(time)) [first, last] = [Number.isNaN(first) ? time : first, time];
+    if (said.kind === "testBegins") first = NaN;
+    if (said.kind !== "testEnds" || said.took === undefined || Number.isNaN(first)) continue;
+    const isTooFast = last - first > 2 * said.took + 1000;
+    // The counter goes on from one test to the next, unless each test has a process of its own.
+    const wasTooSlow = first > before.last && first - before.first < before.took / 5;
+    if (isTooFast || (wasTooSlow && last - first < said.took / 5)) return true;
+    [before, first] = [{ first, last, took: said.took }, NaN];
   }
   return false;
 }

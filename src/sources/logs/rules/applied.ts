@@ -59,12 +59,8 @@ export function* judgeApplied(
   const breaches = conflicts.map(([known, applied]) => conflictOf(known, applied, doubt));
   verdicts.weigh(different, cluster, breaches, count);
   const isInGap = gaps.length > 0 && hasMissingTerms(cluster);
-  verdicts.weigh(
-    outOfOrder,
-    cluster,
-    gaps.map((each) => ({ ...each, isInGap })),
-    count,
-  );
+  const skips = gaps.map((each) => ({ ...each, isInGap }));
+  verdicts.weigh(outOfOrder, cluster, skips, count);
 }
 
 /** True if elections are missing in a log that prints them. Then other lines may be missing, too. */

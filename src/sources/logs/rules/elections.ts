@@ -1,4 +1,4 @@
-import type { Millis, Term } from "../../../raft/index.ts";
+import type { Term } from "../../../raft/index.ts";
 import { type Findings, type ProblemKind, shownText } from "../../text/index.ts";
 import {
   longSpell,
@@ -33,7 +33,6 @@ const mostLines = 8;
 interface Election {
   readonly term: Term;
   readonly at: NodeStatement;
-  readonly time: Millis | null;
   hasLeader: boolean;
 }
 
@@ -61,13 +60,11 @@ export function* judgeElections(cluster: LoggedCluster, found: Findings): Genera
   const telling = logsThatShowWins(cluster);
   if (telling.size === 0 || cluster.mayBeSeveralRuns) return;
   yield;
-  const areWithoutLeader = (before: Election, next: Election) =>
-    !before.hasLeader && !next.hasLeader && (next.time ?? 0) - (before.time ?? 0) <= longestPause;
   const { gaps, leaderships } = successionOf(cluster);
   const mayHideWin = gaps.length > 0 || leaderships.every(({ basis }) => basis !== "win");
   const told = new Set<string>();
   const toldSeries: (readonly NodeStatement[])[] = [];
-  for (const series of seriesIn(elections, areWithoutLeader)) {
+  for (const series of seriesIn(elections)) {
     const candidates = new Set(series.map(({ at }) => at.node));
     if (!series.every(({ at }) => telling.has(at.log))) continue;
     if (candidates.size === 1 && cluster.test === null) continue;
@@ -110,10 +107,10 @@ function* electionsOf(cluster: LoggedCluster): Generator<void, readonly Election
   /** The term in which each node was a candidate last. */
   const tries = new Map<string, Term>();
   yield* followInSteps(cluster, (at, term) => {
-    const { time, said, node } = at;
+    const { said, node } = at;
     if (said.kind === "stands") {
       tries.set(node, term);
-      if (!elections.has(term)) elections.set(term, { term, at, time, hasLeader: false });
+      if (!elections.has(term)) elections.set(term, { term, at, hasLeader: false });
     }
     // A candidate may print its term before the increment, and a follower may name no term.
     const tried = tries.get(node);
@@ -137,24 +134,13 @@ function logsThatShowWins({ statements }: LoggedCluster): ReadonlySet<LabLog> {
   return new Set(logs.filter((log) => log.statements.some(shows)));
 }
 
-/**
- * Splits the elections into series: `goesOn` tells if an election belongs to the one before it. Returns only
- * the series with at least `fewestInSeries` elections.
- */
-function seriesIn(
-  elections: readonly Election[],
-  goesOn: (before: Election, next: Election) => boolean,
-): readonly (readonly Election[])[] {
-  const all: Election[][] = [];
-  for (const [at, election] of elections.entries()) {
-    const before = elections[at - 1];
-    const series = all.at(-1);
-    if (before !== undefined && series !== undefined && goesOn(before, election)) {
-      series.push(election);
-      continue;
-    }
-    if (series !== undefined && series.length < fewestInSeries) all.pop();
-    all.push([election]);
+/** The series of at least `fewestInSeries` elections that follow each other without a leader. */
+function seriesIn(elections: readonly Election[]): readonly (readonly Election[])[] {
+  const all: Election[][] = [[]];
+  for (const each of elections) {
+    const pause = (each.at.time ?? NaN) - (all.at(-1)?.at(-1)?.at.time ?? NaN);
+    if (each.hasLeader || pause > longestPause) all.push([]);
+    if (!each.hasLeader) all.at(-1)?.push(each);
   }
   return all.filter(({ length }) => length >= fewestInSeries);
 }
@@ -181,7 +167,7 @@ function tellWithoutLeader(
   const [first, last] = [elections[0], elections.at(-1)];
   if (first === undefined || last === undefined) return;
   found.add(first.at.log.file, noLeader, () => {
-    const millis = (last.time ?? 0) - (first.time ?? 0);
+    const millis = (last.at.time ?? 0) - (first.at.time ?? 0);
     const every =
       millis <= 0 ? " in each term" : ` every ${Math.round(millis / (elections.length - 1))} ms`;
     const length = millis < longSpell ? "" : ` for ${lengthText(millis)},`;

@@ -62,11 +62,8 @@ export function* judgeLeaders(
     if (second !== undefined) {
       const doubt = doubtAboutTwo(cluster, term, [first, second], candidacies);
       const isInGap = [first, second].some((leader) => hasTermFromGap(leader, cluster));
-      doubles.push({
-        ...breachByTwo(term, [first, second], votes.get(term) ?? []),
-        doubt,
-        isInGap,
-      });
+      const breach = breachByTwo(term, [first, second], votes.get(term) ?? []);
+      doubles.push({ ...breach, doubt, isInGap });
     } else stale.push(...breachByOldVotes(first, term, candidacies));
   }
   verdicts.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);

@@ -64,7 +64,7 @@ export function judgeLonelyCandidates(
           ? `, every ${secondsText(seconds / (tries.length - 1))} for ${secondsText(seconds)}`
           : "";
       const isAlone = cluster.statements.every(({ node }) => node === first.node);
-      const answers = refusalsOf(first.node, cluster, first.time, last.time);
+      const answers = refusalsOf(cluster, first, last);
       // Nodes that come back refuse the last tries. That does not explain the tries before.
       const areLate = seconds > 0 && (answers[0]?.time ?? NaN) >= (tries.at(-3)?.time ?? NaN);
       const refusals = areLate ? [] : answers;
@@ -128,22 +128,14 @@ function isSameTry(one: NodeStatement, other: NodeStatement): boolean {
   return one.time !== null && other.time !== null && other.time - one.time < 50;
 }
 
-function refusalsOf(
-  candidate: string,
-  { statements }: LoggedCluster,
-  from: Millis | null,
-  to: Millis | null,
-) {
+function refusalsOf({ statements }: LoggedCluster, first: NodeStatement, last: NodeStatement) {
+  const [from, to] = [first.time ?? -Infinity, (last.time ?? Infinity) + longestPause];
   return statements
     .filter((each) => isStatementOf(each, "refuses"))
-    .filter(({ said, time }) => {
-      const isThen =
-        time === null ||
-        from === null ||
-        to === null ||
-        (time >= from && time <= to + longestPause);
-      return isThen && said.candidate === candidate;
-    });
+    .filter(
+      ({ said, time }) =>
+        said.candidate === first.node && (time ?? from) >= from && (time ?? to) <= to,
+    );
 }
 
 function reasonIn(

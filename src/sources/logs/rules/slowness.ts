@@ -2,7 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import { counted } from "../../../cluster/index.ts";
 import type { Findings, ProblemKind } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
-import { isStatementOf, type NodeStatement } from "../runs/node-statement.ts";
+import type { NodeStatement } from "../runs/node-statement.ts";
 import { lineReference, placeOfLine } from "./places.ts";
 
 const slow: ProblemKind = { rule: "slow-node", severity: "information" };
@@ -19,28 +19,20 @@ const soonMillis = 10_000;
  */
 export function judgeSlowness({ statements }: LoggedCluster, found: Findings): void {
   const saidSlow = statements.filter(({ said }) => said.kind === "isSlow");
-  const slowLines = grouped(saidSlow, ({ node }) => node);
-  const elections = statements.filter((each) => isStatementOf(each, "stands"));
-  for (const [node, lines] of slowLines) tellSlow(node, lines, elections, found);
-}
-
-function tellSlow(
-  node: string,
-  lines: readonly NodeStatement[],
-  elections: readonly NodeStatement[],
-  found: Findings,
-): void {
-  const [first, last] = [lines[0], lines.at(-1)];
-  if (first === undefined || last === undefined || lines.length < fewestSlow) return;
-  const caused = electionsAfter(lines, elections);
-  found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
-    range: placeOfLine(first).range,
-    text: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk. ${
+  const elections = statements.filter(({ said }) => said.kind === "stands");
+  for (const [node, lines] of grouped(saidSlow, (each) => each.node)) {
+    const [first, last] = [lines[0], lines.at(-1)];
+    if (first === undefined || last === undefined || lines.length < fewestSlow) continue;
+    const caused = electionsAfter(lines, elections);
+    const effect =
       caused === 0
         ? "If it gets worse, the others will miss its heartbeats and elect another leader."
-        : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`
-    } Give its data a faster disk that no other program uses.`,
-  }));
+        : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`;
+    found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
+      range: placeOfLine(first).range,
+      text: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk. ${effect} Give its data a faster disk that no other program uses.`,
+    }));
+  }
 }
 
 /** Counts the elections that came soon after one of these lines. */

@@ -21,10 +21,10 @@ import {
   withDoubtsBetween,
 } from "./doubts.ts";
 import {
+  goesBack,
   hasDate,
   haveCommonClock,
   inOrder,
-  goesBack,
   joinedLogs,
   logsOfSources,
 } from "./in-order.ts";
@@ -84,6 +84,7 @@ export interface LoggedCluster {
 }
 
 type Statements = readonly NodeStatement[];
+type OfAllRuns = Omit<LoggedCluster, keyof RunStatements | "test" | "group">;
 
 /**
  * Finds the clusters in these logs. Each test starts a new cluster, unless its lines go on from those before.
@@ -100,6 +101,7 @@ export function* clustersInSteps(
   logs: readonly LabLog[],
 ): Generator<void, readonly LoggedCluster[]> {
   const clusters: (readonly LoggedCluster[])[] = [];
+  const ofTests: typeof clusters = [];
   /** The statements outside of tests, by group, and then by log. */
   const outside = new Map<string, Statements[]>();
   const dated = firstDated(logs);
@@ -122,7 +124,7 @@ export function* clustersInSteps(
     const untested = first?.test === null ? first.groups : [];
     for (const [group, statements] of untested) addToGroup(outside, group, statements);
     const rest = first?.test === null ? sections.slice(1) : sections;
-    clusters.push(yield* clustersOfTests(rest, parts.writers.isOfStudent));
+    ofTests.push(yield* clustersOfTests(rest, parts.writers.isOfStudent));
   }
   const isOfStudent = ([first]: Statements) => first !== undefined && ofStudents.has(first.log);
   const files = namesOfFiles([...outside.values()]);
@@ -151,27 +153,13 @@ export function* clustersInSteps(
     }
   }
   const all: LoggedCluster[] = [];
-  for (const cluster of inLineOrder(clusters.flat())) {
+  for (const cluster of [...clusters, ...ofTests].flat()) {
     const log = cluster.statements[0]?.log;
     const contradiction = cluster.contradiction ?? (yield* contradictionIn(cluster.statements));
     const isUnsure = contradiction !== undefined || (log !== undefined && nameless.has(log));
     all.push(isUnsure ? { ...cluster, contradiction, mayBeSeveralRuns: true } : cluster);
   }
   return logs.length < 2 ? all : withDoubtsBetween(all, undecided);
-}
-
-/** Puts the runs before the first test of a log in front of its tests. */
-function inLineOrder(clusters: readonly LoggedCluster[]): readonly LoggedCluster[] {
-  const firstTests = new Map<LabLog | undefined, number>();
-  const placed = clusters.map((cluster, place) => {
-    const { test, statements } = cluster;
-    if (test !== null && !firstTests.has(test.log)) firstTests.set(test.log, place);
-    const before = test === null ? firstTests.get(statements[0]?.log) : undefined;
-    const isBefore =
-      before !== undefined && (statements[0]?.line ?? 0) < (clusters[before]?.test?.line ?? 0);
-    return { cluster, place: isBefore ? before - 0.5 : place };
-  });
-  return placed.toSorted((one, other) => one.place - other.place).map(({ cluster }) => cluster);
 }
 
 /** The tests of a sharded store run several groups at once, and each group has its own `S0`. */
@@ -247,16 +235,12 @@ function* clustersOfLogs(
 ): Generator<void, readonly LoggedCluster[]> {
   const spelt = isOfStudent ? yield* withOneSpelling(printed) : printed;
   const areWhole = group === "" || group === metaGroup || group === replicaSet;
-  const { logs, untold, clockError, contradiction } = yield* onOneClock(
-    spelt,
-    areWhole,
-    toldClocks,
-  );
+  const { logs, untold, ...clocks } = yield* onOneClock(spelt, areWhole, toldClocks);
   if (isOfStudent) {
     // Without a date, the parts of one file may also be short runs, in each of which only one node printed.
     const isUnsure = logs.length > spelt.length && !logs.every(hasDate);
     const runs = yield* runsOfStudent(yield* withFieldsReread(logs), isUnsure);
-    return named(runs, { name, isApart: false, wrongClocks: untold, clockError });
+    return named(runs, { name, isApart: false, wrongClocks: untold, ...clocks });
   }
   const ordered = withoutLostElections(yield* inContext(yield* inOrder(logs)));
   const { statements, ...early } = yield* withWinsFirst(ordered);
@@ -288,8 +272,8 @@ function* clustersOfLogs(
           return node === undefined ? [] : { ...clock, node };
         }),
         names,
-        clockError: Math.max(clockError, early.waited),
-        contradiction: apart.length === 1 ? (contradiction ?? early.contradiction) : undefined,
+        clockError: Math.max(clocks.clockError, early.waited),
+        contradiction: apart.length > 1 ? undefined : (clocks.contradiction ?? early.contradiction),
       }),
     );
   }
@@ -323,33 +307,21 @@ function* runsOfStudent(
   logs: readonly Statements[],
   isUnsure: boolean,
 ): Generator<void, readonly RunStatements[]> {
-  if (logs.length === 1 || haveCommonClock(logs)) {
-    const runs = yield* splitByNewRuns(yield* inOrder(logs));
-    return runs.map((run) => (isUnsure ? { ...run, mayBeSeveralRuns: true } : run));
-  }
-  const ofLogs: (readonly RunStatements[])[] = [];
-  for (const log of logs) ofLogs.push(yield* splitByNewRuns(log));
-  const whole = ofLogs.filter((runs) => runs.length === 1).flat();
-  const unpaired = ofLogs
-    .filter((runs) => runs.length > 1)
-    .flatMap((runs) => runs.map((run) => ({ ...run, doubt: run.doubt ?? unpairedText })));
-  if (whole.length === 0) return unpaired;
-  const statements = yield* inOrder(whole.map((run) => run.statements));
-  const mayBeSeveralRuns =
-    isUnsure || unpaired.length > 0 || whole.some((run) => run.mayBeSeveralRuns);
-  const doubt =
-    unpaired.length > 0 ? unpairedText : whole.find((run) => run.doubt !== undefined)?.doubt;
-  return [{ statements, mayBeSeveralRuns, doubt }, ...unpaired];
+  const sets = logs.length === 1 || haveCommonClock(logs) ? [logs] : logs.map((log) => [log]);
+  const ofSets: (readonly RunStatements[])[] = [];
+  for (const set of sets) ofSets.push(yield* splitByNewRuns(yield* inOrder(set)));
+  const runs = ofSets.flat().map((run) => (isUnsure ? { ...run, mayBeSeveralRuns: true } : run));
+  if (sets.length === 1) return runs;
+  if (runs.length > sets.length)
+    return runs.map((run) => ({ ...run, doubt: run.doubt ?? unpairedText }));
+  const statements = yield* inOrder(runs.map((run) => run.statements));
+  return [{ mayBeSeveralRuns: false, ...runs.find((run) => run.mayBeSeveralRuns), statements }];
 }
 
 /** Makes a cluster of each run. If there are several, each is named by its number and its first line. */
 function named(
   runs: readonly RunStatements[],
-  {
-    name,
-    wrongClocks: clocks,
-    ...common
-  }: Omit<LoggedCluster, keyof RunStatements | "test" | "group"> & { name: string },
+  { name, wrongClocks: clocks, ...common }: OfAllRuns & { readonly name: string },
 ): readonly LoggedCluster[] {
   const log = runs[0]?.statements[0]?.log;
   const isOneLog = runs.every(({ statements }) => statements.every((each) => each.log === log));

@@ -4,11 +4,6 @@ import { unknownDay } from "../lines/times.ts";
 
 /** The system's journal shows no year, so `journalTime` reads its times as those of this year. */
 const [start, end] = [Date.UTC(2000), Date.UTC(2001)];
-
-function hasNoYear(time: Millis): boolean {
-  return time >= start && time < end;
-}
-
 const day: Millis = 24 * 60 * 60 * 1000;
 
 /** The first time in these logs that has a year; null if none has. */
@@ -33,29 +28,17 @@ export class Years {
   }
 
   complete(time: Millis | null): Millis | null {
-    if (time === null) return null;
-    const before = this.#before;
-    // In a log without any year, most times are right as they are.
-    if (before !== null && hasNoYear(time) && Math.abs(time - before) < day) this.#before = time;
-    else if (
-      before !== null &&
-      before >= unknownDay &&
-      time >= unknownDay &&
-      time < unknownDay + day
-    ) {
-      const sameDay = before - (before % day) + (time - unknownDay);
-      this.#before = sameDay < before - day / 2 ? sameDay + day : sameDay;
-    } else if (before !== null && before >= start && hasNoYear(time)) {
-      const year = new Date(before).getUTCFullYear();
-      const [first = time, ...others] = [year, year - 1, year + 1].map((each) =>
-        new Date(time).setUTCFullYear(each),
-      );
-      const distance = (each: Millis) => Math.abs(each - before);
-      this.#before = others.reduce(
-        (best, each) => (distance(each) < distance(best) ? each : best),
-        first,
-      );
-    } else this.#before = time;
-    return this.#before;
+    return time === null ? null : (this.#before = completed(time, this.#before ?? 0));
   }
+}
+
+function completed(time: Millis, before: Millis): Millis {
+  if (time >= unknownDay && time < unknownDay + day && before >= unknownDay) {
+    const sameDay = before - (before % day) + (time - unknownDay);
+    return sameDay < before - day / 2 ? sameDay + day : sameDay;
+  }
+  // In a log without any year, most times are right as they are.
+  if (time < start || time >= end || before < start || Math.abs(time - before) < day) return time;
+  const years = Math.round((before - time) / (365.25 * day));
+  return new Date(time).setUTCFullYear(2000 + years);
 }

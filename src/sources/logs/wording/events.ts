@@ -49,28 +49,15 @@ function isAttribute({ phrase, after: [next] }: Clause): boolean {
   );
 }
 
+const unnamedOthers = "another other someone somebody who which they he nobody none".split(" ");
+
 export function readWin(clause: Clause): ReadEvent | null {
   const { sentence, after, before } = clause;
   const isWeak = /^(?:enter|chang|swit|mov|go|set|upd|is)/.test(clause.phrase[0]?.text ?? "");
   if (!clause.hasHappened || (isWeak && isAttribute(clause))) return null;
   const other = clause.otherSubject;
   if (other !== null) return readNamedLeader(clause, other);
-  if (
-    holds(
-      before,
-      "another",
-      "other",
-      "someone",
-      "somebody",
-      "who",
-      "which",
-      "they",
-      "he",
-      "nobody",
-      "none",
-    )
-  )
-    return null;
+  if (holds(before, ...unnamedOthers)) return null;
   // `leader elected: S2` and `election won by S2` name the winner after the verb.
   const isPassive = holds(before, "leader") && holds(clause.phrase, "elected");
   const named = clause.nodeAfter("by") ?? (after[0]?.word === "NODE" ? after[0].text : null);

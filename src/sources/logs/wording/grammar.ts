@@ -41,6 +41,8 @@ function changesTo(role: string, from: string): readonly string[] {
 
 const node = "NODE|NUMBER";
 
+const readCandidacy = (clause: Clause) => ownEvent(clause, { kind: "stands", term: clause.term() });
+
 /** The first rule that reads a line counts. So a line with a vote and a win is read as the win. */
 const rules: readonly Rule[] = [
   {
@@ -126,22 +128,18 @@ const rules: readonly Rule[] = [
       const next = clause.after[0]?.word ?? "";
       if (/^(?:timer|timeout|ticker|loop|thread|time|task|goroutine|routine|service)$/.test(next))
         return null;
-      return ownEvent(clause, { kind: "stands", term: clause.term() });
+      return readCandidacy(clause);
     },
   },
   {
     phrases: ["^ might|start to become? leader for|in|at? $"],
     read: (clause) =>
-      /^(?:tr|attempt)/.test(clause.phrase[0]?.text ?? "")
-        ? ownEvent(clause, { kind: "stands", term: clause.term() })
-        : null,
+      /^(?:tr|attempt)/.test(clause.phrase[0]?.text ?? "") ? readCandidacy(clause) : null,
   },
   {
     phrases: ["^ start|started for|in|at|$"],
     read: (clause) =>
-      clause.sentence.isOfElection && isWholeSentence(clause)
-        ? ownEvent(clause, { kind: "stands", term: clause.term() })
-        : null,
+      clause.sentence.isOfElection && isWholeSentence(clause) ? readCandidacy(clause) : null,
   },
   {
     phrases: [
@@ -241,9 +239,7 @@ const rules: readonly Rule[] = [
         clause.phrase[0]?.isCode === true || clause.mentions("reply", "receive", "grant");
       const isOfVoter =
         clause.sentence.role === "follower" || clause.phrase[0]?.text === "requested";
-      return isHandler || isOfVoter
-        ? null
-        : ownEvent(clause, { kind: "stands", term: clause.term() });
+      return isHandler || isOfVoter ? null : readCandidacy(clause);
     },
   },
   {

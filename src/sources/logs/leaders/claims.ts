@@ -229,7 +229,9 @@ class Claims {
     const { leader, first, last, end } = known;
     const winsAgain = basis === "win" && known.basis === "win";
     const since = winsAgain ? (end ?? last) : end;
-    if (since !== null && millisBetween(since, step) >= shortestTimeout) {
+    // The library may print whole seconds, and its program fractions.
+    const leftOut = (since?.at.time ?? 1) % 1000 === 0 ? (step.at.time ?? 0) % 1000 : 0;
+    if (since !== null && millisBetween(since, step) - leftOut >= shortestTimeout) {
       this.#doubt(winsAgain ? "secondWin" : "leader", leader, step);
     }
     const { vote = first } = this.#stateOf(leader);

@@ -146,12 +146,15 @@ export function withoutLostElections(run: Statements): Statements {
     if (said.kind === "stands" && said.term !== null) stood.set(node, said.term);
     else if (said.kind === "leads") stood.delete(node);
   }
+  const misled = new Set<string>();
   return run.map((at) => {
-    const { said } = at;
-    const isSuccessor = said.kind === "knowsLeader" && said.former?.leader === null;
-    return isSuccessor && lost.has(`${said.leader} ${said.term}`)
-      ? { ...at, said: { ...said, leader: null } }
-      : at;
+    if (at.said.kind !== "knowsLeader" || lost.size === 0) return at;
+    const { former, ...said } = at.said;
+    // The node's next line says that it loses this leader.
+    if (misled.delete(at.node)) return { ...at, said };
+    if (former?.leader !== null || !lost.has(`${said.leader} ${said.term}`)) return at;
+    misled.add(at.node);
+    return { ...at, said: { ...said, former, leader: null } };
   });
 }
 

@@ -134,9 +134,30 @@ test("a node that old etcd calls leader has not led, if its own log shows that i
     "a.log": [
       ...wins(0, a, 3, c),
       etcd(20, `raft.node: ${a} changed leader from ${a} to ${b} at term 4`),
+      etcd(23, `raft.node: ${a} lost leader ${b} at term 5`),
     ],
     "b.log": [etcd(19, `${b} became candidate at term 4`), ...ofB],
   });
   assert.equal(read(files([])).leaders, "a@3 b@4");
   assert.equal(read(files([etcd(22, `${b} became candidate at term 5`)])).leaders, "a@3");
+});
+
+const leaderOfConsul = 'entering leader state: leader="Node at h1:8300 [Leader]"';
+
+test("a host that a client of Consul announces long after a win is another leader", () => {
+  const announced = (seconds: number) =>
+    consul(seconds, "New leader elected: payload=elm").replace("server.raft", "client");
+  const leaders = (seconds: number) =>
+    read({ "n1.log": [consul(0, leaderOfConsul)], "client.log": [announced(seconds)] }).leaders;
+  assert.equal(leaders(0.2), "n1@?");
+  assert.equal(leaders(600), "n1@? elm@?");
+});
+
+test("a step down in whole seconds and the program's own line in that second are one event", () => {
+  const lines = [
+    "2018/09/28 20:52:10 [INFO] raft: Node at h1:4647 [Leader] entering Leader state",
+    "2018/09/28 20:52:15 [WARN] raft: Failed to contact quorum of nodes, stepping down",
+    "2018/09/28 20:52:15.860901 [INFO] nomad: cluster leadership lost",
+  ];
+  assert.deepEqual(accountsOf(clustersIn(logsOf({ "nomad.log": lines })))[0]?.history.gaps, []);
 });

@@ -34,6 +34,7 @@ export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
     ...(runs > 1 ? [`runs: ${runs} runs`] : []),
     ...histories.flatMap((history) => truth.falseRows(history)),
     ...accounts.flatMap(({ spells }) => truth.falseSpells(spells)),
+    ...accounts.flatMap((account) => truth.falseEndings(account)),
     ...(runs > 1 ? [] : histories.flatMap((history) => truth.falseCounts(history))),
     ...truth.falseAnswer(accounts),
     ...[...folder.allProblems().values()].flat().flatMap((problem) => truth.falseFinding(problem)),
@@ -45,6 +46,11 @@ export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
 
 /** A leader that only other lines show is seen at most this long after its win. */
 const namedLateMillis = 1_000;
+
+/** A span may miss the truth by this much. */
+const tolerance = 50;
+/** A leader that a majority has heard this shortly before its end was not cut off. */
+const heartbeatMillis = 100;
 
 class Truth {
   readonly #logs: DisguisedLogs;
@@ -104,6 +110,40 @@ class Truth {
       return won === undefined || mayHaveHadLeader
         ? []
         : `spell: term ${won.term} is won in the ${millis} ms from ${simulated(from)}`;
+    });
+  }
+
+  /**
+   * Each span must contain the true end, and the true time until the next win. A leader that was cut off has no
+   * such moment: it ended between its last contact with a majority and the end of its role.
+   */
+  falseEndings({ history, endings }: ClusterAccount): readonly string[] {
+    return history.leaderships.flatMap((row, at) => {
+      const [ending, real] = [endings[at], this.#leadershipOf(row)];
+      if (ending == null || real === undefined) return [];
+      const later = this.#logs.leaderships.filter(({ term }) => term > real.term);
+      const won = Math.min(...later.map(({ from }) => from));
+      const last = Math.min(real.to, won);
+      const contacts = [...real.heard.values()].toSorted((one, other) => other - one);
+      const contact = contacts[(this.#logs.size >> 1) - 1] ?? real.from;
+      const first = last - contact <= heartbeatMillis ? last : contact;
+      const { kind, earliest, latest, leaderless } = ending;
+      const isLeastSure = leaderless?.mayHaveHadLeader === false;
+      const isRight = {
+        kind:
+          kind === "unknown" ||
+          (kind === "crashed" ? real.hasCrashed : !real.hasCrashed && kind !== "stopped"),
+        earliest: earliest === null || simulated(earliest) <= last + tolerance,
+        latest: !isLeastSure || simulated(latest) >= first - tolerance,
+        least: !isLeastSure || leaderless.least <= won - first + tolerance,
+        most: (leaderless?.most ?? Infinity) >= won - last - tolerance,
+      };
+      const truth = `it ended from ${first} to ${last}, and the next won at ${won}`;
+      return Object.entries(isRight).flatMap(([what, holds]) =>
+        holds
+          ? []
+          : `${what}: ${row.leader} in term ${real.term} ${JSON.stringify(ending)}, but ${truth}`,
+      );
     });
   }
 
@@ -211,6 +251,7 @@ function simulated(shown: Millis): Millis {
 
 /** The number of the node, counted from 0, that a dialect calls so. */
 function nodeNamed(name: string, dialect: string): number {
+  if (name.startsWith("host-")) return name.charCodeAt(5) - 97;
   if (dialect === "etcd" || dialect === "NATS") return name.charCodeAt(0) - 97;
   const number = Number(/\d/.exec(name.replace("10.0.0.", ""))?.[0]);
   return ["TiKV", "CockroachDB", "hashicorp/raft"].includes(dialect) ? number - 1 : number;

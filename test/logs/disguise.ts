@@ -19,6 +19,7 @@ export interface DisguisedLogs {
   readonly layout: Layout;
   /** Each text has one line. */
   readonly files: ReadonlyMap<string, readonly WrittenLine[]>;
+  readonly size: number;
   /** In the order of their terms. */
   readonly leaderships: readonly TrueLeadership[];
   /** The time of the first candidate of each term. */
@@ -32,6 +33,8 @@ export interface TrueLeadership {
   /** Infinite if the node leads when the run ends. */
   to: Millis;
   hasCrashed: boolean;
+  /** When each follower has last answered it in its term. */
+  readonly heard: Map<string, Millis>;
 }
 
 const layouts = ["one file", "two parts", "a file for each node", "files joined"] as const;
@@ -86,6 +89,11 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
     const elections = new Map<Term, Millis>();
     const take = (event: TraceEvent) => {
       log.take(event);
+      if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
+        const { from, to, term } = event.message;
+        const led = leaderships.findLast((each) => each.term === term);
+        if (led?.node === Number(to.slice(1)) - 1) led.heard.set(from, event.time);
+      }
       const { kind, time } = event;
       if (kind !== "roleChanged" && kind !== "crashed" && kind !== "failed") return;
       const node = Number(event.node?.slice(1)) - 1;
@@ -95,12 +103,19 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
       const { role, term } = event;
       if (role === "candidate" && !elections.has(term)) elections.set(term, time);
       if (role !== "leader") return;
-      leaderships.push({ node, term, from: time, to: Infinity, hasCrashed: false });
+      leaderships.push({
+        node,
+        term,
+        from: time,
+        to: Infinity,
+        hasCrashed: false,
+        heard: new Map(),
+      });
     };
     const { size } = runSeed(chance.seed(), take, { isFixed: true, checks: [] });
     if (size < 3 || leaderships.length < 3) continue;
     leaderships.sort((one, other) => one.term - other.term);
-    return { lines: log.lines, leaderships, elections };
+    return { lines: log.lines, size, leaderships, elections };
   }
 }
 

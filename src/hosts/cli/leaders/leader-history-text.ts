@@ -193,6 +193,8 @@ function endText({ basis, from, end }: Leadership, ending: Ending | null, offset
       : `by ${logTimeText(Math.min(latest, noticed), offset)}`;
     return `${endingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a start" : ""}`;
   }
+  if (ending !== null && (end.kind === "leadsOn" || end.kind === "unread"))
+    return `was no longer followed at ${logTimeText(ending.noticed, offset)}`;
   if (end.kind === "leadsOn") return "leads at the end of the log";
   if (end.kind === "unread") return "may still lead, but some lines were not understood";
   if (end.kind === "unknown") return "no line shows its end, but elections followed";

@@ -121,7 +121,7 @@ function* accountOf(
     : undefined;
   const lines = {
     ...succession,
-    statements,
+    departures: leaderless.departures,
     signs: finder,
     deciding: Math.ceil(Math.max(3, finder.nodeCount) / 2),
     grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
@@ -195,17 +195,11 @@ function searchSpells(
     const mayHideWin = !showsWins || missesWins || gapSpans.overlap(spell);
     // A known program says when it finds a leader. A student's line about it may not be understood.
     if (mayBeSeveralRuns || (first.isGuess && mayHideWin)) return [];
-    // While a minority looks for a leader, a student's leader may work on in lines that are not understood.
-    const mayHaveHadLeader = mayHideWin || (first.isGuess && 2 * nodes.length <= nodeCount);
-    return {
-      nodes,
-      from,
-      millis,
-      most: null,
-      endsWith,
-      mayHaveHadLeader,
-      isListed: millis >= notableSpell,
-    };
+    // While a minority looks for a leader, a leader may work on in lines that are not understood.
+    const isMinority = (first.isGuess || endsWith === "unknown") && 2 * nodes.length <= nodeCount;
+    const mayHaveHadLeader = mayHideWin || isMinority;
+    const isListed = millis >= notableSpell;
+    return { nodes, from, millis, most: null, endsWith, mayHaveHadLeader, isListed };
   });
 }
 

@@ -5,8 +5,8 @@ import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { clearEndOf, type LeaderSuccession } from "../leaders/leaderships.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
-import { leaderNamedIn, type NodeStatement } from "../runs/node-statement.ts";
-import { departuresFrom, type Departure } from "./departures.ts";
+import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import type { Leaderless, LeaderSearch } from "./leaderless.ts";
 import type { ChangeSigns, LineFact, LostConnection } from "./signs.ts";
 
 /** How and when a leadership ended. A killed or paused node prints nothing, so the time is known only as a span. */
@@ -37,8 +37,7 @@ export interface TimeWithoutLeader {
 }
 
 /** What all lines of a cluster show. */
-export interface EndingLines extends LeaderSuccession {
-  readonly statements: readonly NodeStatement[];
+export interface EndingLines extends LeaderSuccession, Pick<Leaderless, "departures"> {
   readonly signs: ChangeSigns;
   /** When so many followers have left, the leader has no majority. */
   readonly deciding: number;
@@ -58,12 +57,13 @@ const startUp: Millis = 3_000;
 /** The lines around the end of one leadership. A time is infinite if its line is missing. */
 interface Change {
   readonly claim: LeaderClaim;
+  readonly next: LeaderClaim | undefined;
   /** The leader's own line of its end, and its time. */
   readonly own: LeaderClaim["end"];
   readonly gaveUp: Millis;
-  readonly left: readonly Departure[];
-  /** When the first follower had left the leader, when the deciding one had, and when the next leader won. */
-  readonly missed: Millis;
+  readonly left: readonly LeaderSearch[];
+  /** So many followers show that the leader is gone. The last of them has left it at the time `deposed`. */
+  readonly needed: number;
   readonly deposed: Millis;
   readonly won: Millis;
 }
@@ -72,19 +72,25 @@ type Found = Pick<Ending, "kind" | "latest"> & { earliest: Millis; evidence?: Li
 
 /** Null if no line shows that the leadership ended, or if a gap in the history may hide when it did. */
 export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines): Ending | null {
-  const { statements, claims, leaderships, signs, deciding, grain, clockError } = lines;
+  const { departures, claims, leaderships, signs, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
-  if (claim === undefined || withoutEnd.has(leaderships[row]?.end.kind)) return null;
-  const until = next?.first.place ?? statements.length;
-  const left = departuresFrom(claim, statements, until);
+  const told = leaderships[row]?.end.kind;
+  if (claim === undefined || told === "hidden") return null;
+  const left = departures.get(claim) ?? [];
   const own = clearEndOf(claim);
   const [gaveUp, won] = [own?.at.time ?? Infinity, next?.first.at.time ?? Infinity];
-  const deposed = Math.min(left[Math.min(deciding, left.length) - 1]?.time ?? won, won);
+  // A leader that gives up before the next win has outlasted a minority that left it.
+  const outlasts = left.length === 0 || (gaveUp < won && own?.how !== "restarted");
+  const needed = outlasts ? deciding : Math.min(deciding, left.length);
+  const deposed = Math.min(left[needed - 1]?.time ?? won, won);
   if (Math.min(gaveUp, deposed) === Infinity) return null;
-  const change = { claim, own, gaveUp, left, missed: left[0]?.time ?? won, deposed, won };
+  const change = { claim, next, own, gaveUp, left, needed, deposed, won };
   const isTransferred = claim.handsOverTo !== undefined && claim.handsOverTo === next?.leader;
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
+  // The last leader leads on, though a minority has left it.
+  if ((told === "leadsOn" || told === "unread") && found.kind === "unknown" && needed < deciding)
+    return null;
 
   const latest = found.latest + grain + clockError;
   const began = claim.basis === "win" ? claim.first.at.time : null;
@@ -92,27 +98,20 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const earliest = bound === -Infinity || bound > latest ? null : bound;
   const nodes = announced === null ? left.map(({ node }) => node) : [claim.leader];
   const isNamedByWitness = next?.basis === "namedByOthers" && namesLeader(next.first.at, nodes);
-  const isInOrder = won < Infinity && until > claim.first.place && next?.mayBeOlder !== true;
+  const isInOrder =
+    won < Infinity && (next?.first.place ?? 0) > claim.first.place && next?.mayBeOlder !== true;
   const isKnown = (next?.basis === "win" || isNamedByWitness) && isInOrder && !hasGapAfter;
   const { kind, evidence = null } = found;
   const least = Math.max(0, won - latest);
-  const isLeftByMinority =
-    !announced && kind === "unknown" && left.length > 0 && left.length < deciding;
+  const isLeftByMinority = !announced && kind === "unknown" && needed < deciding;
   const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
   const mayHaveHadLeader = least > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
   const most = earliest === null ? null : won + grain - earliest;
   const leaderless = isKnown ? { least, most, nodes, mayHaveHadLeader } : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
-  return {
-    kind,
-    isHandover: isTransferred || isPrompt,
-    earliest,
-    latest,
-    noticed,
-    evidence,
-    leaderless,
-  };
+  const isHandover = isTransferred || isPrompt;
+  return { kind, isHandover, earliest, latest, noticed, evidence, leaderless };
 }
 
 /** True if a known program names a new leader, on a node that has seen the end of the last one. */
@@ -120,21 +119,25 @@ function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
   return !at.isGuess && leaderNamedIn(at) !== null && witnesses.includes(at.node);
 }
 
-const withoutEnd: ReadonlySet<string | undefined> = new Set(["leadsOn", "unread", "hidden"]);
-
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
 function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines): Found | null {
-  const { own, gaveUp, left, deposed, won } = change;
+  const { next, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
-  // The line comes a moment after the signal.
-  if (own?.how === "stopped" && gaveUp <= Math.min(timedOut, deposed) + lines.grain)
-    return { kind: "stopped", earliest: gaveUp - delay, latest: gaveUp };
+  if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
+    const evidence = factOf(own.at, `systemd reports the end of ${shownText(own.at.node)}`);
+    // The line comes a moment after the signal.
+    return own.at.said.isAbrupt
+      ? { kind: "crashed", earliest: gaveUp - closing, latest: gaveUp, evidence }
+      : { kind: "stopped", earliest: gaveUp - delay, latest: gaveUp };
+  }
   if (own === null || (!isTransferred && (timedOut <= gaveUp || deposed < gaveUp))) return null;
   if (own.how === "lostMajority") return lossOfMajority(change, "lostMajority", lines);
   if (own.how !== "steppedDown") return null;
-  // Some programs print no reason when they have lost the majority.
-  const mayLackMajority = !isTransferred && !own.at.isGuess && won - gaveUp > closing + lines.grain;
-  if (mayLackMajority) return lossOfMajority(change, "unknown", lines);
+  // A node also becomes a follower in its own term if it has lost the majority, or was started again.
+  const isOutvoted = (termOf(own.at) ?? NaN) === next?.term;
+  const isReplacedAtOnce =
+    (isOutvoted || own.at.said.former !== undefined) && won - gaveUp < closing + lines.grain;
+  if (!isTransferred && !isReplacedAtOnce) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };
 }
 
@@ -163,7 +166,8 @@ function lossOfMajority(
 
 /** The end of a leader that was killed, paused or cut off. */
 function unannouncedEnd(change: Change, lines: EndingLines): Found {
-  const { claim, own, gaveUp, missed, deposed } = change;
+  const { claim, own, gaveUp, left, deposed, won } = change;
+  const missed = left[0]?.time ?? won;
   const { signs, grain } = lines;
   const over = Math.min(gaveUp, deposed);
   const isRestarted = own?.how === "restarted";
@@ -176,12 +180,14 @@ function unannouncedEnd(change: Change, lines: EndingLines): Found {
   // The lines before a start may be those of the new process, so they do not show that the old one outlived a loss.
   const alive = Math.max(complaint + delay, isRestarted ? -Infinity : life.time - delay);
   const ofLeader = losses.filter((loss) => loss.time > alive && signs.mayBeOf(loss, claim.leader));
-  const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, lines);
+  const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, signs);
   // A leader that prints on while it is missed was cut off, and its lines do not show since when.
-  const earliest = Math.max(heard, life.time <= Math.min(missed, latest) ? life.time : -Infinity);
-  const leader = shownText(claim.leader);
-  const shown = (kind: Ending["kind"], { log, line }: LabLogLine, text: string): Found => {
-    return { kind, earliest, latest, evidence: { text: leader + text, file: log.file, line } };
+  const earliest = Math.max(
+    heard,
+    life.time <= Math.min(missed, latest, won - 1) ? life.time : -Infinity,
+  );
+  const shown = (kind: Ending["kind"], at: LabLogLine, text: string): Found => {
+    return { kind, earliest, latest, evidence: factOf(at, shownText(claim.leader) + text) };
   };
   if (isRestarted && !own.at.isGuess)
     return shown("crashed", own.at, " starts again, and no line shows its stop");
@@ -196,10 +202,10 @@ function unannouncedEnd(change: Change, lines: EndingLines): Found {
 
 /** When the followers have last heard the leader, and when it was surely gone, by their timeouts and connections. */
 function lossOfLeader(
-  { claim, left, gaveUp, deposed, won }: Change,
+  { claim, left, needed, gaveUp, deposed, won }: Change,
   losses: readonly LostConnection[],
   silentSince: Millis,
-  { signs, deciding }: EndingLines,
+  signs: ChangeSigns,
 ) {
   const timeouts = timeoutsOf(left);
   const { least } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
@@ -209,7 +215,6 @@ function lossOfLeader(
   const heard = Math.max(...heardAt.filter((time) => time <= unheard)) - delay;
   const recent = losses.filter(({ time }) => time >= heard);
   const firsts = firstOfEach([...left, ...recent], "node");
-  const needed = left.length === 0 ? deciding : Math.min(deciding, firsts.length);
   // One follower may be cut off while the leader keeps its majority. But then the leader would complain of it.
   const ofAll = least > 0 && silentSince <= unheard ? unheard : Infinity;
   const gone = Math.min(gaveUp, deposed, firsts[needed - 1]?.time ?? won, ofAll);
@@ -231,8 +236,10 @@ function firstOfEach<Key extends string, Event extends Record<Key, unknown> & { 
   return [...grouped(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
 }
 
-function timeoutsOf(left: readonly Departure[]): readonly NodeStatement[] {
-  return left.flatMap(({ election }) =>
-    election === null || election.said.kind === "votes" ? [] : election,
-  );
+function timeoutsOf(left: readonly LeaderSearch[]): readonly NodeStatement[] {
+  return left.flatMap(({ timeout }) => timeout ?? []);
+}
+
+function factOf({ log, line }: LabLogLine, text: string): LineFact {
+  return { text, file: log.file, line };
 }

@@ -1,7 +1,7 @@
 import { countWhile, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
-import { sameEvent } from "./departures.ts";
+import { sameEvent } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
@@ -86,6 +86,8 @@ export class ChangeSigns {
   /** The cluster's names for the ids that its lines have. */
   readonly #names: NewNames;
   readonly #byNode: ReadonlyMap<string, readonly NodeStatement[]>;
+  /** False for logs that may hold only the lines of Raft. Then a node may have been started again unseen. */
+  #showsProcesses = false;
   /** The lines that print a timeout, in order. */
   readonly #settings: SignLine[] = [];
   /** The first statement of each node in each log. */
@@ -99,6 +101,8 @@ export class ChangeSigns {
       const { log, line, node, time, said } = at;
       if (time === null || at.isGuess) continue;
       if (kindOf(said) !== null) own.push({ log, line, node, time, said });
+      this.#showsProcesses ||=
+        said.kind === "starts" || said.kind === "isSlow" || log.troubles.length > 0;
       if (said.timeout !== undefined) this.#settings.push({ log, line, node, time, said });
       const ofLog = getOrInsert(this.#firsts, log, () => new Map<string, NodeStatement>());
       if (!ofLog.has(node)) ofLog.set(node, at);
@@ -164,30 +168,27 @@ export class ChangeSigns {
 
   /** The last line of any kind that a leader has printed up to this time. */
   lastLineOf(
-    { leader, first, end }: Pick<LeaderClaim, "leader" | "first" | "end">,
+    { leader, last: led, end, basis }: Pick<LeaderClaim, "leader" | "last" | "end" | "basis">,
     time: Millis,
   ): SignOfLife {
     const own = this.#byNode.get(leader) ?? [];
     const ended = end?.at.time ?? Infinity;
     const count = countWhile(own, (at) => (at.time ?? 0) <= time && (at.time ?? 0) < ended);
-    const [last, next] = [own[count - 1], own[count]?.time ?? Infinity];
-    const { log, line } = last ?? first.at;
+    const last = this.#showsProcesses && !led.at.isGuess ? own[count - 1] : undefined;
+    const { log, line, time: printedAt } = last ?? led.at;
+    const isOwn = last !== undefined || (basis !== "namedByOthers" && led.place !== end?.place);
+    const next = own[count]?.time ?? Infinity;
+    const told = { log, line, time: (isOwn ? printedAt : null) ?? -Infinity, next, isHole: false };
     const printed = placedAt(log, line)?.statement;
-    const told = { log, line, time: last?.time ?? -Infinity, next, isHole: false };
-    const shift = told.time - (printed?.time ?? NaN);
-    const { holes = [] } = log;
-    const until = countWhile(holes, ({ from }) => from + shift <= time);
+    if (last === undefined || printed?.time == null) return told;
+    const [holes, shift] = [log.holes ?? [], told.time - printed.time];
+    const until = countWhile(holes, ({ from }) => from + shift <= time && from + shift < next);
     const hole = holes
       .slice(Math.max(0, until - mostLooked), until)
       .findLast(({ source }) =>
-        source === "" ? this.#firsts.get(log)?.size === 1 : printed?.source.includes(source),
+        source === "" ? this.#firsts.get(log)?.size === 1 : printed.source.includes(source),
       );
-    if (
-      hole === undefined ||
-      told.time - (hole.from + shift) > sameEvent ||
-      hole.from + shift > next
-    )
-      return told;
+    if (hole === undefined || printed.time - hole.from > sameEvent) return told;
     const [from, to] = [Math.max(told.time, hole.from + shift), Math.min(next, hole.to + shift)];
     return { log, line: hole.line, time: from, next: to, isHole: true };
   }

@@ -99,6 +99,7 @@ interface NodeState {
   readonly byTerm: Map<Term | null, LeaderClaim>;
   /** The last vote for the node that has no term. */
   vote?: NumberedStatement;
+  previous?: NumberedStatement;
 }
 
 type OwnBasis = "win" | "leaderWork";
@@ -125,12 +126,13 @@ class Claims {
       if (claim !== undefined && said.handsOverTo !== undefined)
         claim.handsOverTo = said.handsOverTo;
     } else if (!isLateRequest(step, node.claim)) {
-      if (node.claim !== null) noteEnd(node.claim, step);
+      if (node.claim !== null) noteEnd(node.claim, step, node.previous);
       this.#followElection(node, step);
       const leader = leaderNamedIn(at);
       if (leader !== null) claim = this.#hear(leader, step);
       if (claim !== undefined) claim.lost = undefined;
     }
+    node.previous = step;
     if (claim !== undefined && claim.basis !== "win" && at.isGuess) {
       addToGroup(this.guessedLines, claim, at);
     }
@@ -348,7 +350,7 @@ function isLateRequest(step: NumberedStatement, claim: LeaderClaim | null): bool
   return termOf(at) === null && millisBetween(claim.first, step) < sameEvent;
 }
 
-function noteEnd(claim: LeaderClaim, step: NumberedStatement): void {
+function noteEnd(claim: LeaderClaim, step: NumberedStatement, previous?: NumberedStatement): void {
   const { end, term } = claim;
   const how = endIn(step.at, term);
   // While etcd starts, it says that it becomes a follower in its old term. It has not stepped down.
@@ -357,7 +359,11 @@ function noteEnd(claim: LeaderClaim, step: NumberedStatement): void {
     end?.how === "steppedDown" &&
     termOf(end.at) !== null &&
     millisBetween(end, step) < sameEvent;
-  if (how !== null && (end === null || wasStarting)) claim.end = endAt(step, how);
+  // In hashicorp/raft, a thread of an earlier leadership may meet a newer term, while the node leads on.
+  const hasLedOn =
+    how === "lostMajority" && end?.at.said.former?.why !== undefined && end.at === previous?.at;
+  if (hasLedOn) delete claim.why;
+  if (how !== null && (end === null || wasStarting || hasLedOn)) claim.end = endAt(step, how);
 }
 
 /** How a line of a leader ends its leadership of the term `led`; null if it does not. */

@@ -160,8 +160,8 @@ type Event =
   | { readonly kind: "starts"; readonly term: Term | null; readonly members?: readonly string[] }
   /** The node has this name besides its id. Operators know the members of etcd by their names. */
   | { readonly kind: "isCalled"; readonly name: string }
-  /** The node's process ends, and says so. A process that is killed prints nothing. */
-  | { readonly kind: "stops" }
+  /** The node's process ends. One that is killed prints nothing, but systemd may say that its end `isAbrupt`. */
+  | { readonly kind: "stops"; readonly isAbrupt?: true }
   /** `leader` is set if the line names the leader that the node follows from now on. */
   | { readonly kind: "follows"; readonly term: Term | null; readonly leader?: string }
   | { readonly kind: "knowsLeader"; readonly leader: string | null; readonly term: Term | null }

@@ -23,11 +23,12 @@ export function timeAtStart(text: string): ShownTime | null {
 }
 
 /** Reads the first date of a line, wherever it stands. */
-export function timeInLine(line: string): ShownTime | null {
-  const epoch = /"ts":(\d{9,10}(?:\.\d{1,9})?)/.exec(line);
-  if (epoch !== null) return { time: Number(epoch[1]) * 1000, offset: 0, end: epoch.index };
-  const start = line.search(/\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|(?<=\b[IWEF])\d{6} \d\d:/);
-  return start === -1 ? null : timeAtStart(line.slice(start));
+export function timeInLine(line: string): (Omit<ShownTime, "end"> & { start: number }) | null {
+  const start = line.search(
+    /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|(?<=\b[IWEF])\d{6} \d\d:|(?<="ts":)1\d{9}/,
+  );
+  const time = start === -1 ? null : clockAt(line, start);
+  return time && { ...time, start };
 }
 
 /** The time of day in the four groups from `at` on: hours, minutes, seconds, and their fraction. */

@@ -46,7 +46,7 @@ export function unknownSpansOf(
   for (const [place, start] of ahead.lastLines) {
     const at = cluster.statements[place];
     if (at?.time == null) continue;
-    const own = { leader: at.node, first: { at, place }, end: null };
+    const own = { leader: at.node, last: { at, place }, end: null, basis: "win" } as const;
     const alive = start === null ? signs.lastLineOf(own, Infinity).time : at.time;
     const lost = signs.lossOf(at.node, alive, start?.time ?? Infinity) ?? (start && alive);
     if (lost !== null) doubts.push({ time: lost - shift, node: at.node, that: "runs" });

@@ -9,7 +9,7 @@ import {
 import { clockAt, timeAtStart } from "../lines/times.ts";
 
 export const hashicorpWords =
-  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|root token gen|signal|hutting| stopped/;
+  /eader|ote|andid|ollow|lect|quorum|newer term|removed|nitial conf|added peer|ipelining|eartbeat|s sealed|seal teardown c|signal|hutting| stopped/;
 
 /** A line of a program that uses the library. */
 interface Frame {
@@ -141,9 +141,10 @@ function saidByProgram(module: string, text: string): StatementContent | null {
   if (/\bNo cluster leader\b/.test(text) && !/\brpc error\b|\bresponse code\b/i.test(text)) {
     return { kind: "knowsLeader", leader: null, term: null };
   }
-  // Vault also ends its first Raft when it has been initialized, and then starts another.
-  const seals = /^(?:vault is sealed|marked as sealed|root token generated):?$/;
-  if (module === "core") return seals.test(text) ? { kind: "stops" } : null;
+  // Vault is active no more. After its initialization, no other line shows that it ends its first Raft.
+  if (text.startsWith("pre-seal teardown complete")) return { kind: "follows", term: null };
+  if (module === "core")
+    return /^(?:vault is|marked as) sealed:?$/.test(text) ? { kind: "stops" } : null;
   if (module === "rqlited" || module === "store") return saidByRqlite(text);
   if (module === "agent") {
     return /^Caught:? signal[:=] {0,2}(?:terminated|interrupt)/.test(text)

@@ -5,7 +5,7 @@ import {
   type NodeTrouble,
   type Statement,
 } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { timeInLine } from "../lines/times.ts";
 import { goSeconds } from "./trouble.ts";
 
 interface ComplaintForm {
@@ -145,15 +145,13 @@ export function readComplaintLine(line: string): Statement | null {
 
 function frameOf(line: string): Pick<Statement, "time" | "offset" | "source" | "node"> {
   const { source, time: logged, end } = prefixOf(line);
-  const date = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:|(?<=\b[IWEF])\d{6} \d\d:/.exec(line.slice(end));
-  const epoch = date === null ? /"ts":(\d{9,10}(?:\.\d{1,9})?)/.exec(line)?.[1] : undefined;
-  const time = (date && timeAtStart(line.slice(end + date.index))) ?? logged;
+  const date = timeInLine(line.slice(end));
+  const time = date ?? logged;
   const json = line.indexOf('{"');
-  const own =
-    json === -1 || (date !== null && end + date.index < json) ? end + (date?.index ?? 0) : json;
+  const own = json === -1 || (date && end + date.start < json) ? end + (date?.start ?? 0) : json;
   const id = /\[(?:RaftManager|QuorumController) (?:nodeId=|id=)?(\d{1,10})\]/.exec(line)?.[1];
   return {
-    time: epoch === undefined ? (time?.time ?? null) : Number(epoch) * 1000,
+    time: time?.time ?? null,
     offset: time?.offset ?? 0,
     source: source === "" ? sourceIn(line.slice(0, own).replace(/\[$|\b[IWEF]$/, "")) : source,
     node: id === undefined ? null : `node ${id}`,

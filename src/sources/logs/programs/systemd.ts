@@ -20,6 +20,8 @@ export function readSystemdLine(line: string): Statement | null {
     offset: time?.offset ?? 0,
     source: source.replace("systemd[1]", unit),
     group: everyGroup,
-    said: { kind: "stops" },
+    said: /status=(?:0|2|15)\/(?:SUCCESS|INT|TERM)/.test(line)
+      ? { kind: "stops" }
+      : { kind: "stops", isAbrupt: true },
   };
 }

@@ -1,6 +1,6 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { unframed, type StatementContent, type Statement } from "../lines/statement.ts";
-import { timeAtStart } from "../lines/times.ts";
+import { timeInLine } from "../lines/times.ts";
 
 /** Why a node refuses all messages of another one, not only its requests for votes. */
 export const wasRemoved = "since it was removed";
@@ -17,8 +17,7 @@ export function readTroubleLine(line: string): Statement | null {
   const said = lifeIn(line) ?? saidIn(line);
   if (said === null) return null;
   const { source, time: logged, end } = prefixOf(line);
-  const date = /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:/.exec(line.slice(end));
-  const time = (date && timeAtStart(line.slice(end + date.index))) ?? logged;
+  const time = timeInLine(line.slice(end)) ?? logged;
   const node = /(?:"local-member-id":"|starting member )([\da-f]{1,16})\b/.exec(line)?.[1] ?? null;
   const own = Math.max(0, line.search(/\{"|\d{4}[-/]\d\d[-/]\d\d[T ]/));
   return {

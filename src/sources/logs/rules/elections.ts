@@ -44,8 +44,13 @@ interface Election {
  * a test are reported only if it failed.
  */
 export function* judgeElections(cluster: LoggedCluster, found: Findings): Generator<void, void> {
+  const { claims, leaderships: rows } = successionOf(cluster);
+  // A leader that was paused prints the same line when it runs again, long after it was replaced.
+  const afterPauses = new Set(
+    claims.map(({ end }, row) => rows[row]?.end.kind === "replaced" && end?.at),
+  );
   for (const statement of cluster.statements) {
-    if (statement.said.kind !== "losesQuorum") continue;
+    if (statement.said.kind !== "losesQuorum" || afterPauses.has(statement)) continue;
     found.add(statement.log.file, quorum, () => ({
       range: placeOfLine(statement).range,
       text: `${statement.node} no longer leads, because it does not hear from a majority. Look for a cut network or stopped nodes at this time.`,

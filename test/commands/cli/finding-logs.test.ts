@@ -338,13 +338,16 @@ test("two leaders that may be of two runs are no error, and leaders says where t
   assert.equal((await ran(t, files, "check @")).code, 0);
 });
 
-test("the pieces of a log without a clock are one run if their commits go on", async (t) => {
+test("the pieces of a log without a clock and without terms are said to be perhaps of one run", async (t) => {
   const commits = (from: number) =>
     [from, from + 1]
       .map((index) => `S1 updates commit index ${index}\nS2 updates commit index ${index}\n`)
       .join("");
   const files = { xaa: wins(1, 1) + commits(30), xab: commits(32), xac: commits(34) + wins(2, 5) };
-  assert.match((await ran(t, files, "leaders @")).out, /^Read 3 logs: 1 run /m);
+  const { out } = await ran(t, files, "leaders @");
+  assert.match(out, /^Leaders: 2 leaderships .*the borders of a run are unsure\.$/m);
+  assert.match(out, /This may be the same run as at the end of @\/xa[ab]\./);
+  assert.equal((await ran(t, files, "check @")).code, 0);
 });
 
 test("the runs of a follower that prints no election are not taken for pieces of one log", async (t) => {

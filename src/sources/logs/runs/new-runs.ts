@@ -51,19 +51,17 @@ export function* splitByNewRuns(
 
 /** A quick test before splitting: a term goes far back, or a term is won again after a pause. */
 export function mayBeginAgain(statements: readonly NodeStatement[]): boolean {
-  let won: NodeStatement | undefined;
+  let won = { term: 0, time: NaN };
   const terms = new Map<string, Term>();
   return statements.some((each) => {
-    const [term, wonTerm] = [termOf(each), (won && termOf(won)) ?? 0];
     if (isStart(each)) return terms.has(each.node);
+    const [term, own, time] = [termOf(each), terms.get(each.node) ?? 0, each.time ?? NaN];
     if (term === null) return false;
-    if (each.said.kind === "leads") {
-      if (term > wonTerm) won = each;
-      else if ((each.time ?? 0) - (won?.time ?? Infinity) >= pause) return true;
-    }
-    const reached = Math.max(wonTerm, terms.get(each.node) ?? 0);
-    terms.set(each.node, Math.max(term, terms.get(each.node) ?? 0));
-    return electing.has(each.said.kind) && isFarBack(term, reached);
+    const isWin = each.said.kind === "leads";
+    if (isWin && term > won.term) won = { term, time };
+    else if (isWin && time - won.time >= pause) return true;
+    terms.set(each.node, Math.max(term, own));
+    return electing.has(each.said.kind) && isFarBack(term, Math.max(won.term, own));
   });
 }
 

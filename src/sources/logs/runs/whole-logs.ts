@@ -28,8 +28,6 @@ const firstWithYear = Date.UTC(2002, 0);
 const longestSilence: Millis = 10_000;
 /** Two clocks without a date may be those of different days or runs, unless they are this close. */
 const shortPause: Millis = 60_000;
-/** A follower may have committed this many entries fewer than its leader. */
-const entriesBehind = 20;
 
 /**
  * Groups the files that are parts of one log. A name such as `server.log.1` does not prove it, because that may
@@ -103,9 +101,7 @@ function edgesOf(log: LabLog) {
     .slice(0, openingLines);
   const nextTest = first.findIndex(({ said }) => said.kind === "testBegins");
   const opening = nextTest === -1 ? first : first.slice(0, nextTest);
-  const indexes = all.flatMap(({ said }) =>
-    said.kind === "commits" || said.kind === "applies" ? said.index : [],
-  );
+  const entry = all.find(({ said }) => said.kind === "commits" || said.kind === "applies")?.said;
   return {
     log,
     ...logPartOf(log.file),
@@ -115,8 +111,7 @@ function edgesOf(log: LabLog) {
     opening,
     firstTerm: firstTermIn(opening),
     last: lastStateOf(lines),
-    firstIndex: indexes[0] ?? 0,
-    lastIndex: indexes.at(-1) ?? 0,
+    firstIndex: entry !== undefined && "index" in entry ? entry.index : 0,
     /** Null stands for the lines that name no node. */
     speakers: new Set(all.map(({ node }) => node)),
     named: nodeInName(log.file),
@@ -179,14 +174,13 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
   const kind = opening[0]?.said.kind ?? "";
   // A follower may print nothing about the first election. Then each of its runs begins with a leader at work.
   const isInterrupted = pause === null ? kind === "knowsLeader" : Math.abs(pause) > longestSilence;
-  const entriesBeginAgain = firstIndex === 1 && older.lastIndex > 0;
+  const entriesBeginAgain = firstIndex === 1 && older.firstIndex > 0;
   const mayOpenQuietly =
     firstTerm <= lastFirstTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
   if (terms === "beginAgain" || mayOpenQuietly) return "none";
   if (terms === "goOn" || firstTerm > lastFirstTerm) {
     const termsJoin = firstTerm > 0 && firstTerm <= older.last.term + 1;
-    const entriesJoin = firstIndex > 1 && Math.abs(firstIndex - older.lastIndex) <= entriesBehind;
-    return pause !== null || termsJoin || entriesJoin ? "sure" : "likely";
+    return pause !== null || termsJoin ? "sure" : "likely";
   }
   // A clock that counts from the start of its program shows about the same times in each run.
   const clockGoesOn =

@@ -477,3 +477,25 @@ test("among many files, one goes on from the file that ends just before it, howe
     ["S0@1 S1@2"],
   );
 });
+
+test("a leader that says again after a pause that it leads begins no run", () => {
+  assert.deepEqual(runsOf(at(day, wins("S0", 1, "S1")), at(day + 90, ["S0 leads 1"])), [
+    "S0@1 S0@1",
+  ]);
+});
+
+test("the files of two nodes are not parts of one log, though each speaks of the other", () => {
+  const files = {
+    "node1.log": ["S1 stands 3", "? leads 3", "S2 follows 3"],
+    "node2.log": ["S2 stands 4", "? leads 4", "S1 follows 4", "? leads 5"],
+  };
+  assert.deepEqual(runsIn(files), ["S1@3 S2@4 S2@5"]);
+});
+
+test("a file for each node and run is paired with the others by its dates", () => {
+  const run = (name: string, seconds: number) => ({
+    [`${name}-a.log`]: at(day + seconds, ["S0 stands 1", "S0 leads 1"]),
+    [`${name}-b.log`]: at(day + seconds + 0.1, ["S1 votes 1 S0", "S1 stands 2", "S1 leads 2"]),
+  });
+  assert.deepEqual(runsIn({ ...run("x", 0), ...run("y", 600) }), ["S0@1 S1@2", "S0@1 S1@2"]);
+});

@@ -206,7 +206,7 @@ test("majorities are counted if the tester says how many nodes there were", asyn
 test("a gap of the history is neither a leadership nor a time without a leader", async () => {
   const run = await played(
     etcd(0, "a1 became leader at term 2"),
-    etcd(10, "raft.node: b2 elected leader a1 at term 2"),
+    etcd(10, "a1 [term 2] starts to transfer leadership to b2"),
     etcd(100, "b2 became leader at term 9"),
   );
   const session = new PanelSession(sessionOptionsOf(run));

@@ -16,7 +16,8 @@ export function exportReaderFor(name: string, start: string): ReadExport | null 
     return key === undefined ? null : (text) => rowsOfJson(text, key);
   }
   const lines = start.split("\n", 40);
-  const header = lines.slice(0, 2).findIndex(isHeader);
+  // A title may stand above the table.
+  const header = lines.slice(0, 10).findIndex(isHeader);
   if (header !== -1) return (text) => rowsOfTable(text, header);
   const whole = lines.length > 1 ? lines.slice(0, -1) : lines;
   const rows = whole.filter((line) => !besideRows.test(line));
@@ -98,25 +99,29 @@ function isHeader(line: string): boolean {
   const names = line
     .replaceAll('"', "")
     .trimEnd()
-    .split(/[,;\t]/);
+    .split(/[,;\t] ?/);
   const isOfEvents = names.every((name) =>
     /^(?:timestamp|message|logStreamName|ingestionTime)$/.test(name),
   );
   return (
     (names.includes("Line") && names.includes("Time")) ||
-    names.includes("@message") ||
+    names.some((name) => name.toLowerCase() === "@message") ||
     (isOfEvents && names.includes("message") && names.length > 1)
   );
 }
 
 /** Reads CSV. A spreadsheet may save it with semicolons or tabs. */
 function* rowsOfTable(text: string, header: number): ReturnType<ReadExport> {
-  let [at, line] = [header === 0 ? 0 : text.indexOf("\n") + 1, header];
+  let [at, line] = [
+    text.split("\n", header).reduce((sum, title) => sum + title.length + 1, 0),
+    header,
+  ];
   const separator = /[,;\t]/.exec(text.slice(at, text.indexOf("\n", at)))?.[0];
   let names: readonly string[] | undefined;
   for (; at < text.length; line++) {
     const [first, cells] = [line, [] as string[]];
     for (let isLast = false; !isLast; at++) {
+      while (text[at] === " ") at++;
       const from = at;
       let isQuoted = false;
       for (

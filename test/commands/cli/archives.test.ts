@@ -81,7 +81,7 @@ test("a wrong checksum of a tar.gz is told", async (t) => {
 });
 
 test("long names are read in each form of tar, and a link is not followed", async (t) => {
-  const folder = `${"ü".repeat(60)}`;
+  const folder = "ü".repeat(60);
   const [first, second, third] = inFolder(folder);
   assert.ok(first && second && third);
   const tar = tarOf([

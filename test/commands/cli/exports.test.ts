@@ -136,6 +136,34 @@ test("an export may be compressed, or in UTF-16", async (t) => {
   assert.equal(await answerOn(t, { "e.csv": Buffer.from(`\uFEFF${text}`, "utf16le") }), expected);
 });
 
+test("a table may have a title, spaces after its commas, and capital letters in its header", async (t) => {
+  const header = ["Incident 42", "", "@Timestamp, @Message, @LogStream"];
+  const write = rows(header, (line) => `${plain(line)}, ${quoted(line.text)}, ${line.node}`);
+  assert.equal(await answerOn(t, { "e.csv": write(vaultLines) }), await answerOn(t, separate));
+});
+
+test("a line about a win that is not understood keeps its place in either order", async (t) => {
+  const later = [
+    'entering candidate state: node="Node at 10.4.0.3:8201 [Candidate]" term=4',
+    "this one became leader",
+    'entering candidate state: node="Node at 10.4.0.3:8201 [Candidate]" term=5',
+  ].map((sentence, at) => {
+    const time = new Date(Date.UTC(2025, 4, 6, 9, 2 + at));
+    return { node: "n3", time, text: `${time.toISOString()} [INFO]  storage.raft: ${sentence}` };
+  });
+  const lines = [...vaultLines, ...later];
+  const logOf = (node: string) =>
+    rows([], ({ text }) => text)(lines.filter((line) => line.node === node));
+  const placeless = (answer: string) => answer.replaceAll(/\S+\.(?:log|csv):\d+/g, "");
+  const expected = placeless(
+    await answerOn(t, Object.fromEntries(nodes.map((node) => [`${node}.log`, logOf(node)]))),
+  );
+  assert.match(expected, /Leaderships may be missing/);
+  for (const ordered of [lines, lines.toReversed()]) {
+    assert.equal(placeless(await answerOn(t, { "e.csv": inspector(ordered) })), expected);
+  }
+});
+
 test("an export to S3 has a folder for each stream, whose lines are not sorted", async (t) => {
   const files = nodes.map((node) => {
     const own = vaultLines.filter((line) => line.node === node);

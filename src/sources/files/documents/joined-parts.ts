@@ -9,7 +9,7 @@ import {
 
 /** Gives a log its parts, if it is the logs of several nodes one after the other, as `cat` joins them. */
 export function withJoinedParts(log: LabLog): LabLog {
-  const { file, statements, troubles, holes = [] } = log;
+  const { file, statements, troubles, holes = [], counts } = log;
   // The text in front of a line, such as a host or a pod, tells the nodes apart by itself.
   const isBare = ({ statement }: PlacedStatement) =>
     !statement.isOfStudent && !/[a-z]/i.test(statement.source);
@@ -26,6 +26,10 @@ export function withJoinedParts(log: LabLog): LabLog {
       ownFile: `${writerOf(file)} (from line ${from + 1}).log`,
       statements: statements.filter(isOwn),
       troubles: troubles.filter(isOwn),
+      counts: counts && {
+        ...counts,
+        unread: { ...counts.unread, wins: counts.unread.wins.filter((line) => isOwn({ line })) },
+      },
       // The first lines of the next file may say nothing about Raft.
       holes: holes.filter(
         (hole) => isOwn(hole) && (hole.line <= lastLine || hole.from >= lastTime),

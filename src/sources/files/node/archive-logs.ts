@@ -30,14 +30,16 @@ export async function archiveLogs(
   goesOn?: GoesOn,
 ): Promise<ArchiveLogs> {
   const found: ArchiveLogs = { logs: new Map(), notices: [] };
-  const tell = (name: string, notice: FileNotice) => void found.notices.push({ name, notice });
+  const tell = (name: string, notice: FileNotice): void => {
+    found.notices.push({ name, notice });
+  };
   let [members, bytes] = [0, 0];
   const isTooLarge = () => members > mostMembers || bytes > mostUnpackedBytes;
   const count = (moreBytes: number, moreMembers = 1) => {
     [members, bytes] = [members + moreMembers, bytes + moreBytes];
     if (isTooLarge()) throw new RangeError("The archive is too large.");
   };
-  const read = async ({ path: name, obstacle, pieces }: ArchiveMember) => {
+  const read = async ({ path: name, obstacle, pieces }: ArchiveMember): Promise<void> => {
     if (name === undefined) return tell("", { kind: "archive", why: "leadsOut" });
     if (name.split("/").some(isPassedOver)) return;
     const base = posix.basename(name);

@@ -47,8 +47,11 @@ export async function exportedLogs(
   return { logs: byName, isWhole: step.value === "whole" };
 }
 
-function rowOf({ line, fields }: ExportRow, before: Row | undefined): Row {
-  const message = fields["Line"] ?? fields["line"] ?? fields["@message"] ?? fields["message"] ?? "";
+function rowOf({ line, fields: named }: ExportRow, before: Row | undefined): Row {
+  const fields = Object.fromEntries(
+    Object.entries(named).map(([name, value]) => [name.toLowerCase(), value]),
+  );
+  const message = fields["line"] ?? fields["@message"] ?? fields["message"] ?? "";
   // Logs Insights turns a line in JSON into an object. An entry with several lines is read as one.
   const text = (typeof message === "string" ? message : JSON.stringify(message))
     .trim()
@@ -78,12 +81,12 @@ function textOf(value: unknown): string | undefined {
 }
 
 /** The most exact time is first. */
-const timeNames = ["tsNs", "timestamp", "@timestamp", "Date", "Time"];
+const timeNames = ["tsns", "timestamp", "@timestamp", "date", "time"];
 /** A pod is one node, on whichever host it runs. */
 const podLabels = ["pod", "pod_name", "k8s_pod_name", "kubernetes.pod_name"];
 const writerLabels = [
   ...podLabels,
-  ..."@logStream logStreamName instance host hostname host_name node_name nodename container container_name".split(
+  ..."@logstream logstreamname instance host hostname host_name node_name nodename container container_name".split(
     " ",
   ),
   ..."compose_service unit service_name job filename namespace".split(" "),
@@ -98,7 +101,7 @@ function writersIn(rows: readonly Row[]): (row: Row) => string | null {
     rows.some(({ labels }) => (labels[at] ?? firsts[at]) !== firsts[at]);
   const pod = firsts.slice(0, podLabels.length).findIndex((value) => value !== undefined);
   const chosen = pod === -1 ? firsts.findIndex((_, at) => differs(at)) : pod;
-  const stream = writerLabels.indexOf("@logStream");
+  const stream = writerLabels.indexOf("@logstream");
   // The same host or job on all rows does not show that they are of one node. A stream is of one process.
   if (chosen === -1) return ({ labels }) => labels[stream] ?? labels[stream + 1] ?? null;
   const hasNamespaces = pod !== -1 && differs(writerLabels.length - 1);
@@ -170,6 +173,7 @@ export function placedInExport(
       quotes: new Map([...quotes].map(([line, text]) => [lineOf(line), text])),
       counts: {
         ...numbers,
+        ...(numbers.unreadDate !== undefined && { unreadDate: lineOf(numbers.unreadDate) }),
         understood: numbers.understood - lost,
         missed: numbers.missed + lost,
         unread: { forms, wins: unread.wins.map(lineOf) },
@@ -188,20 +192,14 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
   const logs = read.map(({ document }) => document);
   const [first] = logs;
   if (first === undefined) return null;
-  const counts = noLineCounts();
-  for (const { unread, understood, guesses, missed } of logs.flatMap((log) => log.counts ?? [])) {
-    counts.understood += understood;
-    counts.guesses += guesses;
-    counts.missed += missed;
-    counts.unread.wins.push(...unread.wins);
-    for (const [key, form] of unread.forms) {
-      counts.unread.forms.set(key, {
-        ...form,
-        count: form.count + (counts.unread.forms.get(key)?.count ?? 0),
-      });
-    }
-  }
-  counts.unread.wins.sort((one, other) => one - other);
+  const sumOf = (name: "understood" | "guesses" | "missed") =>
+    logs.reduce((sum, log) => sum + (log.counts?.[name] ?? 0), 0);
+  const counts = {
+    ...noLineCounts(),
+    understood: sumOf("understood"),
+    guesses: sumOf("guesses"),
+    missed: sumOf("missed"),
+  };
   const { ownFile: _, ...common } = first;
   return {
     document: {
@@ -212,8 +210,9 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
       troubles: logs.flatMap((log) => log.troubles),
       quotes: new Map(logs.flatMap((log) => [...(log.quotes ?? [])])),
       counts,
-      parts: logs.map(({ ownFile, statements, troubles, holes = [] }) => ({
+      parts: logs.map(({ ownFile, statements, troubles, holes = [], counts: own }) => ({
         ...(ownFile && { ownFile }),
+        counts: own,
         statements,
         troubles,
         holes,

@@ -123,10 +123,13 @@ function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] 
   const found: GapSign[] = [];
   for (const [place, at] of statements.entries()) {
     const { wins } = lineCountsOf(at.log).unread;
-    const line = wins[countWhile(wins, (each) => each < at.line)];
+    const own = at.log.statements;
+    // In an export, the numbers of the lines may fall.
+    const sign = Math.sign((own.at(-1)?.line ?? 0) - (own[0]?.line ?? 0)) || 1;
+    const line = wins[countWhile(wins, (each) => sign * each < sign * at.line)];
     if (line === undefined) continue;
-    const next = at.log.statements[countWhile(at.log.statements, (each) => each.line <= at.line)];
-    if (line >= (next?.line ?? Infinity)) continue;
+    const next = own[countWhile(own, (each) => sign * each.line <= sign * at.line)];
+    if (next !== undefined && sign * line >= sign * next.line) continue;
     found.push({ kind: "unread", terms: null, step: { at, place }, node: "", line });
   }
   return found;

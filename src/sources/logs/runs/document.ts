@@ -28,7 +28,10 @@ export interface LabLog {
   /** Null if the text is kept. Then the lines are counted only when somebody asks. */
   readonly counts: CountedLines | null;
   /** Set if the file holds the logs of several nodes. Each has its oldest line first, wherever that stands. */
-  readonly parts?: readonly Pick<LabLog, "ownFile" | "statements" | "troubles" | "holes">[];
+  readonly parts?: readonly Pick<
+    LabLog,
+    "ownFile" | "statements" | "troubles" | "holes" | "counts"
+  >[];
   /** Set for one such part: the file that holds it, and the name that a file of its own would have. */
   readonly whole?: LabLog;
   readonly ownFile?: string;

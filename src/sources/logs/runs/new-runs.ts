@@ -97,7 +97,7 @@ class Past {
   sought: Term | null = null;
   /** The place of its first line that it cannot print before the cluster has had a leader. */
   hadLeader = Infinity;
-  hasStopped = false;
+  life: "unknown" | "started" | "stopped" = "unknown";
   /** Its lines before this place were read to decide about its last sign. */
   weighed = 0;
 }
@@ -158,7 +158,8 @@ class RunSoFar {
     const isRepeat = (standsAgain && at > past.stood + 1) || (own ?? Infinity) < past.term;
     if (isRepeat) this.repeatAt = Math.min(this.repeatAt, at);
     if (isCandidate) [past.stood, past.sought] = [at, term];
-    if (said.kind === "stops" || said.kind === "starts") past.hasStopped = said.kind === "stops";
+    if (said.kind === "stops") past.life = "stopped";
+    if (isAnyStart(each)) past.life = "started";
     if (said.kind === "follows") past.followed = at;
     if (needsLeader.has(said.kind)) past.hadLeader = Math.min(past.hadLeader, at);
     // A node that stands or votes is in term 1 at least.
@@ -195,7 +196,7 @@ class RunSoFar {
     const [old, nodes] = [this.#highestWin, [...this.#nodes]];
     if (fell.size >= 2 || nodes.every(([node]) => empty.has(node))) return true;
     // The next cluster may be smaller, so that no majority of the old nodes starts.
-    const haveAllStopped = nodes.every(([, { hasStopped }]) => hasStopped);
+    const haveAllStopped = nodes.every(([, { life }]) => life === "stopped");
     if (sign === "start" && 2 * started.size <= nodes.length && !haveAllStopped) return false;
     const isRestart = sign === "start" || sign === "clockGoesBack";
     if (win !== undefined && old !== undefined && win.term <= old.term) {
@@ -274,9 +275,10 @@ class RunSoFar {
     if (!isSameWinner) this.repeatAt = Math.min(this.repeatAt, win.at);
     // Without a clock, a second election after the first win is no sign of a new run: a node that votes twice
     // causes just that. But a node that has had a leader cannot be a candidate in term 1 of the same run.
+    // If the nodes print their starts, a new run would show them.
     const isLate = hasClock
       ? apart >= (win.term === 1 ? 2 * moment : longestCandidacy)
-      : win.term === 1 && winner.hadLeader < stood;
+      : win.term === 1 && winner.hadLeader < stood && winner.life === "unknown";
     const hadSteppedDown = winner.followed > first.at;
     if (standsAgain || (isSameWinner ? hadSteppedDown : isLate))
       this.#doubt(stood > first.at ? stood : win.at);

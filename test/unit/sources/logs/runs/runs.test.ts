@@ -499,3 +499,8 @@ test("a file for each node and run is paired with the others by its dates", () =
   });
   assert.deepEqual(runsIn({ ...run("x", 0), ...run("y", 600) }), ["S0@1 S1@2", "S0@1 S1@2"]);
 });
+
+test("if the nodes print their starts, a second election of term 1 without starts is of the same run", () => {
+  const lines = [starts, wins("S0", 1, "S1"), "S2 commits", wins("S2", 1, "S3")];
+  assert.deepEqual(runsOf(...lines), ["S0@1 S2@1"]);
+});

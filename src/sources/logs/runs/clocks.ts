@@ -36,7 +36,7 @@ const mostUnsure: Millis = 2500;
  */
 export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) {
   const clocks = logs.length < 2 ? [] : linesOfNodes(logs);
-  if (clocks.length < 2 || clocks.length > mostClocks)
+  if (clocks.length < 2 || clocks.length > mostClocks || (yield* agreeAtFirst(clocks)))
     return { wrong: [], clockError: 0, contradiction: undefined };
   const { zones, contradiction } = yield* zonesOf(clocks, areWhole);
   const messages = yield* messagesBetween(clocks);
@@ -58,6 +58,16 @@ export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) 
   );
   const isZoneFound = [...skews.values()].some((skew) => Math.abs(skew.ahead) >= quarterHour);
   return { wrong, clockError, contradiction: isZoneFound ? undefined : contradiction };
+}
+
+/** True for long logs whose first lines show that all clocks agree. Comparing the rest would take long. */
+function* agreeAtFirst(clocks: readonly Statements[]): Generator<void, boolean> {
+  if (clocks.every(({ length }) => length <= statementsInStep)) return false;
+  const messages = yield* messagesBetween(
+    clocks.map((lines) => lines.slice(0, statementsInStep / 5)),
+  );
+  const receivers = new Set(messages.map(({ to }) => to));
+  return receivers.size === clocks.length && messages.every((each) => longestTime(each, []) >= 0);
 }
 
 /** Tells by how much a clock is wrong. */

@@ -146,9 +146,10 @@ export function withoutLostElections(run: Statements): Statements {
     if (said.kind === "stands" && said.term !== null) stood.set(node, said.term);
     else if (said.kind === "leads") stood.delete(node);
   }
+  if (lost.size === 0) return run;
   const misled = new Set<string>();
   return run.map((at) => {
-    if (at.said.kind !== "knowsLeader" || lost.size === 0) return at;
+    if (at.said.kind !== "knowsLeader") return at;
     const { former, ...said } = at.said;
     // The node's next line says that it loses this leader.
     if (misled.delete(at.node)) return { ...at, said };
@@ -174,6 +175,8 @@ const [mostEarlyLines, earliestNews] = [200, 60_000];
  * matter of order, and the times cannot be trusted.
  */
 export function* withWinsFirst(run: Statements) {
+  if (run.every((each) => newsIn(each) === null))
+    return { statements: run, waited: 0, contradiction: undefined };
   const [read, firstTimes] = [[] as NodeStatement[], new Map<string, Millis | null>()];
   let [winner, afterWin, waited] = ["", 0, 0];
   let contradiction: Contradiction | undefined;

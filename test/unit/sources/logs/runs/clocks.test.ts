@@ -246,3 +246,15 @@ test("a log that may be in another time zone is in doubt if no event confirms it
   assert.match(cluster.contradiction?.text ?? "", /another time zone/);
   assert.equal(silentFollower(7200 + 400, 7200 + 450)?.contradiction, undefined);
 });
+
+test("a wrong clock is also found in long logs", () => {
+  const lengthened = (ahead: number) => {
+    const files = logs({ b: ahead });
+    const later = Array.from({ length: 10_000 }, (_, at) =>
+      etcd(30 + at, `${a} became follower at term 3`),
+    );
+    return clusterOf({ ...files, "a.log": [...(files["a.log"] ?? []), ...later] })?.wrongClocks
+      .length;
+  };
+  assert.deepEqual([0, 3600].map(lengthened), [0, 1]);
+});

@@ -287,7 +287,7 @@ function longWithoutLeader(facts: Facts): Remarkable {
     Math.abs((endings[row]?.noticed ?? Infinity) - spell.from) < notableSpell;
   const length = ofCluster && boundsText(ofCluster.millis, ofCluster.most);
   const how = isItsEnd ? `${causeText(facts, row)}${evidenceText(facts, row)}` : "";
-  const text = `${spellText(spell, history.offset, length)}${how}`;
+  const text = `${spellText(ofCluster?.mayHaveHadLeader === false ? { ...spell, nodes: [] } : spell, history.offset, length)}${how}`;
   return { text, size: spell.millis, row: row === -1 ? null : row };
 }
 

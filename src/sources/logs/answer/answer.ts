@@ -105,8 +105,9 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   );
   const { spell, account } = longestOf(spells) ?? {};
   const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
-  const length = boundsText(spell?.millis ?? 0, mayHide ? null : (spell?.most ?? null));
-  const saysLittle = length.startsWith("at least") && (spell?.millis ?? 0) < (mayHide ? 1000 : 100);
+  const length = boundsText(spell?.millis ?? 0, spell?.most ?? null);
+  const saysLittle =
+    (spell?.millis ?? 0) < (mayHide ? 1000 : length.startsWith("at least") ? 100 : 0);
   if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
     if (accounts.every(({ history }) => history.span === null))
       return "unknown, because the lines have no time that Raft Lab can read";
@@ -129,7 +130,7 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
     other.row !== undefined && (other.most ?? Infinity) > (spell.most ?? Infinity);
   const more =
-    !length.startsWith("at least") && spells.some(mayBeLonger)
+    !length.startsWith("at least") && (mayHide || spells.some(mayBeLonger))
       ? "; another may have been longer"
       : "";
   return `${length}${where}, until ${end}${witnessText(spell) || causeText(account, row)}${more}`;

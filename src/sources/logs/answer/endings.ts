@@ -107,7 +107,9 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
   const mayHaveHadLeader = least > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
   const most = earliest === null ? null : won + grain - earliest;
-  const leaderless = isKnown ? { least, most, nodes, mayHaveHadLeader } : null;
+  // A node that was down cannot tell who led in the terms that it has missed.
+  const wasDown = mayMissTerms && left.length === 0 && (kind === "stopped" || kind === "crashed");
+  const leaderless = isKnown && !wasDown ? { least, most, nodes, mayHaveHadLeader } : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
   const isHandover = isTransferred || isPrompt;

@@ -190,8 +190,14 @@ export function* withWinsFirst(run: Statements) {
         time - earliestNews,
         Math.min(time - moment, firstTimes.get(node) ?? time),
       );
-      for (const at of read.splice(Math.max(afterWin, read.length - mostEarlyLines))) {
-        const early = newsIn(at) === node && (at.time ?? NaN) >= from ? time - (at.time ?? 0) : -1;
+      const before = read.splice(Math.max(afterWin, read.length - mostEarlyLines));
+      // A leader that runs again after a pause is named for a moment, and then lost. That is no news of this win.
+      const lost = before.findLastIndex((at) => at.said.former?.leader === node);
+      for (const [place, at] of before.entries()) {
+        const early =
+          place > lost && newsIn(at) === node && (at.time ?? NaN) >= from
+            ? time - (at.time ?? 0)
+            : -1;
         const text = () =>
           `${shownText(at.node)} names ${shownText(node)} as leader ${lengthText(early)} before that node wins, so their clocks may differ`;
         if (early > moment) contradiction ??= { at, text: text() };

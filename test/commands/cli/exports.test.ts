@@ -146,7 +146,6 @@ test("a line about a win that is not understood keeps its place in either order"
   const later = [
     'entering candidate state: node="Node at 10.4.0.3:8201 [Candidate]" term=4',
     "this one became leader",
-    'entering candidate state: node="Node at 10.4.0.3:8201 [Candidate]" term=5',
   ].map((sentence, at) => {
     const time = new Date(Date.UTC(2025, 4, 6, 9, 2 + at));
     return { node: "n3", time, text: `${time.toISOString()} [INFO]  storage.raft: ${sentence}` };

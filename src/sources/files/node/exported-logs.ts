@@ -2,8 +2,7 @@ import { grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { clockAt, noLineCounts, timeInLine, type PlacedStatement } from "../../logs/index.ts";
 import type { ExportRow, ReadExport } from "../../text/index.ts";
-import type { FileNotice } from "./notice.ts";
-import type { ReadLog } from "./lab-log-file.ts";
+import type { FileNotice, ReadLog } from "./notice.ts";
 import { Slices } from "./slices.ts";
 
 /** The lines that one node has printed, the oldest first. `line` is the place of each in the export. */

@@ -34,8 +34,9 @@ import {
   readLabFile,
   type LeftOut,
 } from "./lab-files.ts";
-import { readLabLog, readPieces, type GoesOn, type ReadLog } from "./lab-log-file.ts";
+import { readLabLog, readPieces, type GoesOn } from "./lab-log-file.ts";
 import type { FoundLines } from "./lines-file.ts";
+import type { ReadLog } from "./notice.ts";
 import { taughtLines } from "./taught-lines.ts";
 
 /** Files that are judged together, and all that the user must know about reading them. */

@@ -12,7 +12,6 @@ import {
   readStatement,
   tellingWords,
   unreadProgram,
-  type LabLog,
   countLine,
   noLineCounts,
   type PlacedStatement,
@@ -23,7 +22,7 @@ import { exportedLogs, piecesOfRows, placedInExport, wholeExport } from "./expor
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import type { FileNotice } from "./notice.ts";
+import type { FileNotice, ReadLog } from "./notice.ts";
 import { peeked } from "./peeked.ts";
 import { SharedTexts } from "./shared-texts.ts";
 import { WordSearch } from "./word-search.ts";
@@ -42,12 +41,6 @@ const [mostQuotes, longestQuote] = [20_000, 500];
 
 /** A log about Raft has at least this many statements. A single one may be there by chance. */
 export const fewestStatements = 2;
-
-/** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
-export interface ReadLog {
-  readonly document: LabLog;
-  readonly notice: FileNotice | null;
-}
 
 /**
  * Reads a log of any size in pieces, and keeps only its statements about Raft. Returns null if it says nothing

@@ -1,5 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
+import type { LabLog } from "../../logs/index.ts";
 import { listed } from "../../text/index.ts";
 import { oneLine } from "./texts.ts";
 
@@ -35,6 +36,12 @@ export type FileNotice =
   | { readonly kind: "longLines"; readonly line: number; readonly count: number }
   /** These logs of the folder are too long for the editor. `unseen` files were not even looked at. */
   | { readonly kind: "notCompared"; readonly logs: readonly string[]; readonly unseen: number };
+
+/** A log of another program. The notice says if the log was read only in part, or is in UTF-16. */
+export interface ReadLog {
+  readonly document: LabLog;
+  readonly notice: FileNotice | null;
+}
 
 /** The code that the editor shows beside each notice, as it shows the code of a problem. */
 export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {

@@ -109,7 +109,7 @@ function whyNoLog(start: string): FileNotice | null {
 }
 
 /** An export is held in memory, because its rows must be sorted. The notice names this limit, too. */
-const mostExportBytes = 200_000_000;
+const mostExportBytes = 100_000_000;
 
 /** Reads the lines of each node in an export as if they were a file of their own. */
 async function readExport(

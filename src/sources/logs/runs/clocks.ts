@@ -136,7 +136,10 @@ function* messagesBetween(clocks: readonly Statements[]): Generator<void, readon
       const term = printed ?? own;
       // A vote without a term may be a late one of the node's election before.
       const mayBeLate = said.kind === "counts" && printed === null && stood.has(own - 1);
-      if (time === null || term === 0 || mayBeLate) continue;
+      // The term of a pre-vote is not yet the node's own, so it may still name the leader of the term before.
+      const mayBeOld =
+        printed === null && before.stood?.at.said.context === "mayOnlyAsk" && "leader" in said;
+      if (time === null || term === 0 || mayBeLate || mayBeOld) continue;
       const [sent, received] = messagesOf(at).map((what) => what && `${term} ${what}`);
       if (sent && time < (sends.get(sent)?.sent.time ?? Infinity))
         sends.set(sent, { from: clock, sent: at });

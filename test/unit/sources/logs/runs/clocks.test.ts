@@ -258,3 +258,20 @@ test("a wrong clock is also found in long logs", () => {
   };
   assert.deepEqual([0, 3600].map(lengthened), [0, 1]);
 });
+
+test("a node that names the old leader after its pre-vote shows no difference of clocks", () => {
+  const role = (at: number, name: string, node: string, more: string) =>
+    consul(at, `entering ${name} state: node="Node at ${node}:8300 [A]" ${more}`);
+  const won = (at: number, term: number) => [
+    role(at, "candidate", "h1", `term=${term}`),
+    role(at + 0.1, "leader", "h1", ""),
+  ];
+  const asked = [
+    role(9.1, "candidate", "h2", "term=4"),
+    role(9.3, "follower", "h2", "leader=h1:8300"),
+  ];
+  assert.equal(
+    clusterOf({ "n1.log": [...won(1.1, 3), ...won(10.1, 4)], "n2.log": asked })?.clockError,
+    0,
+  );
+});

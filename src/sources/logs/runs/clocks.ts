@@ -53,7 +53,7 @@ export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) 
     return [{ node: first.node, ahead: own, at, proof }];
   });
   const clockError = messages.reduce(
-    (most, message) => Math.max(most, -longestTime(message, ahead)),
+    (most, message) => Math.max(most, 0 - longestTime(message, ahead)),
     Math.max(0, ...[...skews.values()].map(({ error }) => error)),
   );
   const isZoneFound = [...skews.values()].some((skew) => Math.abs(skew.ahead) >= quarterHour);

@@ -72,8 +72,8 @@ function shiftOf(own: Times, known: Times, areWhole: boolean): Millis | "unsure"
   const eventsAt = (shift: Millis, others = known): number => {
     let [events, last] = [0, -Infinity];
     for (const [time, term] of sample) {
-      const coincides = [-tick, 0, tick].some((near) => {
-        const other = others.get(time - shift + near);
+      const coincides = [-1, 0, 1].some((near) => {
+        const other = others.get(time - shift + near * tick);
         return other === null || Math.abs((other ?? NaN) - (term ?? other ?? NaN)) <= 1;
       });
       if (coincides && Math.abs(time - last) > oneEvent) [events, last] = [events + 1, time];

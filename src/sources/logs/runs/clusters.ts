@@ -5,7 +5,7 @@ import { listed } from "../../text/index.ts";
 import { isUnique, splitByMembers } from "./apart.ts";
 import { comparedClocks, corrected, type WrongClock } from "./clocks.ts";
 import {
-  contradictionIn,
+  misreadingIn,
   oldestFirst,
   withFieldsReread,
   withoutLostElections,
@@ -155,7 +155,7 @@ export function* clustersInSteps(
   const all: LoggedCluster[] = [];
   for (const cluster of [...clusters, ...ofTests].flat()) {
     const log = cluster.statements[0]?.log;
-    const contradiction = cluster.contradiction ?? (yield* contradictionIn(cluster.statements));
+    const contradiction = cluster.contradiction ?? (yield* misreadingIn(cluster.statements));
     const isUnsure = contradiction !== undefined || (log !== undefined && nameless.has(log));
     all.push(isUnsure ? { ...cluster, contradiction, mayBeSeveralRuns: true } : cluster);
   }

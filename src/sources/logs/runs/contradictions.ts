@@ -35,7 +35,7 @@ export function* withFieldsReread(printed: readonly Statements[]) {
 }
 
 /** The first sign that a run is still misread, after the other readings were tried. */
-export function* contradictionIn(run: Statements): Generator<void, Contradiction | undefined> {
+export function* misreadingIn(run: Statements): Generator<void, Contradiction | undefined> {
   const ofGuesses = run.some(({ isGuess }) => isGuess)
     ? [secondWin, ...ofFields, unseenLeader]
     : [];

@@ -34,9 +34,9 @@ export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
     ...(runs > 1 ? [`runs: ${runs} runs`] : []),
     ...histories.flatMap((history) => truth.falseRows(history)),
     ...accounts.flatMap(({ spells }) => truth.falseSpells(spells)),
-    ...accounts.flatMap((account) => truth.falseEndings(account)),
     ...(runs > 1 ? [] : histories.flatMap((history) => truth.falseCounts(history))),
     ...truth.falseAnswer(accounts),
+    ...accounts.flatMap((account) => truth.falseEndings(account)),
     ...[...folder.allProblems().values()].flat().flatMap((problem) => truth.falseFinding(problem)),
   ];
   const hasRows = histories.some(({ leaderships }) => leaderships.length > 0);
@@ -126,7 +126,9 @@ class Truth {
       const last = Math.min(real.to, won);
       const contacts = [...real.heard.values()].toSorted((one, other) => other - one);
       const contact = contacts[(this.#logs.size >> 1) - 1] ?? real.from;
-      const first = last - contact <= heartbeatMillis ? last : contact;
+      const isChallenged = (this.#logs.elections.get(real.term + 1) ?? Infinity) < last;
+      const first =
+        last - contact <= heartbeatMillis && !isChallenged ? last : Math.min(last, contact);
       const { kind, earliest, latest, leaderless } = ending;
       const isLeastSure = leaderless?.mayHaveHadLeader === false;
       const isRight = {

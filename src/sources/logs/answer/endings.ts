@@ -75,7 +75,8 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const { departures, claims, leaderships, signs, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
   const told = leaderships[row]?.end.kind;
-  if (claim === undefined || told === "hidden") return null;
+  // A late win of an old term says nothing about the leader of the newer one.
+  if (claim === undefined || told === "hidden" || claim.mayBeOlder === true) return null;
   const left = departures.get(claim) ?? [];
   const own = clearEndOf(claim);
   const [gaveUp, won] = [own?.at.time ?? Infinity, next?.first.at.time ?? Infinity];
@@ -84,7 +85,16 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const needed = outlasts ? deciding : Math.min(deciding, left.length);
   const deposed = Math.min(left[needed - 1]?.time ?? won, won);
   if (Math.min(gaveUp, deposed) === Infinity) return null;
-  const change = { claim, next, own, gaveUp, left, needed, deposed, won };
+  const change = {
+    claim,
+    next: hasGapAfter ? undefined : next,
+    own,
+    gaveUp,
+    left,
+    needed,
+    deposed,
+    won,
+  };
   const isTransferred = claim.handsOverTo !== undefined && claim.handsOverTo === next?.leader;
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
@@ -138,7 +148,8 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines
   // A node also becomes a follower in its own term if it has lost the majority, or was started again.
   const isOutvoted = (termOf(own.at) ?? NaN) === next?.term;
   const isReplacedAtOnce =
-    (isOutvoted || own.at.said.former !== undefined) && won - gaveUp < closing + lines.grain;
+    (isOutvoted || (next !== undefined && own.at.said.former !== undefined)) &&
+    won - gaveUp < closing + lines.grain;
   if (!isTransferred && !isReplacedAtOnce) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };
 }

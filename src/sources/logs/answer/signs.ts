@@ -61,7 +61,8 @@ interface SignLine extends Pick<NodeStatement, "log" | "line" | "node" | "said">
   readonly time: Millis;
 }
 
-export type LostConnection = Omit<SignLine, "said"> & NodeTrouble;
+export type LostConnection = Omit<SignLine, "said"> &
+  Pick<NodeTrouble, "peer" | "seconds"> & { readonly isClosed: boolean };
 
 /** The last line of a node before some time, and the time of its next one. */
 export interface SignOfLife extends Pick<SignLine, "log" | "line" | "time"> {
@@ -139,12 +140,12 @@ export class ChangeSigns {
 
   /** The connections that were lost just before this time, in order. */
   lossesBefore(time: Millis): readonly LostConnection[] {
-    return [...this.#linesAround(time)]
-      .flatMap(({ said, ...at }) =>
-        said.kind === "hasTrouble" && said.trouble === "lostConnection" && at.time <= time
-          ? { ...at, ...said }
-          : [],
-      )
+    return [...this.#linesAround(time, 0)]
+      .flatMap(({ log, line, node, time: at, said }) => {
+        if (said.kind !== "hasTrouble" || said.trouble !== "lostConnection") return [];
+        const { peer, seconds, isClosed = false } = said;
+        return { log, line, node, time: at, peer, seconds, isClosed };
+      })
       .toSorted(byTime);
   }
 
@@ -163,7 +164,7 @@ export class ChangeSigns {
 
   /** A line about a closed connection often names no node, but only a port. */
   mayBeOf({ peer, isClosed }: LostConnection, node: string): boolean {
-    return peer === node || (isClosed === true && !this.#byNode.has(peer ?? ""));
+    return peer === node || (isClosed && !this.#byNode.has(peer ?? ""));
   }
 
   /** The last line of any kind that a leader has printed up to this time. */
@@ -216,12 +217,15 @@ export class ChangeSigns {
     return [...signs.values()];
   }
 
-  *#linesAround(time: Millis): Generator<SignLine> {
+  *#linesAround(time: Millis, ahead = Infinity): Generator<SignLine> {
     for (const { lines, shift, writers, onlyNode } of this.#sources) {
       const next = countWhile(lines, (each) => each.time <= time - shift);
       for (const at of lines.slice(Math.max(0, next - mostLooked), next + mostLooked)) {
         const after = at.time + shift - time;
-        if (after + justBefore < 0 || after > (writers === null ? longestDelay : justAfter))
+        if (
+          after + justBefore < 0 ||
+          after > Math.min(ahead, writers === null ? longestDelay : justAfter)
+        )
           continue;
         if (writers === null || at.said.kind !== "hasTrouble") {
           yield at;
@@ -230,7 +234,7 @@ export class ChangeSigns {
         const { peer } = at.said;
         const said = { ...at.said, peer: peer === null ? null : (this.#names.get(peer) ?? peer) };
         const node = this.#names.get(at.node) ?? writers.get(at.node) ?? onlyNode ?? "a node";
-        yield { ...at, time: at.time + shift, node, said };
+        yield { log: at.log, line: at.line, time: at.time + shift, node, said };
       }
     }
   }

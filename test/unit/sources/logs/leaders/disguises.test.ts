@@ -9,6 +9,10 @@ import { longTest } from "../../../../support/long-test.ts";
 
 /** Lines of these logs are cut out without a trace. A whole log with the same lines would be told rightly. */
 const stillFalse = new Map([
+  // A leader crashes and starts without a line, no candidate is printed, and it then says that it steps down.
+  [412, /^kind: host-e in term 26 /],
+  // The lines of a whole leadership are cut off, and no line has a term.
+  [525, /^least: node 1 in term 1 /],
   // A node wins twice between two lines in which it becomes a follower, and its program prints no votes.
   [387, /^leaderships: 5 of 7$/],
   // All lines between two heartbeats of one node are missing, and no line has a term.

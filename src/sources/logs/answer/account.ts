@@ -8,7 +8,7 @@ import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { endingOf, type Ending } from "./endings.ts";
+import { leadershipEndingOf, type Ending } from "./endings.ts";
 import {
   leaderlessIn,
   longSpell,
@@ -123,7 +123,8 @@ function* accountOf(
     ...succession,
     departures: leaderless.departures,
     signs: finder,
-    deciding: Math.ceil(Math.max(3, finder.nodeCount) / 2),
+    // Beside an even number of nodes, there is most often one that has no lines.
+    deciding: (Math.max(3, finder.nodeCount) >> 1) + 1,
     grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
     clockError: cluster.clockError ?? 0,
   };
@@ -133,7 +134,9 @@ function* accountOf(
   const named = <Fact extends LineFact>(fact: Fact) => ({ ...fact, file: pathOf(fact.file) });
   for (const [row, leadership] of leaderships.entries()) {
     if (row % changesInStep === 0) yield;
-    const ending = cluster.mayBeSeveralRuns ? null : endingOf(row, afterGaps.has(row + 1), lines);
+    const ending = cluster.mayBeSeveralRuns
+      ? null
+      : leadershipEndingOf(row, afterGaps.has(row + 1), lines);
     endings.push(ending?.evidence ? { ...ending, evidence: named(ending.evidence) } : ending);
     const end = ending?.noticed ?? ("time" in leadership.end ? leadership.end.time : null);
     // A leader that is known only from the line of its loss has led before that line.
@@ -286,7 +289,7 @@ function longWithoutLeader(facts: Facts): Remarkable {
     ofCluster?.row === row ||
     Math.abs((endings[row]?.noticed ?? Infinity) - spell.from) < notableSpell;
   const length = ofCluster && boundsText(ofCluster.millis, ofCluster.most);
-  const how = isItsEnd ? `${causeText(facts, row)}${evidenceText(facts, row)}` : "";
+  const how = isItsEnd ? `${afterEndingText(facts, row)}${evidenceText(facts, row)}` : "";
   const text = `${spellText(ofCluster?.mayHaveHadLeader === false ? { ...spell, nodes: [] } : spell, history.offset, length)}${how}`;
   return { text, size: spell.millis, row: row === -1 ? null : row };
 }
@@ -301,7 +304,7 @@ export const endingTexts = {
 } as const;
 
 /** `, after n2 ended without a stop`; empty if no line shows how the leadership in this row ended. */
-export function causeText(
+export function afterEndingText(
   { history, endings }: Pick<Facts, "history" | "endings">,
   row: number,
 ): string {

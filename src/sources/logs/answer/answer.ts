@@ -2,7 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
-import { causeText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
+import { afterEndingText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
 import { nodeNamesText } from "./leaderless.ts";
 
 /** What a reader of logs wants to know first. Each is one line, in which outside text is escaped. */
@@ -133,7 +133,7 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
     !length.startsWith("at least") && (mayHide || spells.some(mayBeLonger))
       ? "; another may have been longer"
       : "";
-  return `${length}${where}, until ${end}${witnessText(spell) || causeText(account, row)}${more}`;
+  return `${length}${where}, until ${end}${witnessText(spell) || afterEndingText(account, row)}${more}`;
 }
 
 /** Whose lines show the spell, if that matters. */

@@ -57,7 +57,8 @@ const startUp: Millis = 3_000;
 /** The lines around the end of one leadership. A time is infinite if its line is missing. */
 interface Change {
   readonly claim: LeaderClaim;
-  readonly next: LeaderClaim | undefined;
+  /** The next leader, if its win is shown and no gap comes before it. */
+  readonly winner: LeaderClaim | undefined;
   /** The leader's own line of its end, and its time. */
   readonly own: LeaderClaim["end"];
   readonly gaveUp: Millis;
@@ -71,7 +72,11 @@ interface Change {
 type Found = Pick<Ending, "kind" | "latest"> & { earliest: Millis; evidence?: LineFact };
 
 /** Null if no line shows that the leadership ended, or if a gap in the history may hide when it did. */
-export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines): Ending | null {
+export function leadershipEndingOf(
+  row: number,
+  hasGapAfter: boolean,
+  lines: EndingLines,
+): Ending | null {
   const { departures, claims, leaderships, signs, deciding, grain, clockError } = lines;
   const [claim, next] = [claims[row], claims[row + 1]];
   const told = leaderships[row]?.end.kind;
@@ -85,16 +90,8 @@ export function endingOf(row: number, hasGapAfter: boolean, lines: EndingLines):
   const needed = outlasts ? deciding : Math.min(deciding, left.length);
   const deposed = Math.min(left[needed - 1]?.time ?? won, won);
   if (Math.min(gaveUp, deposed) === Infinity) return null;
-  const change = {
-    claim,
-    next: hasGapAfter ? undefined : next,
-    own,
-    gaveUp,
-    left,
-    needed,
-    deposed,
-    won,
-  };
+  const winner = hasGapAfter || next?.basis !== "win" ? undefined : next;
+  const change = { claim, winner, own, gaveUp, left, needed, deposed, won };
   const isTransferred = claim.handsOverTo !== undefined && claim.handsOverTo === next?.leader;
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
@@ -133,7 +130,7 @@ function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
 
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
 function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines): Found | null {
-  const { next, own, gaveUp, left, deposed, won } = change;
+  const { winner, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
     const evidence = factOf(own.at, `systemd reports the end of ${shownText(own.at.node)}`);
@@ -146,9 +143,9 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines
   if (own.how === "lostMajority") return lossOfMajority(change, "lostMajority", lines);
   if (own.how !== "steppedDown") return null;
   // A node also becomes a follower in its own term if it has lost the majority, or was started again.
-  const isOutvoted = (termOf(own.at) ?? NaN) === next?.term;
+  const isOutvoted = (termOf(own.at) ?? NaN) === winner?.term;
   const isReplacedAtOnce =
-    (isOutvoted || (next !== undefined && own.at.said.former !== undefined)) &&
+    (isOutvoted || (winner !== undefined && own.at.said.former !== undefined)) &&
     won - gaveUp < closing + lines.grain;
   if (!isTransferred && !isReplacedAtOnce) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };

@@ -87,12 +87,15 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
     const log = new WrittenLog(dialect);
     const leaderships: TrueLeadership[] = [];
     const elections = new Map<Term, Millis>();
+    const terms = new Map<unknown, Term>();
     const take = (event: TraceEvent) => {
       log.take(event);
       if (event.kind === "sent" && event.message.kind === "AppendEntriesReply") {
         const { from, to, term } = event.message;
         const led = leaderships.findLast((each) => each.term === term);
-        if (led?.node === Number(to.slice(1)) - 1) led.heard.set(from, event.time);
+        // An answer may wait for the disk while its node goes on to a later term.
+        const isCurrent = (terms.get(from) ?? 0) <= term;
+        if (isCurrent && led?.node === Number(to.slice(1)) - 1) led.heard.set(from, event.time);
       }
       const { kind, time } = event;
       if (kind !== "roleChanged" && kind !== "crashed" && kind !== "failed") return;
@@ -101,6 +104,7 @@ function runWithChanges(dialect: Dialect, chance: Chance) {
       if (led !== undefined) Object.assign(led, { to: time, hasCrashed: kind !== "roleChanged" });
       if (event.kind !== "roleChanged") return;
       const { role, term } = event;
+      terms.set(event.node, term);
       if (role === "candidate" && !elections.has(term)) elections.set(term, time);
       if (role !== "leader") return;
       leaderships.push({

@@ -204,6 +204,14 @@ test("an export that breaks off is read up to there, and the user is told", asyn
   }
 });
 
+test("an export that is too large to sort is still read to its end, and the user is told", async (t) => {
+  const [first] = vaultLines;
+  assert(first !== undefined);
+  const filler = Array.from({ length: 201 }, () => ({ ...first, text: "x".repeat(500_000) }));
+  const answer = await answerOn(t, { e: forms["logcli.txt"]?.([...filler, ...vaultLines]) ?? "" });
+  assert.match(answer, /leads term 3[\s\S]*This export has more than 100 MB/);
+});
+
 test("the lines of syslog are no export, although they begin as those of aws logs tail", async (t) => {
   const write = rows(
     [],

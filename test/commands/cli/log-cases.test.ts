@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { readdir, readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
+import { commandOn } from "../../support/vault-logs.ts";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 
@@ -38,3 +39,12 @@ for (const [name = "", line = "", wanted = "", unwanted = "", exitCode] of rows)
     assert.equal(code, Number(exitCode), printed);
   });
 }
+
+test("folders that are named by a student's ports are one cluster", async (t) => {
+  const logs = ["8001", "8002"].map((port) => [
+    `run/${port}/out.log`,
+    `Node ${port} starts election for term 4.\nNode ${port} became the leader for term 4.\n`,
+  ]);
+  const { printed } = await commandOn(t, Object.fromEntries(logs), "leaders", "run");
+  assert.match(printed, /node 8001 and node 8002 both seem to lead in term 4/);
+});

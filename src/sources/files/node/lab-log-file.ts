@@ -111,7 +111,7 @@ function whyNoLog(start: string): FileNotice | null {
 /** An export is held in memory, because its rows must be sorted. The notice names this limit, too. */
 const mostExportBytes = 100_000_000;
 
-/** Reads the lines of each node in an export as if they were a file of their own. */
+/** Reads the lines of each node in an export as if they were a file of their own. A larger one is read as text. */
 async function readExport(
   pieces: AsyncIterable<Uint8Array>,
   readRows: ReadExport,
@@ -120,18 +120,23 @@ async function readExport(
   goesOn?: GoesOn,
 ): Promise<ReadLog | null> {
   const [decoder, unread] = [new LogDecoder(), new Reading(forms)];
-  let text = "";
+  const held: Uint8Array[] = [];
+  let size = 0;
   let notice: FileNotice | null = null;
   try {
     for await (const bytes of pieces) {
-      text += decoder.decode(bytes);
-      if (text.length > mostExportBytes)
-        return unread.result(name, { kind: "export", why: "large" });
+      held.push(Buffer.from(bytes));
+      size += bytes.length;
+      if (size > mostExportBytes) {
+        const read = await readText(followedBy(held, pieces), name, forms, goesOn);
+        return read && { ...read, notice: read.notice ?? { kind: "export", why: "large" } };
+      }
       if ((await goesOn?.(unread, 0)) === false) return null;
     }
   } catch (error) {
     notice = damageOf(error);
   }
+  const text = held.splice(0).reduce((before, bytes) => before + decoder.decode(bytes), "");
   const { logs, isWhole } = await exportedLogs(readRows(Buffer.from(text, "latin1").toString()));
   if (!isWhole) notice ??= { kind: "export", why: "broken" };
   const parts: ReadLog[] = [];
@@ -140,6 +145,15 @@ async function readExport(
     if (read !== null) parts.push(placedInExport(read, log));
   }
   return wholeExport(parts, notice) ?? unread.result(name, notice);
+}
+
+/** `rest` is a generator, so it goes on behind the pieces that were taken from it. */
+async function* followedBy(
+  first: Uint8Array[],
+  rest: AsyncIterable<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  yield* first.splice(0);
+  yield* rest;
 }
 
 async function readText(

@@ -143,7 +143,7 @@ const aboutArchives = {
 
 const aboutExports = {
   large:
-    "This export has more than 100 MB, so it was not read. Export a shorter time, or the plain lines of each node.",
+    "This export has more than 100 MB, so its rows were not sorted by node and time, and the answer may be wrong. Export a shorter time, or the plain lines of each node.",
   broken: "This export is damaged or incomplete. It was read up to the point where it breaks off.",
   unlabelled:
     "This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with the pod, host or stream of each line.",

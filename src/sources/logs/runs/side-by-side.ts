@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import type { LabLog } from "./document.ts";
 import { isOfStudent } from "./whole-logs.ts";
 import { isAboutWriter } from "../lines/statement.ts";
@@ -20,7 +20,11 @@ export function sideBySide<Folder extends FolderOfLogs>(
   const left = new Map(folders.map((folder) => [folder, placeOf(folder)]));
   const depth = folders.reduce((most, { path }) => Math.max(most, path.split("/").length), 0);
   for (let at = depth - 1; at >= 0; at--) {
-    const alike = grouped([...left.keys()], (folder) => left.get(folder)?.patterns[at] ?? folder);
+    const alike = new Map<string, Folder[]>();
+    for (const [folder, place] of left) {
+      const pattern = place?.patterns[at];
+      if (pattern != null) addToGroup(alike, pattern, folder);
+    }
     for (const group of alike.values()) {
       const nodes = new Set(group.map((folder) => left.get(folder)?.node));
       if (group.length < 2 || nodes.size < group.length) continue;
@@ -33,7 +37,8 @@ export function sideBySide<Folder extends FolderOfLogs>(
 
 /** True if this name and another one differ only in the number of a node: `logs_node_0` and `logs_node_1`. */
 export function hasTwinAmong(name: string, names: readonly string[]): boolean {
-  return names.some((other) => other !== name && withoutNumber(other) === withoutNumber(name));
+  const gapped = (each: string) => each.replace(nodeInName, "$1*");
+  return names.some((other) => other !== name && gapped(other) === gapped(name));
 }
 
 /** False if the folder is surely judged by itself. Then its logs need not be kept until the others are read. */
@@ -41,32 +46,49 @@ export function mayHoldOneNode(folder: FolderOfLogs): boolean {
   return placeOf(folder) !== null;
 }
 
-/**
- * The node of a folder, and its path with a gap at each name that may tell nodes apart. `run1` and `run2` may each
- * hold the lines of one node, too, because only the leader prints. Judged together they would have two leaders
- * in term 1. So the folder of a student's node must be named after a node.
- */
-function placeOf({ path, logs }: FolderOfLogs) {
-  const [names, isOfProgram] = [path.split("/"), !logs.some(isOfStudent)];
-  const patterns = names.map((name, at) => {
-    const gap = isOfProgram ? "*" : withoutNumber(name);
-    return gap === name ? null : names.with(at, gap).join("/");
-  });
-  if (path === "" || logs.length === 0 || patterns.every((each) => each === null)) return null;
-  const lines = logs.flatMap(({ statements }) => statements.map(({ statement }) => statement));
-  if (lines.some(({ said }) => said.kind === "testBegins")) return null;
-  // A student's line that speaks of another node may be taken for a line of that node.
-  const own = lines.filter(
-    ({ node, said }) => node !== null && (isOfProgram || isAboutWriter(said)),
-  );
-  const most = [...grouped(own, ({ node }) => node)].find(
-    ([, { length }]) => length * 3 > own.length * 2,
-  );
-  return own.length > 0 && most === undefined ? null : { node: most?.[0] ?? path, patterns };
+interface NodePlace {
+  readonly node: string;
+  /** For each name in the path: the path with a gap there, or null if that name does not tell nodes apart. */
+  readonly patterns: readonly (string | null)[];
 }
 
-function withoutNumber(name: string): string {
-  return name.replace(nodeInName, "$1*");
+/**
+ * `run1` and `run2` may each hold the lines of one node, too, because only the leader prints. Judged together
+ * they would have two leaders in term 1. So the folder of a student's node must be named after a node.
+ */
+function placeOf({ path, logs }: FolderOfLogs): NodePlace | null {
+  if (path === "" || logs.length === 0) return null;
+  const isOfProgram = !logs.some(isOfStudent);
+  const names = path.split("/");
+  // The folder of a node stays its folder, however often its lines name the leader.
+  const isNamed = !isOfProgram && names.some((name) => nodeInName.test(name));
+  const counts = new Map<string, number>();
+  let named = 0;
+  for (const { statements } of logs) {
+    for (const { statement } of statements) {
+      if (statement.said.kind === "testBegins") return null;
+      if (statement.node === null || (isNamed && !isAboutWriter(statement.said))) continue;
+      counts.set(statement.node, (counts.get(statement.node) ?? 0) + 1);
+      named++;
+    }
+  }
+  // Some lines that speak of another node are taken for lines of that node.
+  const node = named === 0 ? path : [...counts].find(([, count]) => count * 3 > named * 2)?.[0];
+  if (node === undefined) return null;
+  const patterns = names.map((name, at) => {
+    const gap = isOfProgram ? "*" : withoutNode(name, node);
+    return gap === null ? null : names.with(at, gap).join("/");
+  });
+  return patterns.some((pattern) => pattern !== null) ? { node, patterns } : null;
+}
+
+/** `logs_node_*` for `logs_node_2`; null if the name is not that of a node. */
+function withoutNode(name: string, node: string): string | null {
+  const gapped = name.replace(nodeInName, "$1*");
+  if (gapped !== name) return gapped;
+  if (name === node) return "*";
+  // A port.
+  return /^\d{4,5}$/.test(name) && node.endsWith(name) ? "*" : null;
 }
 
 /** `s1` may be a server, but `s17` is rather a student or a seed. */

@@ -77,6 +77,7 @@ export function labShowing(shows: Shows, isVisible = true) {
     bookmarks: new Bookmarks(),
     isKept: () => true,
     timeAt: () => 0,
+    timeText: () => "",
     goLive: () => void (session.isPast = false),
     playOrPause: () => true,
     nextBeat: nothing,

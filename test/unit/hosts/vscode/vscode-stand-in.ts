@@ -30,6 +30,7 @@ const vscode = `
   export class MarkdownString {}
   export class Position {}
   export class RelativePattern {}
+  export class Selection {}
   export class TestMessage {
     constructor(message) {
       this.message = message;

@@ -172,7 +172,7 @@ test("each end of a leadership is told as it happened", () => {
       [9, "S0", follows(2)],
       [9, "S0", starts],
     ],
-    ["fell silent, and was replaced after 3.00 s", ...next],
+    ["was replaced after 3.00 s", ...next],
     ["was replaced after 3.00 s", [4, "S1", leads(3)]],
     ["was replaced after 3.00 s, and restarted 5.00 s later", ...next, [9, "S0", starts]],
     ["was replaced after 3.00 s, and stepped down 5.00 s later", ...next, [9, "S0", follows(3)]],

@@ -1,7 +1,9 @@
 import assert from "node:assert/strict";
 import { readdir } from "node:fs/promises";
+import { join } from "node:path";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
+import { archiveLogs } from "../../../src/sources/files/node/archive-logs.ts";
 import { longTest } from "../../support/long-test.ts";
 import { tarOf, type Tarred } from "../../support/tar-of.ts";
 import { commandOn, vaultLogOf } from "../../support/vault-logs.ts";
@@ -153,18 +155,21 @@ test("an archive that says it is too large is refused before it is unpacked", as
   }
 });
 
-longTest(
-  "too many files, and a compressed file that grows past the limit, are refused",
-  async (t) => {
-    const many = Array.from({ length: 20_001 }, (_, at) => ({ name: `${at}.go`, content: "" }));
-    const megabytes = gzipSync(Buffer.alloc(10_000_000, `${"0".repeat(999)}\n`));
-    const bomb = {
-      name: "n4.log.1.gz",
-      content: Buffer.concat(Array.from({ length: 200 }, () => megabytes)),
-    };
-    const files = { "a.zip": zipOf(many), "a.tgz": tgzOf(many), "b.zip": zipOf([...logs, bomb]) };
-    for (const name of Object.keys(files)) {
-      assert.match((await commandOn(t, files, "leaders", name)).printed, refusal);
-    }
-  },
-);
+longTest("an archive with too many files is refused", async (t) => {
+  const many = Array.from({ length: 20_001 }, (_, at) => ({ name: `${at}.go`, content: "" }));
+  const files = { "a.zip": zipOf(many), "a.tgz": tgzOf(many) };
+  for (const name of Object.keys(files)) {
+    assert.match((await commandOn(t, files, "leaders", name)).printed, refusal);
+  }
+});
+
+test("a compressed file that grows past the limit is refused, with the logs before it", async (t) => {
+  const bomb = { name: "n4.log.1.gz", content: gzipSync(Buffer.alloc(2_000_000, "0000\n")) };
+  const { folder } = await commandOn(t, { "b.zip": zipOf([...logs, bomb]) }, "leaders", "b.zip");
+  const within = (bytes: number) => archiveLogs(join(folder, "b.zip"), [], undefined, bytes);
+  assert.deepEqual((await within(3_000_000)).notices, []);
+  assert.deepEqual(await within(1_000_000), {
+    logs: new Map(),
+    notices: [{ name: "", notice: { kind: "archive", why: "large" } }],
+  });
+});

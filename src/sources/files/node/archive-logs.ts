@@ -28,13 +28,14 @@ export async function archiveLogs(
   path: string,
   forms: readonly LineForm[],
   goesOn?: GoesOn,
+  mostBytes = mostUnpackedBytes,
 ): Promise<ArchiveLogs> {
   const found: ArchiveLogs = { logs: new Map(), notices: [] };
   const tell = (name: string, notice: FileNotice): void => {
     found.notices.push({ name, notice });
   };
   let [members, bytes] = [0, 0];
-  const isTooLarge = () => members > mostMembers || bytes > mostUnpackedBytes;
+  const isTooLarge = () => members > mostMembers || bytes > mostBytes;
   const count = (moreBytes: number, moreMembers = 1) => {
     [members, bytes] = [members + moreMembers, bytes + moreBytes];
     if (isTooLarge()) throw new RangeError("The archive is too large.");

@@ -21,8 +21,14 @@ export class SharedTexts {
       ownTerm,
       isOfStudent,
       isGuess,
-      said: this.#said(said),
+      said: this.#said(this.#withAliases(said)),
     };
+  }
+
+  #withAliases(said: Statement["said"]): Statement["said"] {
+    if (!("aliases" in said)) return said;
+    const aliases = said.aliases.map(([id, name]) => [this.#name(id), this.#name(name)] as const);
+    return { ...said, aliases };
   }
 
   #said(said: Statement["said"]): Statement["said"] {
@@ -30,6 +36,8 @@ export class SharedTexts {
       return { ...said, candidate: this.#name(said.candidate) };
     }
     if (said.kind === "hasTrouble") return { ...said, peer: this.#nameOrNull(said.peer) };
+    if (said.kind === "names")
+      return { ...said, nodes: said.nodes.map((node) => this.#name(node)) };
     if ("voter" in said) return { ...said, voter: this.#nameOrNull(said.voter) };
     if ("leader" in said && typeof said.leader === "string") {
       return { ...said, leader: this.#name(said.leader) };

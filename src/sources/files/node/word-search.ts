@@ -8,7 +8,7 @@ import { invariant } from "../../../raft/index.ts";
  */
 export class WordSearch {
   /** For the hash of a word's first three bytes, a bit for each fourth byte that may follow. */
-  readonly #sequels = new Int32Array(1 << 16);
+  readonly #fourthBytes = new Int32Array(1 << 16);
   readonly #wordsByHash = new Map<number, string[]>();
 
   /** Each list must be nothing but plain words with `|` between them, each of three bytes or more in UTF-8. */
@@ -21,7 +21,7 @@ export class WordSearch {
       invariant(word.length >= 3, `${written} is too short to search for`);
       const hash = hashAt(word, 0);
       const bits = word.length === 3 ? ~0 : bitOf(word.charCodeAt(3));
-      this.#sequels[hash] = (this.#sequels[hash] ?? 0) | bits;
+      this.#fourthBytes[hash] = (this.#fourthBytes[hash] ?? 0) | bits;
       addToGroup(this.#wordsByHash, hash, word);
     }
   }
@@ -38,12 +38,12 @@ export class WordSearch {
 
   /** The first position at which a word may begin; -1 if there is none. */
   #candidate(text: string, from: number): number {
-    const [sequels, length] = [this.#sequels, text.length];
+    const [fourthBytes, length] = [this.#fourthBytes, text.length];
     if (from + 3 > length) return -1;
     let hash = hashAt(text, from);
     for (let at = from + 3; at < length; at++) {
       const byte = text.charCodeAt(at);
-      if (((sequels[hash] ?? 0) & bitOf(byte)) !== 0) return at - 3;
+      if (((fourthBytes[hash] ?? 0) & bitOf(byte)) !== 0) return at - 3;
       hash = hashed(hash, byte);
     }
     // A word of three bytes may end the text.

@@ -242,6 +242,7 @@ function firstOfEach<Key extends string, Event extends Record<Key, unknown> & { 
   events: readonly Event[],
   key: Key,
 ): readonly Event[] {
+  if (events.length < 2) return events;
   const sorted = events.toSorted((one, other) => one.time - other.time);
   return [...grouped(sorted, (each) => each[key]).values()].flatMap(([first]) => first ?? []);
 }

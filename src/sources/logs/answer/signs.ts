@@ -140,6 +140,7 @@ export class ChangeSigns {
 
   /** The connections that were lost just before this time, in order. */
   lossesBefore(time: Millis): readonly LostConnection[] {
+    if (this.#sources.length === 0) return [];
     return [...this.#linesAround(time, 0)]
       .flatMap(({ log, line, node, time: at, said }) => {
         if (said.kind !== "hasTrouble" || said.trouble !== "lostConnection") return [];
@@ -159,7 +160,8 @@ export class ChangeSigns {
         return isOfNode && time + shift < to ? { ...said, time: time + shift } : [];
       });
     });
-    return (losses.sort(byTime).find(({ isClosed }) => isClosed) ?? losses[0])?.time;
+    const sorted = losses.toSorted(byTime);
+    return (sorted.find(({ isClosed }) => isClosed) ?? sorted[0])?.time;
   }
 
   /** A line about a closed connection often names no node, but only a port. */

@@ -33,6 +33,7 @@ export function prefixOf(line: string): Prefix {
 
 /** Reads what `kubectl logs --prefix` or `docker compose logs` writes. */
 function ofContainer(line: string): Prefix | null {
+  if (!line.startsWith("[") && !line.includes("| ")) return null;
   const [whole, pod, container] =
     /^(?:\[pod\/([\w./-]{1,200})\]|([A-Za-z][\w.-]{0,79}\d(?:\.\w{1,30}@[\w.-]{1,60})?) {1,60}\|) /.exec(
       line,
@@ -69,6 +70,7 @@ const hostAndProcess = /^(\S{1,80} [\w./@-]{1,80}(?:\[\d{1,9}\])?): {1,8}/;
  * level of a logger that passes the line on. So all lines of a process have the same name.
  */
 export function sourceIn(prefix: string): string {
+  if (prefix === "") return "";
   return prefix
     .replace(
       /\[?\d{4}[-/]\d\d[-/]\d\d[T ][\d:.,]{8,18}\S{0,7}|^[A-Z][a-z]{2} {1,2}\d{1,2} [\d:.]{8,18}|\[?\b\d\d:\d\d:\d\d[\d.,]{0,10}\]?/g,

@@ -49,6 +49,7 @@ const members = /(?:\bID[:=]|oter )([\w.-]{1,80}) (?:Address[:=])?([\w.:[\]-]{1,
 const leaders = /="?([\w.:[\]-]{1,100})"? (?:last-)?leader-id="?([\w.-]{1,80})(?![\w.:-])/g;
 
 function addressesIn(text: string): readonly (readonly [string, string])[] {
+  if (!/oter |ID[:=]|leader-id/.test(text)) return [];
   return [
     ...[...text.matchAll(members)].map(([, id = "", address = ""]) => [id, address] as const),
     ...[...text.matchAll(leaders)].map(([, address = "", id = ""]) => [id, address] as const),
@@ -80,7 +81,7 @@ export function isHashicorpLine(line: string): boolean {
 const ownModules =
   /^(?:agent|consul|nomad|storage\.raft|ha\.raft|serf|memberlist|raft-net|rqlited|cluster-(?:join|bootstrap))\b/;
 const ownSentences =
-  /^(?:duplicate requestVote for|failed to (?:make requestVote RPC|heartbeat to|appendEntries to|contact[: ])|(?:aborting )?pipelin\w{1,3} replication|appendEntries (?:to (?:\S+ ){1,3})?rejected, sending older|lost leadership (?:because received a requestVote|during transfer)|election timeout reached, restarting election|(?:asking for (?:pre-)?vote|voting for self|calculated votes needed): )/i;
+  /^(?:duplicate requestVote for|failed to (?:make requestVote RPC|dequeue evaluation|heartbeat to|appendEntries to|contact[: ])|(?:aborting )?pipelin\w{1,3} replication|appendEntries (?:to (?:\S+ ){1,3})?rejected, sending older|lost leadership (?:because received a requestVote|during transfer)|election timeout reached, restarting election|(?:asking for (?:pre-)?vote|voting for self|calculated votes needed): )/i;
 
 function frameOf(line: string): Frame | null {
   return textFrame(line) ?? jsonFrame(line) ?? syslogFrame(line);

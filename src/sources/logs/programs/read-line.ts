@@ -29,7 +29,6 @@ export function readStatement(
   const line = unwrapped(text, span.from, span.to);
   const taught = forms.length === 0 ? undefined : readByForm(line, forms);
   if (taught !== undefined) return taught;
-  if (!tellingWords.some((words) => words.test(line))) return null;
   // Most lines of MongoDB contain a telling word, such as "remote". So they are not tried in all other ways.
   if (isMongoLine(line))
     return readMongoLine(line) ?? (complaintWords.test(line) ? readComplaintLine(line) : null);
@@ -37,7 +36,7 @@ export function readStatement(
     const ofProgram = words.test(line) ? read(line) : null;
     if (ofProgram !== null) return ofProgram;
   }
-  if (fieldsOfPrograms.test(line)) return null;
+  if (fieldsOfPrograms.test(line) || !tellingWords.some((words) => words.test(line))) return null;
   const ofNode = loggedByNode.test(line) ? readStudentLine(line) : null;
   if (ofNode !== null) return ofNode;
   const said = readTesterLine(line);

@@ -7,6 +7,7 @@ import {
   leaderNamedIn,
   termOf,
   type NodeStatement,
+  type NodeStatementOf,
 } from "../runs/node-statement.ts";
 import { secondsText } from "../lines/statement-text.ts";
 import { lineReference, placeOfLine, related } from "./places.ts";
@@ -50,6 +51,7 @@ export function judgeLonelyCandidates(
   found: Findings,
 ): readonly (readonly NodeStatement[])[] {
   const reported: (readonly NodeStatement[])[] = [];
+  const allRefusals = cluster.statements.filter((each) => isStatementOf(each, "refuses"));
   for (const series of seriesIn(cluster)) {
     const { tries, hadLeader, hasLeader } = series;
     const [first, last] = [tries[0], tries.at(-1)];
@@ -64,7 +66,7 @@ export function judgeLonelyCandidates(
           ? `, every ${secondsText(seconds / (tries.length - 1))} for ${secondsText(seconds)}`
           : "";
       const isAlone = cluster.statements.every(({ node }) => node === first.node);
-      const answers = refusalsOf(cluster, first, last);
+      const answers = refusalsOf(allRefusals, first, last);
       // Nodes that come back refuse the last tries. That does not explain the tries before.
       const areLate = seconds > 0 && (answers[0]?.time ?? NaN) >= (tries.at(-3)?.time ?? NaN);
       const refusals = areLate ? [] : answers;
@@ -128,18 +130,18 @@ function isSameTry(one: NodeStatement, other: NodeStatement): boolean {
   return one.time !== null && other.time !== null && other.time - one.time < 50;
 }
 
-function refusalsOf({ statements }: LoggedCluster, first: NodeStatement, last: NodeStatement) {
+type Refusal = NodeStatementOf<"refuses">;
+
+function refusalsOf(all: readonly Refusal[], first: NodeStatement, last: NodeStatement) {
   const [from, to] = [first.time ?? -Infinity, (last.time ?? Infinity) + longestPause];
-  return statements
-    .filter((each) => isStatementOf(each, "refuses"))
-    .filter(
-      ({ said, time }) =>
-        said.candidate === first.node && (time ?? from) >= from && (time ?? to) <= to,
-    );
+  return all.filter(
+    ({ said, time }) =>
+      (time ?? from) >= from && (time ?? to) <= to && said.candidate === first.node,
+  );
 }
 
 function reasonIn(
-  refusals: ReturnType<typeof refusalsOf>,
+  refusals: readonly Refusal[],
   { node, isGuess }: NodeStatement,
   isAlone: boolean,
   areAnsweredLate: boolean,

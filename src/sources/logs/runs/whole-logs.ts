@@ -114,6 +114,7 @@ function edgesOf(log: LabLog) {
     firstIndex: entry !== undefined && "index" in entry ? entry.index : 0,
     /** Null stands for the lines that name no node. */
     speakers: new Set(all.map(({ node }) => node)),
+    processes: new Set(all.map(({ source }) => source).filter((source) => source !== "")),
     named: nodeInName(log.file),
   };
 }
@@ -149,7 +150,8 @@ function isNextPart(older: Edges, newer: Edges): boolean {
   const namesNobody = [older, newer].some(({ speakers }) =>
     [...speakers].every((node) => node === null),
   );
-  const isOfSameNode = namesNobody || shareNode(older, newer);
+  const sharesProcess = [...older.processes].some((source) => newer.processes.has(source));
+  const isOfSameNode = namesNobody || sharesProcess || shareNode(older, newer);
   // A line without a name would be given to the node of the part before.
   if (overlaps || (!isOfSameNode && newer.speakers.has(null))) return false;
   // The runs of a known program are told apart later, by the lines of its starts.

@@ -57,6 +57,7 @@ const mended = {
   "entries of an unseen term": 659,
   "a candidacy without an end": 921,
   "a log that ends before the win": 50_991,
+  "rotated parts that share only a pod": 419,
   "a log without any win": 50_329,
   "a node of RabbitMQ that only votes name": 50_771,
 };

@@ -48,3 +48,15 @@ test("folders that are named by a student's ports are one cluster", async (t) =>
   const { printed } = await commandOn(t, Object.fromEntries(logs), "leaders", "run");
   assert.match(printed, /node 8001 and node 8002 both seem to lead in term 4/);
 });
+
+test("an excerpt that begins with the loss of a leader has had an election, and a time without a leader", async (t) => {
+  const log = [
+    "01.100000 [INF] JetStream cluster no metadata leader",
+    "01.400000 [INF] JetStream cluster new metadata leader: oak/west",
+  ]
+    .map((line) => `[70] 2025/03/02 10:00:${line}\n`)
+    .join("");
+  const { printed } = await commandOn(t, { "elm.log": log }, "leaders", "elm.log");
+  assert.match(printed, /oak leads/);
+  assert.doesNotMatch(printed, /Elections: 0|no line shows such a time/);
+});

@@ -40,7 +40,10 @@ export function leaderHistoryText(
     ...(leaderships.length === 0 ? ["No line that was understood shows a leader."] : []),
     ...tableOf(told, remarks, mostRows),
     ...guessText(leaderships),
-    `Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`,
+    // A leader was elected, also if no line shows it.
+    ...(elections === 0 && leaderships.length > 0
+      ? []
+      : [`Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`]),
     ...why,
     ...clocks.map((text) => `Times were corrected: ${text}`),
     ...(told.runDoubt === undefined ? [] : [oneLine(told.runDoubt)]),

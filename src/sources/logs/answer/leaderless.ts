@@ -153,15 +153,11 @@ class Watch {
       led ??
       searches.reduce((one, { last: at }) => ((at.time ?? 0) > (one.time ?? 0) ? at : one), first);
     const [millis, isFirst] = [(last.time ?? from) - from, this.#claim === undefined];
-    // Every cluster begins without a leader, in its first terms.
-    const isOpening = isFirst && endsWith === "leader" && (termIn(first) ?? 0) <= 2;
-    const shortest = !isOfCluster
-      ? longSpell
-      : endsWith === "log"
-        ? 0
-        : isOpening
-          ? notableSpell
-          : moment;
+    // Every cluster begins without a leader, in its first terms. An excerpt may begin with the loss of one.
+    const isLoss = isFirst && first.said.context === "endsLeader";
+    const isOpening = isFirst && endsWith === "leader" && !isLoss && (termIn(first) ?? 0) <= 2;
+    const ofCluster = isOpening ? notableSpell : endsWith === "log" || isLoss ? 0 : moment;
+    const shortest = isOfCluster ? ofCluster : longSpell;
     // That a student's node prints no line about a leader does not show that it has none.
     if (millis < shortest || (first.isGuess && !isOfCluster)) return;
     const spell = {

@@ -14,7 +14,9 @@ import { tokensOf } from "../wording/tokens.ts";
  * looks for an event in the rest.
  */
 export function readWording(line: string): Pick<Statement, "node" | "ownTerm" | "said"> | null {
-  const sentence = studentSentenceOf(line);
+  const sentence = studentSentenceOf(
+    line.includes("%!") ? line.replaceAll(wrongVerb, " $1") : line,
+  );
   const event = eventIn(sentence);
   const said = event?.said ?? entryEventIn(sentence) ?? senderIn(sentence) ?? stateIn(sentence);
   if (said === null) return null;
@@ -121,3 +123,6 @@ export function termIn(text: string): Term | null {
     tokensOf(text).find(({ word, owner }) => word === "TERM" && owner !== "past")?.term ?? null
   );
 }
+
+/** Go prints a value as `%!d(bool=false)` if the print call has the wrong verb for it. */
+const wrongVerb = /%![a-z]\([\w.*]{1,40}=([^()]{0,80})\)/g;

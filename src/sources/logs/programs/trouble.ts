@@ -6,7 +6,7 @@ import { timeInLine } from "../lines/times.ts";
 export const wasRemoved = "since it was removed";
 
 export const troubleWords =
-  /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|rejected the stream|starting local member|starting member|hutting down|published /;
+  /tocommit\(|heartbeat on time|fdatasync|sync duration|clock d|removed|rejected the stream|starting local member|starting member|hutting down|closing etcd|published /;
 
 /**
  * Reads a line of etcd's server, outside of its raft library. The server starts, stops, or names itself. Or it
@@ -30,13 +30,15 @@ export function readTroubleLine(line: string): Statement | null {
   };
 }
 
+/** A program that embeds etcd, such as PD, takes the signal itself. Then only etcd's closing shows. */
+const stopLines =
+  /"received signal; shutting down"|received \w{1,20} signal, shutting down\.\.\.|\["closing etcd server"\]/;
+
 function lifeIn(line: string): StatementContent | null {
   if (/"(?:re)?starting local member"|starting member [\da-f]{12,16} in cluster /.test(line)) {
     return { kind: "starts", term: null };
   }
-  if (/"received signal; shutting down"|received \w{1,20} signal, shutting down\.\.\./.test(line)) {
-    return { kind: "stops" };
-  }
+  if (stopLines.test(line)) return { kind: "stops" };
   const name = /(?:published |"local-member-attributes":")\{Name:(\S{1,100}) ClientURLs/.exec(
     line,
   )?.[1];

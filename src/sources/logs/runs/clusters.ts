@@ -8,7 +8,7 @@ import {
   misreadingIn,
   oldestFirst,
   withFieldsReread,
-  withoutLostElections,
+  withoutFalseSuccessors,
   withWinsFirst,
   type Contradiction,
 } from "./contradictions.ts";
@@ -242,7 +242,7 @@ function* clustersOfLogs(
     const runs = yield* runsOfStudent(yield* withFieldsReread(logs), isUnsure);
     return named(runs, { name, isApart: false, wrongClocks: untold, ...clocks });
   }
-  const ordered = withoutLostElections(yield* inContext(yield* inOrder(logs)));
+  const ordered = withoutFalseSuccessors(yield* inContext(yield* inOrder(logs)));
   const { statements, ...early } = yield* withWinsFirst(ordered);
   // A queue may be deleted and declared again, and each shard has a replica set.
   const hasReusedName = group === replicaSet || isRabbitGroup(group);

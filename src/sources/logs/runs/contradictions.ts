@@ -137,23 +137,26 @@ function unseenLeader([run = []]: readonly Statements[]): Doubt | undefined {
   };
 }
 
-/** A leader of old etcd calls any node with a higher term its successor, also one that goes on as a candidate. */
-export function withoutLostElections(run: Statements): Statements {
-  const [stood, lost] = [new Map<string, Term | null>(), new Set<string>()];
+/** A leader of old etcd calls any node with a higher term its successor. That node's own log may refute it. */
+export function withoutFalseSuccessors(run: Statements): Statements {
+  if (!run.some(({ said }) => said.kind === "knowsLeader" && said.former?.leader === null))
+    return run;
+  const [won, terms] = [new Set<string>(), new Map<string | null, { first: Term; last: Term }>()];
   for (const { node, said } of run) {
-    if (said.kind === "stands" && stood.has(node) && stood.get(node) !== said.term)
-      lost.add(`${node} ${stood.get(node)}`);
-    if (said.kind === "stands" && said.term !== null) stood.set(node, said.term);
-    else if (said.kind === "leads") stood.delete(node);
+    if (said.kind === "leads") won.add(`${node} ${said.term}`);
+    if ((said.kind !== "stands" && said.kind !== "follows") || said.term === null) continue;
+    terms.set(node, { first: terms.get(node)?.first ?? said.term, last: said.term });
   }
-  if (lost.size === 0) return run;
   const misled = new Set<string>();
   return run.map((at) => {
     if (at.said.kind !== "knowsLeader") return at;
     const { former, ...said } = at.said;
     // The node's next line says that it loses this leader.
     if (misled.delete(at.node)) return { ...at, said };
-    if (former?.leader !== null || !lost.has(`${said.leader} ${said.term}`)) return at;
+    const { first = Infinity, last = 0 } = terms.get(said.leader) ?? {};
+    const logCoversTerm = said.term !== null && first <= said.term && said.term < last;
+    if (former?.leader !== null || !logCoversTerm || won.has(`${said.leader} ${said.term}`))
+      return at;
     misled.add(at.node);
     return { ...at, said: { ...said, former, leader: null } };
   });

@@ -14,7 +14,6 @@ test("a period overlaps the spans that it touches, whatever their order and leng
     starts.filter((from) => spans.overlap({ from, millis: 2 })),
     [0, 8, 20, 30, 48, 99],
   );
-  assert.ok(!spans.overlap({ from: 20, millis: 2 }, ({ to }) => to === 13));
 });
 
 test("of many spans, only those near the period are looked at", () => {

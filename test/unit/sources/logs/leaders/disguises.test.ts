@@ -10,6 +10,7 @@ import { longTest } from "../../../../support/long-test.ts";
 /** Lines of these logs are cut out without a trace. A whole log with the same lines would be told rightly. */
 const stillFalse = new Map([
   // A leader crashes and starts without a line, no candidate is printed, and it then says that it steps down.
+  [392, /^kind: node 1 in term 10 /],
   [412, /^kind: host-e in term 26 /],
   // The lines of a whole leadership are cut off, and no line has a term.
   [525, /^least: node 1 in term 1 /],

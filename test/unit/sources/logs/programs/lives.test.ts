@@ -139,6 +139,16 @@ test("a stop ends the leaderships of all groups of its process, and of no other 
   ]);
 });
 
+test("the etcd inside PD stops when it is closed", () => {
+  const pd = (second: number, place: string, text: string) =>
+    `[2025/03/02 ${clock(second)} +00:00] [INFO] [${place}] ["${text}"]`;
+  const lines = [
+    pd(1, "raft.go:765", "a1a1a1a1a1a1a1a1 became leader at term 3"),
+    pd(5, "etcd.go:360", "closing etcd server"),
+  ];
+  assert.deepEqual(told(...lines), ["a1a1a1a1a1a1a1a1 3 1-5 stopped"]);
+});
+
 test("the start of a node whose log was appended is no restart of the node before it", () => {
   const lines = [tikv(60, "became leader at term 6", ofRegion(20)), tikv(0, "Welcome to TiKV")];
   assert.deepEqual(told(...lines), ["region 20: 21 6 60- leadsOn"]);

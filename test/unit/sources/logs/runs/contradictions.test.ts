@@ -129,7 +129,7 @@ test("an entry that is skipped stays a finding, though the commands count on", (
   assert.deepEqual(findings(...elected("S0", 1), ...lines), ["warning applied-out-of-order"]);
 });
 
-test("a node that old etcd calls leader has not led, if its own log shows that it went on as a candidate", () => {
+test("a node that old etcd calls leader has not led, if its own log goes on without a win", () => {
   const files = (ofB: readonly string[]) => ({
     "a.log": [
       ...wins(0, a, 3, c),
@@ -140,6 +140,9 @@ test("a node that old etcd calls leader has not led, if its own log shows that i
   });
   assert.equal(read(files([])).leaders, "a@3 b@4");
   assert.equal(read(files([etcd(22, `${b} became candidate at term 5`)])).leaders, "a@3");
+  const ofVoter = [4, 5].map((term) => etcd(15 + term, `${b} became follower at term ${term}`));
+  assert.equal(read({ ...files([]), "b.log": ofVoter }).leaders, "a@3");
+  assert.equal(read({ ...files([]), "b.log": ofVoter.slice(1) }).leaders, "a@3 b@4");
 });
 
 const leaderOfConsul = 'entering leader state: leader="Node at h1:8300 [Leader]"';

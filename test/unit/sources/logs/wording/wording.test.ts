@@ -140,6 +140,7 @@ table(
   S4 checks whether it won the election
   S4 is leader? false
   S4 isLeader=false
+  S4 is leader%!d(bool=false) in term 3
   S4 is leader: 0
   S4 got a majority but its term has changed
   S4 got a majority for index 5

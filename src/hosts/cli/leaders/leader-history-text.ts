@@ -40,10 +40,9 @@ export function leaderHistoryText(
     ...(leaderships.length === 0 ? ["No line that was understood shows a leader."] : []),
     ...tableOf(told, remarks, mostRows),
     ...guessText(leaderships),
-    // A leader was elected, also if no line shows it.
-    ...(elections === 0 && leaderships.length > 0
-      ? []
-      : [`Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`]),
+    elections === 0
+      ? "Elections: none in the lines that were understood"
+      : `Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`,
     ...why,
     ...clocks.map((text) => `Times were corrected: ${text}`),
     ...(told.runDoubt === undefined ? [] : [oneLine(told.runDoubt)]),

@@ -154,8 +154,7 @@ function endBeforeGap(
   const isNextTerm = (termOf(own.at) ?? Infinity) <= (claim.term ?? 0) + 1;
   // In the log of one node, the gap is what the other nodes did. It hides none of this node's lines.
   const isOnlyNode = isOneNode && !own.at.isGuess;
-  const isSure =
-    isNextTerm || isOnlyNode || own.place < gap.place || own.at.said.former?.leader === null;
+  const isSure = isNextTerm || isOnlyNode || own.place < gap.place;
   return isSure ? end : { kind: "hidden", time: end.time };
 }
 

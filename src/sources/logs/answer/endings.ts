@@ -130,7 +130,7 @@ function namesLeader(at: NodeStatement, witnesses: readonly string[]): boolean {
 
 /** Null unless the leader says that it gives up, and says it before a follower has timed out. */
 function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines): Found | null {
-  const { winner, own, gaveUp, left, deposed, won } = change;
+  const { claim, winner, own, gaveUp, left, deposed, won } = change;
   const timedOut = timeoutsOf(left)[0]?.time ?? Infinity;
   if (own?.at.said.kind === "stops" && gaveUp <= Math.min(timedOut, deposed) + lines.grain) {
     const evidence = factOf(own.at, `systemd reports the end of ${shownText(own.at.node)}`);
@@ -144,9 +144,11 @@ function announcedEnd(change: Change, isTransferred: boolean, lines: EndingLines
   if (own.how !== "steppedDown") return null;
   // A node also becomes a follower in its own term if it has lost the majority, or was started again.
   const isOutvoted = (termOf(own.at) ?? NaN) === winner?.term;
+  const saysItLed = winner !== undefined && own.at.said.former !== undefined;
+  // If terms lie in between, the others have looked for a leader in lines that are not shown.
+  const skipsTerms = (winner?.term ?? NaN) > (claim.term ?? NaN) + 1;
   const isReplacedAtOnce =
-    (isOutvoted || (winner !== undefined && own.at.said.former !== undefined)) &&
-    won - gaveUp < closing + lines.grain;
+    (isOutvoted || saysItLed) && !skipsTerms && won - gaveUp < closing + lines.grain;
   if (!isTransferred && !isReplacedAtOnce) return lossOfMajority(change, "unknown", lines);
   return { kind: "steppedDown", earliest: gaveUp, latest: gaveUp };
 }

@@ -9,9 +9,6 @@ import { longTest } from "../../../../support/long-test.ts";
 
 /** Lines of these logs are cut out without a trace. A whole log with the same lines would be told rightly. */
 const stillFalse = new Map([
-  // A leader crashes and starts without a line, no candidate is printed, and it then says that it steps down.
-  [392, /^kind: node 1 in term 10 /],
-  [412, /^kind: host-e in term 26 /],
   // The lines of a whole leadership are cut off, and no line has a term.
   [525, /^least: node 1 in term 1 /],
   // A node wins twice between two lines in which it becomes a follower, and its program prints no votes.
@@ -59,6 +56,8 @@ const mended = {
   "a candidacy without an end": 921,
   "a log that ends before the win": 50_991,
   "rotated parts that share only a pod": 419,
+  "a leader that comes back after terms without lines": 392,
+  "a leader of RabbitMQ that comes back without a start": 90_591,
   "a log without any win": 50_329,
   "a node of RabbitMQ that only votes name": 50_771,
 };

@@ -136,7 +136,11 @@ async function readExport(
   } catch (error) {
     notice = damageOf(error);
   }
-  const text = held.splice(0).reduce((before, bytes) => before + decoder.decode(bytes), "");
+  let text = "";
+  for (const bytes of held.splice(0)) {
+    text += decoder.decode(bytes);
+    if ((await goesOn?.(unread, 0)) === false) return null;
+  }
   const { logs, isWhole } = await exportedLogs(readRows(Buffer.from(text, "latin1").toString()));
   if (!isWhole) notice ??= { kind: "export", why: "broken" };
   const parts: ReadLog[] = [];

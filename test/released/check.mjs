@@ -25,6 +25,7 @@ const releases = {
   "225f3d1": { opened: ["1-kept-run"], isRead: true },
   "01388a2": { opened: [], isRead: true },
   bc53a7f: { opened: [], isRead: true },
+  "393e0ce": { opened: ["5-crashed"], isRead: true },
 };
 
 const here = import.meta.dirname;

@@ -19,7 +19,7 @@ interface Tie {
 
 const ties: readonly Tie[] = [
   {
-    row: "findings / unjudged histories",
+    row: "random runs of our Raft",
     phrase: ([seeds], [findings]) =>
       `found ${findings === "0" ? "nothing" : "something"} wrong in ${seeds} random runs`,
   },
@@ -33,22 +33,29 @@ const ties: readonly Tie[] = [
       `${times} times as many runs in the same processor time, on ${solutions} solutions`,
   },
   {
-    row: "failing Rafts: named the bug",
-    phrase: ([rafts], grades) => `named ${grades[0]} of ${rafts} bugs, and misled on ${grades[4]}`,
+    row: "whose diagnosis named the bug",
+    phrase: (_, [named, rafts]) => `named ${named} of ${rafts} bugs`,
   },
   {
-    row: "logs with a change of leader",
-    phrase: ([logs], [answered, , wrong]) =>
-      `right for ${answered} of ${logs} logs, and silently wrong for ${wrong}`,
+    row: "Rafts whose diagnosis misled",
+    phrase: (_, [misled]) => `misled on ${misled}`,
   },
   {
-    row: "projects with their own nodes",
-    phrase: ([projects]) => `Of ${projects} projects with their own nodes`,
+    row: "published logs with a right answer",
+    phrase: (_, [right, logs]) => `right for ${right} of ${logs} logs`,
   },
   {
-    row: "/ a true error /",
-    phrase: (_, [falseErrors, trueErrors]) =>
-      `${trueErrors} got a true error and ${falseErrors} a false one`,
+    row: "published logs with a silently wrong answer",
+    phrase: (_, [wrong]) => `silently wrong for ${wrong}`,
+  },
+  {
+    row: "projects that got a true error",
+    phrase: (_, [accused, projects]) =>
+      `Of ${projects} projects with their own nodes, ${accused} got a true error`,
+  },
+  {
+    row: "projects that got a false error",
+    phrase: (_, [accused]) => `${accused} a false one`,
   },
 ];
 

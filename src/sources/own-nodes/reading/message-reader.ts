@@ -261,7 +261,10 @@ export class MessageReader {
     return false;
   }
 
-  /** A wrong guess must make the rules fall silent, and not accuse a node. */
+  /**
+   * A wrong guess must silence the rules, and not accuse a node. We doubt a guess if the message's name contradicts
+   * its fields, or if the guess gives a term a second leader that has never asked for votes.
+   */
   #checkGuess({ from, name, fields, correction }: Opened, kind: RequestKind): void {
     if (correction?.is === undefined) this.#fieldSets.noteGuess(name, fields);
     this.#verdicts.doubt(this.#fieldSets.doubted);
@@ -277,7 +280,10 @@ export class MessageReader {
     return fields.texts.get("leader") === this.#idOf(from);
   }
 
-  /** A winner sends heartbeats, whatever it calls them. It may also answer a message that we have not read. */
+  /**
+   * Takes a bare message from the winner of an election for a heartbeat, whatever its name. If the winner has
+   * received a message that we could not read, we do not: the bare message may be the reply to that one.
+   */
   #isUnnamedBeat({ from, name, fields, correction }: Opened): boolean {
     const { elections } = this.#verdicts;
     if (correction?.is !== undefined || !mayBeHeartbeat(name, fields)) return false;

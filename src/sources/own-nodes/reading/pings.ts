@@ -28,6 +28,7 @@ export class Pings {
       const counts = this.#counts.get(from) ?? new Map<NodeNumber, number>();
       const count = (counts.get(to) ?? 0) + 1;
       this.#counts.set(from, counts.set(to, count));
+      // If one node alone keeps sending these, they are the heartbeats of a leader in term 0.
       if (count <= mostPings || this.#counts.size > 1) {
         this.#ids.set(id, true);
         return true;

@@ -87,7 +87,10 @@ export class ProjectCode {
   readonly #functions: readonly SourceFunction[];
   readonly #unmentioned: readonly SourceFunction[];
 
-  /** No line of the project names one of `unmentioned`. Only a library for calls can run it, by a call's name. */
+  /**
+   * `unmentioned` has the functions that no line of the project calls. They are probably dead code, so a finding
+   * is placed in one only if it has the name of the message: an RPC library may call it by that name.
+   */
   constructor(functions: readonly SourceFunction[], unmentioned: readonly SourceFunction[] = []) {
     this.#functions = functions;
     this.#unmentioned = unmentioned;

@@ -45,8 +45,9 @@ const mostFlags = 16;
 const enough = 8;
 
 /**
- * Tests what the flag in a reply means. Figure 2 predicts some replies, such as the first vote of a run. And if
- * a node wins or commits after replies that were all alike, it has taken them for a yes.
+ * Learns which value of a reply's flag means yes. By Figure 2, a node must grant some requests, such as the first
+ * request for a vote in a run. So the value in such a reply probably means yes. And if a node wins or commits
+ * after replies that all had one value, it has taken that value for a yes.
  */
 export class ReplyFlags {
   readonly #state: (fact: ReadingFact) => void;

@@ -30,8 +30,13 @@ const mostForms = 16;
 const longestKey = 200;
 
 /**
- * Tells a trial election (dissertation §9.6) from a real one, whatever its name. Both look alike, but a winner
- * has held the real one last. Until a node wins, the rules wait.
+ * Tells a trial election (dissertation §9.6) from a real one, whatever its name. Requests with different names
+ * or flags have different forms. The form that a winner used last is the real election, and a guessed form that
+ * it used before is a trial. Until a node wins, the rules wait.
+ *
+ * A program may mark its trials only by a word or a number in an unknown field. Both elections then have one
+ * form. We notice this when a voter says yes twice, and enters the term only the second time. That form stays a
+ * guess, so the findings that need it are hints.
  */
 export class VoteForms {
   readonly #verdicts: MessageVerdicts;

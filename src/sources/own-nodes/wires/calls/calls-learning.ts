@@ -45,6 +45,10 @@ export class CallsLearning implements ClientLearning {
     return learned ?? (areGiven ? (kind === "read" ? reads : writes)[0] : undefined);
   }
 
+  /**
+   * We suspect our own calls if a node has received a guessed call, and dies during the trials or just after it
+   * left such a call unanswered. Its death is then only a hint.
+   */
   mayHaveKilled(node: number): boolean {
     const unansweredAt = this.#tried.get(node);
     if (unansweredAt === undefined) return false;

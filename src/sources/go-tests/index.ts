@@ -92,3 +92,4 @@ export {
 export { startDebugAdapter } from "./debugging/debug-adapter.ts";
 export { findDelve, type FoundDelve } from "./debugging/find-delve.ts";
 export { digestOfLab } from "./debugging/lab-digest.ts";
+export { realTimeLaneCount } from "./search/lane-count.ts";

@@ -1,4 +1,3 @@
-import { availableParallelism } from "node:os";
 import { exportedFinding, type Diagnosis, type ExportedFinding } from "../../rules/index.ts";
 import { NewestEvents } from "../../run/history/index.ts";
 import { takeAll, type RunInput, type RunSource } from "../../run/index.ts";
@@ -9,6 +8,7 @@ import { recordTests } from "./recording/record-tests.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
 import type { Search, VirtualNews, VirtualOutcome } from "./request/search.ts";
 import type { Seed } from "./request/seed.ts";
+import { realTimeLaneCount } from "./search/lane-count.ts";
 import { virtualSource, type VirtualTask } from "./virtual-source.ts";
 
 export interface RecordingTask extends Pick<
@@ -108,8 +108,7 @@ async function inVirtualTime(
   const { virtual } = result;
   if (result.kind === "ran")
     return { ...told(result.recorded, virtual.search?.seeds ?? 1), virtual };
-  // The tests measure time, so they fail if they use all of the processor's threads.
-  const atOnce = Math.max(1, Math.floor(availableParallelism() / 2));
+  const atOnce = realTimeLaneCount();
   const isRepeated = search !== undefined && !result.isOnce;
   const repeat = isRepeated ? { times: search.seeds, millis: search.millis, atOnce } : null;
   const real = await inRealTime({ ...task, run: result.run, repeat }, tell, into, signal);

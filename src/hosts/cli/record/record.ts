@@ -48,7 +48,7 @@ this machine.
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
   --virtual          run in virtual time: nobody waits, and a seed gives the same run again.
                      Each test runs once, and its seed is printed. With --until-failure,
-                     up to N seeds run on all cores, and the tests take turns. The first
+                     up to N seeds run side by side, and the tests take turns. The first
                      seed that fails is recorded. Without --run, all tests are chosen.
                      Some bugs are much rarer in virtual time, so use real time, too
   --seed SEED        with --virtual, run this seed again. A plain number needs --run with

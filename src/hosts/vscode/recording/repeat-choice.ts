@@ -1,8 +1,7 @@
 import { l10n } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
 import { pickOrType } from "../ui/ask.ts";
-import { runsAtOnce } from "./node/go-program.ts";
-import type { Repeat } from "../../../sources/go-tests/index.ts";
+import { realTimeLaneCount, type Repeat } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;
@@ -40,7 +39,7 @@ export function repeatNamed(raw: unknown): Repeat | undefined {
   return {
     times: times === undefined ? mostTimes : Number(times),
     millis: Number(minutes ?? longestMinutes) * millisPerMinute,
-    atOnce: atOnce === undefined ? runsAtOnce() : Number(atOnce),
+    atOnce: atOnce === undefined ? realTimeLaneCount() : Number(atOnce),
   };
 }
 

@@ -1,5 +1,4 @@
 import { rm } from "node:fs/promises";
-import { availableParallelism } from "node:os";
 import {
   makeTemporaryFolder,
   runInThread,
@@ -25,6 +24,7 @@ import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
 import { testsMatching } from "../running/virtual-program.ts";
+import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
 import { memoryTestsAmong } from "../virtual/index.ts";
@@ -194,8 +194,7 @@ async function runLanes(
       if (!signal.aborted) errors.push(error);
       over.abort();
     });
-  // The tests measure time, so in real time they fail if they use all of the processor's threads.
-  const lanes = Math.max(1, Math.floor(availableParallelism() / (isRealTime ? 2 : 1)));
+  const lanes = isRealTime ? realTimeLaneCount() : laneCount();
   const watching = watch();
   await Promise.all(Array.from({ length: lanes }, work));
   over.abort();

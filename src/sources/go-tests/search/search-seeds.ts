@@ -1,8 +1,8 @@
 import { randomInt } from "node:crypto";
 import { rm } from "node:fs/promises";
-import { availableParallelism } from "node:os";
 import { runInThread, makeTemporaryFolder } from "../../../platform/node/index.ts";
 import type { Search } from "../request/search.ts";
+import { laneCount } from "./lane-count.ts";
 import { endsSearch, searchJob, type SearchLane } from "./search-job.ts";
 import type { TriedSeed } from "./try-seed.ts";
 
@@ -20,13 +20,13 @@ export interface SearchListener {
  */
 const patienceMillis = 3000;
 
-/** Tries seeds on all cores. It ends with the first seed that fails or stops virtual time, and reports it last. */
+/** Tries seeds in several lanes. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
   ground: Ground,
   search: Search,
   { signal, onTried }: SearchListener,
 ): Promise<void> {
-  const { seeds, millis, first = drawnNumber(), atOnce = availableParallelism() } = search;
+  const { seeds, millis, first = drawnNumber(), atOnce = laneCount() } = search;
   const lanes = Math.min(atOnce, seeds);
   const plans = Array.from({ length: lanes }, (_, lane): SearchLane["plan"] => {
     return { kind: "share", lane, lanes, first, millis, seeds: Math.ceil((seeds - lane) / lanes) };
@@ -44,7 +44,7 @@ export async function searchSeeds(
 /** Tries one seed with each test, with the tester's own faults. A failure does not stop the other tests. */
 export async function tryEachTest(
   ground: Ground,
-  { thread, atOnce = availableParallelism() }: Pick<Search, "atOnce" | "thread">,
+  { thread, atOnce = laneCount() }: Pick<Search, "atOnce" | "thread">,
   listener: SearchListener,
 ): Promise<void> {
   const plan = { kind: "once", number: drawnNumber() } as const;

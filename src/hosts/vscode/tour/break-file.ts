@@ -5,7 +5,7 @@ import { exerciseOf, isLog, sampleLogs, type Exercise, type NamedText } from "./
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { readSettings } from "../ui/settings.ts";
-import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { workspaceOrStorage } from "../ui/workspace-on-disk.ts";
 
 /** The folder for the copies. It lies beside the lab's folder, never in it. */
 const folderName = "raft-lab-exercise";
@@ -25,7 +25,7 @@ export async function breakFile(raw: unknown, parts: Parts): Promise<Opened | Re
   }
   const exercise = exerciseOf(await logsOfLab(parts)) ?? exerciseOf(sampleLogs);
   if (exercise === undefined) return refuse(l10n.t("There is no log to break."));
-  const folder = folderOfExercise(parts);
+  const folder = Uri.joinPath(workspaceOrStorage(parts.extension), folderName);
   const file = Uri.joinPath(folder, exercise.open);
   // Keep the user's changes, unless the user asks for a new copy.
   const isAnew = startArgument(raw).startAnew || !(await exists(file));
@@ -103,9 +103,4 @@ async function exists(uri: Uri): Promise<boolean> {
   } catch {
     return false;
   }
-}
-
-function folderOfExercise({ extension }: Parts): Uri {
-  const root = workspaceOnDisk();
-  return Uri.joinPath(root ?? extension.storageUri ?? extension.globalStorageUri, folderName);
 }

@@ -12,7 +12,7 @@ export interface NamedPlace {
  */
 export function failurePlaceIn(line: string): NamedPlace | undefined {
   const ofTest = /^[ \t]+([\w.-]+\.go):(\d+): /.exec(line);
-  const [, file, number] = ofTest ?? /^(?:\.\/)?([\w.-]+\.go):(\d+):\d+: /.exec(line) ?? [];
+  const [, file, number] = ofTest ?? /^(?:\.[/\\])?([\w.-]+\.go):(\d+):\d+: /.exec(line) ?? [];
   return file === undefined ? undefined : { file, line: Number(number) };
 }
 

@@ -4,6 +4,7 @@ import { choose, notify, refuse } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
+import { openInBrowser } from "./node/open-in-browser.ts";
 
 // Turns a report into what a student hands in, and brings that to the student's own computer.
 
@@ -48,12 +49,12 @@ export async function savePdf(html: string, report: OpenReport): Promise<void> {
 
 /** Gives the user's own browser the harmless part of the report, because the file may be somebody else's. */
 export async function printElsewhere(html: string, report: OpenReport): Promise<void> {
-  const name = `print-${fileNameOf(report.uri)}`;
+  const name = `print-${stemOf(report.uri)}.html`;
   const page = Buffer.from(safePage(html));
   if (env.remoteName !== undefined) return report.download(name, page);
   const copy = Uri.joinPath(Uri.file(report.extension.globalStorageUri.fsPath), "print", name);
   await workspace.fs.writeFile(copy, page);
-  await env.openExternal(copy);
+  await openInBrowser(copy);
 }
 
 /** Shows a file in its folder, or downloads it if that folder is on another computer. */

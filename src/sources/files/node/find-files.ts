@@ -1,6 +1,6 @@
 import { createReadStream } from "node:fs";
 import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
-import { basename, dirname, join, posix, resolve } from "node:path";
+import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
 import { runFoldersIn } from "../../../platform/node/index.ts";
@@ -283,8 +283,10 @@ function markOf({ file, statements }: LabLog): string {
 async function* withNodesTogether(folders: AsyncIterable<FoundFiles>): AsyncGenerator<FoundFiles> {
   const held: { path: string; logs: readonly LabLog[] }[] = [];
   for await (const found of folders) {
+    // On Windows, the user may have named the archive with backslashes.
+    const below = found.below.replaceAll(sep, "/");
     // An archive of one node usually holds a folder of its own name: `n1.tar.gz/n1`.
-    const path = found.below.replace(/(?<=^|\/)([^/]{1,255})(\.[a-z.]{3,6})\/\1(?=\/|$)/, "$1$2");
+    const path = below.replace(/(?<=^|\/)([^/]{1,255})(\.[a-z.]{3,6})\/\1(?=\/|$)/, "$1$2");
     if (found.texts.size === 0 && mayHoldOneNode({ path, logs: found.logs })) {
       held.push({ path, logs: logsFromAbove(found) });
       found.logs = [];

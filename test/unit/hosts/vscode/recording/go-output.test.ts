@@ -37,7 +37,11 @@ test("a place is a file with a line, as t.Fatalf or the compiler names it", () =
     file: "config.go",
     line: 602,
   });
-  for (const line of ["./raft.go:12:5: undefined: x", "raft.go:12:2: no required module"]) {
+  for (const line of [
+    "./raft.go:12:5: undefined: x",
+    String.raw`.\raft.go:12:5: undefined: x`,
+    "raft.go:12:2: no required module",
+  ]) {
     assert.deepEqual(failurePlaceIn(line), { file: "raft.go", line: 12 }, line);
   }
   for (const line of ["config.go:602: at the start", "  ... Passed --  3.1  3", "  a.go: 7"]) {

@@ -209,6 +209,13 @@ test("a key does what the command's own condition allows", () => {
   }
 });
 
+test("in the Explorer of desktop Linux, Ctrl+Alt+R stays Open Containing Folder", () => {
+  const hiding = contributes.keybindings
+    .filter(({ key, when }) => key.startsWith("ctrl+alt+r ") && !when.includes("editorTextFocus"))
+    .filter(({ when }) => !when.includes("!(isLinux && !isWeb && filesExplorerFocus)"));
+  assert.deepEqual(hiding, []);
+});
+
 test("no two commands share a key while both make sense", () => {
   const exclusive = ["raftLab.paused", "raftLab.panel.nodeIsDown"];
   const seen = new Map<string, string>();

@@ -28,7 +28,7 @@ for (const [name = "", line = "", wanted = "", unwanted = "", exitCode] of rows)
       .split(" ")
       .map((word, at) => (at === 0 || word.startsWith("-") ? word : folder + word));
     let printed = "";
-    const print = (text: string) => (printed += text.replaceAll(folder, ""));
+    const print = (text: string) => (printed += text.replaceAll(folder, "").replaceAll(sep, "/"));
     const code = await runCommandLine(words, {
       out: print,
       err: print,

@@ -104,6 +104,6 @@ function cost(grammar: Tokenizer, line: string): number {
     least = Math.min(least, (user + system) / 1000);
   }
   // Very small costs are below what the clock and the call themselves take, so they are raised to
-  // that.
-  return Math.max(least, 0.25);
+  // that. Windows counts processor time in steps of 16 ms.
+  return Math.max(least, process.platform === "win32" ? 16 : 0.25);
 }

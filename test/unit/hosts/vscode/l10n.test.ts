@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { join, normalize } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { Run } from "../../../../src/run/index.ts";
@@ -79,7 +79,7 @@ function textsOfStep(step: ScenarioStep): readonly string[] {
 
 test("every text is one literal", () => {
   for (const { folder } of speakers) {
-    const { length } = messages.filter(({ name }) => name.startsWith(folder));
+    const { length } = messages.filter(({ name }) => name.startsWith(normalize(folder)));
     assert(length > 9, `only ${length} texts in ${folder}`);
   }
   for (const { name, call, source } of files) {

@@ -57,6 +57,8 @@ function nameOf(step: DiskStep): string {
   return `${step.kind} ${name.startsWith(".") ? "new" : name.replace(`${stem}.`, "")}`;
 }
 
+const needsFolderSyncs = "it cuts the power between syncs of a folder, which Windows does not have";
+
 /** The files that were on the disk when the node was killed or the power failed. */
 interface Left {
   readonly when: string;
@@ -68,6 +70,7 @@ interface Left {
 longTest(
   "whatever a power cut leaves at any step of the disk, the node goes on from it",
   async (t) => {
+    if (process.platform === "win32") return t.skip(needsFolderSyncs);
     const folder = await newNode(t);
     const platter = await Platter.of(folder);
     const disk = new Disk();
@@ -186,6 +189,7 @@ const errors = ["EIO", "ENOSPC", "EMFILE", "EACCES"] as const;
 longTest(
   "whichever call to the disk fails, the node keeps what it promised, and stops if it cannot",
   async (t) => {
+    if (process.platform === "win32") return t.skip(needsFolderSyncs);
     // Lets each call fail, with each error; quick runs use one error for each call.
     for (let turn = 0; turn < drawn(errors.length); turn++) {
       let calls = 0;

@@ -208,7 +208,9 @@ test("a byte order mark, Windows' ends of lines and version 1 do no harm", async
   assert.deepEqual((await opened(again)).members, found.members);
 });
 
-test("a link leads to the run that it names", async (context) => {
+const withLinks = { skip: process.platform === "win32" && "links need rights" };
+
+test("a link leads to the run that it names", withLinks, async (context) => {
   const folder = await folderOf(context);
   const [path, link] = [join(folder, "run.rafttrace"), join(folder, "link.rafttrace")];
   const run = historyOf(runOf(3, 20).events);

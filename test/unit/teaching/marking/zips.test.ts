@@ -98,7 +98,7 @@ test("a file in a zip can be read again by its path", async (t) => {
 
 test("a link does not lead out of a submission", async (t) => {
   const path = await folder(t);
-  await symlink("/", join(path, "all")).catch(() => t.skip("no links here"));
+  await symlink("/", join(path, "all"), "junction");
   const { problem } = await markSubmission(path, usualTask);
   assert.match(problem ?? "", /^all is a link, and Raft Lab does not follow links\./);
 });

@@ -1,4 +1,3 @@
-// These tests are not among those for Windows: the `taskkill` of Wine 8 cannot end children.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { NodeProcess } from "../../../../../src/sources/own-nodes/processes/index.ts";

@@ -112,14 +112,22 @@ longTest("a program that cannot start is told with what to do", async (t) => {
   t.after(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, "plain.py"), "");
   await writeFile(join(folder, "odd.py"), "#!/no/such/python\n", { mode: 0o755 });
+  // Windows starts no script, whatever its mode and its first line are.
+  const isWindows = process.platform === "win32";
+  const needsInterpreter = /put its interpreter first/;
   const cases: readonly (readonly [Partial<Launch>, RegExp])[] = [
     [{ words: ["no-such-program"] }, /"no-such-program" was not found\. Install it/],
     [{ words: ["./node"] }, /"\.\/node" was not found in .* Build it first/],
-    [{ words: ["./plain.py"] }, /not executable\. Run "chmod \+x \.\/plain\.py"/],
-    [{ words: ["odd.py"] }, /write "\.\/odd\.py"/],
+    [
+      { words: ["./plain.py"] },
+      isWindows ? needsInterpreter : /not executable\. Run "chmod \+x \.\/plain\.py"/,
+    ],
+    [{ words: ["odd.py"] }, isWindows ? needsInterpreter : /write "\.\/odd\.py"/],
     [
       { words: ["./odd.py"] },
-      /first line of "\.\/odd\.py" names an interpreter that was not found/,
+      isWindows
+        ? needsInterpreter
+        : /first line of "\.\/odd\.py" names an interpreter that was not found/,
     ],
     [{ words: ["node"], folder: join(folder, "gone") }, /The folder .*gone does not exist/],
   ];

@@ -27,6 +27,10 @@ async function proposed(files: Files) {
   }
 }
 
+const isWindows = process.platform === "win32";
+const python = isWindows ? "python" : "python3";
+const pythonOfVenv = isWindows ? ".venv/Scripts/python.exe" : ".venv/bin/python";
+
 const raft = "voted_for = None\ndef append_entries(): pass\n";
 const grpc = `${raft}server.add_insecure_port(own)\nif __name__ == "__main__":\n`;
 const lines = `${raft}reply("init_ok")\n`;
@@ -45,7 +49,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "server.py": `${grpc}  me = int(sys.argv[1])\n  open("hosts.txt")`,
       "hosts.txt": "1 [::] 7001\n2 [::] 7002\n3 [::] 7003\n4 [::] 7004\n",
     },
-    { command: "python3 server.py {id}", nodes: 4, address: "[::]:{index+7001}", id: "{number}" },
+    { command: `${python} server.py {id}`, nodes: 4, address: "[::]:{index+7001}", id: "{number}" },
   ],
   [
     "ports in the code count, but not a client's port, nor those in the output of an old run",
@@ -53,7 +57,11 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "server.py": `${grpc}  client = "localhost:7100"\n  nodes = [("localhost", "7000"), ("localhost", "7001"), ("localhost", "7002")]\n  parser.add_argument("--node_id", default=0)\n  open("dump.txt", "a")`,
       "state/dump.txt": "localhost:8001 localhost:8002 localhost:8003",
     },
-    { command: "python3 server.py --node_id {id}", address: "localhost:{index+7000}", copy: true },
+    {
+      command: `${python} server.py --node_id {id}`,
+      address: "localhost:{index+7000}",
+      copy: true,
+    },
   ],
   [
     "a port that the code computes from the id is found",
@@ -73,7 +81,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     },
     {
       wire: "http",
-      command: "python3 src/node.py three.json {id}",
+      command: `${python} src/node.py three.json {id}`,
       nodes: ["127.0.0.1:7300", "127.0.0.1:7100", "127.0.0.1:7500"],
     },
   ],
@@ -86,8 +94,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
         "python app/main.py --name=s1 --web=localhost:8001 --listen=localhost:7001 \\\n --peers=s2=localhost:7002,s3=localhost:7003 --wal=s1.wal --fast > out &",
     },
     {
-      command:
-        "python3 app/main.py --name={id} --web={host}:{port2} --listen={address} --peers={peers:{id}={address}} --wal={folder}/data --fast",
+      command: `${python} app/main.py --name={id} --web={host}:{port2} --listen={address} --peers={peers:{id}={address}} --wal={folder}/data --fast`,
       id: "s{number}",
       environment: { PYTHONPATH: "." },
       address: undefined,
@@ -96,7 +103,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
   [
     "ports after the node's own are its peers, each as one word",
     { "node.py": grpc, "README.md": "    python3 node.py 1 7001 7002 7003 7004 7005" },
-    { command: "python3 node.py {id} {port} {peers:{port}| }", nodes: 5, id: "{number}" },
+    { command: `${python} node.py {id} {port} {peers:{port}| }`, nodes: 5, id: "{number}" },
   ],
   [
     "a program that asks for its id gets an answer, and its menu does not",
@@ -104,7 +111,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "node.py": `${grpc}  node_id = int(input("Id? "))\n  choice = input("> ")\n  ports = [7000, 7001, 7002]`,
     },
     {
-      command: "python3 node.py",
+      command: `${python} node.py`,
       input: "{id}\n",
       id: "{index}",
       address: "127.0.0.1:{index+7000}",
@@ -113,7 +120,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
   [
     "a line of usage names the arguments",
     { "node.py": `${grpc}  print("Usage: python node.py <node id> <port> <peer addresses...>")` },
-    { command: "python3 node.py {id} {port} {peers| }" },
+    { command: `${python} node.py {id} {port} {peers| }` },
   ],
   [
     "variables of the environment are used where no argument has their role",
@@ -151,21 +158,21 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "start.py": `if __name__ == "__main__": importlib.import_module("node")`,
       "lib/node.py": `${lines}if __name__ == "__main__": pass`,
       ".venv/pyvenv.cfg": "",
-      ".venv/bin/python": "",
+      [pythonOfVenv]: "",
       "env2/pyvenv.cfg": "",
       "env2/server.py": `${lines}main()`,
     },
-    { wire: "maelstrom", command: ".venv/bin/python start.py" },
+    { wire: "maelstrom", command: `${pythonOfVenv} start.py` },
   ],
   [
     "a script without an extension gets its interpreter, and the wire adds its arguments",
     { "3700kvstore": `#!/usr/bin/env python3\n${raft}"FFFF", "MID"\nparser.add_argument("port")` },
-    { wire: "udp", command: "python3 3700kvstore", nodes: 5 },
+    { wire: "udp", command: `${python} 3700kvstore`, nodes: 5 },
   ],
   [
     "scripts that differ in a digit are one for each node",
     Object.fromEntries([1, 2, 3].map((n) => [`node${n}.py`, "import raftos\nraftos.register(me)"])),
-    { wire: "raftos", command: "python3 node{number}.py", copy: true },
+    { wire: "raftos", command: `${python} node{number}.py`, copy: true },
   ],
   [
     "scripts that launch one node each are chosen before the Raft that they import, and give the ports",
@@ -175,7 +182,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "launch_2.py": launcher(7202, 7203, 7201),
       "launch_3.py": launcher(7203, 7201, 7202),
     },
-    { command: "python3 launch_{number}.py", nodes: 3, address: "localhost:{index+7201}" },
+    { command: `${python} launch_{number}.py`, nodes: 3, address: "localhost:{index+7201}" },
   ],
   [
     "copies of a script with names are one for each node",
@@ -187,7 +194,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     },
     {
       command: undefined,
-      nodes: ["ash", "elm", "oak"].map((name) => ({ command: `python3 ${name}.py` })),
+      nodes: ["ash", "elm", "oak"].map((name) => ({ command: `${python} ${name}.py` })),
       address: "localhost:{index+7201}",
     },
   ],
@@ -199,12 +206,12 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
         [`lab2/n${n}/nodes.conf`, "localhost:7001\nlocalhost:7002\nlocalhost:7003"],
       ]),
     ),
-    { command: "python3 node.py", folder: "lab2/n{index}" },
+    { command: `${python} node.py`, folder: "lab2/n{index}" },
   ],
   [
     "versions of a program are not its nodes",
     Object.fromEntries([1, 2, 3].map((n) => [`raft_v${n}.py`, `${lines}main()`])),
-    { command: "python3 raft_v1.py" },
+    { command: `${python} raft_v1.py` },
   ],
   [
     "an argument that differs for each node gives each its own command",
@@ -218,7 +225,9 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
     },
     {
       command: undefined,
-      nodes: [400, 650, 900].map((n) => ({ command: `python3 node.py {port} {all:{port}} ${n}` })),
+      nodes: [400, 650, 900].map((n) => ({
+        command: `${python} node.py {port} {all:{port}} ${n}`,
+      })),
     },
   ],
   [
@@ -232,7 +241,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
         "--config n1.yml",
       ),
     },
-    { command: "python3 node.py --config n{number}.yml", nodes: 3 },
+    { command: `${python} node.py --config n{number}.yml`, nodes: 3 },
   ],
   [
     "the examples give the names, and the ports if a node is not told its peers",
@@ -241,7 +250,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "README.md": manual("--id oak --port 7000", "--id elm --port 7001", "--id ash --port 7002"),
     },
     {
-      command: "python3 node.py --id {id} --port {port}",
+      command: `${python} node.py --id {id} --port {port}`,
       nodes: [{ id: "oak" }, { id: "elm" }, { id: "ash" }],
       id: undefined,
       address: "127.0.0.1:{index+7000}",
@@ -253,7 +262,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "node.py": `${grpc}  name = sys.argv[1]\n  nodes = {"oak": ("localhost", 7000), "elm": ("localhost", 7010), "ash": ("localhost", 7020)}`,
     },
     {
-      command: "python3 node.py {id}",
+      command: `${python} node.py {id}`,
       nodes: ["oak", "elm", "ash"].map((id, n) => ({ id, address: `localhost:70${n}0` })),
     },
   ],
@@ -268,7 +277,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
   [
     "one argument that is unpacked has its name",
     { "node.py": `${fixedPorts}  [id] = sys.argv[1:]` },
-    { command: "python3 node.py {id}" },
+    { command: `${python} node.py {id}` },
   ],
   [
     "flags that a program reads by their positions are given once, as the example writes them",
@@ -276,7 +285,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "node.py": `${fixedPorts}  first = sys.argv[1]\n  second = sys.argv[2]`,
       "README.md": manual("--id=0 --port=7000"),
     },
-    { command: "python3 node.py --id={id} --port={port}" },
+    { command: `${python} node.py --id={id} --port={port}` },
   ],
   [
     "a list in quotes stays one word",
@@ -284,7 +293,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "node.py": "import raftos\nraftos.register(me)",
       "run.sh": `python node.py --node "8000" --cluster "8000 8001 8002" &`,
     },
-    { command: "python3 node.py --node {port} --cluster {all:{port}|' '}" },
+    { command: `${python} node.py --node {port} --cluster {all:{port}|' '}` },
   ],
   [
     "a script runs in its own folder if its list of nodes lies there",
@@ -292,7 +301,7 @@ const cases: readonly (readonly [string, Files, Readonly<Record<string, unknown>
       "lab 2/node.py": `${grpc}  open("nodes.conf")`,
       "lab 2/nodes.conf": "localhost:7001\nlocalhost:7002\nlocalhost:7003",
     },
-    { command: "python3 node.py", folder: "lab 2" },
+    { command: `${python} node.py`, folder: "lab 2" },
   ],
 ];
 
@@ -312,7 +321,7 @@ test("what the student must still do stands at the top of the file", async () =>
     "kv.proto": "",
   });
   assert.equal(advice.length, 3);
-  assert.match(text, /To do: Generate the stubs first: python3 -m grpc_tools.protoc .* kv.proto/);
+  assert.match(text, /To do: Generate the stubs first: python3? -m grpc_tools.protoc .* kv.proto/);
   assert.match(text, /To do: .* no value was found for --colour/);
   assert.match(text, /To do: It is not clear how a node finds the others/);
 });
@@ -349,7 +358,7 @@ test("a project without a Raft gets a form, and is told so", async () => {
 test("what a script's variables hold is not taken for a value", async () => {
   const script = "python node.py --id ${i} --port $((7000+i)) --peers {a:1";
   const { command } = await proposed({ "node.py": grpc, "up.sh": script });
-  assert.equal(command, "python3 node.py --id {id} --port {port} --peers {peers}");
+  assert.equal(command, `${python} node.py --id {id} --port {port} --peers {peers}`);
 });
 
 test("a comment names the project's other node programs", async () => {

@@ -3,10 +3,11 @@ import { existsSync } from "node:fs";
 import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { after, test } from "node:test";
+import { after, test, type TestContext } from "node:test";
 import { printPdf } from "../../../../../src/teaching/report/index.ts";
 import { placesOfBrowsers } from "../../../../../src/teaching/report/node/find-browser.ts";
 import { inEnglish as say } from "../../../../../src/views/wording/sentences/index.ts";
+import { replaceSpawn } from "../../../../support/replace-spawn.ts";
 import { releasedReport } from "../../../../support/sample-reports.ts";
 import { until } from "../../../../support/until.ts";
 
@@ -14,12 +15,24 @@ const folder = await mkdtemp(join(tmpdir(), "print-"));
 after(() => rm(folder, { recursive: true, force: true }));
 const out = join(folder, "report.pdf");
 
-/** A browser that writes its arguments to a file beside it, and then does `rest`. */
+/** A browser that writes its arguments to a file beside it, and then runs the JavaScript `rest`. */
 async function browserThat(name: string, rest: string): Promise<string> {
   const path = join(folder, name);
-  await writeFile(path, `#!/bin/sh\nprintf '%s\\n' "$@" > "$0.words"\n${rest}\n`, { mode: 0o755 });
+  const script = String.raw`
+    const fs = require("node:fs");
+    fs.writeFileSync(__filename + ".words", process.argv.join("\n"));
+    ${rest}`;
+  await writeFile(path, script);
   return path;
 }
+
+function runBrowsersWithNode(context: TestContext): void {
+  replaceSpawn(context, (program, words) =>
+    dirname(program) === folder && existsSync(program) ? [program, ...words] : undefined,
+  );
+}
+
+const hang = "setTimeout(() => {}, 60_000)";
 
 test("browsers are looked for where each system installs them, and never in the current folder", () => {
   const windows = placesOfBrowsers("win32", { "ProgramFiles(x86)": String.raw`C:\P` });
@@ -31,11 +44,16 @@ test("browsers are looked for where each system installs them, and never in the 
   assert.deepEqual(placesOfBrowsers("linux", { RAFT_LAB_CHROMIUM: "/my/own" }), ["/my/own"]);
 });
 
-test("a browser that fails or hangs gives a sentence, and no file", async () => {
+test("a browser that fails or hangs gives a sentence, and no file", async (context) => {
+  runBrowsersWithNode(context);
   const cases = [
     [join(folder, "missing"), 50_000, "missing could not be started (ENOENT)."],
-    [await browserThat("fails", "exit 1"), 50_000, "fails ended without printing the report."],
-    [await browserThat("hangs", "sleep 60"), 50, "hangs did not finish within 0.05 seconds."],
+    [
+      await browserThat("fails", "process.exit(1)"),
+      50_000,
+      "fails ended without printing the report.",
+    ],
+    [await browserThat("hangs", hang), 50, "hangs did not finish within 0.05 seconds."],
   ] as const;
   for (const [browser, limitMillis, reason] of cases) {
     const printed = await printPdf(releasedReport, out, { browser, say, limitMillis });
@@ -44,15 +62,29 @@ test("a browser that fails or hangs gives a sentence, and no file", async () => 
   assert(!existsSync(out));
 });
 
-test("the browser's own temporary files are removed with its profile", async () => {
-  const browser = await browserThat("untidy", 'mktemp -d "${TMPDIR:-/tmp}/XXXXXX" > "$0.made"');
-  await printPdf(releasedReport, out, { browser, say });
-  const made = (await readFile(`${browser}.made`, "utf8")).trim();
-  assert(made !== "" && !existsSync(made), made);
-});
+const withTmpdir = {
+  skip:
+    process.platform !== "linux" && "Windows ignores TMPDIR, and a Mac's is too long for Chrome",
+};
 
-test("cancelling ends the browser, and removes its profile", async () => {
-  const browser = await browserThat("slow", "sleep 60");
+test(
+  "the browser's own temporary files are removed with its profile",
+  withTmpdir,
+  async (context) => {
+    runBrowsersWithNode(context);
+    const browser = await browserThat(
+      "untidy",
+      'fs.writeFileSync(__filename + ".made", fs.mkdtempSync(require("node:os").tmpdir() + "/"))',
+    );
+    await printPdf(releasedReport, out, { browser, say });
+    const made = (await readFile(`${browser}.made`, "utf8")).trim();
+    assert(made !== "" && !existsSync(made), made);
+  },
+);
+
+test("cancelling ends the browser, and removes its profile", async (context) => {
+  runBrowsersWithNode(context);
+  const browser = await browserThat("slow", hang);
   const cancelling = new AbortController();
   const printing = printPdf(releasedReport, out, { browser, say, signal: cancelling.signal });
   const profile = await until("the browser to start", async () => {

@@ -3,7 +3,7 @@ const mode = process.env["RAFT_LAB_TESTS"];
 /** `npm run check` sets this mode, so that it takes seconds. */
 export const isQuick = mode === "quick";
 
-/** `npm test`, `npm run test:all` and the long run under Wine set the mode `fewer`: every test runs, with a short series. */
+/** `npm test`, `npm run test:all` and the run under Wine set the mode `fewer`: short series, and no repetitions. */
 export const drawsFewer = isQuick || mode === "fewer";
 
 /**
@@ -13,4 +13,12 @@ export const drawsFewer = isQuick || mode === "fewer";
  */
 export function drawn(count: number): number {
   return drawsFewer ? Math.ceil(count / 6) : count;
+}
+
+/**
+ * The options of a test that repeats another one, for example with another size, theme or origin. It runs in
+ * `npm run test:release`, and when its file runs alone. The other runs count it as skipped.
+ */
+export function repetition(isRepeated = true): { readonly skip: string | false } {
+  return { skip: drawsFewer && isRepeated && "a repetition; the release runs it" };
 }

@@ -6,6 +6,7 @@ import type { FrameLocator, Page } from "playwright-core";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { fileOf, ownPuzzle } from "../../marking/practice-class.ts";
 import { faultsOf } from "../axe.ts";
+import { repetition } from "../../support/drawn.ts";
 import { pressUntil } from "./reader.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
@@ -91,41 +92,45 @@ function asksBeforeLeaving({ page }: Tab): Promise<boolean> {
 const phone = { viewport: { width: 390, height: 740 }, hasTouch: true, isMobile: true };
 
 for (const origin of origins) {
-  test(`from a ${origin}, a won puzzle outlasts a reload, gets its points from mark, and loads in another browser`, async (context) => {
-    const address = addressOf(origin, "lab.html");
-    const isPhone = origin === "server";
-    const tab = await practising((await visitor(context, isPhone ? phone : {}))(address));
-    await win(tab, isPhone ? "tap" : "click");
-    assert.equal(await asksBeforeLeaving(tab), false);
-    await tab.page.reload();
-    await hasPoints(await practising(tab), 3);
-    const file = await downloaded(tab, origin);
-    assert.match(await readFile(file, "utf8"), /"name": "Anna Berg"/);
-    assert.match(
-      await raftLab("mark", join(siteFolder, origin), "--task", task),
-      /Anna Berg .* 3\/8/,
-    );
+  test(
+    `from a ${origin}, a won puzzle outlasts a reload, gets its points from mark, and loads in another browser`,
+    repetition(origin === "disk"),
+    async (context) => {
+      const address = addressOf(origin, "lab.html");
+      const isPhone = origin === "server";
+      const tab = await practising((await visitor(context, isPhone ? phone : {}))(address));
+      await win(tab, isPhone ? "tap" : "click");
+      assert.equal(await asksBeforeLeaving(tab), false);
+      await tab.page.reload();
+      await hasPoints(await practising(tab), 3);
+      const file = await downloaded(tab, origin);
+      assert.match(await readFile(file, "utf8"), /"name": "Anna Berg"/);
+      assert.match(
+        await raftLab("mark", join(siteFolder, origin), "--task", task),
+        /Anna Berg .* 3\/8/,
+      );
 
-    const fresh = await (await visitor(context))(address);
-    const [chooser] = await Promise.all([
-      fresh.page.waitForEvent("filechooser"),
-      chooseInMenu(fresh.page, "Load My Answers…"),
-    ]);
-    await chooser.setFiles(file);
-    await hasPoints(fresh, 3);
-    if (!isPhone) return;
+      const fresh = await (await visitor(context))(address);
+      const [chooser] = await Promise.all([
+        fresh.page.waitForEvent("filechooser"),
+        chooseInMenu(fresh.page, "Load My Answers…"),
+      ]);
+      await chooser.setFiles(file);
+      await hasPoints(fresh, 3);
+      if (!isPhone) return;
 
-    // At full points, the outline comes to the front with the download, and a won puzzle offers that too.
-    await drop(tab, "all.json", fileOf("Anna Berg"));
-    await tab.page.getByText("Hand in that file.").waitFor();
-    await tab.page.getByRole("button", { name: /A first leader/ }).tap();
-    await win(tab, "tap");
-    assert.equal(await tab.practice.getByRole("button", { name: "Next" }).count(), 0);
-    await Promise.all([
-      tab.page.waitForEvent("download"),
-      tab.practice.getByRole("button", { name: "Download My Answers" }).tap(),
-    ]);
-  });
+      // At full points, the outline comes to the front with the download, and a won puzzle offers that too.
+      await drop(tab, "all.json", fileOf("Anna Berg"));
+      await tab.page.getByText("Hand in that file.").waitFor();
+      await tab.page.getByRole("button", { name: /A first leader/ }).tap();
+      await win(tab, "tap");
+      assert.equal(await tab.practice.getByRole("button", { name: "Next" }).count(), 0);
+      await Promise.all([
+        tab.page.waitForEvent("download"),
+        tab.practice.getByRole("button", { name: "Download My Answers" }).tap(),
+      ]);
+    },
+  );
 }
 
 test("two tabs add to each other's answers, a loaded file adds to both, and a wrong file changes nothing", async (context) => {
@@ -272,7 +277,9 @@ test("in a sandbox, the page says before any work that it cannot run, or later t
 
   await frameWith("allow-downloads");
   await Promise.all([page.waitForEvent("download"), download()]);
-  assert.equal(await sandboxed.locator(".notice").count(), 0);
+  // A download that Firefox has forbidden looks the same to the page as this one.
+  await sandboxed.getByText("If raft-practice.json was not downloaded").waitFor();
+  await sandboxed.getByRole("button", { name: "Copy My Answers" }).click();
   await sandboxed.locator("body").evaluate(() => Reflect.deleteProperty(window, "navigation"));
   await download();
   await sandboxed.getByText("If raft-practice.json was not downloaded").waitFor();

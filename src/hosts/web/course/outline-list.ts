@@ -8,6 +8,9 @@ export interface OutlineActions {
   readonly download: () => unknown;
 }
 
+/** Firefox gives each file on the disk a storage of its own. A page cannot find that out by trying. */
+const isStoredByPath = location.protocol === "file:" && navigator.userAgent.includes("Firefox/");
+
 /** The course's outline. It stands beside the practice page; on a narrow page, a button puts it in front. */
 export class OutlineList {
   readonly #place: HTMLElement;
@@ -69,6 +72,7 @@ export class OutlineList {
           ${icon("desktop-download")}${say("Download My Answers")}
         </button>
         ${task === undefined ? nothing : html`<p>${say("Hand in that file. This page sends nothing to your teacher.")}</p>`}
+        ${isStoredByPath ? html`<p>${say("Firefox forgets your answers if you move or rename this page. Download them first.")}</p>` : nothing}
       </div>
     </nav>`;
     render(view, this.#place);

@@ -5,8 +5,8 @@ import { showNotice, type NoticeButton } from "./notices.ts";
 const downloadMillis = 60_000;
 
 /**
- * Hands the user a file. `type` is its media type. If the site around the page forbids that, it says so, offers
- * `otherWays`, and answers false.
+ * Hands the user a file. `type` is its media type. Inside another site's frame, the download may be forbidden,
+ * and not every browser shows us that. So there it always offers `otherWays`, and answers false.
  */
 export function download(
   name: string,
@@ -15,34 +15,34 @@ export function download(
   ...otherWays: readonly NoticeButton[]
 ): boolean {
   const href = URL.createObjectURL(new Blob([bytes], { type }));
-  const hasBegun = follow(Object.assign(document.createElement("a"), { href, download: name }));
+  const outcome = follow(Object.assign(document.createElement("a"), { href, download: name }));
   setTimeout(() => URL.revokeObjectURL(href), downloadMillis);
-  if (hasBegun === true || parent === window) return true;
+  if (parent === window) return true;
   const text =
-    hasBegun === false
+    outcome === "forbidden"
       ? say("{0} was not downloaded, because the site around this page forbids downloads.", name)
       : say("If {0} was not downloaded, the site around this page forbids downloads.", name);
   const advice =
     otherWays.length === 0
       ? say("Open this page in a tab of its own.")
       : say("You can copy the text, and save it under that name.");
-  showNotice(hasBegun === false ? "warning" : "information", `${text} ${advice}`, otherWays);
-  return hasBegun !== false;
+  showNotice(outcome === "forbidden" ? "warning" : "information", `${text} ${advice}`, otherWays);
+  return false;
 }
 
 /**
- * Clicks the link, and answers whether its download has begun. A sandbox drops a download without an error, but
- * before the event `navigate`. Undefined if the browser has no such event here.
+ * Clicks the link. A sandbox drops a download without an error. Chromium does so before the event `navigate`, so
+ * a missing event shows that it was forbidden. Firefox fires the event in both cases.
  */
-function follow(link: HTMLAnchorElement): boolean | undefined {
+function follow(link: HTMLAnchorElement): "forbidden" | "unknown" {
   const events =
     "navigation" in window && navigation.currentEntry !== null ? navigation : undefined;
-  let hasBegun = false;
-  const begin = () => (hasBegun = true);
-  events?.addEventListener("navigate", begin);
+  let hasFired = false;
+  const hear = () => (hasFired = true);
+  events?.addEventListener("navigate", hear);
   link.click();
-  events?.removeEventListener("navigate", begin);
-  return events && hasBegun;
+  events?.removeEventListener("navigate", hear);
+  return events === undefined || hasFired ? "unknown" : "forbidden";
 }
 
 /** Asks for a file with one of these endings, such as `.json`. The user can choose any other file too. */

@@ -2,6 +2,7 @@ import type { LogIndex } from "../../../../raft/index.ts";
 import type { LogTableModel } from "../model.ts";
 import { firstAfter, type ScrollState } from "../scrolling.ts";
 import type { Say } from "../../../wording/index.ts";
+import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -110,7 +111,7 @@ export class LogTableScroll {
     const { left, width } = this.#track.getBoundingClientRect();
     const start = this.#thumb.getBoundingClientRect();
     const held = isThumb ? event.clientX - start.left : start.width / 2;
-    this.#track.setPointerCapture(event.pointerId);
+    capturePointer(this.#track, event);
     const drag = (moved: PointerEvent) => {
       const state = this.#state();
       if (state === null) return;

@@ -1,6 +1,7 @@
 import type { NodeId } from "../../../../raft/index.ts";
 import { caughtBy } from "../group-choice.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
+import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { set, svg } from "../../drawing/view/svg.ts";
 
 interface Drawing {
@@ -60,7 +61,7 @@ export class Lasso {
     if (!isBegun && Math.hypot(here.x - start.x, here.y - start.y) < leastWay) return;
     // From now on, the lasso gets all events of the pointer. When the user lets go, nothing else is
     // clicked.
-    if (!isBegun) this.#picture.setPointerCapture(event.pointerId);
+    if (!isBegun) capturePointer(this.#picture, event);
     points.push(here);
     set(this.element, { d: `M${points.map(({ x, y }) => `${x} ${y}`).join("L")}` });
     const caught = caughtBy(points, layout.places, layout.radius);

@@ -1,6 +1,7 @@
 import type { MarkPicture, Picture, PrintMark } from "../../protocol/protocol.ts";
 import { markBeside } from "../marks.ts";
 import { shortestZoom, zoomedBy, zoomedTo, type Scale, type Zoom } from "../model.ts";
+import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -82,7 +83,7 @@ export class TimelineHandling {
     const { x, y } = this.#point(event);
     this.#start = x;
     this.#hasMoved = false;
-    this.#svg.setPointerCapture(event.pointerId);
+    capturePointer(this.#svg, event);
     this.#drag = this.#dragAt(scene, x, y);
     if (this.#drag.kind === "seek" && this.#markAt(scene, x, y) === undefined) this.#seekTo(x);
   }

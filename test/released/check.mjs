@@ -48,13 +48,14 @@ try {
   process.exit(1);
 }
 
-const steps = Object.entries(releases).flatMap(([name, { opened, isRead }]) => [
-  { name, script: "surface.ts", words: [`--against=${join(name, "surface.json")}`] },
+const surfaces = Object.keys(releases).map((name) => `--against=${join(name, "surface.json")}`);
+const stored = Object.entries(releases).flatMap(([name, { opened, isRead }]) => [
   ...(opened.length > 0
     ? [{ name, script: "open-stored.ts", words: opened.map((folder) => join(name, folder)) }]
     : []),
   ...(isRead ? [{ name, script: "read-stored.ts", words: [name] }] : []),
 ]);
+const steps = [{ name: "all releases", script: "surface.ts", words: surfaces }, ...stored];
 // The Node that runs this file may be too old to read TypeScript.
 const node = await nodeForTools();
 const failed = [];

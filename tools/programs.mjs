@@ -1,11 +1,8 @@
-/**
- * The programs that the slow tests need beside Node. Nothing here installs one. Run by itself, this file
- * prints their Debian packages for .ci/run.
- */
+/** The programs that the slow tests and the pictures need beside Node. Nothing here installs one. */
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
-import { pathToFileURL } from "node:url";
+import { pathFolders } from "./npm.mjs";
 import { debianPython } from "./python.mjs";
 
 /**
@@ -62,6 +59,18 @@ export const programs = {
     isThere: () =>
       process.platform === "linux" && process.arch === "x64" && succeeds("wine", "--version"),
     debian: process.arch === "x64" ? ["wine", "wine64"] : [],
+  },
+  engines: {
+    title: "Firefox, WebKit or Chromium with its driver (geckodriver comes from conda-forge)",
+    isThere: () =>
+      ["xvfb-run", "firefox", "geckodriver", "WebKitWebDriver", "chromedriver"].every(isOnPath),
+    debian: ["xvfb", "xauth", "firefox-esr", "webkit2gtk-driver", "chromium-driver"],
+  },
+  ffmpeg: {
+    title: "ffmpeg",
+    isThere: () => succeeds("ffmpeg", "-version"),
+    debian: ["ffmpeg"],
+    mac: "brew install ffmpeg",
   },
 };
 
@@ -124,10 +133,7 @@ function succeeds(program, ...words) {
   return spawnSync(program, words).status === 0;
 }
 
-if (import.meta.url === pathToFileURL(process.argv[1] ?? "").href) {
-  console.log(
-    Object.values(programs)
-      .flatMap(({ debian }) => debian)
-      .join(" "),
-  );
+/** @param {string} program */
+function isOnPath(program) {
+  return pathFolders(process.env).some((folder) => existsSync(join(folder, program)));
 }

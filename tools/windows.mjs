@@ -1,66 +1,24 @@
 /**
- * `npm run trial -- windows`: the tests of files, sockets, clusters, the language, the command line and our
- * tools, on Node for Windows under Wine. `npm run trial -- windows FILE…` runs these test files only.
- * `npm run trial -- windows --short` runs the tests where Windows differs most; `npm run test:all` does that, too.
+ * `npm run trial -- windows`: all unit tests and the tests of the commands, on Node for Windows under Wine.
+ * `npm run trial -- windows FILE…` runs these test files only.
  *
  * out/windows has what each process printed. How long it takes depends on what else the computer
  * does. On a busy computer, Wine is too slow for some tests.
  */
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import { availableParallelism } from "node:os";
-import { basename, join } from "node:path";
-import { testsBelow } from "../test/runner/test-files.mjs";
+import { join } from "node:path";
+import { testsBelow, unitTests } from "../test/runner/test-files.mjs";
 import { root } from "./npm.mjs";
 import { testsInTap } from "./tap.mjs";
+import { impossible, unable } from "./wine-limits.mjs";
 import { openWindows } from "./wine.mjs";
 
 /** A process that takes longer is ended. */
-const patienceMillis = 240_000;
+const patienceMillis = 600_000;
 
-/** Test files that would show nothing new on Windows, and why. */
-const elsewhere = new Map([
-  ["they open neither files nor sockets", ["cluster-clock", "frames", "hostile", "presets", "wal"]],
-  [
-    "the clusters of other tests do the same with files and sockets",
-    [
-      "cluster-client",
-      "live-membership",
-      "live-snapshots",
-      "live-time",
-      "released",
-      "start-from-snapshots",
-    ],
-  ],
-  ["they cut the power between syncs of a folder, which Windows does not have", ["power-cut"]],
-]);
-
-/**
- * The tests where Windows differs most: names, locks, renames and syncs of files; sockets; the command
- * line; the end of processes.
- */
-const short = [
-  "test/unit/sources/live/append-file.test.ts",
-  "test/unit/sources/live/wal-file.test.ts",
-  "test/unit/sources/live/raftos-files.test.ts",
-  "test/unit/sources/live/snapshot-file.test.ts",
-  "test/unit/sources/live/folder-lock.test.ts",
-  "test/unit/sources/live/held-files.test.ts",
-  "test/unit/sources/live/socket-server.test.ts",
-  "test/commands/cli/raft-lab.test.ts",
-  "test/unit/sources/own-nodes/processes/keeper.test.ts",
-];
-
-/**
- * Tests that cannot pass under Wine, and why. They still run, so that we notice when one of them
- * passes.
- */
-const impossible = new Map([
-  ["a folder that is a link is refused", "Wine makes no links"],
-  [
-    "a log file that is saved, then deleted while its node looks, is written anew",
-    "Wine deletes an open file only when it is closed, and Windows at once",
-  ],
-]);
+/** So many files of tests that only compute share a process. Starting one takes seconds. */
+const filesTogether = 40;
 
 /** @typedef {import("./tap.mjs").TestResult} TestResult */
 
@@ -92,26 +50,19 @@ if (typeof opened === "string") {
  */
 function chosenRuns() {
   const named = process.argv.slice(2);
-  if (named.includes("--short")) return short.map((file) => [file]);
   if (named.length > 0) return named.map((file) => [file]);
-  const folders = [
-    "test/unit/sources/live",
-    "test/commands/cli",
-    "test/unit/hosts/language-server",
-    "test/unit/sources/files/node",
-  ];
-  const left = [...elsewhere.values()].flat();
-  const alone = folders
-    .flatMap(testsBelow)
-    .filter((file) => !left.includes(basename(file, ".test.ts")));
-  tell(
-    "Only run elsewhere",
-    Array.from(elsewhere, ([why, names]) => `${names.join(", ")}: ${why}`),
+  const { runtime, editor, pure } = unitTests();
+  const alone = [...runtime, ...testsBelow("test/commands")].map((file) => [file]);
+  const together = Array.from({ length: Math.ceil(pure.length / filesTogether) }, (_, at) =>
+    pure.slice(at * filesTogether, (at + 1) * filesTogether),
   );
-  const together = ["test/unit/tools", "test/unit/sources/files", "test/unit/sources/text"]
-    .flatMap(testsBelow)
-    .filter((file) => !alone.includes(file));
-  return [together, ...alone.map((file) => [file])];
+  tell(
+    "Not run",
+    Array.from(unable, ([file, why]) => `${file}: ${why}`),
+  );
+  return [editor, ...alone, ...together]
+    .map((files) => files.filter((file) => !unable.has(file)))
+    .filter((files) => files.length > 0);
 }
 
 /**
@@ -143,12 +94,12 @@ async function runFiles(windows, files) {
   const begin = performance.now();
   const [first = ""] = files;
   const name = files.length === 1 ? first : `${first} and ${files.length - 1} more`;
-  const output = join(printed, `${basename(first, ".test.ts")}.txt`);
+  const output = join(printed, `${first.replaceAll("/", "-")}.txt`);
   const together = files.length === 1 ? [] : ["--test", "--experimental-test-isolation=none"];
   const flags = ["--disable-warning=ExperimentalWarning", ...together, "--test-reporter=tap"];
   const code = await windows.node({
     parameters: [...flags, ...files],
-    environment: { RAFT_LAB_TESTS: process.argv.includes("--short") ? "quick" : "fewer" },
+    environment: { RAFT_LAB_TESTS: "fewer" },
     output,
     patienceMillis,
   });
@@ -190,7 +141,7 @@ async function conclude(version, tests) {
     known.map(({ name }) => `${name}: ${impossible.get(name)}`),
   );
   tell(
-    "Wine can show by now, so that tools/windows.mjs need not list it",
+    "Wine can show by now, so that tools/wine-limits.mjs need not list it",
     passed.flatMap(({ name }) => (impossible.has(name) ? [name] : [])),
   );
   console.log(

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { suite, test } from "node:test";
 import type { Message, NodeId } from "../../src/raft/index.ts";
 import type { Finding } from "../../src/rules/index.ts";
+import { repetition } from "../support/drawn.ts";
 import { runNodes, setupOf, type RunningNodes } from "./running-nodes.ts";
 import { smallRaft, testedWires, type Bug } from "./small-rafts.ts";
 
@@ -137,9 +138,11 @@ function appendSent(
 }
 
 suite("a planted bug is named", { concurrency: 4 }, () => {
-  for (const [bug, { mistake, breaks, alike = [], script }] of provocations) {
+  for (const [at, [bug, { mistake, breaks, alike = [], script }]] of provocations.entries()) {
+    // The wires take turns, so that each bug and each wire is tested in every run.
+    const usualWire = testedWires[at % testedWires.length];
     for (const wire of testedWires) {
-      void test(`${wire}: a node that ${mistake}`, async () => {
+      void test(`${wire}: a node that ${mistake}`, repetition(wire !== usualWire), async () => {
         const setup = setupOf(smallRaft(wire, { bug, byHand: true }));
         const { findings } = await runNodes(setup, async (nodes) => {
           const [a = "", b = "", c = ""] = nodes.ids;

@@ -14,7 +14,7 @@ import type { PreviewTheme } from "./themes.ts";
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
 const wide = [[1400, 900]] as const;
 const ends = [[400, 800], ...wide] as const;
-const allSizes = drawsFewer ? ends : ([[400, 800], [800, 900], [1000, 800], ...wide] as const);
+const allSizes = [[400, 800], [800, 900], [1000, 800], ...wide] as const;
 interface Look {
   readonly sample: string;
   readonly selection?: Selection;
@@ -70,9 +70,16 @@ before(async () => {
 });
 after(() => server.stop());
 
-for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
+/** Only the release scans every look in all its sizes and themes. The other runs take these in every theme. */
+const colourful = new Set(["disturbed", "diagnosed", "tour"]);
+
+for (const [place, look] of looks.entries()) {
+  const { sample, selection = null, isRefusal = false } = look;
+  // The looks take turns, so that narrow and wide pages are both scanned.
+  const sizes = look.sizes.filter((_, at) => !drawsFewer || at === place % look.sizes.length);
+  const worn = drawsFewer && !colourful.has(sample) ? (["dark"] as const) : themes;
   const selected = isRefusal ? "a refused request" : (selection?.kind ?? "nothing");
-  test(`${sample}, with ${selected} selected, can be read by all in every theme`, async () => {
+  test(`${sample}, with ${selected} selected, can be read by all: ${worn.join(", ")}`, async () => {
     const shown = await loadSample(sample, selection);
     const state = keptOf(shown, selection);
     const preview = await server.open({ theme: "dark", width: 1600, height: 900, state });
@@ -86,7 +93,7 @@ for (const { sample, selection = null, isRefusal = false, sizes } of looks) {
         assert((await page.locator(chosen).count()) > 0, "nothing is selected");
       }
       if (isRefusal) await followToRefusal(preview, shown);
-      for (const theme of themes) {
+      for (const theme of worn) {
         await wear(theme);
         for (const [width, height] of sizes) {
           await page.setViewportSize({ width, height });

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { marksColumnIds, type MarksUpdate } from "../../src/views/marks/index.ts";
+import { repetition } from "../support/drawn.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
@@ -29,35 +30,39 @@ before(async () => {
 after(() => server.stop());
 
 for (const width of [400, 1600]) {
-  test(`the marks can be read by all in every theme, ${width} px wide`, async () => {
-    const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 900 });
-    const wrong: string[] = [];
-    try {
-      await tell(sample);
-      await page.locator(".submission").first().waitFor();
-      const isWide = await page.evaluate(() => {
-        const main = document.querySelector("main");
-        return main === null || main.scrollWidth > main.clientWidth;
-      });
-      if (isWide) wrong.push("the page must be scrolled sideways");
-      for (const theme of themes) {
-        await wear(theme);
-        const { measured, faint } = await measureContrast(page, leastContrast[theme]);
-        assert(measured > 20, `only ${measured} texts`);
-        wrong.push(
-          ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),
-        );
+  test(
+    `the marks can be read by all in every theme, ${width} px wide`,
+    repetition(width !== 400),
+    async () => {
+      const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 900 });
+      const wrong: string[] = [];
+      try {
+        await tell(sample);
+        await page.locator(".submission").first().waitFor();
+        const isWide = await page.evaluate(() => {
+          const main = document.querySelector("main");
+          return main === null || main.scrollWidth > main.clientWidth;
+        });
+        if (isWide) wrong.push("the page must be scrolled sideways");
+        for (const theme of themes) {
+          await wear(theme);
+          const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+          assert(measured > 20, `only ${measured} texts`);
+          wrong.push(
+            ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),
+          );
+        }
+        for (const theme of themes) {
+          await wear(theme);
+          wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
+        }
+        wrong.push(...errors);
+      } finally {
+        await page.close();
       }
-      for (const theme of themes) {
-        await wear(theme);
-        wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
-      }
-      wrong.push(...errors);
-    } finally {
-      await page.close();
-    }
-    assert.deepEqual(wrong, []);
-  });
+      assert.deepEqual(wrong, []);
+    },
+  );
 }
 
 test("one filters by what failed, and goes to the file that shows it, by keys alone", async () => {

@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, test, type TestContext } from "node:test";
 import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
+import { drawsFewer } from "../support/drawn.ts";
 import { screensOfSolution } from "../support/puzzle-screens.ts";
 import {
   sampleBoard,
@@ -227,7 +228,8 @@ test("each puzzle fits a laptop, a large window and a narrow one at every move o
   const setTouch = (enabled: boolean) =>
     device.send("Emulation.setTouchEmulationEnabled", { enabled });
   context.after(() => setTouch(false));
-  for (const size of [laptop, large, { width: 400, height: 680 }, ...phones]) {
+  const sizes = [laptop, large, { width: 400, height: 680 }, ...phones];
+  for (const size of drawsFewer ? [laptop, ...phones.slice(0, 1)] : sizes) {
     const isPhone = phones.includes(size);
     await setTouch(isPhone);
     await preview.page.setViewportSize(size);

@@ -3,6 +3,7 @@
  */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
+import { drawsFewer } from "../support/drawn.ts";
 import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
 import {
@@ -147,7 +148,8 @@ test("keys lead to the menu and through it, and its last item comes into sight i
 
 test("the toolbar fits at every width, whatever the run and the moment", async () => {
   const cut: string[] = [];
-  for (const sample of ["normal-past", "apart-past", "apart", "scenario-past", "paper"]) {
+  const samples = ["apart-past", "normal-past", "apart", "scenario-past", "paper"];
+  for (const sample of drawsFewer ? samples.slice(0, 1) : samples) {
     await withPage(sample, null, 1600, async ({ page }) => {
       // At each of these widths, the toolbar shows more.
       for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {

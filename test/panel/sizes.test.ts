@@ -3,11 +3,12 @@ import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
+import { drawsFewer, repetition } from "../support/drawn.ts";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
 import { PreviewServer, showSample } from "./preview.ts";
 
 /** The widths of the page. In a window of 400 px, the editor has only 340 px. */
-const widths = [340, 400, 520, 640, 800, 1000, 1280, 1600];
+const widths = drawsFewer ? [340, 800, 1600] : [340, 400, 520, 640, 800, 1000, 1280, 1600];
 /** The heights of the page. VS Code's own panel below the page takes half of the height. */
 const heights = [900, 480];
 const selections: readonly (Selection | null)[] = [null, { kind: "node", node: "n1" }];
@@ -19,9 +20,13 @@ before(async () => {
 after(() => server.stop());
 
 for (let nodes = 1; nodes <= 9; nodes++) {
-  test(`${nodes} of ${nodes} nodes are in sight from 340 to 1600 px, whatever is selected`, async () => {
-    assert.deepEqual(await hiddenOf(`n${nodes}`), []);
-  });
+  test(
+    `${nodes} of ${nodes} nodes are in sight from 340 to 1600 px, whatever is selected`,
+    repetition(nodes !== 3 && nodes !== 9),
+    async () => {
+      assert.deepEqual(await hiddenOf(`n${nodes}`), []);
+    },
+  );
 }
 
 test("all nodes of a recording are in sight, too, although its tests take room above the timeline", async () => {
@@ -29,7 +34,8 @@ test("all nodes of a recording are in sight, too, although its tests take room a
 });
 
 test("what is said in the place of empty logs is not cut off", async () => {
-  for (const name of ["fresh", "played"]) assert.deepEqual(await hiddenOf(name), []);
+  for (const name of drawsFewer ? ["fresh"] : ["fresh", "played"])
+    assert.deepEqual(await hiddenOf(name), []);
 });
 
 test("in a window of 1024 × 700 with its side bar and the node output open, ring and rows are in sight", async () => {

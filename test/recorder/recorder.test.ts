@@ -15,6 +15,7 @@ import {
   type RecordedTests,
 } from "../../src/sources/go-tests/index.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
+import { repetition } from "../support/drawn.ts";
 
 const lab = join(import.meta.dirname, "lab", "raft");
 
@@ -33,6 +34,9 @@ const broken: Readonly<Record<string, string>> = {
   "leader-commits-own-term": "TestOldEntry2C",
   "refusal-has-reason": "TestManyElections2A",
 };
+
+/** virtual-search.test.ts finds all these bugs, too. */
+const alwaysInRealTime = new Set(["entries-are-saved", "conflict-is-removed"]);
 
 /** Most bugs do not show in every run. So we repeat the test, as a student would. */
 const mostTries = 10;
@@ -122,18 +126,22 @@ test("a lab that cannot be built with the recorder runs without it", async (t) =
 });
 
 for (const [rule, run] of Object.entries(broken)) {
-  test(`the recorder notices a Raft that breaks ${rule}`, async () => {
-    for (let tries = 1; ; tries++) {
-      const { findings } = await record(`^${run}$`, rule);
-      const found = findings.find(({ code }) => code === rule);
-      if (found !== undefined) {
-        assert.match(found.text, /node/);
-        assert.equal(typeof found.method, "string");
-        return;
+  test(
+    `the recorder notices a Raft that breaks ${rule}`,
+    repetition(!alwaysInRealTime.has(rule)),
+    async () => {
+      for (let tries = 1; ; tries++) {
+        const { findings } = await record(`^${run}$`, rule);
+        const found = findings.find(({ code }) => code === rule);
+        if (found !== undefined) {
+          assert.match(found.text, /node/);
+          assert.equal(typeof found.method, "string");
+          return;
+        }
+        assert(tries < mostTries, `not found in ${tries} runs`);
       }
-      assert(tries < mostTries, `not found in ${tries} runs`);
-    }
-  });
+    },
+  );
 }
 
 /** Checks that time never goes back, and that each message was sent before it arrives. */

@@ -34,6 +34,7 @@ const goJourneys = [
   "test/window/go-folder.test.ts",
   "test/window/seed.test.ts",
 ];
+const webTests = testsBelow("test/panel/web");
 const pythonJourney = "test/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
@@ -72,15 +73,15 @@ const forTest = [
 ];
 
 /**
- * The stages of `npm run test:all`. Together with `npm test` they must end within 25 minutes on two cores.
+ * The stages of `npm run test:all`. Together with `npm test` they must end within 20 minutes on two cores.
+ * They test each behaviour once, and leave its repetitions to the release (test/support/drawn.ts).
  *
  * @type {readonly Stage[]}
  */
 const forAll = [
-  {
-    ...nodeTests("page", "computing", [oneByOne, ...testsBelow("test/panel")]),
-    needs: ["chromium"],
-  },
+  // The pages are two stages, so that they can use both cores when the windows are done.
+  inChromium("page", testsWithout("test/panel", webTests)),
+  inChromium("page:web", webTests),
   pureTests("unit:long", "only"),
   nodeTests("shipped", "computing", [shipped]),
   {
@@ -103,12 +104,13 @@ const forAll = [
   journey("journey", "newest", testsWithout("test/window", [...goJourneys, pythonJourney])),
   journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
-  inVsCode("vscode:1.100:smoke", "1.100", ["--smoke"]),
-  journey("journey:1.100:seed", "1.100", [
-    "--test-name-pattern=^by clicks: a leader, its crash",
-    "test/window/journey.test.ts",
-  ]),
-  { ...onWindows("windows:short", ["--short"]), sharing: "besideWindow" },
+  {
+    name: "released",
+    kind: "timed",
+    parameters: ["test/released/check.mjs", "."],
+    needs: ["go", "python"],
+    after: ["build"],
+  },
   { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", ["--vsix"]),
@@ -130,35 +132,34 @@ const forAll = [
  * @type {readonly Stage[]}
  */
 const forRelease = [
-  {
-    ...nodeTests("series", "timed", [oneByOne, ...testsWithSeries()]),
-    environment: { RAFT_LAB_TESTS: "whole" },
-    needs: ["go", "delve", "chromium", "server newest"],
-    after: ["build"],
-  },
+  whole(nodeTests("series", "timed", [oneByOne, ...testsWithSeries()])),
   seeds("seeds:1000", 1000),
   {
     name: "regexes:all",
     kind: "timed",
     parameters: ["test/regexes/check-regexes.ts", "--all"],
   },
+  whole(inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"])),
+  whole(journey("journey:1.100", "1.100", testsBelow("test/window"), ["go", "delve", "python"])),
   {
-    name: "released",
+    name: "windows",
     kind: "timed",
-    parameters: ["test/released/check.mjs", "."],
-    needs: ["go", "python"],
+    parameters: ["tools/windows.mjs"],
+    report: "windows.json",
+    needs: ["wine"],
+  },
+  {
+    ...nodeTests("engines", "timed", testsBelow("test/engines")),
+    needs: ["engines"],
     after: ["build"],
   },
-  inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"]),
-  journey("journey:1.100", "1.100", testsBelow("test/window"), ["go", "delve", "python"]),
-  onWindows("windows", []),
   { name: "soak", kind: "timed", parameters: ["bench/soak.ts", "--minutes", "2"] },
 ];
 
 const everyStage = [...forTest, ...forAll, ...forRelease];
 
 /** Each of these runs a part of a stage that the release runs whole. */
-const parts = ["seeds", "regexes", "vscode:1.100:smoke", "journey:1.100:seed", "windows:short"];
+const parts = ["seeds", "regexes"];
 
 const sets = {
   test: forTest,
@@ -175,12 +176,13 @@ const sets = {
  */
 export const notCovered = {
   test: [
-    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, Wine,",
-    "packaging, and the unit tests that compute for long.",
+    "Not covered: a real VS Code, the pages in a browser, Go, own nodes, packaging,",
+    "the promises of earlier releases, and the unit tests that compute for long.",
     "Run them with: npm run test:all",
   ],
   all: [
-    "Not covered: the stages of npm test, whole series, and the promises of earlier releases.",
+    "Not covered: the stages of npm test, whole series, other sizes, themes and origins,",
+    "Wine, Firefox, WebKit and VS Code 1.100.",
     "Run everything with: npm run test:release",
   ],
   release: [],
@@ -212,7 +214,20 @@ export function chosenStages(choice) {
   };
   const names = typeof choice === "string" ? namesOf(sets[choice]) : choice;
   const chosen = new Set(names.flatMap(withEarlier));
-  return everyStage.filter((stage) => chosen.has(stage));
+  const stages = everyStage.filter((stage) => chosen.has(stage));
+  if (choice !== "release") return stages;
+  // The tests that need only Node run whole in the stage `series`.
+  return stages.map((stage) => (stage.needs === undefined ? stage : whole(stage)));
+}
+
+/**
+ * The same stage with all its repetitions, and with each series to its end.
+ *
+ * @param {Stage} stage
+ * @returns {Stage}
+ */
+function whole(stage) {
+  return { ...stage, environment: { ...stage.environment, RAFT_LAB_TESTS: "whole" } };
 }
 
 /**
@@ -311,6 +326,7 @@ function inVsCode(name, version, flags, needs = []) {
     kind: "timed",
     sharing: "window",
     parameters: ["test/vscode/run.ts", "--version", version, ...flags],
+    environment: { RAFT_LAB_TESTS: "fewer" },
     report: `${version}.json`,
     needs: isDesktop ? needs : [...needs, "chromium", `server ${version}`],
     after: ["build"],
@@ -319,10 +335,9 @@ function inVsCode(name, version, flags, needs = []) {
 
 /**
  * @param {string} name
- * @param {readonly string[]} flags
+ * @param {readonly string[]} files
  * @returns {Stage}
  */
-function onWindows(name, flags) {
-  const parameters = ["tools/windows.mjs", ...flags];
-  return { name, kind: "timed", parameters, report: "windows.json", needs: ["wine"] };
+function inChromium(name, files) {
+  return { ...nodeTests(name, "computing", [oneByOne, ...files]), needs: ["chromium"] };
 }

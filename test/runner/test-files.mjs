@@ -30,11 +30,13 @@ export function unitTests() {
   };
 }
 
-/** The test files with a long series of seeds or random cases, which only a release runs whole. */
+/** The test files of `npm test` with a long series of seeds or random cases, which only a release runs whole. */
 export function testsWithSeries() {
-  return testsBelow("test").filter((file) =>
-    /^import .*\/support\/drawn\.ts";$/m.test(readFileSync(join(root, file), "utf8")),
-  );
+  return ["test/commands", "test/unit"]
+    .flatMap(testsBelow)
+    .filter((file) =>
+      /^import .*\/support\/drawn\.ts";$/m.test(readFileSync(join(root, file), "utf8")),
+    );
 }
 
 /**

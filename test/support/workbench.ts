@@ -8,6 +8,7 @@ import { basename, join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { launchChromium } from "../../tools/chromium.mjs";
 import { startServer, type RunningServer, type VersionName } from "../../tools/vscode-server.mjs";
+import { drawsFewer } from "./drawn.ts";
 import { until } from "./until.ts";
 
 const root = join(import.meta.dirname, "..", "..");
@@ -19,6 +20,12 @@ const patienceMillis = 40_000;
  * after this time it is opened again.
  */
 const listMillis = 5000;
+
+/** Without a graphics card, gliding messages take half a core. So only the release runs its windows with motion. */
+const tabOptions = {
+  locale: "en-US",
+  reducedMotion: drawsFewer ? "reduce" : "no-preference",
+} as const;
 
 /** The names that VS Code shows to users. The ids differ between versions. */
 export const themes = {
@@ -36,6 +43,8 @@ export interface WorkbenchOptions {
   readonly settings?: Readonly<Record<string, unknown>>;
   /** Files in the workspace: path → content. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The theme for the pictures. The shorter test runs take none, and keep VS Code's own theme. */
+  readonly theme?: ThemeName;
   readonly width?: number;
   readonly height?: number;
 }
@@ -79,9 +88,10 @@ export class Workbench {
     const settingsFile = settingsOf(home);
     const quiet: object = JSON.parse(await readFile(settingsFile, "utf8"));
     await writeFile(settingsFile, JSON.stringify({ ...quiet, ...settings }));
-    const page = await browser.newPage({ viewport: { width, height }, locale: "en-US" });
+    const page = await browser.newPage({ viewport: { width, height }, ...tabOptions });
     const workbench = new Workbench({ page, home, version, server, browser });
     await workbench.#go();
+    if (options.theme !== undefined && !drawsFewer) await workbench.theme(options.theme);
     return workbench;
   }
 
@@ -117,7 +127,7 @@ export class Workbench {
     (await old.context().newCDPSession(old)).send("Page.crash").catch(() => {});
     await crashed;
     await old.close();
-    this.#page = await this.#browser.newPage({ viewport, locale: "en-US" });
+    this.#page = await this.#browser.newPage({ viewport, ...tabOptions });
     await this.#go();
   }
 
@@ -313,8 +323,12 @@ export class Workbench {
     return await this.#frameWith("main header .lab", "answer");
   }
 
-  /** Takes a picture: out/pictures/VERSION/NAME.png. */
+  /** Takes a picture for people to look at: out/pictures/VERSION/NAME.png. The shorter test runs take none. */
   async picture(name: string, part?: Locator): Promise<void> {
+    if (!drawsFewer) await this.#screenshot(name, part);
+  }
+
+  async #screenshot(name: string, part?: Locator): Promise<void> {
     const path = join(root, "out/pictures", this.#version, `${name}.png`);
     await (part ?? this.page).screenshot({ path });
   }
@@ -329,7 +343,7 @@ export class Workbench {
         return undefined;
       });
     } catch (error) {
-      await this.picture(`without-${name}`);
+      await this.#screenshot(`without-${name}`);
       throw error;
     }
   }

@@ -88,7 +88,12 @@ async function launch() {
     handleSIGHUP: false,
   });
   endings.unshift(() => browser.close());
-  const page = await browser.newPage({ viewport: { width: 1280, height: 800 }, locale: "en-US" });
+  const page = await browser.newPage({
+    viewport: { width: 1280, height: 800 },
+    locale: "en-US",
+    // test/support/workbench.ts says why.
+    reducedMotion: process.env["RAFT_LAB_TESTS"] === "fewer" ? "reduce" : "no-preference",
+  });
 
   /** @type {Promise<number>} */
   const ended = new Promise((answer, fail) => {

@@ -4,7 +4,6 @@
  *   --version newest|1.100|all   in which VS Code; all by default
  *   --vsix                       instead, the tests of the packaged extension, in the newest
  *   --grep PATTERN               only tests whose titles match
- *   --smoke                      only the tests of smoke.ts
  *   --themes                     also takes pictures in every theme, for people to look at
  *
  * If RAFT_LAB_VSCODE names the executable of a desktop VS Code, the tests run in that one.
@@ -16,7 +15,6 @@ import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
 import { versionNamed, versions } from "../../tools/vscode-server.mjs";
-import { smoke } from "./smoke.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
@@ -25,11 +23,10 @@ const { values: flags } = parseArgs({
     version: { type: "string", default: "all" },
     vsix: { type: "boolean", default: false },
     grep: { type: "string" },
-    smoke: { type: "boolean", default: false },
     themes: { type: "boolean", default: false },
   },
 });
-const grep = flags.smoke ? `^(?:${smoke.join("|")})` : flags.grep;
+const { grep } = flags;
 
 interface Run {
   /** Names the results: out/results/NAME.json. */
@@ -114,10 +111,6 @@ async function passes({ name, version, extension, tests, environment }: Run): Pr
   }
   const { passed, failed } = JSON.parse(await readFile(results, "utf8"));
   console.log(`VS Code ${name}: ${passed.length} passed, ${failed.length} failed (${seconds} s)`);
-  if (flags.smoke && passed.length + failed.length !== smoke.length) {
-    console.log(`smoke.ts names ${smoke.length} tests. Has one of them another title now?`);
-    return false;
-  }
   return ended && failed.length === 0 && passed.length > 0;
 }
 

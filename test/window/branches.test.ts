@@ -6,6 +6,7 @@ import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -59,7 +60,7 @@ suite(`branches in VS Code ${version}`, () => {
     assert.equal(await leader(panel), first);
   });
 
-  test("by keys: a branch of the branch, which closes and leads back", async () => {
+  test("by keys: a branch of the branch, which closes and leads back", repetition(), async () => {
     await panel.locator(".run", { hasText: "Branch 1" }).press("Enter");
     await shown(panel, "Branch 1");
     await panel.locator(".ring [data-node]").first().focus();

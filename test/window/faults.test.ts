@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -53,8 +54,11 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   let workbench: Workbench;
   let panel: Frame;
   before(async () => {
-    workbench = await Workbench.open({ version, settings: { "raftLab.timing": "watch" } });
-    await workbench.theme("dark");
+    workbench = await Workbench.open({
+      version,
+      settings: { "raftLab.timing": "watch" },
+      theme: "dark",
+    });
     await workbench.startCluster(5);
     panel = await workbench.panel();
   });
@@ -93,7 +97,8 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await workbench.picture("faults-healed");
   });
 
-  test("one vote request is dropped on its way", async () => {
+  // test/panel/faults.test.ts presses this button, and test/vscode/suite/faults.test.ts runs its command.
+  test("one vote request is dropped on its way", repetition(), async () => {
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
     await workbench.choose("Another Speed…");
@@ -151,11 +156,10 @@ function clearOf(sender: Locator, message: Locator): Promise<true> {
   });
 }
 
-suite(`faults in VS Code ${version}, with keys alone`, () => {
+suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
   let workbench: Workbench;
   before(async () => {
-    workbench = await Workbench.open({ version });
-    await workbench.theme("hc-dark");
+    workbench = await Workbench.open({ version, theme: "hc-dark" });
   });
   after(() => workbench.close());
 

@@ -100,8 +100,8 @@ suite(`a journey in VS Code ${version}`, () => {
     workbench = await Workbench.open({
       version,
       settings: { "raftLab.timing": "watch" },
+      theme: "dark",
     });
-    await workbench.theme("dark");
   });
   after(() => workbench.close());
 
@@ -303,8 +303,7 @@ suite(`a journey in VS Code ${version}`, () => {
 suite(`the same journey in VS Code ${version}, with keys alone`, () => {
   let workbench: Workbench;
   before(async () => {
-    workbench = await Workbench.open({ version });
-    await workbench.theme("hc-dark");
+    workbench = await Workbench.open({ version, theme: "hc-dark" });
   });
   after(() => workbench.close());
 

@@ -51,8 +51,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     // These are the files with which `npm start` opens a new lab.
     const readme = await readFile(join(root, "samples/lab/README.md"), "utf8");
     const files = { "README.md": readme, ".raft-lab-start": "first" };
-    workbench = await Workbench.open({ version, files });
-    await workbench.theme("dark");
+    workbench = await Workbench.open({ version, files, theme: "dark" });
   });
   after(() => workbench.close());
 

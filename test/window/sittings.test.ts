@@ -9,7 +9,7 @@ import { suite, test } from "node:test";
 import { storyIn } from "../../src/sources/saved/index.ts";
 import { markSubmission, usualTask } from "../../src/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
-import { drawsFewer } from "../support/drawn.ts";
+import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -95,10 +95,9 @@ const accidents: readonly (readonly [string, Parameters<typeof labWith>[1], ...S
 
 suite(`the lab in several sittings in VS Code ${version}`, () => {
   for (const [at, [name, accident, ...steps]] of accidents.entries()) {
-    const skip = drawsFewer && at > 0 && "each takes a window; the release runs it";
     test(
       `with ${name}, the report has the whole lab and gets full marks`,
-      { skip },
+      repetition(name !== "a reload after the crash"),
       async (context) => {
         const readme = await readFile(join(root, "samples/lab/README.md"), "utf8");
         const files = { "README.md": readme, ".raft-lab-start": "first" };

@@ -26,7 +26,7 @@ test("a missing program fails its stage, and the summary says how to install it"
 });
 
 test("stages that are left out on request are counted in the last line", () => {
-  const words = ["recorder", "debugger", "windows:short", "--without", "go,wine"];
+  const words = ["recorder", "debugger", "windows", "--without", "go,wine"];
   const { status, lastLine } = withOnlyNode("test/run.mjs", ...words);
   assert.deepEqual([status, lastLine], [0, "0 passed, 0 failed, 3 skipped"]);
 });

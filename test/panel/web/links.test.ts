@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { repetition } from "../../support/drawn.ts";
 import { addressOf, origins, visitor, type Tab } from "./site.ts";
 
 const clipboard = { permissions: ["clipboard-read", "clipboard-write"] };
@@ -20,46 +21,50 @@ async function pictureOf({ panel }: Tab) {
 }
 
 for (const origin of origins) {
-  test(`from a ${origin}, a link shows the moment after a crash in a new tab, and Back takes the crash back`, async (context) => {
-    const open = await visitor(context, clipboard);
-    const first = await open(addressOf(origin));
-    const { page, panel } = first;
-    await panel.getByText("node1 leads").first().waitFor();
-    const node1 = (state: string) =>
-      panel.locator(`.ring-region [data-node="n1"][aria-label*="${state}"]`);
-    await node1("leader").click();
-    await page.keyboard.press("m");
-    await page.getByRole("dialog").getByRole("textbox").fill("before the crash");
-    await page.keyboard.press("Enter");
-    await panel.locator(".inspector-region").getByRole("button", { name: "Crash" }).click();
-    await page.waitForURL(/crash/);
-    await panel.locator('[data-command="playOrPause"]').click();
-    await panel.getByText("Paused", { exact: true }).waitFor();
-    const link = await copiedLink(first);
-    await page.waitForURL(link);
+  test(
+    `from a ${origin}, a link shows the moment after a crash in a new tab, and Back takes the crash back`,
+    repetition(origin === "server"),
+    async (context) => {
+      const open = await visitor(context, clipboard);
+      const first = await open(addressOf(origin));
+      const { page, panel } = first;
+      await panel.getByText("node1 leads").first().waitFor();
+      const node1 = (state: string) =>
+        panel.locator(`.ring-region [data-node="n1"][aria-label*="${state}"]`);
+      await node1("leader").click();
+      await page.keyboard.press("m");
+      await page.getByRole("dialog").getByRole("textbox").fill("before the crash");
+      await page.keyboard.press("Enter");
+      await panel.locator(".inspector-region").getByRole("button", { name: "Crash" }).click();
+      await page.waitForURL(/crash/);
+      await panel.locator('[data-command="playOrPause"]').click();
+      await panel.getByText("Paused", { exact: true }).waitFor();
+      const link = await copiedLink(first);
+      await page.waitForURL(link);
 
-    const second = await open(link);
-    const picture = await pictureOf(second);
-    assert.deepEqual(picture, await pictureOf(first));
-    assert.match(picture.labels[0] ?? "", /crashed/);
-    // The crashed node is selected.
-    await second.panel
-      .locator(".inspector-region")
-      .getByRole("button", { name: "Restart" })
-      .waitFor();
-    assert.equal(await second.page.locator(".notice").count(), 0);
-    await second.panel.locator('[data-command="playOrPause"]').click();
-    await second.panel.getByText("Live", { exact: true }).waitFor();
-    await second.page.close();
+      const second = await open(link);
+      const picture = await pictureOf(second);
+      assert.deepEqual(picture, await pictureOf(first));
+      assert.match(picture.labels[0] ?? "", /crashed/);
+      // The crashed node is selected.
+      await second.panel
+        .locator(".inspector-region")
+        .getByRole("button", { name: "Restart" })
+        .waitFor();
+      assert.equal(await second.page.locator(".notice").count(), 0);
+      await second.panel.locator('[data-command="playOrPause"]').click();
+      await second.panel.getByText("Live", { exact: true }).waitFor();
+      await second.page.close();
 
-    await page.goBack();
-    await node1("leader").waitFor();
-    await panel.getByText("Paused", { exact: true }).waitFor();
-    await panel.getByRole("button", { name: /before the crash/ }).waitFor();
-    await page.goForward();
-    await node1("crashed").waitFor();
-    assert.deepEqual(await pictureOf(first), picture);
-  });
+      await page.goBack();
+      await node1("leader").waitFor();
+      await panel.getByText("Paused", { exact: true }).waitFor();
+      await panel.getByRole("button", { name: /before the crash/ }).waitFor();
+      await page.goForward();
+      await node1("crashed").waitFor();
+      assert.deepEqual(await pictureOf(first), picture);
+    },
+  );
 }
 
 test("a damaged link leaves a usable page, and an edited address opens a lesson, a puzzle or a slide", async (context) => {

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { openRunIn } from "../../../src/sources/saved/index.ts";
+import { repetition } from "../../support/drawn.ts";
 import { addressOf, origins, siteFolder, visitor, type Tab } from "./site.ts";
 
 const released = join(import.meta.dirname, "../../released");
@@ -39,16 +40,20 @@ function titled({ panel }: Tab, name: string): Promise<void> {
 }
 
 for (const origin of origins) {
-  test(`from a ${origin}, an exported failure opens at its diagnosis`, async (context) => {
-    const open = await visitor(context, { viewport: { width: 390, height: 800 } });
-    const { panel } = await open(addressOf(origin, "failure.html"));
-    const diagnosis = panel.getByRole("region", { name: "Diagnosis" });
-    await diagnosis.getByText("node 2 says that it holds entry 1").waitFor();
-    const line = diagnosis.getByText(`${quoted} // ${markup}</script>`);
-    assert(await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
-    // The mistake is made 142 ms after the start.
-    assert.equal(await panel.getByRole("slider").first().getAttribute("aria-valuenow"), "142");
-  });
+  test(
+    `from a ${origin}, an exported failure opens at its diagnosis`,
+    repetition(origin === "server"),
+    async (context) => {
+      const open = await visitor(context, { viewport: { width: 390, height: 800 } });
+      const { panel } = await open(addressOf(origin, "failure.html"));
+      const diagnosis = panel.getByRole("region", { name: "Diagnosis" });
+      await diagnosis.getByText("node 2 says that it holds entry 1").waitFor();
+      const line = diagnosis.getByText(`${quoted} // ${markup}</script>`);
+      assert(await line.evaluate(({ scrollWidth, clientWidth }) => scrollWidth <= clientWidth));
+      // The mistake is made 142 ms after the start.
+      assert.equal(await panel.getByRole("slider").first().getAttribute("aria-valuenow"), "142");
+    },
+  );
 }
 
 test("a run, a report and a page are dropped or chosen, and a run is downloaded", async (context) => {

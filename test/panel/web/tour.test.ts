@@ -15,9 +15,9 @@ const question = beats.findIndex(({ choices }) => choices.length > 0);
 const laptop = { width: 1366, height: 768 };
 /** A phone, a phone held sideways, and the laptop at 200 %. */
 const otherSizes = [
-  { width: 390, height: 844, hasAllBeats: true },
-  { width: 844, height: 390, hasAllBeats: !drawsFewer },
-  { width: 683, height: 384, hasAllBeats: !drawsFewer },
+  { width: 390, height: 844 },
+  { width: 844, height: 390 },
+  { width: 683, height: 384 },
 ];
 
 async function openAt(at: number, context: TestContext): Promise<Tab> {
@@ -62,13 +62,13 @@ test("a reader walks through the whole tour, on a laptop and on a phone", async 
 
   // The way back takes one key for each beat, and the page still knows the guesses.
   const walks = new Map([["1366 × 768", new Map(walk.entries())]]);
-  for (const { hasAllBeats, ...size } of otherSizes) {
+  for (const size of otherSizes) {
     await page.setViewportSize(size);
     await pressUntil(tab, "ArrowRight", ".beat-end:not([hidden]) .end-page");
     const looks = new Map<number, BeatLook>();
     for (let at = last; at >= 0; at--) {
       if (at < last) await page.keyboard.press("ArrowLeft");
-      if (!hasAllBeats && ![0, question, last].includes(at)) continue;
+      if (drawsFewer && ![0, question, last].includes(at)) continue;
       await reached(tab, atBeat(at));
       // The picture learns its new size only when it is shown.
       if (looks.size <= 1) await drawn(page);

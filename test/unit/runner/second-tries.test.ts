@@ -5,7 +5,6 @@ import { test } from "node:test";
 import { root } from "../../../tools/npm.mjs";
 import { retriesOf, secondTries } from "../../runner/second-tries.mjs";
 import { testsBelow } from "../../runner/test-files.mjs";
-import { smoke } from "../../vscode/smoke.ts";
 
 /** The titles of the tests inside VS Code, each after the title of its suite. */
 const titles = testsBelow("test/vscode/suite").flatMap((file) => {
@@ -26,10 +25,4 @@ test("no test inside VS Code grants itself a second try", () => {
     readFileSync(join(root, file), "utf8").includes(".retries("),
   );
   assert.deepEqual(granting, []);
-});
-
-test("each line of the smoke test is the beginning of one title", () => {
-  for (const line of smoke) {
-    assert.equal(titles.filter((title) => title.startsWith(line)).length, 1, line);
-  }
 });

@@ -14,10 +14,14 @@ function filesIn(stages: readonly { readonly parameters: readonly string[] }[]):
 const namesOf = (choice: Parameters<typeof chosenStages>[0]) =>
   chosenStages(choice).map(({ name }) => name);
 
-test("npm test and test:all together run every test file", () => {
+test("npm test and test:all together run every test file, but for the journey in other browsers", () => {
   // The tests in test/vscode have a runner of their own, which takes its whole folder.
   const tests = testsBelow("test").filter((file) => !file.startsWith("test/vscode/"));
-  assert.deepEqual([...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))], tests);
+  assert.deepEqual(
+    [...new Set(filesIn([...chosenStages("test"), ...chosenStages("all")]))],
+    tests.filter((file) => !file.startsWith("test/engines/")),
+  );
+  assert.deepEqual([...new Set(filesIn(chosenStages("release")))], tests);
 });
 
 test("npm test needs no program but Node, and has all unit tests and commands", () => {
@@ -37,9 +41,9 @@ test("a missing Python, gRPC, Go or Delve costs only the stages that use it", ()
   const needing = (need: Need) =>
     chosenStages("all").flatMap(({ name, needs }) => (needs?.includes(need) ? [name] : []));
   assert.deepEqual(needing("grpc"), ["own-nodes"]);
-  assert.deepEqual(needing("python"), ["own-nodes", "journey:python"]);
+  assert.deepEqual(needing("python"), ["own-nodes", "journey:python", "released"]);
   assert.deepEqual(needing("delve"), ["debugger", "journey:go"]);
-  assert.deepEqual(needing("go"), ["recorder", "debugger", "vscode:go", "journey:go"]);
+  assert.deepEqual(needing("go"), ["recorder", "debugger", "vscode:go", "journey:go", "released"]);
 });
 
 test("npm run check:all runs every file of unit tests, once", () => {
@@ -51,13 +55,13 @@ test("a release runs the stages of npm test, those of test:all, and eight more i
     "series",
     "seeds:1000",
     "regexes:all",
-    "released",
     "vscode:1.100",
     "journey:1.100",
     "windows",
+    "engines",
     "soak",
   ];
-  const parts = ["seeds", "regexes", "vscode:1.100:smoke", "journey:1.100:seed", "windows:short"];
+  const parts = ["seeds", "regexes"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
   assert.deepEqual(
     namesOf("release"),
@@ -77,6 +81,13 @@ test("a series that other runs cut short runs whole in a release", () => {
     assert.deepEqual(modesOf(file, set), ["fewer"], file);
     assert(modesOf(file, "release").includes("whole"), file);
   }
+});
+
+test("a release runs every repetition that a slow stage of test:all leaves out", () => {
+  const cutShort = chosenStages("release").filter(
+    ({ needs, environment }) => needs !== undefined && environment?.["RAFT_LAB_TESTS"] !== "whole",
+  );
+  assert.deepEqual(cutShort, []);
 });
 
 test("a stage that is named runs with the stages that it needs, and with no other", () => {

@@ -25,10 +25,10 @@ jobs:
     runs-on: ${{ matrix.system }}
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: ${{ matrix.node }}
       - run: npm test
@@ -36,19 +36,20 @@ jobs:
   all:
     name: .ci/run
     runs-on: ubuntu-latest
-    timeout-minutes: 40
+    # It takes under 20 minutes on two cores, and nearly twice as long on a slow machine.
+    timeout-minutes: 45
     # .ci/run installs Debian's packages. Without --init, a process that a test has killed stays a zombie.
     container:
       image: node:24-bookworm
       options: --init --shm-size=2g
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - run: bash .ci/run
       - name: Keep the reports, the times of the stages and the pictures
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: results
           path: |

@@ -1,7 +1,7 @@
 /**
  * `node build.ts` builds the extension. With `--tests` it also builds the tests that run inside VS
  * Code. With `--command` it builds only the command `raft-lab`, with the web page that it writes.
- * `--library` adds `raft-lab/core`.
+ * `--library` adds `raft-lab/core`. `--watch` builds the extension again after each change, for a debugger.
  *
  * Each bundle of the extension is one file in dist/. Where one bundle imports the entry of another
  * with `import()`, the other one is loaded at run time. So heavy parts cost nothing until they are
@@ -10,8 +10,10 @@
 import { chmod, cp, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
+import { labFolder, prepareLab } from "./tools/lab-folder.mjs";
 import { buildLibrary } from "./tools/library.ts";
 import { noticesFor, packagesOf } from "./tools/notices.mjs";
+import { watchBuilds } from "./tools/watch-builds.ts";
 import { webPage } from "./tools/web-page.ts";
 
 const root = import.meta.dirname;
@@ -59,11 +61,14 @@ const holdForeignCode: Plugin = {
       }
       const contents = `const texts = ${JSON.stringify(texts)};
         export const goFile = async (name) => texts[name];`;
-      return inPlaceOf(path, contents);
+      const watchFiles = Object.keys(texts).map((name) => join(folder, name));
+      return { ...(await inPlaceOf(path, contents)), watchFiles };
     });
     setup.onLoad({ filter: /[/\\]raftos[/\\]shim-text\.ts$/ }, async ({ path }) => {
-      const text = await readFile(join(dirname(path), "sitecustomize.py"), "utf8");
-      return inPlaceOf(path, `export const shimText = async () => ${JSON.stringify(text)};`);
+      const shim = join(dirname(path), "sitecustomize.py");
+      const text = await readFile(shim, "utf8");
+      const contents = `export const shimText = async () => ${JSON.stringify(text)};`;
+      return { ...(await inPlaceOf(path, contents)), watchFiles: [shim] };
     });
     setup.onLoad({ filter: /[/\\]lab[/\\]parser-code\.ts$/ }, ({ path }) => {
       const contents = `import runtime from "web-tree-sitter/web-tree-sitter.wasm";
@@ -109,14 +114,26 @@ const icons = "node_modules/@vscode/codicons";
 async function buildExtension(): Promise<void> {
   await rm(join(root, "dist"), { recursive: true, force: true });
   const bundled = await buildBundles(bundles);
-  const pages = await buildPages();
+  const { metafile: pages } = await build({ ...pageOptions(), minify: true, metafile: true });
+  await copyIcons();
   await writeNotices([...inputsOf(bundled), ...inputsOf(pages), `${icons}/package.json`]);
   await buildWebPage();
   await tellSizes();
 }
 
-async function buildCommand(): Promise<void> {
+/** Nothing is minified, so a debugger shows the names of variables. The web page is built only once. */
+async function watchExtension(): Promise<void> {
+  // F5 opens this folder.
+  await prepareLab(labFolder);
   await rm(join(root, "dist"), { recursive: true, force: true });
+  await copyIcons();
+  // A mistake in the sources must not end the watch before it has begun.
+  await buildWebPage().catch(() => console.error("dist/raft-lab.html could not be built."));
+  await watchBuilds([bundleOptions(bundles), pageOptions()], console.log);
+}
+
+/** The extension's bundles stay: npm builds the command when it links it, while VS Code may be using them. */
+async function buildCommand(): Promise<void> {
   await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/hosts/cli/main.ts" })));
   await buildWebPage();
   await tellSizes();
@@ -127,8 +144,8 @@ async function buildWebPage(): Promise<void> {
   await writeFile(join(root, "dist/raft-lab.html"), await webPage());
 }
 
-async function buildBundles(entryPoints: Readonly<Record<string, string>>): Promise<Metafile> {
-  const { metafile } = await build({
+function bundleOptions(entryPoints: Readonly<Record<string, string>>): BuildOptions {
+  return {
     ...inExtensionHost,
     entryPoints: { ...entryPoints },
     outdir: "dist",
@@ -136,10 +153,12 @@ async function buildBundles(entryPoints: Readonly<Record<string, string>>): Prom
     // bufferutil and utf-8-validate are native modules, and ws works without them.
     external: ["vscode", "bufferutil", "utf-8-validate"],
     plugins: [holdForeignCode, loadOtherBundles],
-    minify: true,
     sourcemap: true,
-    metafile: true,
-  });
+  };
+}
+
+async function buildBundles(entryPoints: Readonly<Record<string, string>>): Promise<Metafile> {
+  const { metafile } = await build({ ...bundleOptions(entryPoints), minify: true, metafile: true });
   // Makes the command executable. npm does this when it installs the command, but we also run it in
   // dist/.
   await chmod(join(root, "dist/raft-lab.cjs"), 0o755);
@@ -164,12 +183,9 @@ async function tellSizes(): Promise<void> {
   }
 }
 
-/**
- * Builds the web pages of the panel, of the node output and of the marks, and copies the icons that
- * they show.
- */
-async function buildPages(): Promise<Metafile> {
-  const { metafile } = await build({
+/** A script and a style sheet for each webview. */
+function pageOptions(): BuildOptions {
+  return {
     absWorkingDir: root,
     bundle: true,
     format: "esm",
@@ -193,15 +209,15 @@ async function buildPages(): Promise<Metafile> {
       { in: "media/practice.css", out: "practice" },
     ],
     outdir: "dist",
-    minify: true,
     sourcemap: true,
-    metafile: true,
     logLevel: "warning",
-  });
+  };
+}
+
+async function copyIcons(): Promise<void> {
   for (const file of ["codicon.css", "codicon.ttf"]) {
     await cp(join(root, icons, "dist", file), join(root, "dist", file));
   }
-  return metafile;
 }
 
 /**
@@ -227,7 +243,9 @@ async function buildTests(from: string, to: string): Promise<void> {
   console.log(`${to}/  ${tests.length} test ${tests.length === 1 ? "file" : "files"}`);
 }
 
-await (process.argv.includes("--command") ? buildCommand() : buildExtension());
+if (process.argv.includes("--watch")) await watchExtension();
+else if (process.argv.includes("--command")) await buildCommand();
+else await buildExtension();
 if (process.argv.includes("--library")) await buildLibrary();
 if (process.argv.includes("--tests")) {
   await buildTests("test/vscode/suite", "out/test/vscode");

@@ -13,6 +13,7 @@ const out = join(root, "dist/core");
  * another package.
  */
 export async function buildLibrary(): Promise<void> {
+  await rm(out, { recursive: true, force: true });
   await build({
     absWorkingDir: root,
     entryPoints: [`src/${entry}.ts`],

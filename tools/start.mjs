@@ -7,13 +7,13 @@
  *   --check      start the server with a new lab, check that it opens only with its token, check
  *                what a user sees first, and end
  */
-import { existsSync } from "node:fs";
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "./bootstrap.mjs";
 import { findDesktop, openDesktop } from "./desktop.mjs";
+import { askForFirstScreen, labFolder, prepareLab } from "./lab-folder.mjs";
 import { root, runQuietly, timed } from "./npm.mjs";
 import { unlessUpToDate } from "./source-stamp.mjs";
 import { installExtension, prepareServer, startServer } from "./vscode-server.mjs";
@@ -25,9 +25,6 @@ const { values: flags } = parseArgs({
     check: { type: "boolean", default: false },
   },
 });
-
-/** When the extension finds this file, it removes the file and shows the user where to begin. */
-const startFile = ".raft-lab-start";
 
 const desktop = flags.server || flags.check ? undefined : findDesktop();
 if (desktop === undefined && process.platform === "win32") {
@@ -41,32 +38,9 @@ if (desktop === undefined && process.platform === "win32") {
 const node = await bootstrap();
 if (flags.check) await check();
 else {
-  const lab = join(root, "lab");
-  await prepareLab(lab);
-  if (desktop === undefined) await openServer(lab);
-  else await openInDesktop(desktop, lab);
-}
-
-/**
- * Makes the folder in which a student works. If it exists, it belongs to the student and stays as
- * it is.
- *
- * @param {string} folder
- */
-async function prepareLab(folder) {
-  if (existsSync(folder)) return;
-  await cp(join(root, "samples", "lab"), folder, { recursive: true });
-  await writeFile(join(folder, startFile), "first");
-}
-
-/**
- * Asks the extension to show the panel and the list. The server has another port at each start, so a browser
- * does not remember which files were open.
- *
- * @param {string} lab
- */
-async function askForFirstScreen(lab) {
-  if (!existsSync(join(lab, startFile))) await writeFile(join(lab, startFile), "again");
+  await prepareLab(labFolder);
+  if (desktop === undefined) await openServer(labFolder);
+  else await openInDesktop(desktop, labFolder);
 }
 
 /**
@@ -74,7 +48,7 @@ async function askForFirstScreen(lab) {
  * @param {string} lab
  */
 async function openInDesktop(program, lab) {
-  // Every other build removes dist/, and the stamp with it.
+  // Every other build of the extension removes dist/, and the stamp with it.
   await unlessUpToDate(root, join(root, "dist", "sources.stamp"), () =>
     timed("Building", () => runQuietly(node, ["build.ts"])),
   );

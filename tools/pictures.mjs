@@ -2,7 +2,8 @@
  * `npm run pictures`: takes new pictures for the README and for the pages under docs/.
  *
  * Six tests take them: lab.test.ts, journey.test.ts, practice.test.ts, seed.test.ts and answer.test.ts (which
- * need Go and Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour.
+ * need Go and Delve) in test/window, and test/panel/marks.test.ts. tour-pictures.ts takes those of the tour,
+ * and lab-animation.ts films the animation, which needs ffmpeg.
  */
 import { cp, mkdir } from "node:fs/promises";
 import { join } from "node:path";
@@ -26,9 +27,10 @@ const pictures = {
 };
 
 const node = await bootstrap();
-const lacking = whyMissing("go") ?? whyMissing("delve");
-if (lacking !== undefined) throw new Error(`No picture of a recording can be taken. ${lacking}`);
+const lacking = whyMissing("go") ?? whyMissing("delve") ?? whyMissing("ffmpeg");
+if (lacking !== undefined) throw new Error(`Not all pictures can be taken. ${lacking}`);
 await timed("Building", () => runQuietly(node, ["build.ts", "--tests"]));
+await timed("Filming the lab", () => runQuietly(node, ["tools/lab-animation.ts"]));
 const tests = [
   "--test",
   "--test-name-pattern",

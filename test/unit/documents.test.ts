@@ -34,7 +34,7 @@ for (const document of documents) {
 
   test(`${document} names files and commands that there are`, () => {
     for (const span of spans) {
-      const [, script] = /^npm (?:run )?(?!install|pack\b)([a-z][a-z:-]*)/.exec(span) ?? [];
+      const [, script] = /^npm (?:run )?(?!install|link|pack\b)([a-z][a-z:-]*)/.exec(span) ?? [];
       if (script !== undefined) assert(script in scripts, `there is no npm run ${script}`);
       const [, name] = /^npm run (?:bench|trial) -- ([a-z][\w:-]*)/.exec(span) ?? [];
       if (name !== undefined && (script === "bench" || script === "trial")) {

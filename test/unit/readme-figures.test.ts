@@ -28,34 +28,34 @@ const ties: readonly Tie[] = [
     phrase: (_, [caught, planted]) => `catch ${caught} of ${planted} planted bugs`,
   },
   {
-    row: "times as many runs as the plain test",
-    phrase: ([solutions], [times]) =>
-      `${times} times as many runs in the same processor time, on ${solutions} solutions`,
+    row: "folders of node files",
+    phrase: ([folders], [findings]) => `${findings} false findings in ${folders} folders`,
   },
   {
-    row: "whose diagnosis named the bug",
-    phrase: (_, [named, rafts]) => `named ${named} of ${rafts} bugs`,
+    row: "reported a false bug",
+    phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} finished solutions`,
+  },
+  { row: "diagnosis named the bug", phrase: (_, [named, all]) => `named ${named} of ${all} bugs` },
+  { row: "diagnosis misled", phrase: (_, [misled]) => `misled on ${misled}` },
+  {
+    row: "guessed lines within three lines",
+    phrase: (_, [near, all]) => `mistake in only ${near} of ${all} cases`,
   },
   {
-    row: "Rafts whose diagnosis misled",
-    phrase: (_, [misled]) => `misled on ${misled}`,
+    row: "published logs with a silently wrong",
+    phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
-    row: "published logs with a right answer",
-    phrase: (_, [right, logs]) => `right for ${right} of ${logs} logs`,
-  },
-  {
-    row: "published logs with a silently wrong answer",
-    phrase: (_, [wrong]) => `silently wrong for ${wrong}`,
+    row: "students' logs with a silently wrong",
+    phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
     row: "projects that got a true error",
-    phrase: (_, [accused, projects]) =>
-      `Of ${projects} projects with their own nodes, ${accused} got a true error`,
+    phrase: (_, [found, all]) => `a real bug in ${found} of ${all} projects`,
   },
   {
-    row: "projects that got a false error",
-    phrase: (_, [accused]) => `${accused} a false one`,
+    row: "no error, but have bugs",
+    phrase: (_, [missed]) => `missed the bugs of the other ${missed}`,
   },
 ];
 
@@ -65,7 +65,8 @@ const unmeasured = [
   "127.0.0.1",
   "20.11 or newer",
   "24 or newer",
-  "at most five minutes",
+  "F1",
+  "x=1",
   "three nodes",
   "1 to 9 nodes",
   "newest 150,000 events",
@@ -79,7 +80,11 @@ const numberWords =
 /** A sentence for each phrase that the README lacks, and for each of its numbers that no phrase explains. */
 function mistakesIn(text: string, page: string): readonly string[] {
   const phrases = ties.map((tie) => phraseOf(tie, page));
-  const prose = text.replace(/\]\([^()]*\)/g, "]");
+  // readme-examples.test.ts checks the output of the examples.
+  const prose = text
+    .replace(/^```console$[^]*?^```$/gm, "")
+    .replace(/^\d\. /gm, "")
+    .replace(/\]\([^()]*\)/g, "]");
   const rest = [...phrases, ...unmeasured].reduce(
     (left, phrase) => left.replace(wholeWords(phrase), ""),
     prose,
@@ -116,7 +121,7 @@ test("a planted older figure is found, although FIGURES.md has its numbers in an
   const page = `${figures}\n| another question | 23 / 26 / 37 |\n`;
   for (const [now, older, number] of [
     [/\d+ of \d+ logs/, "26 of 37 logs", "37"],
-    [/[\d.]+ times/, "23 times", "23"],
+    [/misled on \d+/, "misled on 23", "23"],
   ] as const) {
     const mistakes = mistakesIn(readme.replace(now, older), page);
     assert(mistakes.includes(`${number} is tied to no row`), older);

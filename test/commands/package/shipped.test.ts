@@ -1,11 +1,21 @@
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { access, cp, mkdtemp, readFile, realpath, rm, symlink, writeFile } from "node:fs/promises";
+import { exec, execFile } from "node:child_process";
+import {
+  access,
+  cp,
+  mkdir,
+  mkdtemp,
+  readFile,
+  realpath,
+  rm,
+  symlink,
+  writeFile,
+} from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import { npmCommand } from "../../../tools/npm.mjs";
+import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 
 // Builds the package that users install in a copy of the project, so that no other build is disturbed.
 
@@ -31,6 +41,7 @@ const shipped = [
   "media/sample/raft.py",
   "media/sample/raft-nodes.jsonc",
   "dist/extension.cjs",
+  "dist/extension.md",
   "dist/notices.txt",
   "dist/raft-lab.html",
 ];
@@ -56,6 +67,10 @@ test("the extension is packed without a flag that hides a fault once it says whe
   const packed = await run(process.execPath, ["tools/package.mjs"], { cwd: project });
   assert.match(packed.stdout, /Packaged: raft-lab\.vsix/);
   assert.doesNotMatch(packed.stdout + packed.stderr, /warning/i);
+  assert.match(
+    await readFile(join(project, "dist/extension.md"), "utf8"),
+    /\]\(https:\/\/git\.example\/raft-lab\/raw\/HEAD\/media\/readme\/lab\.gif\)/,
+  );
 
   const list = await run(process.execPath, [vsce, "ls", "--no-dependencies"], { cwd: project });
   const files = list.stdout.trim().split("\n");
@@ -67,6 +82,27 @@ test("the extension is packed without a flag that hides a fault once it says whe
     files.filter((name) => left.test(name)),
     [],
   );
+});
+
+test("the README's lines give the command as they are typed, and leave the extension built", async () => {
+  const readme = await readFile(join(root, "README.md"), "utf8");
+  const [, lines = ""] = /^## Use the command line$[^]*?^```sh\n([^]*?)\n```$/m.exec(readme) ?? [];
+  const prefix = join(home, "global");
+  const env = {
+    ...cleanEnvironment(),
+    npm_config_offline: "true",
+    npm_config_cache: join(home, "cache"),
+    npm_config_prefix: prefix,
+  };
+  await mkdir(join(prefix, "lib"), { recursive: true });
+  const type = (line: string, cwd: string) => promisify(exec)(line, { cwd, env });
+  await rm(join(project, "dist"), { recursive: true, force: true });
+  assert.match((await type(lines.replaceAll("\n", " && "), project)).stdout, /^Usage: raft-lab /m);
+
+  await type("npm link", project);
+  const linked = join(prefix, process.platform === "win32" ? "" : "bin", "raft-lab");
+  assert.match((await type(`"${linked}" --help`, home)).stdout, /^Usage: raft-lab /);
+  await access(join(project, "dist/extension.cjs"));
 });
 
 suite("the package that npm packs, installed where no other package is", () => {

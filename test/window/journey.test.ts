@@ -74,6 +74,19 @@ async function eventShown(panel: Frame): Promise<{ readonly event: number; reado
   });
 }
 
+/**
+ * Waits until the host has answered every move of a drag. The panel shows the past after the first answer
+ * already. So the event must stay the same for a second, in which the host goes on sending updates.
+ */
+function eventAfterDrag(panel: Frame): ReturnType<typeof eventShown> {
+  return until("the end of the drag", async () => {
+    const earlier = await eventShown(panel);
+    await panel.waitForTimeout(1000);
+    const later = await eventShown(panel);
+    return later.event === earlier.event && later.of > earlier.of ? later : undefined;
+  });
+}
+
 /** Drags a line of the timeline a little to the left, from the middle of the line. */
 async function dragToTheLeft({ page }: Workbench, line: Locator): Promise<void> {
   const { x, y } = await line.evaluate((element) => {
@@ -151,7 +164,7 @@ suite(`a journey in VS Code ${version}`, () => {
         return isShownSoon(isPast);
       });
       await workbench.picture("journey-dragged");
-      const { event, of } = await eventShown(panel);
+      const { event, of } = await eventAfterDrag(panel);
       await workbench.press(",");
       await until(
         "the event before",

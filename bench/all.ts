@@ -26,9 +26,7 @@ import { measureWindowRest } from "./window-rest.ts";
  * and measuring is never exact.
  */
 const mostForLength = 1.6;
-const mostBytes = { "extension.cjs": 50 * 1024 };
-/** The goal for the size of the packaged extension. If it is missed, this is only printed. */
-const goalPackageMegabytes = 2.5;
+const mostBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 2.5 * 1024 * 1024 };
 const goalActivationMillis = 50;
 /**
  * The goal for simulated events in a second of processor time, with every check on. If it is
@@ -310,9 +308,6 @@ async function sizes(): Promise<void> {
     const bytes = measured[name] ?? Number.POSITIVE_INFINITY;
     if (bytes > most) broken.push(`${name} has ${bytes} bytes, more than ${most}`);
   }
-  const megabytes = (measured["raft-lab.vsix"] ?? Number.POSITIVE_INFINITY) / 2 ** 20;
-  if (megabytes > goalPackageMegabytes)
-    console.log(`MISSED: the package's size, goal ${goalPackageMegabytes} MB`);
 }
 
 async function activation(): Promise<void> {

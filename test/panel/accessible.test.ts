@@ -1,14 +1,15 @@
 /** Tests the page of the panel in Chromium: axe-core finds no fault, and every text has enough contrast. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { drawsFewer } from "../support/drawn.ts";
 import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, PreviewServer, showSample } from "./preview.ts";
+import { drawn, showSample } from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
+import { serverOfPage } from "./server-of-page.ts";
 import type { PreviewTheme } from "./themes.ts";
 
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
@@ -64,11 +65,7 @@ const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 /** These pages have few texts on purpose. */
 const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 /** Only the release scans every look in all its sizes and themes. The other runs take these in every theme. */
 const colourful = new Set(["disturbed", "diagnosed", "tour"]);

@@ -1,16 +1,13 @@
 /** Tests the page of the panel in Chromium: it draws less often while nothing happens. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { PictureChange } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { drawn, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 test("a page at rest draws only for an update, until the user points at it", async () => {
   const preview = await openLive();

@@ -3,15 +3,13 @@
  * them.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { repetition } from "../support/drawn.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { answering, clickInMenu, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { answering, clickInMenu, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 async function withPage(
   sample: string,
@@ -30,29 +28,33 @@ async function withPage(
 }
 
 for (const width of [400, 1000]) {
-  test(`at ${width} px the timeline marks them, and tells their notes to whoever points at one`, async () => {
-    await withPage("marked", width, async ({ page }) => {
-      const flags = page.locator(".timeline-flag");
-      assert.equal(await flags.count(), 3);
-      assert.equal(await page.locator(".timeline-note:visible").count(), 0);
-      const last = flags.last();
-      await last.hover();
-      assert.match(
-        await last.locator(".timeline-note").innerText(),
-        /^\d+\.\d{3} s <img src=x onerror=alert\(1\)> \*\*n1\*\* still believes it leads$/,
-      );
-      // Neither the edge of the page nor the parts above the timeline cut off the note.
-      const seen = await last.locator(".timeline-note").evaluate(
-        (note) =>
-          new Promise<number>((tell) => {
-            new IntersectionObserver(([entry]) => tell(entry?.intersectionRatio ?? 0)).observe(
-              note,
-            );
-          }),
-      );
-      assert.equal(seen, 1);
-    });
-  });
+  test(
+    `at ${width} px the timeline marks them, and tells their notes to whoever points at one`,
+    repetition(width !== 400),
+    async () => {
+      await withPage("marked", width, async ({ page }) => {
+        const flags = page.locator(".timeline-flag");
+        assert.equal(await flags.count(), 3);
+        assert.equal(await page.locator(".timeline-note:visible").count(), 0);
+        const last = flags.last();
+        await last.hover();
+        assert.match(
+          await last.locator(".timeline-note").innerText(),
+          /^\d+\.\d{3} s <img src=x onerror=alert\(1\)> \*\*n1\*\* still believes it leads$/,
+        );
+        // Neither the edge of the page nor the parts above the timeline cut off the note.
+        const seen = await last.locator(".timeline-note").evaluate(
+          (note) =>
+            new Promise<number>((tell) => {
+              new IntersectionObserver(([entry]) => tell(entry?.intersectionRatio ?? 0)).observe(
+                note,
+              );
+            }),
+        );
+        assert.equal(seen, 1);
+      });
+    },
+  );
 }
 
 test("by keys one goes through them, reads each, travels to one, and removes it", async () => {

@@ -1,10 +1,11 @@
 /** Tests the page of the lab's list, in Chromium: everybody can read it, and it works by keys alone. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Checklist, Item } from "../../src/views/checklist/index.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, PreviewServer } from "./preview.ts";
+import { drawn } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
@@ -36,11 +37,7 @@ const sample: Checklist = {
   labels: { next: "Next", answer: "Your answer" },
 };
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start("checklist");
-});
-after(() => server.stop());
+const server = await serverOfPage("checklist");
 
 test("the list can be read by all in every theme in the narrowest side bar, and a text stays text", async () => {
   const { page, tell, wear, errors } = await server.open({

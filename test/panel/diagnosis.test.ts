@@ -1,19 +1,16 @@
 /** Tests the page of the panel in Chromium, with a run that has failed. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Source } from "../../src/views/panel/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, drawn, PreviewServer, showSample } from "./preview.ts";
+import { answering, drawn, showSample } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 const main = ".diagnosis .primary";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 /** Shows the failure as it stands beside the code. Closes the page after the test. */
 async function failure(context: { after(close: () => Promise<void>): void }) {

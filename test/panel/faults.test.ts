@@ -1,15 +1,12 @@
 /** Tests how a user makes faults on the page of the panel in Chromium: by mouse, and by keyboard alone. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import { openSample } from "../support/sample-pictures.ts";
-import { drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { drawn, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 async function withPage(
   sample: string,

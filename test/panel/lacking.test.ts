@@ -10,7 +10,8 @@ import {
 } from "../../src/views/panel/index.ts";
 import { ofTheHost } from "../support/host-commands.ts";
 import { loadSample, openSample, type Sample } from "../support/sample-pictures.ts";
-import { answering, drawn, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { answering, drawn, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 interface Scene {
   readonly sample: string;
@@ -35,9 +36,8 @@ const scenes: readonly Scene[] = [
   { sample: "diagnosed", source: { diagnoses: [] } },
 ];
 
-test("with every command, the page has a button for each of the host's own; without them, it has none", async (context) => {
-  const server = await PreviewServer.start();
-  context.after(() => server.stop());
+test("with every command, the page has a button for each of the host's own; without them, it has none", async () => {
+  const server = await serverOfPage("panel");
   const { diagnoses = [] } = pictureOf(openSample("diagnosed", null).opened).source;
   const unexplained: Scene = { sample: "recorded", source: { diagnoses: diagnoses.slice(1) } };
   const askedWith = async (limits: HostLimits) => {

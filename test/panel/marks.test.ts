@@ -4,13 +4,14 @@
  */
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import { marksColumnIds, type MarksUpdate } from "../../src/views/marks/index.ts";
+import { test } from "node:test";
+import { marksColumnIds } from "../../src/views/marks/index.ts";
 import { repetition } from "../support/drawn.ts";
 import { sampleMarks } from "../support/sample-marks.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, PreviewServer } from "./preview.ts";
+import { drawn } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 /**
  * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
@@ -21,13 +22,8 @@ const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
 
 const picture = join(import.meta.dirname, "../../out/pictures/newest/marks.png");
 
-let server: PreviewServer;
-let sample: MarksUpdate;
-before(async () => {
-  sample = await sampleMarks();
-  server = await PreviewServer.start("marks");
-});
-after(() => server.stop());
+const sample = await sampleMarks();
+const server = await serverOfPage("marks");
 
 for (const width of [400, 1600]) {
   test(

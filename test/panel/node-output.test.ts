@@ -3,11 +3,13 @@
  * keyboard.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
+import { repetition } from "../support/drawn.ts";
 import { sampleNodeOutput } from "../support/sample-node-output.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { drawn, PreviewServer, type Preview } from "./preview.ts";
+import { drawn, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
 /** The number of nodes, whether the panel shows the past, and the width of the page. */
@@ -24,39 +26,39 @@ const looks = [
  */
 const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start("node-output");
-});
-after(() => server.stop());
+const server = await serverOfPage("node-output");
 
 for (const [nodes, isPast, width] of looks) {
   const shown = `${nodes} nodes${isPast ? " in the past" : ""}, ${width} px wide`;
-  test(`the output of ${shown} can be read by all in every theme`, async () => {
-    const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
-    const wrong: string[] = [];
-    try {
-      await tell(sampleNodeOutput(nodes, isPast));
-      await page.locator(".line").first().waitFor();
-      for (const theme of themes) {
-        await wear(theme);
-        const { measured, faint } = await measureContrast(page, leastContrast[theme]);
-        assert(measured > 10, `only ${measured} texts`);
-        wrong.push(
-          ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),
-        );
+  test(
+    `the output of ${shown} can be read by all in every theme`,
+    repetition(!isPast),
+    async () => {
+      const { page, tell, wear, errors } = await server.open({ theme: "dark", width, height: 400 });
+      const wrong: string[] = [];
+      try {
+        await tell(sampleNodeOutput(nodes, isPast));
+        await page.locator(".line").first().waitFor();
+        for (const theme of themes) {
+          await wear(theme);
+          const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+          assert(measured > 10, `only ${measured} texts`);
+          wrong.push(
+            ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),
+          );
+        }
+        // axe-core comes last, because it scrolls the page.
+        for (const theme of themes) {
+          await wear(theme);
+          wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
+        }
+        wrong.push(...errors);
+      } finally {
+        await page.close();
       }
-      // axe-core comes last, because it scrolls the page.
-      for (const theme of themes) {
-        await wear(theme);
-        wrong.push(...(await faultsOf(page, theme)).map((fault) => `${theme}: ${fault}`));
-      }
-      wrong.push(...errors);
-    } finally {
-      await page.close();
-    }
-    assert.deepEqual(wrong, []);
-  });
+      assert.deepEqual(wrong, []);
+    },
+  );
 }
 
 async function requestsOf(preview: Preview): Promise<readonly unknown[]> {

@@ -1,25 +1,15 @@
 /** Tests the page of the panel in Chromium: its keys, a reload of the window, and errors. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { ClockPicture, PanelUpdate } from "../../src/views/panel/index.ts";
 import { openSample, type Sample } from "../support/sample-pictures.ts";
-import {
-  answering,
-  drawn,
-  PreviewServer,
-  showSample,
-  type Preview,
-  type PreviewOptions,
-} from "./preview.ts";
+import { answering, drawn, showSample, type Preview, type PreviewOptions } from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 const size = { theme: "dark", width: 1400, height: 900 } as const;
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 /**
  * Opens a page with a sample, and closes it right after the test: an open page slows down the next test.

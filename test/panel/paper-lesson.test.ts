@@ -3,15 +3,12 @@
  * scrolling, below the part of the panel that it speaks of.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { sampleTour } from "../support/sample-tour.ts";
-import { drawn, PreviewServer } from "./preview.ts";
+import { drawn } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 const stops = await sampleTour("paper");
 

@@ -1,22 +1,22 @@
 /** Tests pictures for files in Chromium: they look like the page, and the page turns them into PNG. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test, type TestContext } from "node:test";
 import type { Page } from "playwright-core";
 import { loadDrawing, type PictureKind } from "../../src/views/pictures/index.ts";
 import { openSample } from "../support/sample-pictures.ts";
-import { PreviewServer, showSample, type Preview } from "./preview.ts";
+import { showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-let preview: Preview;
+const server = await serverOfPage("panel");
 const sample = openSample("normal", null);
-before(async () => {
-  server = await PreviewServer.start();
-  preview = await server.open({ theme: "light", width: 1500, height: 1000 });
-  await showSample(preview, sample);
-});
-after(() => server.stop());
-
 const { draw } = await loadDrawing();
+
+async function pageWithSample(context: TestContext): Promise<Preview> {
+  const preview = await server.open({ theme: "light", width: 1500, height: 1000 });
+  context.after(() => preview.page.close());
+  await showSample(preview, sample);
+  return preview;
+}
 
 function svgOf(kind: PictureKind): string {
   assert(sample.opened.kind === "opened");
@@ -49,7 +49,8 @@ function looksIn(page: Page, svg: string | null): Promise<readonly string[]> {
   }, svg);
 }
 
-test("nodes, messages and signs look as they do on the page", async () => {
+test("nodes, messages and signs look as they do on the page", async (context) => {
+  const preview = await pageWithSample(context);
   const onPage = await looksIn(preview.page, null);
   const outlines = new Set(onPage.map((look) => look.split(/ (?:rgb|none)/)[0]));
   for (const kind of ["cluster", "logs"] as const) {
@@ -65,7 +66,8 @@ test("nodes, messages and signs look as they do on the page", async () => {
   }
 });
 
-test("a PNG shows what the SVG shows, at twice the size", async () => {
+test("a PNG shows what the SVG shows, at twice the size", async (context) => {
+  const preview = await pageWithSample(context);
   for (const [ticket, kind] of (["cluster", "logs", "time"] as const).entries()) {
     const svg = svgOf(kind);
     await preview.tell({ kind: "paint", ticket, svg, scale: 2 });
@@ -73,13 +75,13 @@ test("a PNG shows what the SVG shows, at twice the size", async () => {
       const all: readonly Record<string, unknown>[] = Reflect.get(globalThis, "raftLabRequests");
       return all.find((request) => request["ticket"] === wanted)?.["answer"];
     }, ticket);
-    assert((await differenceOf(String(await url.jsonValue()), svg)) < 0.01, kind);
+    assert((await differenceOf(preview, String(await url.jsonValue()), svg)) < 0.01, kind);
   }
   assert.deepEqual(preview.errors, []);
 });
 
 /** How much of the PNG differs from the SVG as the browser draws it: 0 to 1. */
-async function differenceOf(png: string, svg: string): Promise<number> {
+async function differenceOf(preview: Preview, png: string, svg: string): Promise<number> {
   // The security policy of our own page allows no such image, so a new page loads it.
   const page = await preview.page.context().browser()?.newPage();
   assert(page !== undefined);

@@ -3,7 +3,7 @@
  * works by keyboard.
  */
 import assert from "node:assert/strict";
-import { after, before, test, type TestContext } from "node:test";
+import { test, type TestContext } from "node:test";
 import { levelOf, puzzleIds } from "../../src/teaching/puzzles/index.ts";
 import { decodePracticeRequest, type PracticeScreen } from "../../src/views/practice/index.ts";
 import { drawsFewer } from "../support/drawn.ts";
@@ -18,7 +18,7 @@ import {
 } from "../support/sample-practice.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
-import { PreviewServer, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 /**
  * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
@@ -46,13 +46,9 @@ const film = { ...won, film: sampleFilm() };
 const filmAtEnd = { ...won, film: { ...sampleFilm(), frames: sampleFilm().frames.slice(-1) } };
 const mistake = { picked: ["n1", "n2"], right: ["n1", "n4"] };
 
-let server: PreviewServer;
-let preview: Preview;
-before(async () => {
-  server = await PreviewServer.start("practice");
-  preview = await server.open({ theme: "dark", ...small });
-});
-after(() => server.stop());
+const server = await serverOfPage("practice");
+// This page can stay open, because it draws only when something changes.
+const preview = await server.open({ theme: "dark", ...small });
 
 /** Shows a screen. The page has drawn it when this returns. */
 function show(screen: PracticeScreen): Promise<unknown> {

@@ -1,17 +1,14 @@
 /** Tests the question of a lesson in Chromium. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { BeatPicture } from "../../src/views/panel/index.ts";
 import { lessonRun, lessonText } from "../support/lesson-run.ts";
 import type { Sample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, drawn, PreviewServer, showSample } from "./preview.ts";
+import { answering, drawn, showSample } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 const lesson = `title  A test
 shows  The second node wins.

@@ -144,8 +144,9 @@ async function answerFrom(
     const all = await requests();
     // The request `ready` asks for everything. The first update has answered it already.
     const fresh = all.slice(heard).filter((request) => !isReady(request));
+    if (fresh.length === 0) return;
     heard = all.length;
-    const update = fresh.length === 0 ? undefined : sample.answer(fresh);
+    const update = sample.answer(fresh);
     if (update !== undefined) await tell(update);
   }
 }

@@ -2,24 +2,14 @@
  * Tests what the panel shows beside the picture, in Chromium: the rules of Figure 2, and what comes next.
  */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { drawsFewer } from "../support/drawn.ts";
 import { keptOf, loadSample } from "../support/sample-pictures.ts";
 import type { Selection } from "../../src/views/panel/index.ts";
-import {
-  answering,
-  clickInMenu,
-  drawn,
-  PreviewServer,
-  showSample,
-  type Preview,
-} from "./preview.ts";
+import { answering, clickInMenu, drawn, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 async function withPage(
   sample: string,

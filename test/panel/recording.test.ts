@@ -1,15 +1,12 @@
 /** Tests the page of the panel in Chromium, with a recording of a student's program. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import { openSample, type Sample } from "../support/sample-pictures.ts";
 import { faultsOf } from "./axe.ts";
-import { answering, PreviewServer, showSample, type Preview } from "./preview.ts";
+import { answering, showSample, type Preview } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 async function withPage(
   name: string,

@@ -1,11 +1,12 @@
 /** Tests the page of the panel in Chromium: at every size, all nodes and their logs are visible. */
 import assert from "node:assert/strict";
-import { after, before, test } from "node:test";
+import { test } from "node:test";
 import type { Page } from "playwright-core";
 import type { Selection } from "../../src/views/panel/index.ts";
 import { drawsFewer, repetition } from "../support/drawn.ts";
 import { keptOf, openSample } from "../support/sample-pictures.ts";
-import { PreviewServer, showSample } from "./preview.ts";
+import { showSample } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
 
 /** The widths of the page. In a window of 400 px, the editor has only 340 px. */
 const widths = drawsFewer ? [340, 800, 1600] : [340, 400, 520, 640, 800, 1000, 1280, 1600];
@@ -13,11 +14,7 @@ const widths = drawsFewer ? [340, 800, 1600] : [340, 400, 520, 640, 800, 1000, 1
 const heights = [900, 480];
 const selections: readonly (Selection | null)[] = [null, { kind: "node", node: "n1" }];
 
-let server: PreviewServer;
-before(async () => {
-  server = await PreviewServer.start();
-});
-after(() => server.stop());
+const server = await serverOfPage("panel");
 
 for (let nodes = 1; nodes <= 9; nodes++) {
   test(

@@ -23,7 +23,9 @@ async function recorded(task: Partial<RecordingTask>) {
   const { date: made } = run.description;
   // Even a coarse clock must show that the run began after its source was made.
   await setTimeout(50);
-  const told = await run.start(new AbortController().signal);
+  const told = await run
+    .start(new AbortController().signal)
+    .finally(() => delete process.env["RAFT_BREAK"]);
   return { run, told, output, made };
 }
 

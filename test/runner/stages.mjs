@@ -85,7 +85,7 @@ const forAll = [
   pureTests("unit:long", "only"),
   nodeTests("shipped", "computing", [shipped]),
   {
-    ...nodeTests("recorder", "timed", [oneByOne, ...testsWithout("test/recorder", withDelve)]),
+    ...nodeTests("recorder", "timed", [oneProcess, ...testsWithout("test/recorder", withDelve)]),
     needs: ["go"],
     sharing: "besideWindow",
   },
@@ -339,5 +339,5 @@ function inVsCode(name, version, flags, needs = []) {
  * @returns {Stage}
  */
 function inChromium(name, files) {
-  return { ...nodeTests(name, "computing", [oneByOne, ...files]), needs: ["chromium"] };
+  return { ...nodeTests(name, "computing", [oneProcess, ...files]), needs: ["chromium"] };
 }

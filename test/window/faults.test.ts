@@ -50,7 +50,8 @@ const neighbour = (id: string) => `n${(Number(id.slice(1)) % 5) + 1}`;
 /** Entries of the old leader that conflict with those of the new leader. */
 const conflicts = ".log-table .cell.is-conflicting";
 
-suite(`faults in VS Code ${version}, by clicks`, () => {
+// test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
+suite(`faults in VS Code ${version}, by clicks`, repetition(), () => {
   let workbench: Workbench;
   let panel: Frame;
   before(async () => {
@@ -97,8 +98,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await workbench.picture("faults-healed");
   });
 
-  // test/panel/faults.test.ts presses this button, and test/vscode/suite/faults.test.ts runs its command.
-  test("one vote request is dropped on its way", repetition(), async () => {
+  test("one vote request is dropped on its way", async () => {
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
     await workbench.choose("Another Speed…");

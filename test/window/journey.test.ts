@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -313,7 +314,8 @@ suite(`a journey in VS Code ${version}`, () => {
   });
 });
 
-suite(`the same journey in VS Code ${version}, with keys alone`, () => {
+// test/vscode/suite/panel.test.ts and test/panel/page.test.ts press the panel's keys, too.
+suite(`the same journey in VS Code ${version}, with keys alone`, repetition(), () => {
   let workbench: Workbench;
   before(async () => {
     workbench = await Workbench.open({ version, theme: "hc-dark" });

@@ -60,6 +60,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     const panel = await workbench.panel();
     await panel.getByText("No cluster in this window yet").waitFor();
     await workbench.page.getByText("start your own nodes").waitFor();
+    await list.getByText("Write the report").waitFor();
     await workbench.picture("lab-first-screen");
     const { words, primaryButtons } = await onScreen(workbench.page);
     assert(words.length <= 120, `${words.length} words: ${words.join(" ")}`);

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { readFile, writeFile } from "node:fs/promises";
+import { copyFile, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, suiteSetup, teardown, test } from "mocha";
 import * as vscode from "vscode";
@@ -10,6 +10,7 @@ import type {
   Started,
   Stored,
 } from "../../../src/hosts/vscode/ui/api.ts";
+import { drawsFewer } from "../../support/drawn.ts";
 import { click, hasWindow, nameFile, texts } from "../../support/rig.ts";
 import { until } from "../../support/until.ts";
 
@@ -62,6 +63,18 @@ suite("saved runs", () => {
     return executeCommand<RunSaved>("raftLab.saveRun", path(name));
   }
 
+  let original: RunSaved | undefined;
+
+  /** A saved run for a test that needs no cluster. Only the first call waits for an election. */
+  async function copyOfRun(name: string): Promise<RunSaved> {
+    if (original === undefined) {
+      original = await save("original.rafttrace");
+      await executeCommand("raftLab.stopCluster");
+    }
+    await copyFile(original.file, path(name));
+    return { ...original, file: path(name) };
+  }
+
   test("the run of a cluster is saved, and opened by its URI while the cluster goes on", async function () {
     this.timeout(90_000);
     const saved = await save("one.rafttrace");
@@ -92,8 +105,7 @@ suite("saved runs", () => {
 
   test("a run that is opened twice has one tab, until its file changes", async function () {
     this.timeout(90_000);
-    const { file } = await save("ten.rafttrace");
-    await executeCommand("raftLab.stopCluster");
+    const { file } = await copyOfRun("ten.rafttrace");
     const first = await executeCommand<RunOpened>("raftLab.openRun", file);
     const bookmark = { seq: 9, text: "here it begins" };
     await executeCommand("raftLab.addBookmark", bookmark);
@@ -110,8 +122,7 @@ suite("saved runs", () => {
 
   test("one can go on from a moment of a saved run, and act there", async function () {
     this.timeout(90_000);
-    const { file } = await save("nine.rafttrace");
-    await executeCommand("raftLab.stopCluster");
+    const { file } = await copyOfRun("nine.rafttrace");
     const { events } = await executeCommand<RunOpened>("raftLab.openRun", file);
     const branched = await executeCommand<Branched>("raftLab.goOnFromHere", { event: events - 5 });
     assert.deepEqual([branched.event, branched.members.length], [events - 5, 3]);
@@ -124,7 +135,7 @@ suite("saved runs", () => {
 
   test("a file of a run that is opened like any other shows the run on the panel, and leaves no tab", async function () {
     this.timeout(90_000);
-    const { file } = await save("three.rafttrace");
+    const { file } = await copyOfRun("three.rafttrace");
     await executeCommand("workbench.action.closeAllEditors");
     await executeCommand("vscode.open", vscode.Uri.file(file));
     await until("the panel alone", () => (tabs().join() === "Raft Cluster" ? true : undefined));
@@ -133,7 +144,7 @@ suite("saved runs", () => {
 
   test("a run that VS Code shows as text has a link to the panel", async function () {
     this.timeout(90_000);
-    const { file } = await save("eleven.rafttrace");
+    const { file } = await copyOfRun("eleven.rafttrace");
     const uri = vscode.Uri.file(file);
     await executeCommand("vscode.openWith", uri, "default");
     if (hasWindow) {
@@ -149,7 +160,7 @@ suite("saved runs", () => {
 
   test("a torn run is shown as far as it goes, and what is none is refused with the reason", async function () {
     this.timeout(90_000);
-    const { file, events } = await save("four.rafttrace");
+    const { file, events } = await copyOfRun("four.rafttrace");
     const text = await readFile(file, "utf8");
     await writeFile(path("torn.rafttrace"), text.slice(0, -10));
     const torn = await executeCommand<RunOpened>("raftLab.openRun", path("torn.rafttrace"));
@@ -203,7 +214,8 @@ suite("saved runs", () => {
   });
 
   test("by hand, a run is saved where the dialog says", async function () {
-    if (!hasWindow) this.skip();
+    // test/window/runs.test.ts uses this dialog, too.
+    if (!hasWindow || drawsFewer) this.skip();
     this.timeout(90_000);
     await save("seven.rafttrace");
     const saving = executeCommand<RunSaved>("raftLab.saveRun");

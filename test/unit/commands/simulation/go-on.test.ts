@@ -100,14 +100,15 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
     open: async (signal) => {
       const fileFailed = (_node: string, _file: string, error: unknown) =>
         assert.fail(String(error));
-      const options = { folder, size: 3, startAnew: false, preset: "paper", fileFailed } as const;
+      // With the paper's timeouts, a pause of 150 ms on a busy machine ends the leader's term.
+      const options = { folder, size: 3, startAnew: false, preset: "raftos", fileFailed } as const;
       const source = await openLiveSource({ ...options, signal });
       return runningCluster(source, source.control, inEnglish);
     },
   });
   await hasLeader(own);
   const stored = await own.perform({ kind: "submit", node: null, command: '{"x": 1}' }, soon());
-  assert(stored.kind === "answered" && stored.answer.kind === "committed");
+  assert(stored.kind === "answered" && stored.answer.kind === "committed", JSON.stringify(stored));
   const { term } = stored.answer;
   const event = own.history.count;
 

@@ -103,7 +103,7 @@ async function choose(row: string): Promise<void> {
   await sleep(700);
   await vscode.choose(row);
   // The pointer is not filmed, but a button under it would light up.
-  await vscode.page.mouse.move(0, 0);
+  await vscode.page.mouse.move(width - 200, 15);
 }
 
 /** Waits until a leader has committed this many entries, shows that for a moment, and answers its name. */

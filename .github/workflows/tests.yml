@@ -36,7 +36,7 @@ jobs:
   all:
     name: .ci/run
     runs-on: ubuntu-latest
-    # It takes under 20 minutes on two cores, and nearly twice as long on a slow machine.
+    # It has taken up to 28 minutes on two slow cores.
     timeout-minutes: 45
     # .ci/run installs Debian's packages. Without --init, a process that a test has killed stays a zombie.
     container:

@@ -36,7 +36,7 @@ jobs:
   all:
     name: .ci/run
     runs-on: ubuntu-latest
-    # It has taken up to 28 minutes on two slow cores.
+    # It takes up to 28 minutes on two slow cores.
     timeout-minutes: 45
     # .ci/run installs Debian's packages. Without --init, a process that a test has killed stays a zombie.
     container:

@@ -100,7 +100,7 @@ test("a branch of a live cluster has its logs, terms and members, and leaves it 
     open: async (signal) => {
       const fileFailed = (_node: string, _file: string, error: unknown) =>
         assert.fail(String(error));
-      // With the paper's timeouts, a pause of 150 ms on a busy machine ends the leader's term.
+      // With the paper's timeouts, a short pause on a busy machine can end the leader's term.
       const options = { folder, size: 3, startAnew: false, preset: "raftos", fileFailed } as const;
       const source = await openLiveSource({ ...options, signal });
       return runningCluster(source, source.control, inEnglish);

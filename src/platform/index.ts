@@ -2,3 +2,4 @@ export { countWhile } from "./count-while.ts";
 export { Pace, paced } from "./pace.ts";
 export { addToGroup, getOrInsert, grouped } from "./maps.ts";
 export { sleep } from "./sleep.ts";
+export { firstSentence } from "./first-sentence.ts";

@@ -4,8 +4,13 @@ import { join } from "node:path";
 import { test } from "node:test";
 import * as v from "valibot";
 import { stepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
-import { extraStep, labStepsOf, stepGuides, titleOf } from "../../src/teaching/checklist/steps.ts";
-import { usualTask } from "../../src/teaching/marking/index.ts";
+import {
+  extraStep,
+  labStepsOf,
+  stepGuides,
+  titleOf,
+  usualLab,
+} from "../../src/teaching/checklist/steps.ts";
 import { labQuestions } from "../../src/teaching/report/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 
@@ -17,16 +22,20 @@ const read = (path: string) => readFileSync(join(root, path), "utf8");
 const readTexts = () =>
   v.parse(v.record(v.string(), v.string()), JSON.parse(read("package.nls.json")));
 
-const steps = labStepsOf(usualTask).map((id) => ({
+const steps = labStepsOf(usualLab).map((id) => ({
   id,
-  title: titleOf(id, usualTask, false, sayIn({})),
+  title: titleOf(id, usualLab, sayIn({})),
   question: labQuestions(sayIn({}))[id],
   ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
 }));
 const allSteps = [...steps, { id: "extra", question: undefined, ...extraStep }];
 
 /** VS Code remembers a tick by the name of its step, so these names of a release stay. */
-const releasedNames: Readonly<Record<string, string>> = { entries: "files", extra: "break" };
+const releasedNames: Readonly<Record<string, string>> = {
+  majority: "rules",
+  entries: "files",
+  extra: "break",
+};
 const nameOf = (id: string) => releasedNames[id] ?? id;
 
 function assertHolds(path: string, wanted: string): void {

@@ -263,6 +263,7 @@ export const layerTable: readonly Layer[] = [
     imports: [
       ...core,
       "platform",
+      "run/history",
       "rules",
       "sources/text",
       "sources/logs",

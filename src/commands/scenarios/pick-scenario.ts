@@ -1,6 +1,7 @@
 import type { Host } from "../host/host.ts";
 import type { PickItem } from "../host/questions.ts";
-import { byTitle, firstSentence, scenarioGroups, type ListedScenario } from "./scenario-groups.ts";
+import { firstSentence } from "../../platform/index.ts";
+import { byTitle, scenarioGroups, type ListedScenario } from "./scenario-groups.ts";
 
 export interface OfferedScenario extends ListedScenario {
   /** What the scenario teaches. */

@@ -40,11 +40,6 @@ export function byTitle(one: ListedScenario, other: ListedScenario): number {
   return one.title.localeCompare(other.title);
 }
 
-/** A full stop ends the sentence only if a space follows. The one in §5.3 does not. */
-export function firstSentence(text: string): string {
-  return text.split(/(?<=\.) /, 1)[0] ?? text;
-}
-
 /** `(MIT 6.5840: InitialElection3A)` */
 const testOfAnother = /\((MIT 6\.5840|hashicorp\/raft): /;
 

@@ -3,10 +3,12 @@ import type { Button, Checklist, Item, Note, Project } from "../../views/checkli
 import type { Say } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
+import { filesStanding, isFindingInFiles } from "./files-standing.ts";
 import { missingText, reasonForStudent } from "./missing-text.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
+import type { Standing } from "./standing.ts";
 import { hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
 import { labelOf } from "./move-label.ts";
 
@@ -14,10 +16,6 @@ export interface LabChecklist {
   readonly checklist: Checklist;
   /** The move of each button, by its key. */
   readonly moves: ReadonlyMap<string, Move>;
-}
-
-interface Standing extends Pick<Item, "state" | "text"> {
-  readonly move: Move | null;
 }
 
 /** The side bar: what the student can do with a Raft of their own, and then the steps of the lab. */
@@ -28,7 +26,10 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const isUnstarted = !hasBegun && (now.cluster === "none" || now.cluster === "busy");
   const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
   const situation = { ...now, isOwnProgram };
-  const steps = labStepsOf(task).map((id) => ({ id, ...standingOf(id, progress, situation, say) }));
+  const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
+    id,
+    ...standingOf(id, progress, situation, say),
+  }));
   const isUnderWay = hasBegun || sumOf(progress.requirements, "points") > 0;
   // The tour earns no points, so it does not hold up a student who has begun without it.
   const nextStep =
@@ -52,9 +53,10 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
     return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
   });
   const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
+  const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   const items = steps.map(({ id, state, text, move }): Item => {
-    const title = titleOf(id, task, isOwnProgram, say);
-    const guide = { hint: hintOf(id, isOwnProgram, say), question: questionOf(id, progress, say) };
+    const title = titleOf(id, task, say);
+    const guide = { hint: hintOf(id, hasLogFiles, say), question: questionOf(id, progress, say) };
     return {
       id,
       title,
@@ -66,10 +68,26 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
     };
   });
   const heading = isOwnProgram ? say("The lab, with your nodes") : say("Learn Raft with a cluster");
-  const note = noteOf(progress, buttonOf, say);
+  const note =
+    now.lacksFolder === true
+      ? storageNote(hasBegun, buttonOf, say)
+      : noteOf(progress, buttonOf, say);
   const lead = projects.length > 0 && { lead: { projects, heading } };
   const labels = { next: say("Next"), answer: say("Your answer, for the report") };
   return { checklist: { ...lead, note, items, current: nextStep?.id ?? "", labels }, moves };
+}
+
+/** One changed line can break several requirements, but it fails only the step with the files. */
+function needsStepForRules({ requirements }: LabProgress): boolean {
+  const rules = requirements.find(({ id }) => id === "rules");
+  if (rules === undefined || !isFinding(rules)) return false;
+  return !isFindingInFiles(rules) || requirements.every(({ id }) => id !== "agree");
+}
+
+/** A folder that is opened later has a lab of its own, so it is offered only before the start. */
+function storageNote(hasBegun: boolean, buttonOf: (move: Move) => Button | null, say: Say): Note {
+  const text = say("No folder is open, so your files and report go to VS Code's storage.");
+  return { text, isProblem: false, button: hasBegun ? null : buttonOf({ kind: "openFolder" }) };
 }
 
 /** A teacher's questions replace ours. They belong to no step, so only the report asks them. */
@@ -109,7 +127,8 @@ function standingOf(
   }
   const requirement = progress.requirements.find((each) => each.id === id);
   invariant(requirement !== undefined, "each requirement of the task is judged");
-  return requirementStanding(requirement, progress, situation, say);
+  const ofFiles = id === "agree" ? filesStanding(progress, situation, say) : undefined;
+  return ofFiles ?? requirementStanding(requirement, progress, situation, say);
 }
 
 function requirementStanding(
@@ -119,7 +138,7 @@ function requirementStanding(
   say: Say,
 ): Standing {
   if (requirement.verdict === "met") return done;
-  const move = nextMove(requirement, situation);
+  const move = nextMove(requirement, task, situation);
   if (requirement.id === "practice") {
     return { state: "open", text: practiceText(requirement, say), move };
   }
@@ -162,6 +181,10 @@ function reportStanding({ task, report, requirements }: LabProgress, say: Say): 
     return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
   if (report.points < points) {
     const text = say("The report is out of date: it earns {0} of {1} points.", report.points, most);
+    return { ...step, text, move: { kind: "updateReport" } };
+  }
+  if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
+    const text = say("The report is out of date: it lacks a step that you have done.");
     return { ...step, text, move: { kind: "updateReport" } };
   }
   if (!report.hasQuestions) {

@@ -1,4 +1,11 @@
 export { checklistOf, type LabChecklist } from "./checklist.ts";
+export { areLogsWorthSeeing } from "./files-standing.ts";
 export type { Move } from "./next-move.ts";
-export type { ClusterNow, LabProgress, ProjectKind, WindowSituation } from "./progress.ts";
+export type {
+  ClusterNow,
+  FileError,
+  LabProgress,
+  ProjectKind,
+  WindowSituation,
+} from "./progress.ts";
 export { needsSecondLook } from "./progress.ts";

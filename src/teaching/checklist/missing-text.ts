@@ -15,6 +15,7 @@ export function missingText(
   const { id, verdict, points, most } = requirement;
   const { cluster } = situation;
   if (id === "entries") return entriesText(requirement, task, situation, say);
+  if (id === "majority") return majorityText(requirement, situation, say);
   if (id === "leader" && verdict === "missed") return say("No leader has been elected yet.");
   if (id === "crash" && typeof cluster === "object" && cluster.leader === null) {
     if (!cluster.hasMajority) return say("Too few nodes are running to elect a leader.");
@@ -35,7 +36,23 @@ export function reasonForStudent({ reason }: MarkedRequirement): string {
   return reason.replaceAll("the saved run", "your run").replaceAll("The saved run", "Your run");
 }
 
-/** The panel counts every entry that is committed. The judge counts only those of a client, on every node. */
+function majorityText(
+  { shortfall }: MarkedRequirement,
+  { cluster }: WindowSituation,
+  say: Say,
+): string {
+  if (typeof cluster !== "object" || cluster.isPaused || cluster.hasCutLinks) return "";
+  if (cluster.leader !== null) {
+    return cluster.running > 1 ? "" : say("Another node must be running when the leader crashes.");
+  }
+  if (cluster.hasMajority) return say("Waiting for the next election…");
+  if (cluster.running === 0) return say("No node is running.");
+  return shortfall?.kind === "noRecovery"
+    ? say("The election has failed, and so will each further one. Now bring a majority back.")
+    : say("Too few nodes are left. Watch the next election…");
+}
+
+/** The panel counts the submitted entries that are committed. The judge counts only those on every node. */
 function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
@@ -45,7 +62,7 @@ function entriesText(
   const { shortfall, verdict } = requirement;
   if (isScripted && verdict === "notJudged")
     return say("Your script sets a value when its node leads. No value is on every node yet.");
-  if (shortfall === undefined) {
+  if (shortfall === undefined || shortfall.kind === "noRecovery") {
     return isOwnProgram && verdict === "notJudged"
       ? say("The messages do not show a submitted entry on every node yet.")
       : reasonForStudent(requirement);

@@ -8,6 +8,10 @@ export function labelOf(move: Move, say: Say): string {
       return say("Take the Guided Tour");
     case "practise":
       return say("Practise");
+    case "openFolder":
+      return say("Open a Folder");
+    case "openLogs":
+      return say("Open the Logs");
     case "start":
       return say("Start Raft Cluster");
     case "startOwnNodes":

@@ -1,5 +1,10 @@
 import { unreachable } from "../../raft/index.ts";
-import { isFinding, type MarkedRequirement, type RequirementId } from "../marking/index.ts";
+import {
+  isFinding,
+  type MarkedRequirement,
+  type RequirementId,
+  type Task,
+} from "../marking/index.ts";
 import type { ClusterNow, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
@@ -8,7 +13,8 @@ export type Move =
       readonly kind:
         | "takeTour"
         | "practise"
-        | "start"
+        | "openFolder"
+        | "openLogs"
         | "startOwnNodes"
         | "testWithFaults"
         | "checkLab"
@@ -23,6 +29,8 @@ export type Move =
         | "openReport";
     }
   | { readonly kind: "crash" | "restart" | "isolate"; readonly node: string }
+  /** `size` is for a new cluster. */
+  | { readonly kind: "start"; readonly size: number }
   | { readonly kind: "openTask"; readonly path: string }
   /** `file` is in the folder of the nodes. */
   | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };
@@ -30,6 +38,7 @@ export type Move =
 /** The move that brings a requirement closer; null if the student only has to wait. */
 export function nextMove(
   requirement: MarkedRequirement,
+  { nodes }: Task,
   { cluster, isOwnProgram = false, isScripted = false }: WindowSituation,
 ): Move | null {
   const { id, place, shortfall } = requirement;
@@ -39,7 +48,9 @@ export function nextMove(
     return isOwnProgram && place?.line == null ? null : place && { kind: "showFault", ...place };
   }
   if (cluster === "busy") return null;
-  if (cluster === "none") return { kind: isOwnProgram ? "startOwnNodes" : "start" };
+  if (cluster === "none") {
+    return isOwnProgram ? { kind: "startOwnNodes" } : { kind: "start", size: Math.max(nodes, 3) };
+  }
   if (cluster === "hidden") return { kind: "closeSimulation" };
   if (isOwnProgram) {
     const move = moveOnOwnNodes(requirement, cluster);
@@ -61,6 +72,7 @@ function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Mo
 /** As much of a shortfall as decides the move. */
 type Lack =
   | { readonly kind: "fewNodes" }
+  | { readonly kind: "noRecovery" }
   | { readonly kind: "fewSubmitted" }
   | { readonly kind: "down" | "behind"; readonly node: string };
 
@@ -73,10 +85,14 @@ function moveOnCluster(
   const [down] = cluster.down;
   const restart: Move | null = down === undefined ? null : { kind: "restart", node: down };
   const heal: Move | null = hasCutLinks ? { kind: "heal" } : null;
+  if (id === "majority" && shortfall?.kind !== "noRecovery") {
+    return heal ?? moveToLoseMajority(cluster, restart);
+  }
   // Without a majority, nothing that the student does can be committed, and nobody is elected.
   if (!hasMajority) return restart;
   switch (id) {
     case "leader":
+    case "majority":
     case "agree":
     case "rules":
       return heal;
@@ -87,7 +103,7 @@ function moveOnCluster(
       if (!canLoseNode) return restart ?? { kind: "addNode" };
       return { kind: id === "crash" ? "crash" : "isolate", node: leader };
     case "entries":
-      if (shortfall === undefined) return null;
+      if (shortfall === undefined || shortfall.kind === "noRecovery") return null;
       if (shortfall.kind === "fewNodes") return { kind: "addNode" };
       if (shortfall.kind === "fewSubmitted")
         return heal ?? (leader === null ? null : { kind: "submit" });
@@ -99,4 +115,12 @@ function moveOnCluster(
     default:
       return unreachable(id);
   }
+}
+
+/** Crashes one leader after the other, and then waits for an election to fail. */
+function moveToLoseMajority(cluster: ClusterNow, restart: Move | null): Move | null {
+  const { leader, running } = cluster;
+  // A node must be left to stand for election.
+  if (leader === null) return running === 0 ? restart : null;
+  return running > 1 ? { kind: "crash", node: leader } : (restart ?? { kind: "addNode" });
 }

@@ -1,4 +1,9 @@
-import { isFinding, type MarkedRequirement, type Task } from "../marking/index.ts";
+import {
+  isFinding,
+  type MarkedRequirement,
+  type RequirementId,
+  type Task,
+} from "../marking/index.ts";
 
 /** How far a student has come, by the judge of `raft-lab mark`. */
 export interface LabProgress {
@@ -12,10 +17,22 @@ export interface LabProgress {
   /** False if no node has written a file yet. */
   readonly hasBegun: boolean;
   readonly requirements: readonly MarkedRequirement[];
+  /** The names of the nodes' replicated logs. */
+  readonly logs: readonly string[];
+  /** The first error in the nodes' files, as they are saved. */
+  readonly fileError: FileError | undefined;
   /** Null if there is no report yet, or only a draft. */
   readonly report: ReportProgress | null;
   /** The answers in the report or its draft. */
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
+}
+
+export interface FileError {
+  /** A name in the folder of the nodes. */
+  readonly file: string;
+  /** Counted from 1. */
+  readonly line: number;
+  readonly text: string;
 }
 
 /**
@@ -23,16 +40,18 @@ export interface LabProgress {
  * student's own nodes is part of their run, and no later look takes it back.
  */
 export function needsSecondLook(
-  { requirements }: Pick<LabProgress, "requirements">,
+  { requirements, fileError }: Pick<LabProgress, "requirements" | "fileError">,
   isOwnProgram: boolean,
 ): boolean {
-  return !isOwnProgram && requirements.some(isFinding);
+  return !isOwnProgram && (fileError !== undefined || requirements.some(isFinding));
 }
 
 interface ReportProgress {
   readonly name: string;
   /** The points that the report gets if it is handed in alone. */
   readonly points: number;
+  /** The requirements that it meets. Some give no points. */
+  readonly met: readonly RequirementId[];
   readonly hasName: boolean;
   readonly unanswered: number;
   /** False if the report lacks one of the teacher's questions. */
@@ -52,6 +71,11 @@ export interface WindowSituation {
   readonly projects?: readonly ProjectKind[];
   /** True if a node of the latest cluster got an entry from a client. */
   readonly hasSubmitted?: boolean;
+  /** The logs that the student has looked at. */
+  readonly seenLogs?: readonly string[];
+  readonly editorError?: FileError | undefined;
+  /** True if the window has no folder, so that the lab is in VS Code's storage. */
+  readonly lacksFolder?: boolean;
   /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
   readonly cluster: ClusterNow | "none" | "busy" | "hidden";
 }
@@ -62,6 +86,8 @@ export interface ClusterNow {
   /** Whether a majority of the nodes runs, and whether it still would without the leader. */
   readonly hasMajority: boolean;
   readonly canLoseNode: boolean;
+  /** How many nodes are running. */
+  readonly running: number;
   /** The names of nodes. */
   readonly leader: string | null;
   readonly down: readonly string[];

@@ -1,22 +1,28 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import type { RequirementId, Task } from "../marking/index.ts";
+import { usualTask, type RequirementId, type Task } from "../marking/index.ts";
 
 // The steps of the lab: their order and their words. The list in the side bar reads them while it runs.
 // `UPDATE=1 npm run check` writes the walkthrough, the lab's README and the manual's steps from them.
 
 export type LabStepId = "tour" | RequirementId | "report";
 
-export function labStepsOf({ requirements }: Task): readonly LabStepId[] {
-  return ["tour", ...requirements.map(({ id }) => id), "report"];
+/** The lab without a teacher's task. The second crash gives no points, so that stored reports keep their marks. */
+export const usualLab: Task = {
+  ...usualTask,
+  requirements: usualTask.requirements.flatMap((each) =>
+    each.id === "crash" ? [each, { id: "majority", points: 0 }] : [each],
+  ),
+};
+
+/** The student does nothing for `rules`. So it is a step only if it has failed, or if no other one starts a cluster. */
+export function labStepsOf({ requirements }: Task, isRuleBroken = false): readonly LabStepId[] {
+  const ids = requirements.map(({ id }) => id);
+  const showsRules = isRuleBroken || ids.every((id) => id === "rules" || id === "practice");
+  return ["tour", ...ids.filter((id) => id !== "rules" || showsRules), "report"];
 }
 
-export function titleOf(
-  id: LabStepId,
-  { entries, practice }: Task,
-  isOwnProgram: boolean,
-  say: Say,
-): string {
+export function titleOf(id: LabStepId, { entries, practice }: Task, say: Say): string {
   switch (id) {
     case "tour":
       return say("See how Raft works");
@@ -24,6 +30,8 @@ export function titleOf(
       return say("Elect a leader");
     case "crash":
       return say("Crash the leader");
+    case "majority":
+      return say("Crash the next leader, too");
     case "partition":
       return say("Partition the network, heal it");
     case "entries":
@@ -31,9 +39,9 @@ export function titleOf(
         ? say("Store an entry on every node")
         : say("Store {0} entries on every node", entries);
     case "agree":
-      return isOwnProgram ? say("The nodes' logs agree") : say("The nodes' files agree");
+      return say("Compare the nodes' logs");
     case "rules":
-      return say("No rule of Raft is broken");
+      return say("Check the rules of Raft");
     case "practice":
       if (practice?.puzzles.length === 0) return say("Answer the practice questions");
       return practice?.questions.length === 0
@@ -47,7 +55,7 @@ export function titleOf(
 }
 
 /** What the list says of the open step. It must be true before the step is done, and after. */
-export function hintOf(id: LabStepId, isOwnProgram: boolean, say: Say): string {
+export function hintOf(id: LabStepId, hasLogFiles: boolean, say: Say): string {
   switch (id) {
     case "tour":
       return say("New to Raft? The tour takes about seven minutes.");
@@ -55,16 +63,18 @@ export function hintOf(id: LabStepId, isOwnProgram: boolean, say: Say): string {
       return say("The nodes elect a leader within seconds. It is the square with the crown.");
     case "crash":
       return say("When the leader crashes, the other nodes elect a new one. Watch the term.");
+    case "majority":
+      return say("Without a majority, no node is elected until you restart one.");
     case "partition":
       return say("Cut the leader off from the other nodes. Then heal the network.");
     case "entries":
       return say("Submit an entry while a node is down. Restart that node, and watch its log.");
     case "agree":
-      return isOwnProgram
-        ? say("Raft Lab compares the logs of your nodes.")
-        : say(
-            "Each node keeps its entries in a .log file, and its term and vote in a .storage file. Right-click a node below to see its log.",
-          );
+      return hasLogFiles
+        ? say(
+            "Find your entry in each .log file. Then click .storage above a log, to see that node's term and vote.",
+          )
+        : say("Raft Lab compares the logs of your nodes.");
     case "rules":
       return say("Raft Lab checks the rules while the nodes run.");
     case "practice":
@@ -90,23 +100,23 @@ export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
   },
   leader: {
     text: "**Start Raft Cluster** with three nodes. Each has its own socket and files on this computer. Within a few seconds one is elected: the square with the crown.",
-    buttons: [{ command: "raftLab.startCluster" }],
+    buttons: [{ command: "raftLab.startCluster", argument: { sizeIfNew: 3 } }],
   },
   crash: {
     text: "Choose **Crash Node** for the leader, and watch the election timers of the others run out.",
     buttons: [{ command: "raftLab.crashNode" }],
   },
+  majority: {
+    text: "Choose **Crash Node** for the new leader. The last node starts one election after another, and wins none. Then choose **Restart Node** for one of the others, and a leader is elected again.",
+    buttons: [{ command: "raftLab.crashNode" }, { command: "raftLab.restartNode" }],
+  },
   entries: {
-    text: "**Submit Entry**, such as `x=1`, while the old leader is down. Then choose **Restart Node** for it, and watch it catch up.",
+    text: "**Submit Entry**, such as `x=1`, while a node is still down. Then choose **Restart Node** for it, and watch it catch up.",
     buttons: [{ command: "raftLab.submitEntry" }, { command: "raftLab.restartNode" }],
   },
   agree: {
-    text: "Raft Lab compares the files in the folder `raft-lab`, and ticks this step for you. **Open Replicated Log** shows the `.log` of a node.",
-    buttons: [{ command: "raftLab.openReplicatedLog" }],
-  },
-  rules: {
-    text: "Raft Lab checks the rules all the time, and ticks this step, too. **Check Cluster Now** shows the result.",
-    buttons: [{ command: "raftLab.checkCluster" }],
+    text: "**Open Replicated Log** for all nodes, and find your entry in each `.log`. The links above a log open that node's `.storage`, `.state_machine` and output.",
+    buttons: [{ command: "raftLab.openReplicatedLog", argument: { all: true } }],
   },
   report: {
     text: "**Write Lab Report**, add your name and any missing answers, and hand in `lab-report.html`. If your teacher wants paper, choose **Save as PDF**.",

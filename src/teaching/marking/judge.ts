@@ -1,3 +1,4 @@
+import { firstSentence } from "../../platform/index.ts";
 import type { LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
@@ -99,6 +100,7 @@ function foundInFiles(
     found: {
       leader: leaderEvidenceIn(view),
       crash: crashIn(view),
+      majority: untold("Raft Lab judges a lost majority only by a report or a saved run."),
       partition: untold(
         "The nodes' files do not show a partition: only a report or a saved run does.",
       ),
@@ -116,10 +118,4 @@ function placed(
 ): RequirementEvidence | undefined {
   if (found === undefined || found.place === null || folder === "") return found;
   return { ...found, place: { ...found.place, file: `${folder}/${found.place.file}` } };
-}
-
-/** Keeps only the first sentence. A problem has a long explanation, but a table has room for one sentence. */
-function firstSentence(text: string): string {
-  const end = /[.?!](?=\s|$)/.exec(text);
-  return end === null ? text : text.slice(0, end.index + 1);
 }

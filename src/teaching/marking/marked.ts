@@ -21,7 +21,7 @@ export interface MarkedRequirement extends Pick<Requirement, "id"> {
   /** A sentence that explains the verdict. */
   readonly reason: string;
   readonly place: SubmissionPlace | null;
-  /** Only where entries are missing, and the cause is known. */
+  /** Only for `entries` and `majority`, if it is known what is missing. */
   readonly shortfall?: Shortfall;
   /** Only for the requirement `practice`. */
   readonly practice?: MarkedPractice;
@@ -44,9 +44,11 @@ export interface MarkedItem extends Pick<
   readonly id: string;
 }
 
-/** Why too few entries are on every node. `node` is a name, or an address if the name is unknown. */
+/** What a requirement still lacks. `node` is a name, or an address if the name is unknown. */
 export type Shortfall =
   | { readonly kind: "fewNodes" }
+  /** An election failed without a majority, but no leader was elected afterwards. */
+  | { readonly kind: "noRecovery" }
   /** `count` entries from clients are on every node, and no node lacks another one. */
   | { readonly kind: "fewSubmitted"; readonly count: number }
   /** The node lacks the entry at `index`. */

@@ -5,6 +5,7 @@ import type { PracticeTask } from "../answers/index.ts";
 export const requirementIds = [
   "leader",
   "crash",
+  "majority",
   "partition",
   "entries",
   "agree",
@@ -46,7 +47,10 @@ export interface Requirement {
 export const usualTask: Task = {
   nodes: 3,
   entries: 1,
-  requirements: requirementIds.filter((id) => id !== "partition").map((id) => ({ id, points: 2 })),
+  requirements: (["leader", "crash", "entries", "agree", "rules"] as const).map((id) => ({
+    id,
+    points: 2,
+  })),
   handout: [],
   questions: [],
 };
@@ -63,6 +67,8 @@ export function requirementText(id: RequirementId, { entries }: Task): string {
       return "A leader was elected";
     case "crash":
       return "The leader crashed, and another node followed it";
+    case "majority":
+      return "Without a majority no leader was elected, and after a restart one was";
     case "partition":
       return "The network was partitioned and then healed";
     case "entries":
@@ -93,6 +99,7 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
   "points": {
     "leader": 2, // a leader was elected
     "crash": 2, // the leader crashed, and another node followed it; half for one of the two
+    // "majority": 2, // so many nodes crashed that an election failed; half if no leader came back
     // "partition": 2, // the network was partitioned and then healed; half if it was never healed
     "entries": 2, // that many entries are committed on every node; fewer give a part of the points
     "agree": 2, // the files of the nodes agree

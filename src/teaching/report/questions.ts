@@ -10,9 +10,9 @@ export function labQuestions(say: Say): Readonly<Record<string, string>> {
   return {
     leader: say("Which node becomes the first leader, and why that one?"),
     crash: say("How long does it take to replace a crashed leader? What happens to the term?"),
+    majority: say("Why can one node of three not become leader? What could go wrong if it did?"),
     entries: say("Why can an entry be committed with one node down? How does that node get it?"),
     agree: say("Why does each node store its term and its vote?"),
-    rules: say("How does Raft prevent two leaders in one term?"),
   };
 }
 

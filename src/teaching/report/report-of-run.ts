@@ -9,6 +9,7 @@ import { timeText, unseenText } from "../../views/wording/index.ts";
 import { catchUpSection } from "./catch-up.ts";
 import type { Labels, Report, Section } from "./model.ts";
 import { filesIn, filesOfRun } from "./node-files.ts";
+import { outageSection } from "./outage-section.ts";
 import { startsWithPast, whenText, type RunPart, type ToldPart } from "./parts.ts";
 import { Figures, type Draw } from "./pictures.ts";
 import { questionsSection } from "./questions.ts";
@@ -87,6 +88,7 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
     successionSection(telling),
+    outageSection(telling),
     catchUpSection(telling),
     outputSection(telling, run.files),
     ...(about?.run?.kind === "ownNodes" && run.files !== null

@@ -113,7 +113,7 @@ export function figureOf(
   return figures.of(part).draw({ ...picture, caption });
 }
 
-function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figure {
+export function clusterFigure(telling: Telling, { part, seq }: PartMoment): Figure {
   const caption = clusterCaption(part.history.moment(seq), telling.words);
   return figureOf(telling, part, { kind: "cluster", seq, caption });
 }

@@ -27,6 +27,7 @@ export interface Marks {
 export const marksColumnIds = [
   "leader",
   "crash",
+  "majority",
   "partition",
   "entries",
   "agree",

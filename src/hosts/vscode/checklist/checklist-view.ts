@@ -1,6 +1,7 @@
 import {
   Disposable,
   l10n,
+  languages,
   RelativePattern,
   Uri,
   window,
@@ -10,8 +11,10 @@ import {
 import { runInThread } from "../../../platform/node/index.ts";
 import { setupName } from "../../../sources/own-nodes/index.ts";
 import {
+  areLogsWorthSeeing,
   checklistOf,
   needsSecondLook,
+  type FileError,
   type LabChecklist,
   type LabProgress,
   type ProjectKind,
@@ -37,8 +40,10 @@ import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
 import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterNow } from "./cluster-now.ts";
+import { editorErrorIn } from "./editor-error.ts";
 import { makeMove } from "./make-move.ts";
 import { Refresher } from "./refresher.ts";
+import { SeenLogs } from "./seen-logs.ts";
 
 /** Only these events can change the list. So a cluster at rest is not judged again and again. */
 const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
@@ -47,6 +52,7 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "crashed",
   "failed",
   "roleChanged",
+  "voted",
   "saved",
   "applied",
   "restored",
@@ -74,11 +80,13 @@ export class ChecklistView implements Disposable {
   readonly #inWorkspace: WorkspaceContexts;
   readonly #walkthrough: Walkthrough;
   readonly #answers: AnswerSaver;
+  readonly #seenLogs: SeenLogs;
   readonly #submitting: Disposable;
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
   #shown: (LabChecklist & { readonly places: LabPlaces }) | undefined;
+  #editorError: FileError | undefined;
   #hasSubmitted = false;
   #hasNewAnswers = false;
   #isDisposed = false;
@@ -96,6 +104,7 @@ export class ChecklistView implements Disposable {
       () => labReportOf(parts.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
+    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.refresh());
     this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
@@ -129,6 +138,7 @@ export class ChecklistView implements Disposable {
     this.#isDisposed = true;
     void this.#answers.save();
     this.#refresher.dispose();
+    this.#seenLogs.dispose();
     this.#submitting.dispose();
     this.#listening?.dispose();
   }
@@ -144,6 +154,10 @@ export class ChecklistView implements Disposable {
       watcher.onDidCreate(refresh),
       watcher.onDidChange(refresh),
       watcher.onDidDelete(refresh),
+      languages.onDidChangeDiagnostics(() => {
+        const error = this.#shown && editorErrorIn(this.#shown.places.folder);
+        if (JSON.stringify(error) !== JSON.stringify(this.#editorError)) refresh();
+      }),
       workspace.onDidSaveTextDocument(refresh),
       workspace.onDidChangeConfiguration(
         (change) => change.affectsConfiguration("raftLab") && refresh(),
@@ -154,7 +168,9 @@ export class ChecklistView implements Disposable {
       lab.onDidHappen(({ running, what }) => {
         // The messages of another program show no saving and no applying.
         const isOfLog = what.kind === "appended" || what.kind === "committed";
-        const isTelling = tellingEvents.has(what.kind) || (running.isOwnProgram && isOfLog);
+        const isPreVote = what.kind === "sent" && what.message.kind === "PreVote";
+        const isTelling =
+          tellingEvents.has(what.kind) || isPreVote || (running.isOwnProgram && isOfLog);
         if (!running.isSimulated && isTelling) refresh();
       }),
     );
@@ -219,7 +235,8 @@ export class ChecklistView implements Disposable {
       )
         return;
       const answers = [...unsaved, ...progress.answers];
-      this.#shown = { ...checklistOf({ ...progress, answers }, situation, say), places };
+      const now = { ...situation, ...this.#inEditors(progress, places.folder) };
+      this.#shown = { ...checklistOf({ ...progress, answers }, now, say), places };
       const { checklist } = this.#shown;
       this.#post(checklist);
       this.#walkthrough.tick(doneIn(checklist));
@@ -231,12 +248,26 @@ export class ChecklistView implements Disposable {
     }
   }
 
+  #inEditors(
+    progress: LabProgress,
+    folder: string,
+  ): Pick<WindowSituation, "seenLogs" | "editorError"> {
+    const editorError = editorErrorIn(folder);
+    this.#editorError = editorError;
+    if (areLogsWorthSeeing(progress)) {
+      return { editorError, seenLogs: this.#seenLogs.among(folder, progress.logs) };
+    }
+    this.#seenLogs.forget();
+    return { editorError };
+  }
+
   #situation(): WindowSituation {
     const { lab, extension } = this.#parts;
     const about = lab.latestStarted?.run.description.about;
     const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
+      lacksFolder: workspaceOnDisk() === undefined,
       hasSubmitted: this.#hasSubmitted,
       isScripted: about?.kind === "ownNodes" && about.wire === "raftos",
       cluster,

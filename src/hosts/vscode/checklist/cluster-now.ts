@@ -14,6 +14,7 @@ export function clusterNow(view: ClusterView, nameOf: (node: NodeId) => string):
     canLoseNode:
       leader !== undefined &&
       isQuorum(leader.configuration, (node) => node !== leader.id && isUp(node)),
+    running: nodes.filter(({ id }) => isUp(id)).length,
     leader: leader === undefined ? null : nameOf(leader.id),
     down: nodes.filter(({ id }) => !isUp(id)).map(({ id }) => nameOf(id)),
   };

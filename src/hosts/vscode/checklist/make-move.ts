@@ -15,7 +15,11 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
     case "practise":
       return run("raftLab.practise");
     case "start":
-      return run("raftLab.startCluster");
+      return run("raftLab.startCluster", { sizeIfNew: move.size });
+    case "openFolder":
+      return commands.executeCommand("vscode.openFolder");
+    case "openLogs":
+      return run("raftLab.openReplicatedLog", { all: true, folder });
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
     case "testWithFaults":

@@ -192,7 +192,7 @@ interface Choice {
 }
 
 async function chosenSize(
-  { size, startAnew }: StartArgument,
+  { size, sizeIfNew, startAnew }: StartArgument,
   contents: FolderContents,
   elsewhere: readonly FoundCluster[],
   folder: ClusterFolder,
@@ -218,13 +218,24 @@ async function chosenSize(
     }
   }
   const hasFiles = contents.kind !== "nothing";
+  // Of several workspace folders, none gets files without a question that names it.
+  const hasSeveralRoots = (workspace.workspaceFolders?.length ?? 0) > 1;
+  if (sizeIfNew !== undefined && !hasFiles && !hasSeveralRoots) {
+    return { size: sizeIfNew, startAnew: false, folder };
+  }
+  const question = hasSeveralRoots
+    ? l10n.t(
+        "How many nodes? Their files go to {0}, in your first folder",
+        workspace.asRelativePath(folder.path, true),
+      )
+    : l10n.t("How many nodes?");
   const items = sizeChoices();
-  const remembered = extension.globalState.get<unknown>(rememberedSize) ?? 3;
+  const remembered = sizeIfNew ?? extension.globalState.get<unknown>(rememberedSize) ?? 3;
   const choice = await pickOne({
     title,
     placeholder: hasFiles
       ? l10n.t("How many nodes? The current files move to {0}", `${folder.shown}/earlier/`)
-      : l10n.t("How many nodes?"),
+      : question,
     items,
     active: items.find((item) => item.size === remembered),
   });

@@ -7,11 +7,8 @@ import {
   type ExtensionContext,
   type Tab,
 } from "vscode";
-import { stepKeys, walkthroughId } from "../ui/manifest.ts";
+import { diagnosticSource, stepKeys, walkthroughId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
-
-/** The source that the language server gives to its diagnostics. */
-const source = "Raft Lab";
 
 /** VS Code reads the walkthrough within this time after its page has opened, in milliseconds. */
 const timeToRead = 1000;
@@ -40,7 +37,7 @@ export class WalkthroughContexts implements Disposable {
       languages.onDidChangeDiagnostics(({ uris }) => {
         const found = uris.flatMap((uri) => languages.getDiagnostics(uri));
         const isOurs = found.some(
-          (each) => each.source === source && each.severity <= DiagnosticSeverity.Warning,
+          (each) => each.source === diagnosticSource && each.severity <= DiagnosticSeverity.Warning,
         );
         if (isOurs) this.tick(["extra"]);
       }),

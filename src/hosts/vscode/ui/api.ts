@@ -37,7 +37,7 @@ export type {
   ValueRead,
 } from "../../../commands/index.ts";
 
-/** `raftLab.startCluster`, called with `{ size?, startAnew? }`. */
+/** `raftLab.startCluster`, called with `{ size?, sizeIfNew?, startAnew? }`. */
 export interface Started {
   readonly members: readonly Member[];
   /** The absolute path of the folder with the cluster's files. */

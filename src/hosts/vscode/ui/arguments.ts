@@ -6,12 +6,18 @@ import { fieldsOf, isPanelArgument } from "../../../commands/index.ts";
 /** The argument of Start Raft Cluster. If `size` is null, the user is asked. */
 export interface StartArgument {
   readonly size: number | null;
+  /** The size if there is no cluster to continue. If there is one, the user is asked as usual. */
+  readonly sizeIfNew?: number;
   readonly startAnew: boolean;
 }
 
 export function startArgument(raw: unknown): StartArgument {
-  const { size, startAnew } = fieldsOf(raw);
-  return { size: typeof size === "number" ? size : null, startAnew: startAnew === true };
+  const { size, sizeIfNew, startAnew } = fieldsOf(raw);
+  return {
+    size: typeof size === "number" ? size : null,
+    ...(typeof sizeIfNew === "number" && { sizeIfNew }),
+    startAnew: startAnew === true,
+  };
 }
 
 /** Reads a URI: a text, or the object that VS Code passes for the file on which a menu was opened. */

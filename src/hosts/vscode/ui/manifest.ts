@@ -182,14 +182,18 @@ export const stepKeys = {
   tour: "raftLab.tourEnded",
   leader: "raftLab.hasLeader",
   crash: "raftLab.nextLeads",
+  // The name is that of a released step, whose place this one has taken.
+  majority: "raftLab.rulesHold",
   entries: "raftLab.entryRead",
   agree: "raftLab.filesAgree",
-  rules: "raftLab.rulesHold",
   report: "raftLab.reportDone",
   extra: "raftLab.findingSeen",
 } as const;
 
 export const progressKeys = Object.values(stepKeys);
+
+/** The source that the language server gives to its diagnostics. */
+export const diagnosticSource = "Raft Lab";
 
 /** The walkthrough. */
 export const walkthroughId = "raftLab.start";

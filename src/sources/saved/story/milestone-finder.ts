@@ -1,5 +1,5 @@
 import { lastIndex, type NodeId } from "../../../raft/index.ts";
-import { clusterCommit, type History } from "../../../run/history/index.ts";
+import { clusterCommit, OutageFinder, type History } from "../../../run/history/index.ts";
 import { isSplit, type TraceEvent } from "../../../trace/index.ts";
 import type { Milestone } from "./story-files.ts";
 
@@ -8,6 +8,7 @@ export class MilestoneFinder {
   readonly #history: History;
   readonly #found = new Map<Milestone, number>();
   readonly #leading = new Set<NodeId>();
+  readonly #outages = new OutageFinder();
   #crashed: NodeId | undefined;
 
   constructor(history: History) {
@@ -24,6 +25,10 @@ export class MilestoneFinder {
     const milestone = this.#milestoneOf(event);
     if (milestone !== undefined && !this.#found.has(milestone))
       this.#found.set(milestone, event.seq);
+    if (!this.#found.has("outage")) {
+      this.#outages.take(this.#history, event);
+      if (this.#outages.found !== undefined) this.#found.set("outage", event.seq);
+    }
     if (this.#history.findings[0]?.at.seq === event.seq) this.#found.set("finding", event.seq);
   }
 

@@ -74,6 +74,7 @@ export const milestones = [
   "election",
   "crash",
   "successor",
+  "outage",
   "commit",
   "catchUp",
   "partition",

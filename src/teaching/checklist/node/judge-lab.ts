@@ -14,12 +14,13 @@ import {
   judgePractice,
   markSubmission,
   openTask,
-  usualTask,
   type MarkedRequirement,
   type Task,
 } from "../../marking/index.ts";
 import { asAsked, isDraftReport, readSource, typedIn } from "../../report/index.ts";
-import type { LabProgress } from "../progress.ts";
+import { isFindingInFiles } from "../files-standing.ts";
+import type { FileError, LabProgress } from "../progress.ts";
+import { usualLab } from "../steps.ts";
 
 /** The paths of a student's work. None of them has to exist. */
 export interface LabPlaces {
@@ -46,9 +47,11 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   const needsRuns = lab !== null && ofFiles.some(({ verdict }) => verdict !== "met");
   const { parts } = await openStory(needsRuns ? await storyIn(places.folder) : []);
   const story = parts.map(({ file, opened }) => ({ file: file.name, opened }));
-  // The files show everything but a partition.
+  // The files show everything but a partition and a lost majority.
   const needsLast =
-    needsRuns && story.length === 0 && task.requirements.some(({ id }) => id === "partition");
+    needsRuns &&
+    story.length === 0 &&
+    task.requirements.some(({ id }) => id === "partition" || id === "majority");
   const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
   const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
@@ -57,7 +60,21 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     ...(await practiceIn(places.workspace, task)),
   ];
   const written = await reportAt(places.report, task);
-  return { task, taskFile, hasBegun: lab !== null || run !== null, requirements, ...written };
+  return {
+    task,
+    taskFile,
+    hasBegun: lab !== null || run !== null,
+    requirements,
+    logs: lab?.view().logs.map(({ file }) => file) ?? [],
+    fileError: fileErrorOf(requirements),
+    ...written,
+  };
+}
+
+function fileErrorOf(requirements: readonly MarkedRequirement[]): FileError | undefined {
+  const { place, reason = "" } = requirements.find(isFindingInFiles) ?? {};
+  if (place?.line == null) return undefined;
+  return { file: place.file, line: place.line, text: reason.replace(`${place.file}: `, "") };
 }
 
 async function practiceIn(
@@ -80,10 +97,10 @@ async function labIn(folder: string): Promise<LabFolder | null> {
 
 async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task" | "taskFile">> {
   const file = workspace === null ? undefined : await findTask(workspace);
-  if (file === undefined) return { task: usualTask, taskFile: null };
+  if (file === undefined) return { task: usualLab, taskFile: null };
   const { path } = file;
   const name = basename(path);
-  const usual = (problem: string) => ({ task: usualTask, taskFile: { path, name, problem } });
+  const usual = (problem: string) => ({ task: usualLab, taskFile: { path, name, problem } });
   if (file.problem !== null) return usual(`${file.problem.replace(path, name)}.`);
   const read = await openTask(file);
   if (read.kind === "task") return { task: read.task, taskFile: { path, name, problem: null } };
@@ -105,6 +122,7 @@ async function reportAt(
   const report = {
     name: basename(path),
     points: requirements.reduce((sum, { points }) => sum + points, 0),
+    met: requirements.filter(({ verdict }) => verdict === "met").map(({ id }) => id),
     hasName: typed.name.trim() !== "",
     unanswered: typed.answers.filter(({ answer }) => answer.trim() === "").length,
     hasQuestions: task.questions.every((question) => asked.has(asAsked(question))),

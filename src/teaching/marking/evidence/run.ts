@@ -1,11 +1,13 @@
 import { emptyLog, entryAt, lastIndex, type Entry, type NodeId } from "../../../raft/index.ts";
 import { raftosExcuse, type BookRuleId } from "../../../rules/index.ts";
+import { outageIn } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import type { NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
 import { countFound, type LackingNodes } from "./count.ts";
 import type { Wanted } from "./entries.ts";
 import { met, missed, partly, untold, type RequirementEvidence } from "./found.ts";
+import { majorityFound } from "./majority.ts";
 import { partitionIn } from "./partition.ts";
 
 type Run = Extract<OpenedRun, { readonly kind: "run" }>;
@@ -34,6 +36,8 @@ export function foundInRuns(
   });
   const histories = runs.map(({ opened }) => opened.history);
   const parted = runs.find(({ opened }) => partitionIn([opened.history]).share !== 0);
+  const outage = outageIn(histories);
+  const withOutage = runs.find(({ opened }) => opened.history === outage?.lastAttempt.history);
   const rule = (
     isAbout: (id: string) => boolean,
     otherwise: RequirementEvidence,
@@ -49,6 +53,7 @@ export function foundInRuns(
         ? missed(`No leader was elected in the saved run${obstacleIn(run)}.`, placeOf())
         : met(`${named(leaders.first)} was leader in the saved run.`, placeOf(leaders.ledIn)),
     crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
+    majority: { ...majorityFound(outage, named), place: placeOf(withOutage) },
     partition: { ...partitionIn(histories), place: placeOf(parted) },
     entries: entriesFound(run, wanted, named, placeOf()),
     agree: rule((id) => aboutLogs.has(id), unbrokenAgreement(run)),

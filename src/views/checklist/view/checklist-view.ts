@@ -103,13 +103,16 @@ function stepView(
     if (question !== null && target instanceof HTMLTextAreaElement)
       actions.type(id, question.text, target.value);
   };
+  // Only what the step has shown makes its question answerable.
+  const isAsked = question !== null && (state === "done" || answer !== "");
   return html`${hint === "" ? nothing : html`<p class="text">${hint}</p>`}
-  ${question && html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepTyping}></textarea></label>`}
   ${text === "" ? nothing : html`<p class="text">${text}</p>`}
+  ${buttonView(button && { ...button, isPrimary }, actions.press)}
+  ${!isAsked ? nothing : html`<label>${question.text}<textarea dir="auto" placeholder=${labels.answer} .value=${live(answer)} @focus=${() => actions.open(id)} @input=${typed} @keydown=${keepTyping}></textarea></label>`}
   ${
     state === "done" && id !== current && button === null
       ? buttonView({ key: id, label: labels.next, isPrimary }, actions.pass)
-      : buttonView(button && { ...button, isPrimary }, actions.press)
+      : nothing
   }`;
 }
 

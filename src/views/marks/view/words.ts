@@ -9,6 +9,8 @@ export function headOf(id: MarksColumnId, say: Say): string {
       return say("Leader");
     case "crash":
       return say("Crash");
+    case "majority":
+      return say("Majority");
     case "partition":
       return say("Partition");
     case "entries":
@@ -31,6 +33,8 @@ export function requirementOf(id: MarksColumnId, { entries }: Marks, say: Say): 
       return say("A leader was elected");
     case "crash":
       return say("The leader crashed, and another node took over");
+    case "majority":
+      return say("Without a majority no leader was elected, and after a restart one was");
     case "partition":
       return say("The network was partitioned and then healed");
     case "entries":

@@ -2,11 +2,8 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import {
-  firstSentence,
-  lessons,
-  scenarioGroups,
-} from "../../../../src/commands/scenarios/scenario-groups.ts";
+import { lessons, scenarioGroups } from "../../../../src/commands/scenarios/scenario-groups.ts";
+import { firstSentence } from "../../../../src/platform/index.ts";
 import {
   parseScenario,
   runScenario,

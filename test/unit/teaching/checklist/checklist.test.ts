@@ -1,8 +1,7 @@
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { mkdir, writeFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, test } from "node:test";
+import { test } from "node:test";
 import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
@@ -12,68 +11,12 @@ import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching
 import { ListState } from "../../../../src/views/checklist/list-state.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { fileOf } from "../../../marking/practice-class.ts";
-import { finishedRun } from "../../../support/finished-run.ts";
 import { playedLab } from "../../../support/played-lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
+import { labStudent, withOneCrash } from "./lab-student.ts";
 
-const home = await mkdtemp(join(tmpdir(), "raft-lab-checklist-"));
-after(() => rm(home, { recursive: true, force: true }));
-
-/** A workspace in which a student works. */
-async function student(files: Readonly<Record<string, string>> = {}) {
-  const workspace = await mkdtemp(join(home, "lab-"));
-  const at = (name: string) => join(workspace, name);
-  const places = {
-    workspace,
-    folder: at("raft-lab"),
-    run: at("run.rafttrace"),
-    report: at("lab-report.html"),
-  };
-  for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
-  let cluster: WindowSituation["cluster"] = "none";
-  return {
-    places,
-    /** Does the lab from its beginning, with these steps of a scenario. */
-    async does(...steps: readonly string[]) {
-      const played = playedLab(...steps);
-      await mkdir(places.folder, { recursive: true });
-      for (const [name, text] of played.files) await writeFile(join(places.folder, name), text);
-      const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
-      await saveRun(history, places.run, { members: [], date: 0, run: { kind: "live" } });
-      cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
-    },
-    async writesReport(questions: readonly string[] = []) {
-      const { run: source, folder, report: out } = places;
-      const request = { source, folder, out, replaces: true, strings: {}, questions };
-      assert.equal((await writeReport(request)).kind, "written");
-    },
-    async list() {
-      const now = { isTourTaken: true, cluster };
-      return checklistOf(await judgeLab(places), now, sayIn({})).checklist;
-    },
-    /** The note, and each step that says or offers something. The button that leads on has a `!`. */
-    async sees(situation: Partial<WindowSituation> = {}) {
-      const now = { isTourTaken: true, cluster, ...situation };
-      const { lead, note, items } = checklistOf(await judgeLab(places), now, sayIn({})).checklist;
-      const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
-        (buttons.length === 0 ? [null] : buttons).map((button) => {
-          return { id, state: "", text: button === null ? text : "", button };
-        }),
-      );
-      const lines = [
-        ...offers,
-        ...(note ? [{ id: "note", state: "", ...note }] : []),
-        ...items,
-      ].flatMap(({ id, state, text, button }) => {
-        const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
-        const said = [text, offer ?? ""].join(" ").trim();
-        return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
-      });
-      return { lines, done: items.filter(({ state }) => state === "done").map(({ id }) => id) };
-    },
-  };
-}
+const student = (files: Readonly<Record<string, string>> = {}) => labStudent(files, withOneCrash);
 
 async function stepsAfter(...steps: readonly string[]): Promise<readonly string[]> {
   const one = await student();
@@ -114,7 +57,6 @@ test("a step that is done stays open until its question is answered or passed", 
   state.pass("leader");
   assert.equal(state.openIn(list)?.id, "crash");
   state.pass("crash");
-  // The files agree already, but that step comes later.
   assert.equal(state.openIn(list)?.id, "entries");
 
   // After a reload, the page knows only the draft of the report.
@@ -149,7 +91,7 @@ test("a node that is still down is named with its button, for the cause that the
       "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",
       "report: [Write Lab Report]",
     ],
-    done: ["tour", "leader", "crash", "agree", "rules"],
+    done: ["tour", "leader", "crash"],
   });
   const { points, requirements } = await markSubmission(one.places.folder, usualTask);
   assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
@@ -173,13 +115,19 @@ test("a student who has submitted is never told that they have not", async () =>
 test("the crash is done only when another node follows the crashed leader", async () => {
   const one = await student();
   await one.does("crash n2");
-  assert.deepEqual((await one.sees()).done, ["tour", "leader", "agree", "rules"]);
+  assert.deepEqual((await one.sees()).done, ["tour", "leader"]);
   await one.does("crash n1 n2");
   assert.equal(
     (await one.sees()).lines[0],
     "crash: Too few nodes are running to elect a leader. [Restart node1]!",
   );
-  const electing = { isPaused: false, hasCutLinks: false, hasMajority: true, canLoseNode: false };
+  const electing = {
+    isPaused: false,
+    hasCutLinks: false,
+    hasMajority: true,
+    canLoseNode: false,
+    running: 2,
+  };
   const { lines } = await one.sees({ cluster: { ...electing, leader: null, down: ["node1"] } });
   assert.equal(lines[0], "crash: Waiting for the next election…");
   assert.equal(
@@ -237,7 +185,13 @@ longTest("a partition is offered only if the other nodes could elect a leader", 
   await one.does("crash n2");
   assert.match((await one.sees()).lines[1] ?? "", /^partition: .* \[Restart node2\]!$/);
   // A single node has no link that could be cut.
-  const alone = { isPaused: false, hasCutLinks: false, hasMajority: true, canLoseNode: false };
+  const alone = {
+    isPaused: false,
+    hasCutLinks: false,
+    hasMajority: true,
+    canLoseNode: false,
+    running: 1,
+  };
   const { lines } = await one.sees({ cluster: { ...alone, leader: "node1", down: [] } });
   assert.match(lines[1] ?? "", /^partition: .* \[Add Node\]!$/);
 });
@@ -251,6 +205,7 @@ longTest(
       hasCutLinks: false,
       hasMajority: true,
       canLoseNode: false,
+      running: 2,
       leader: "node2",
       down: [],
     };
@@ -308,11 +263,12 @@ longTest(
     assert.match((await one.sees()).lines.at(-1) ?? "", /So far the report earns 8 of 10 points/);
     await one.does("crash n1", 'submit "x=1"', "restart n1");
     assert.deepEqual((await one.sees()).lines, [
+      "agree: The files agree.",
       "report: The report is out of date: it earns 8 of 10 points. [Update the Report]!",
     ]);
     await one.writesReport();
     assert.match(
-      (await one.sees()).lines.join(),
+      (await one.sees()).lines.slice(1).join(),
       /^report: Your name is missing. \d questions have no answer. \[Open the Report\]!$/,
     );
     await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
@@ -344,7 +300,7 @@ test("a student with their own nodes is led by their run, and never to our clust
     const progress = await judgeLab({ ...one.places, isOwnProgram: true });
     const cluster = isStopped ? "none" : clusterNow(history.view, (node) => node);
     const situation = { isTourTaken: true, isOwnProgram: true, cluster } as const;
-    const { items } = checklistOf(progress, situation, sayIn({})).checklist;
+    const { items } = checklistOf(withOneCrash(progress), situation, sayIn({})).checklist;
     return items.find(({ button }) => button?.isPrimary === true)?.button?.label;
   };
   assert.equal(await sees({ entries: 0, isSilent: true }, true), "Start My Own Nodes");

@@ -50,7 +50,7 @@ test("what a task leaves out is as usual, and a requirement without points is no
 });
 
 test("a mistake is told with its line and with what is allowed", () => {
-  const known = '"leader", "crash", "partition", "entries", "agree", "rules"';
+  const known = '"leader", "crash", "majority", "partition", "entries", "agree", "rules"';
   assert.deepEqual(
     problemsIn(
       '{\n  "nodes": 0,\n  "entrys": 3,\n  "points": {\n    "leader": 1.5,\n    "luck": 1\n  },\n  "handout": "x"\n}',

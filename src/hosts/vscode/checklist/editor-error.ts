@@ -1,0 +1,18 @@
+import { DiagnosticSeverity, languages, Uri } from "vscode";
+import type { FileError } from "../../../teaching/checklist/index.ts";
+import { diagnosticSource } from "../ui/manifest.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
+
+/** The first error that the editor shows in the nodes' folder. Unlike the judge, it also reads unsaved text. */
+export function editorErrorIn(folder: string): FileError | undefined {
+  const { fsPath } = Uri.file(folder);
+  for (const [uri, diagnostics] of languages.getDiagnostics()) {
+    const error = diagnostics.find(
+      ({ source, severity }) =>
+        source === diagnosticSource && severity === DiagnosticSeverity.Error,
+    );
+    if (error === undefined || Uri.joinPath(uri, "..").fsPath !== fsPath) continue;
+    return { file: fileNameOf(uri), line: error.range.start.line + 1, text: error.message };
+  }
+  return undefined;
+}

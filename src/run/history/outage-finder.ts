@@ -1,0 +1,96 @@
+import { isQuorum, membersIn, type NodeId, type Term } from "../../raft/index.ts";
+import { leaderIn, type ClusterView, type TraceEvent } from "../../trace/index.ts";
+import type { History } from "./history.ts";
+
+/** The first moment that shows something, in one of a cluster's histories. */
+export interface HistoryMoment {
+  readonly history: History;
+  readonly seq: number;
+}
+
+/** So many nodes were down that the others were no majority, and one of these failed to be elected. */
+export interface Outage {
+  readonly node: NodeId;
+  /** How often the node asked for votes or pre-votes before any node restarted. It is at least 2. */
+  readonly attempts: number;
+  readonly lastAttempt: HistoryMoment;
+  /** The first leader that is known after it; null if there is none. */
+  readonly recovery: (HistoryMoment & { readonly leader: NodeId; readonly term: Term }) | null;
+}
+
+/** The first outage in the histories of one cluster, oldest first. */
+export function outageIn(histories: readonly History[]): Outage | undefined {
+  const finder = new OutageFinder();
+  for (const history of histories) {
+    const { start, count } = history;
+    finder.begin(history);
+    for (const event of history.events(start.seq, count)) finder.take(history, event);
+  }
+  return finder.found;
+}
+
+export class OutageFinder {
+  #found: Outage | undefined;
+  /** The attempts of each node since the latest start or election. */
+  readonly #attempts = new Map<NodeId, Set<number>>();
+  /** True once a node has started after the outage. Later attempts do not belong to it. */
+  #isOver = false;
+
+  get found(): Outage | undefined {
+    return this.#found;
+  }
+
+  /** The election of a history's first leader may not have been kept. */
+  begin(history: History): void {
+    this.#noteLeader({ history, seq: history.start.seq });
+  }
+
+  /** Takes the events in order. The history must have them already. */
+  take(history: History, event: TraceEvent): void {
+    if (event.node === null || this.#found?.recovery != null) return;
+    const seq = event.seq + 1;
+    if (event.kind === "started" || event.kind === "appeared") {
+      this.#attempts.clear();
+      this.#isOver = this.#found !== undefined;
+    } else if (event.kind === "roleChanged" && event.role === "leader") {
+      this.#noteLeader({ history, seq });
+    } else if (!this.#isOver) {
+      const attempt = attemptOf(event);
+      if (attempt !== undefined) this.#noteAttempt(event.node, attempt, { history, seq });
+    }
+  }
+
+  #noteLeader(at: HistoryMoment): void {
+    const leader = leaderIn(at.history.moment(at.seq).view);
+    if (leader === undefined) return;
+    this.#attempts.clear();
+    if (this.#found?.recovery !== null) return;
+    const recovery = { ...at, leader: leader.id, term: leader.currentTerm };
+    this.#found = { ...this.#found, recovery };
+  }
+
+  #noteAttempt(node: NodeId, attempt: number, at: HistoryMoment): void {
+    if (node !== (this.#found?.node ?? node)) return;
+    if (!lacksMajority(node, at.history.moment(at.seq).view)) return;
+    const attempts = (this.#attempts.get(node) ?? new Set<number>()).add(attempt);
+    this.#attempts.set(node, attempts);
+    // Only the second attempt shows that the first one has failed.
+    if (attempts.size < 2) return;
+    this.#found = { node, attempts: attempts.size, lastAttempt: at, recovery: null };
+  }
+}
+
+/** A number that the events of one attempt share: its term, or its time, because a pre-vote changes no term. */
+function attemptOf(event: TraceEvent): number | undefined {
+  if (event.kind === "roleChanged" && event.role === "candidate") return event.term;
+  if (event.kind === "voted" && event.candidate === event.node) return event.term;
+  return event.kind === "sent" && event.message.kind === "PreVote" ? event.time : undefined;
+}
+
+function lacksMajority(node: NodeId, view: ClusterView): boolean {
+  const configuration = view.nodes.get(node)?.configuration;
+  if (configuration === undefined || membersIn(configuration).length === 0) return false;
+  // A node that is slow to start has not crashed.
+  const hasNotCrashed = (id: NodeId) => (view.nodes.get(id)?.life.kind ?? "running") === "running";
+  return leaderIn(view) === undefined && !isQuorum(configuration, hasNotCrashed);
+}

@@ -1,0 +1,54 @@
+import { firstSentence } from "../../platform/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import { isFinding, type MarkedRequirement } from "../marking/index.ts";
+import type { LabProgress, WindowSituation } from "./progress.ts";
+import type { Standing } from "./standing.ts";
+
+/** Of a larger cluster, the student need not open every log. */
+const enoughLogs = 3;
+
+/** False while the logs cannot show that every node has stored the entries. An earlier look does not count. */
+export function areLogsWorthSeeing({ requirements }: Pick<LabProgress, "requirements">): boolean {
+  return requirements.every(({ id, verdict }) => {
+    return verdict === "met" || (id !== "leader" && id !== "entries");
+  });
+}
+
+/** Whether a line of the nodes' files shows a fault. All such faults belong to the step with the files. */
+export function isFindingInFiles(requirement: MarkedRequirement): boolean {
+  return isFinding(requirement) && requirement.place?.line != null;
+}
+
+/**
+ * The step in which the student compares the files. Undefined if there are none to look at, and the judge's
+ * verdict says everything.
+ */
+export function filesStanding(
+  progress: LabProgress,
+  { editorError, seenLogs = [], isOwnProgram = false }: WindowSituation,
+  say: Say,
+): Standing | undefined {
+  const { requirements, logs, fileError } = progress;
+  const error = editorError ?? fileError;
+  if (error !== undefined) {
+    const { file, line } = error;
+    const found = say("{0}, line {1}: {2}", file, line, firstSentence(error.text));
+    const move = { kind: "showFault", file, line } as const;
+    if (!isOwnProgram) {
+      const text = say("{0} If you edited a file, undo your change.", found);
+      return { state: "broken", text, move };
+    }
+    const costsPoints = requirements.some(isFindingInFiles);
+    return {
+      state: "broken",
+      text: costsPoints ? found : say("{0} This costs no points.", found),
+      move,
+    };
+  }
+  const isAgreed = requirements.some(({ id, verdict }) => id === "agree" && verdict === "met");
+  if (!isAgreed || logs.length === 0) return undefined;
+  if (!areLogsWorthSeeing(progress)) return { state: "open", text: "", move: null };
+  return seenLogs.length < Math.min(logs.length, enoughLogs)
+    ? { state: "open", text: "", move: { kind: "openLogs" } }
+    : { state: "done", text: say("The files agree."), move: null };
+}

@@ -1,0 +1,7 @@
+import type { Item } from "../../views/checklist/index.ts";
+import type { Move } from "./next-move.ts";
+
+/** How far one step is, and the move that leads on. */
+export interface Standing extends Pick<Item, "state" | "text"> {
+  readonly move: Move | null;
+}

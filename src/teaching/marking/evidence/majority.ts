@@ -1,0 +1,19 @@
+import type { NodeId } from "../../../raft/index.ts";
+import type { Outage } from "../../../run/history/index.ts";
+import { met, missed, partly, type RequirementEvidence } from "./found.ts";
+
+/** Whether an election failed because too many nodes were down, and a leader was elected after their restart. */
+export function majorityFound(
+  outage: Outage | undefined,
+  named: (node: NodeId) => string,
+): RequirementEvidence {
+  if (outage === undefined) {
+    return missed("The saved run shows no election that failed because too many nodes were down.");
+  }
+  const failed = `Without a majority, ${named(outage.node)} could not be elected`;
+  if (outage.recovery !== null) {
+    return met(`${failed}, and after a restart ${named(outage.recovery.leader)} was leader.`);
+  }
+  const reason = `${failed}, and the cluster never got a leader again.`;
+  return { ...partly(1 / 2, reason), shortfall: { kind: "noRecovery" } };
+}

@@ -1,0 +1,70 @@
+import { outageIn, type HistoryMoment } from "../../run/history/index.ts";
+import { invariant } from "../../raft/index.ts";
+import type { Section } from "./model.ts";
+import { namesText } from "./names.ts";
+import { orderOf, whenText, type PartMoment } from "./parts.ts";
+import { clusterFigure, paragraph, type Telling } from "./run-sections.ts";
+import { isUnbroken, type Story } from "./story.ts";
+
+/** Shows that too few nodes elect nobody (§5.2), and how the cluster got a leader again. */
+export function outageSection(telling: Telling): Section {
+  const { story, words } = telling;
+  const { say, nameOf } = words;
+  const heading = say("No majority, no leader");
+  const histories = story.test === undefined ? story.parts.map(({ history }) => history) : [];
+  const outage = outageIn(histories);
+  if (outage === undefined) return { heading, blocks: [] };
+  const { node, attempts, recovery } = outage;
+  const last = inStory(outage.lastAttempt, story);
+  const { nodes } = last.part.history.moment(last.seq).view;
+  const running = [...nodes.values()].flatMap(({ id, life }) =>
+    life.kind === "running" ? id : [],
+  );
+  const texts = [
+    ...crashTexts(last, telling),
+    say("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, words)),
+    say(
+      "{0} asks for votes {1} times, and never gets a majority. Its term is then {2}.",
+      nameOf(node),
+      attempts,
+      nodes.get(node)?.currentTerm ?? 0,
+    ),
+  ];
+  const end =
+    recovery === null
+      ? say("The report shows no leader after that.")
+      : say(
+          "After a restart, a majority is running again. At {0}, {1} is the leader of term {2}.",
+          timeOf(inStory(recovery, story), telling),
+          nameOf(recovery.leader),
+          recovery.term,
+        );
+  return {
+    heading,
+    blocks: [paragraph(texts.join(" ")), clusterFigure(telling, last), paragraph(end)],
+  };
+}
+
+/** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
+function crashTexts(moment: PartMoment, { story, words: { say, nameOf } }: Telling): string[] {
+  const fall = story.falls.findLast((each) => orderOf(each) < orderOf(moment));
+  if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
+    return [say("Too many nodes have crashed.")];
+  }
+  const [name, when] = [nameOf(fall.node), whenText(fall, say)];
+  return [
+    fall.term === undefined
+      ? say("{0} crashes at {1}.", name, when)
+      : say("{0}, the leader of term {1}, crashes at {2}.", name, fall.term, when),
+  ];
+}
+
+function timeOf({ part, seq }: PartMoment, { words }: Telling): string {
+  return whenText({ part, time: part.history.timeAt(seq) }, words.say);
+}
+
+function inStory({ history, seq }: HistoryMoment, { parts }: Story): PartMoment {
+  const part = parts.find((each) => each.history === history);
+  invariant(part !== undefined, "an outage lies in the story in which it was found");
+  return { part, seq };
+}

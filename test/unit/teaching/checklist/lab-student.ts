@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { after } from "node:test";
+import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.ts";
+import { saveRun } from "../../../../src/sources/saved/index.ts";
+import {
+  checklistOf,
+  type LabProgress,
+  type WindowSituation,
+} from "../../../../src/teaching/checklist/index.ts";
+import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { usualTask } from "../../../../src/teaching/marking/index.ts";
+import { writeReport } from "../../../../src/teaching/report/index.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
+import { finishedRun } from "../../../support/finished-run.ts";
+import { playedLab } from "../../../support/played-lab.ts";
+
+const home = await mkdtemp(join(tmpdir(), "raft-lab-checklist-"));
+after(() => rm(home, { recursive: true, force: true }));
+
+/** A workspace in which a student works. */
+export async function labStudent(
+  files: Readonly<Record<string, string>> = {},
+  narrowed = (progress: LabProgress) => progress,
+) {
+  const workspace = await mkdtemp(join(home, "lab-"));
+  const at = (name: string) => join(workspace, name);
+  const places = {
+    workspace,
+    folder: at("raft-lab"),
+    run: at("run.rafttrace"),
+    report: at("lab-report.html"),
+  };
+  for (const [name, text] of Object.entries(files)) await writeFile(at(name), text);
+  let cluster: WindowSituation["cluster"] = "none";
+  return {
+    places,
+    /** Does the lab from its beginning, with these steps of a scenario. */
+    async does(...steps: readonly string[]) {
+      const played = playedLab(...steps);
+      await mkdir(places.folder, { recursive: true });
+      for (const [name, text] of played.files) await writeFile(join(places.folder, name), text);
+      const { history } = await finishedRun({ about: null, recorded: "everything" }, played.events);
+      await saveRun(history, places.run, { members: [], date: 0, run: { kind: "live" } });
+      cluster = clusterNow(history.view, (node) => node.replace("n", "node"));
+    },
+    async writesReport(questions: readonly string[] = []) {
+      const { run: source, folder, report: out } = places;
+      const request = { source, folder, out, replaces: true, strings: {}, questions };
+      assert.equal((await writeReport(request)).kind, "written");
+    },
+    async list() {
+      const now = { isTourTaken: true, cluster };
+      return checklistOf(narrowed(await judgeLab(places)), now, sayIn({})).checklist;
+    },
+    /** The note, and each step that says or offers something. The button that leads on has a `!`. */
+    async sees(situation: Partial<WindowSituation> = {}) {
+      const progress = narrowed(await judgeLab(places));
+      const now = { isTourTaken: true, cluster, seenLogs: progress.logs, ...situation };
+      const { lead, note, items } = checklistOf(progress, now, sayIn({})).checklist;
+      const offers = (lead?.projects ?? []).flatMap(({ title: id, text, buttons }) =>
+        (buttons.length === 0 ? [null] : buttons).map((button) => {
+          return { id, state: "", text: button === null ? text : "", button };
+        }),
+      );
+      const lines = [
+        ...offers,
+        ...(note ? [{ id: "note", state: "", ...note }] : []),
+        ...items,
+      ].flatMap(({ id, state, text, button }) => {
+        const offer = button && `[${button.label}]${button.isPrimary ? "!" : ""}`;
+        const said = [text, offer ?? ""].join(" ").trim();
+        return said === "" ? [] : `${id}${state === "broken" ? " broken" : ""}: ${said}`;
+      });
+      return { lines, done: items.filter(({ state }) => state === "done").map(({ id }) => id) };
+    },
+  };
+}
+
+/** The usual lab without its second crash, for the tests of the other steps. */
+export function withOneCrash(progress: LabProgress): LabProgress {
+  const requirements = progress.requirements.filter(({ id }) => id !== "majority");
+  return progress.taskFile === null ? { ...progress, task: usualTask, requirements } : progress;
+}

@@ -50,7 +50,8 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
     { key: "record", label: "Record a Test", isPrimary: false },
   ];
   const projects = [{ title: "Your Raft in Go", text: "Run your tests.", buttons }];
-  await tell({ ...sample, lead: { projects, heading: "The lab" } });
+  const items = sample.items.with(1, item("crash", "done", "node2 leads."));
+  await tell({ ...sample, items, current: "entries", lead: { projects, heading: "The lab" } });
   await page.getByText(hostile).waitFor();
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {
@@ -63,7 +64,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
   await page.close();
 });
 
-test("when a step is done, the focus goes from its button to the next", async () => {
+test("a step asks its question when it is done, and the focus goes there from its button", async () => {
   const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
   await tell(sample);
   await drawn(page);
@@ -77,19 +78,21 @@ test("when a step is done, the focus goes from its button to the next", async ()
     addEventListener("keydown", ({ key }) => (document.body.dataset["keys"] += ` ${key}`));
     document.body.dataset["keys"] = "";
   });
-  for (const key of ["Tab", "Tab", "Tab", "a", "Tab", "Enter"]) await page.keyboard.press(key);
-  assert.match(
-    (await page.locator("body").getAttribute("data-keys")) ?? "",
-    /^( Tab){4}( Enter)?$/,
-  );
+  assert.equal(await page.getByLabel("Who leads now?").count(), 0);
+  for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
   const items = [item("crash", "done"), item("entries", "open", "", true)];
   await tell({ ...sample, items, current: "entries" });
   await drawn(page);
+  for (const key of ["a", "Tab"]) await page.keyboard.press(key);
+  assert.match(
+    (await page.locator("body").getAttribute("data-keys")) ?? "",
+    /^( Tab){3}( Enter)? Tab$/,
+  );
   assert.equal(await page.getByLabel("Who leads now?").inputValue(), "a");
   for (const key of ["Enter", "Enter"]) await page.keyboard.press(key);
   assert.deepEqual((await requests()).slice(1), [
-    { kind: "typed", question: "Who leads now?", answer: "a" },
     { kind: "press", key: "crash" },
+    { kind: "typed", question: "Who leads now?", answer: "a" },
     { kind: "press", key: "entries" },
   ]);
   await page.close();

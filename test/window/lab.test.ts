@@ -85,13 +85,19 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
 
   test("a student who leaves the crashed leader down is told so, and gets the button", async () => {
     await goOn("Start Raft Cluster");
-    await workbench.choose("3 nodes");
     await isDone("leader");
     await step("leader").getByRole("textbox").fill(plainAnswer);
     await workbench.picture("lab-question");
     await goOn("Next");
     await goOn(/Crash node\d/);
     await isDone("crash");
+    await goOn("Next");
+    await goOn(/Crash node\d/);
+    await step("majority").getByText("The election has failed").waitFor({ timeout: 60_000 });
+    await workbench.picture("lab-no-majority");
+    await goOn(/Restart node\d/);
+    await isDone("majority");
+    await step("majority").getByRole("textbox").fill(plainAnswer);
     await goOn("Next");
     await step("entries").getByText("You have not submitted an entry yet.").waitFor();
     await goOn("Submit Entry");
@@ -100,19 +106,32 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
       .getByText(/node\d is still down, so it lacks entry \d/)
       .waitFor();
     await workbench.picture("lab-still-down");
-    await walkthroughTicks("tour leader crash agree rules");
+    await walkthroughTicks("tour leader crash rules");
     await workbench.palette("Raft Lab: Show Cluster Panel");
     await goOn(/Restart node\d/);
-    for (const id of ["entries", "agree", "rules"]) await isDone(id);
+    await isDone("entries");
+    await step("entries").getByRole("textbox").fill(plainAnswer);
+    await goOn("Next");
+  });
+
+  test("the three logs open together, and a changed line fails their step until it is undone", async () => {
+    const { page } = workbench;
+    await goOn("Open the Logs");
+    await isDone("agree");
+    const entries = page.locator(".view-line", { hasText: '"x"' });
+    await entries.nth(2).waitFor();
+    await workbench.picture("lab-logs");
+    await entries.nth(1).click({ position: { x: 4, y: 4 } });
+    for (const key of ["End", "ArrowLeft", "ArrowLeft", "7"]) await page.keyboard.press(key);
+    await step("agree").getByText("undo your change").waitFor({ timeout: 60_000 });
+    await workbench.picture("lab-changed");
+    await page.keyboard.press("Backspace");
+    await isDone("agree");
   });
 
   test("the name and the answers are still in the report after a reload", async () => {
-    for (const id of ["entries", "agree", "rules"]) {
-      await step(id)
-        .getByRole("textbox")
-        .fill(id === "rules" ? answer : plainAnswer);
-      await goOn("Next");
-    }
+    await step("agree").getByRole("textbox").fill(answer);
+    await goOn("Next");
     await goOn("Write Lab Report");
     const fields = await fieldsOf(await workbench.report());
     await step("report").getByText("Your name is missing. 1 question has no answer.").waitFor();
@@ -159,7 +178,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   });
 
   test("the walkthrough has ticked the same steps, also after the reload", async () => {
-    await walkthroughTicks("tour leader crash files agree rules report");
+    await walkthroughTicks("tour leader crash rules files agree report");
     await workbench.picture("lab-walkthrough");
   });
 

@@ -44,10 +44,13 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
 
     await offered(/Crash \w+/);
     await isDone("crash");
+    await offered(/Crash \w+/);
+    await offered(/Restart \w+/);
+    await isDone("majority");
     await offered(/Restart \w+/);
     await offered("Submit Entry");
     await workbench.answer("x=1");
-    for (const id of ["entries", "agree", "rules"]) await isDone(id);
+    for (const id of ["entries", "agree"]) await isDone(id);
     await panel.locator('.toolbar [data-command="followAccounts"]').click();
     await (await workbench.nodeOutputs()).getByText("is the leader of term").first().waitFor();
     await workbench.picture("own-nodes");

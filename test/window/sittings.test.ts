@@ -43,22 +43,25 @@ async function labWith(
   // This student skips the tour.
   await item("leader").locator(".title").click();
   await press("Start Raft Cluster");
-  await workbench.choose("3 nodes");
   await isDone("leader");
   await item("leader").getByRole("textbox").fill("Its timer ran out first.");
   await after("leader", true);
   await press(/Crash node\d/);
   await isDone("crash");
   await after("crash", true);
+  // This student leaves the second crash out. It gives no points.
+  await item("entries").locator(".title").click();
   await press("Submit Entry");
   await workbench.answer("x=1");
   const isStillDown = () => item("entries").getByText("is still down").waitFor({ timeout: 60_000 });
   await isStillDown();
   await after("submit", true);
+  await item("entries").locator(".title").click();
   await isStillDown();
   await press(/Restart node\d/);
   await isDone("entries");
   await after("restart", false);
+  await item("report").locator(".title").click();
   await press("Write Lab Report");
   const report = await workbench.report();
   const answer = report.locator(".questions").getByRole("textbox").first();

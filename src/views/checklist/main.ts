@@ -46,7 +46,7 @@ function draw(): void {
   // `scrollIntoView` would also scroll the parts of VS Code around this page.
   const below = (opened?.getBoundingClientRect().bottom ?? 0) - main.clientHeight;
   if (opened !== before && below > 0 && opened?.querySelector(".primary")) main.scrollBy(0, below);
-  // A button goes away when its step is done. The keyboard then goes on with the next step.
+  // A button goes away when its step is done. The keyboard then goes on with its question, or the next step.
   if (hadFocus && focused?.isConnected === false)
-    main.querySelector<HTMLElement>(".primary")?.focus();
+    main.querySelector<HTMLElement>("textarea, .primary")?.focus();
 }

@@ -176,7 +176,6 @@ suite("getting started", () => {
     await openStep("leader");
     await screenshot("walkthrough-leader");
     await click(`${step("leader")}.expanded .monaco-button`);
-    await click('.quick-input-list .monaco-list-row:has-text("3 nodes")');
     const first = await leader();
 
     await run<NodeChanged>("crashNode", first);
@@ -184,9 +183,12 @@ suite("getting started", () => {
     await run<Stored>("submitEntry", "x=1");
 
     await openWalkthrough();
-    for (const name of ["leader", "crash", "agree", "rules"]) await isDone(name);
+    for (const name of ["leader", "crash"]) await isDone(name);
     await run<NodeChanged>("restartNode", first);
     await isDone("files");
+    for (const node of ["node1", "node2", "node3"]) await run<Opened>("openReplicatedLog", node);
+    await openWalkthrough();
+    await isDone("agree");
 
     const { file } = await run<Opened>("breakFile");
     assert.match(file, /raft-lab-exercise[/\\]127\.0\.0\.1_\d+\.log$/);

@@ -132,3 +132,41 @@ test("each missing part of the practice has its own line, and equal reasons stan
   ]);
   await page.close();
 });
+
+test("all answers to one question are on one page, as text, and can be exported", async () => {
+  const { page, tell, wear, requests } = await server.open({
+    theme: "dark",
+    width: 400,
+    height: 640,
+  });
+  const hostile = `<img src=x onerror="alert(1)">\n${"x".repeat(200)}`;
+  const row = (person: string, file: string, ...answers: readonly string[]) => {
+    return { person, folder: person, file, studentNumber: "007", answers };
+  };
+  const rows = [
+    row("blue", "a.html", "Its timer.", hostile),
+    row("red", "b.html", "", "Two."),
+    row("green", "", "", ""),
+  ];
+  await tell({
+    ...sample,
+    marks: { ...sample.marks, answers: { questions: ["Why?", "How?"], rows } },
+  });
+  const press = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
+  const shown = () => page.locator("h2, dd").allInnerTexts();
+  await press("Answers");
+  assert.deepEqual(await shown(), ["Why?", "Its timer.", "No answer", "No HTML report"]);
+  await press("2");
+  assert.deepEqual(await shown(), ["How?", hostile, "Two.", "No HTML report"]);
+  assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
+  for (const theme of themes) {
+    await wear(theme);
+    const { faint } = await measureContrast(page, leastContrast[theme]);
+    assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
+  }
+  await press("Export Answers…");
+  assert.deepEqual((await requests()).slice(1), [{ kind: "exportAnswers" }]);
+  await press("All 30");
+  assert.equal(await page.locator(".row.submission").count(), 30);
+  await page.close();
+});

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { markClass, readTask } from "../../src/teaching/marking/index.ts";
+import { answerSheetOf, markClass, readTask } from "../../src/teaching/marking/index.ts";
 import type { MarksUpdate } from "../../src/views/marks/index.ts";
 import { classOf30, taskText, writeClass } from "../marking/class-of-30.ts";
 
@@ -16,7 +16,12 @@ export async function sampleMarks(): Promise<MarksUpdate> {
     const { nodes, entries } = read.task;
     const requirements = read.task.requirements.map(({ id, points: most }) => ({ id, most }));
     const about = { folder: "submissions", task: "lab.jsonc", nodes, entries, requirements };
-    return { kind: "marked", marks: { ...about, submissions, likenesses, notes }, strings: {} };
+    const answers = answerSheetOf(submissions);
+    return {
+      kind: "marked",
+      marks: { ...about, submissions, likenesses, notes, answers },
+      strings: {},
+    };
   } finally {
     await rm(folder, { recursive: true, force: true });
   }

@@ -2,6 +2,7 @@ import { stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { oneLine } from "../../sources/files/node/index.ts";
 import {
+  answersCsvText,
   classroom50Text,
   csvText,
   exampleTask,
@@ -29,7 +30,7 @@ import { onlyPath, subcommand } from "./subcommand.ts";
 import { taskAt, taskOfText } from "./task-file.ts";
 import type { Terminal } from "./terminal.ts";
 
-const help = `Usage: raft-lab mark FOLDER [--task FILE] [--out FILE] ...
+const help = `Usage: raft-lab mark FOLDER [--task FILE] [--answers FILE] [--out FILE] ...
        raft-lab mark --single SUBMISSION [--task FILE] [--out FILE] ...
        raft-lab mark --example > lab.jsonc
 
@@ -45,6 +46,8 @@ If the task has practice, mark plays the moves and answers in raft-practice.json
   --example    print a task that you can edit
   --out FILE   also write the marks to FILE, which ends in .csv, .json or .md. If FILE
                exists and differs, it is kept under another name. You can repeat --out
+  --answers FILE
+               also write the answers in the reports to FILE, which ends in .csv
   --single     mark one submission, as an autograder does. --out can then be
                results.json, for Gradescope, or result.json, for Classroom 50
 
@@ -58,7 +61,9 @@ const nothingToMark = 3;
 interface Asked {
   readonly path: string;
   readonly task: string | undefined;
+  /** All files to write. `answers` is one of them. */
   readonly out: readonly string[];
+  readonly answers: string | undefined;
 }
 
 export const markSubcommand = subcommand({
@@ -66,6 +71,7 @@ export const markSubcommand = subcommand({
   options: {
     task: { type: "string" },
     out: { type: "string", multiple: true },
+    answers: { type: "string" },
     single: { type: "boolean", default: false },
     example: { type: "boolean", default: false },
   },
@@ -75,14 +81,16 @@ export const markSubcommand = subcommand({
       terminal.out(exampleTask);
       return 0;
     }
-    const { single: isSingle, out = [] } = values;
+    const { single: isSingle, out: marks = [], answers } = values;
     const what = isSingle
       ? "SUBMISSION: a folder, a zip or a report"
       : "FOLDER that holds the submissions";
     const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
-    for (const file of out) checkForm(file, isSingle);
+    for (const file of marks) checkForm(file, isSingle);
+    if (answers !== undefined) checkAnswersFile(answers, marks);
+    const out = answers === undefined ? marks : [...marks, answers];
     for (const file of out) await refuseUnwritable(file);
-    const asked = { path, task: values.task, out };
+    const asked = { path, task: values.task, out, answers };
     const isClass = !isSingle && (await statOf(path)).isDirectory();
     if (!isSingle && !isClass) await refuseZippedClass(path);
     // With --single, the folder around the submission may be the student's.
@@ -105,6 +113,13 @@ function checkForm(file: string, isSingle: boolean): void {
     throw new UsageError(
       `result.json is for Classroom 50, whose runner sets ${names}. They are not set here`,
     );
+  }
+}
+
+function checkAnswersFile(file: string, marks: readonly string[]): void {
+  if (!file.endsWith(".csv")) throw new UsageError(`${file} must end in .csv`);
+  if (marks.some((each) => resolve(each) === resolve(file))) {
+    throw new UsageError("--answers and --out must name different files");
   }
 }
 
@@ -137,7 +152,7 @@ async function taskFor(
 }
 
 async function markAll(
-  { path, out, task: taskFile }: Asked,
+  { path, out, answers, task: taskFile }: Asked,
   task: Task,
   taskFolder: string | undefined,
   terminal: Terminal,
@@ -161,13 +176,15 @@ async function markAll(
   terminal.out(tableText(marked));
   const seconds = ((performance.now() - begun) / 1000).toFixed(1);
   terminal.err(`Marked in ${seconds} s.\n`);
-  await write(out, path, (name) => classFile(name, marked), terminal);
+  const textFor = (file: string) =>
+    file === answers ? answersCsvText(marked) : classFile(file, marked);
+  await write(out, path, textFor, terminal);
   if (submissions.every(({ problem }) => problem !== null)) return wrongExitCode;
   return submissions.every(isFull) ? 0 : 1;
 }
 
 async function markOne(
-  { path, out }: Asked,
+  { path, out, answers }: Asked,
   task: Task,
   taskFolder: string | undefined,
   terminal: Terminal,
@@ -178,7 +195,11 @@ async function markOne(
     thread: terminal.markingThread,
   });
   terminal.out(singleText(submission));
-  await write(out, path, (name) => singleFile(name, submission, task), terminal);
+  const textFor = (file: string) =>
+    file === answers
+      ? answersCsvText({ submissions: [submission] })
+      : singleFile(basename(file), submission, task);
+  await write(out, path, textFor, terminal);
   // Autograders read any other code as a failure of the autograder itself.
   if (out.some((file) => isForAutograder(basename(file)))) return 0;
   if (submission.problem !== null) return wrongExitCode;
@@ -208,12 +229,12 @@ async function statOf(path: string) {
 async function write(
   files: readonly string[],
   marked: string,
-  textFor: (name: string) => string,
+  textFor: (file: string) => string,
   { err }: Terminal,
 ): Promise<void> {
   const failures: string[] = [];
   for (const file of files) {
-    const result = await writeResults(file, textFor(basename(file)), marked);
+    const result = await writeResults(file, textFor(file), marked);
     if (result.kind === "notWritten") failures.push(`${file} cannot be written: ${result.why}`);
     else if (result.kept !== null) {
       const old = result.wasLink ? `${file} was a link. It` : `The old ${file} was different. It`;

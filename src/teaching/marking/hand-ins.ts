@@ -45,7 +45,7 @@ export function handInsAmong(
   for (const entry of entries.toSorted((one, other) => compare(one.name, other.name))) {
     const site = sites.get(entry.name);
     const stem = entry.kind === "folder" ? entry.name : stemOf(entry.name);
-    const key = site === undefined ? stem.normalize("NFC") : `${site.site}/${site.key}`;
+    const key = site === undefined ? keyOf(stem) : `${site.site}/${site.key}`;
     addToGroup(groups, key, { ...entry, site });
   }
   const isOfPerson = (parts: readonly Part[]) =>
@@ -64,6 +64,13 @@ export function handInsAmong(
     }),
     strays: all.flatMap((parts) => (isOfPerson(parts) ? [] : parts.map(({ name }) => name))),
   };
+}
+
+/** Raft Lab writes these folders beside `lab-report.html` in a student's workspace. They are one person's work. */
+const besideReport = new Set(["raft-lab", "raft-lab-runs"]);
+
+function keyOf(stem: string): string {
+  return besideReport.has(stem) ? "lab-report" : stem.normalize("NFC");
 }
 
 interface Part extends ClassEntry {

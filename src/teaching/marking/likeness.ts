@@ -80,7 +80,7 @@ export function likenessesIn(
 ): readonly Likeness[] {
   const known = new Set(handout.flatMap(({ times }) => [...times]));
   const knownMarks = new Set(handout.flatMap(marksOf).map(({ mark }) => mark));
-  const most = Math.max(3, submissions.size / 2);
+  const most = mostAlike(submissions.size);
   const byTime = new Map<number, string[]>();
   const byMark = new Map<string, string[]>();
   const reasons = new Map<string, string>();
@@ -121,6 +121,29 @@ export function likenessesIn(
     alike.push({ folders, reason: reasons.get(mark) ?? "" });
   }
   return alike;
+}
+
+function mostAlike(submissions: number): number {
+  return Math.max(3, submissions / 2);
+}
+
+/** Says so if `likenessesIn` names nobody for a run, only because most of the class has it. */
+export function commonRunNotes(
+  submissions: ReadonlyMap<string, readonly Traits[]>,
+  handout: readonly Traits[],
+): readonly string[] {
+  const beginningOf = ({ times, run }: Traits) =>
+    times.size < leastTimes ? (run ?? []) : [...times].slice(0, leastTimes).join();
+  const known = new Set(handout.flatMap(beginningOf));
+  const byRun = new Map<string, string[]>();
+  for (const [folder, traits] of submissions) {
+    for (const run of traits.flatMap(beginningOf)) if (!known.has(run)) add(byRun, run, folder);
+  }
+  const count = Math.max(0, ...Array.from(byRun.values(), ({ length }) => length));
+  if (count <= mostAlike(submissions.size)) return [];
+  return [
+    `${count} of ${submissions.size} submissions hold the same run. If you handed it out, name it under "handout" in the task.`,
+  ];
 }
 
 /** The traits that must be equal as a whole, each with the sentence that says so. */

@@ -9,13 +9,13 @@ import {
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
-import { remarksOnReports } from "./name-remarks.ts";
 import { UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
 import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
 import { isPracticeAlone, type Task } from "./task.ts";
+import { typedReportsIn } from "./typed-reports.ts";
 
 /** A hand-in, and the folder that holds its uploads. */
 export interface StoredHandIn extends HandIn {
@@ -43,8 +43,9 @@ export async function markOne(handIn: StoredHandIn, standard: Standard): Promise
     return await withSubmission(handIn, async (listing) => {
       const { submission, traits } = await markListed(handIn, listing, standard);
       // This comes last, because it reads the reports again, and that counts for the limits.
-      const remarks = [...submission.remarks, ...(await remarksOnReports(listing.files))];
-      return { submission: { ...submission, remarks }, traits };
+      const typed = await typedReportsIn(listing.files);
+      const remarks = [...submission.remarks, ...typed.remarks];
+      return { submission: { ...submission, remarks, reports: typed.reports }, traits };
     });
   } catch (error) {
     return unmarked(handIn, standard.task, problemText(error));
@@ -190,7 +191,7 @@ function rowOf(
   { problem, byHand, remarks }: Pick<MarkedSubmission, keyof WhyNothing>,
 ): MarkedSubmission {
   const most = task.requirements.reduce((sum, { points }) => sum + points, 0);
-  const nothing = { points: 0, requirements: [], uncounted: [] };
+  const nothing = { points: 0, requirements: [], uncounted: [], reports: [] };
   return { name, folder, uploads, most, ...nothing, problem, byHand, remarks: fewOf(remarks) };
 }
 

@@ -79,6 +79,16 @@ export interface MarkedSubmission {
   readonly remarks: readonly string[];
   /** Problems in the files that cost no points. */
   readonly uncounted: readonly string[];
+  readonly reports: readonly TypedReport[];
+}
+
+/** What a student has typed into one HTML report. An empty field has the text "". */
+export interface TypedReport {
+  /** The path inside the submission. */
+  readonly file: string;
+  readonly name: string;
+  readonly studentNumber: string;
+  readonly answers: readonly { readonly question: string; readonly answer: string }[];
 }
 
 /**

@@ -1,11 +1,6 @@
-import { shortened } from "../../cluster/index.ts";
 import { addToGroup } from "../../platform/index.ts";
-import { htmlOfReport } from "../../sources/saved/index.ts";
 import { answersFileName, nameKey, wordsOfName } from "../answers/index.ts";
-import { fieldsIn } from "../report/index.ts";
 import { practiceOf, type MarkedSubmission } from "./marked.ts";
-import type { HeldFile } from "./reading/held-file.ts";
-import { pagesAmong } from "./reading/reports.ts";
 import { someOf } from "./reading/why-nothing.ts";
 import { namesIn } from "./results/summary.ts";
 
@@ -48,22 +43,6 @@ export function remarksOnNames(
     ...(isExpected ? [] : [`The name in ${answersFileName} is "${name}".`]),
     ...(others.length === 0 ? [] : [`Some answers were given under ${someOf(under)}.`]),
   ];
-}
-
-/** The name in each of the three largest reports, and how many questions have an answer. Neither changes points. */
-export async function remarksOnReports(files: readonly HeldFile[]): Promise<readonly string[]> {
-  const remarks: string[] = [];
-  for (const { path, read } of pagesAmong(files)) {
-    const fields = fieldsIn(await read().then(htmlOfReport, () => ""));
-    if (fields.length === 0) continue;
-    const name = fields.find(({ kind }) => kind === "name")?.text ?? "";
-    const asked = fields.filter(({ kind }) => kind === "answer");
-    const answered = asked.filter(({ text, pictures }) => text !== "" || pictures.length > 0);
-    const who = name === "" ? "no name" : `name "${shortened(name.replaceAll("\n", " "), 80)}"`;
-    const count = asked.length === 0 ? "" : `, ${answered.length} of ${asked.length} answered`;
-    if (remarks.push(`${path}: ${who}${count}.`) === 3) break;
-  }
-  return remarks;
 }
 
 function keysOf(submission: MarkedSubmission): readonly string[] {

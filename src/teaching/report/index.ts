@@ -1,5 +1,5 @@
 export type { Report } from "./model.ts";
-export { fieldsIn, typedIn } from "./page/fields.ts";
+export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
 export { asAsked, labQuestions } from "./questions.ts";

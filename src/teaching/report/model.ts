@@ -10,6 +10,9 @@ export interface Report {
   readonly name: string | null;
   /** The name for a report into which the student has typed none. */
   readonly likelyName?: string;
+  readonly studentNumber?: string;
+  /** A warning above the title. */
+  readonly warning?: string;
   /** The date of the run as text; null for an empty line to fill in. */
   readonly date: string | null;
   /** A few short sentences about the run; empty if the source does not tell enough. */
@@ -23,6 +26,7 @@ export interface Labels {
   readonly language: string;
   readonly name: string;
   readonly date: string;
+  readonly studentNumber: string;
   /** The word before the number of a figure. */
   readonly figure: string;
   /** Screen readers say this for the sign that marks an important line of node output. */

@@ -204,6 +204,7 @@ export function labelsIn(say: Words["say"]): Labels {
     language: say("en"),
     name: say("Name"),
     date: say("Date"),
+    studentNumber: say("Student number"),
     figure: say("Figure"),
     important: say("important"),
     answer: say("Answer"),

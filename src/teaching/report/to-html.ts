@@ -20,10 +20,15 @@ import { pageHtml } from "./page/page-html.ts";
  * `carried` are the hidden elements with its run and its node files.
  */
 export function toHtml(report: Report, carried: readonly string[] = []): string {
-  const { title, name, date, summary, labels, sections } = report;
-  const fields = [field(labels.name, name), field(labels.date, date)].join("");
+  const { title, name, date, studentNumber = null, warning, summary, labels, sections } = report;
+  const fields = [
+    field(labels.name, name),
+    field(labels.date, date),
+    field(labels.studentNumber, studentNumber),
+  ].join("");
   const body = [
     "<main>",
+    ...(warning === undefined ? [] : [`<p class="warning">${text(warning)}</p>`]),
     `<header><h1>${text(title)}</h1><dl>${fields}</dl><p class="hint">${text(labels.hint)}</p></header>`,
     ...(summary === "" ? [] : [`<p class="summary">${prose(summary)}</p>`]),
     ...sections.map((section) => sectionHtml(section, labels)),

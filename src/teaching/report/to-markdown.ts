@@ -22,10 +22,11 @@ export interface MarkdownReport {
 
 /** `folder` is the path of the folder with the pictures, relative to the text. */
 export function toMarkdown(report: Report, folder: string): MarkdownReport {
-  const { title, name, date, summary, labels, sections } = report;
+  const { title, name, date, studentNumber = "", summary, labels, sections } = report;
   const about = [
     `**${inline(labels.name)}:** ${typedLines(name ?? "").join(" ")}`.trimEnd(),
     `**${inline(labels.date)}:** ${typedLines(date ?? "").join(" ")}`.trimEnd(),
+    `**${inline(labels.studentNumber)}:** ${typedLines(studentNumber).join(" ")}`.trimEnd(),
     ...(summary === "" ? [] : [inline(summary)]),
   ];
   const parts = sections.flatMap(({ heading, blocks }) => [

@@ -26,6 +26,7 @@ export function withTyped(report: Report, fields: readonly ReportField[], say: S
     ...report,
     name:
       report.name ?? filled.find(({ kind }) => kind === "name")?.text ?? report.likelyName ?? null,
+    studentNumber: filled.find(({ kind }) => kind === "studentNumber")?.text ?? "",
     date: isDateTyped ? date : (report.date ?? date ?? null),
     sections: left.length === 0 ? sections : [...sections, earlierSection(left, say)],
   };

@@ -8,7 +8,7 @@ const request = v.variant("kind", [
   v.object({ kind: v.literal("ready") }),
   // Opens the task of the class, or begins a new one.
   v.object({ kind: v.literal("task") }),
-  v.object({ kind: v.picklist(["again", "export"]) }),
+  v.object({ kind: v.picklist(["again", "export", "exportAnswers"]) }),
   // Lets the user choose a file of a submission.
   v.object({ kind: v.literal("look"), folder }),
   // Opens the file that shows why a requirement has this mark.

@@ -19,10 +19,14 @@ function hasFullMarks({ problem, requirements, points, most }: MarkedRow): boole
 
 const state = v.object({
   filter: v.picklist(["all", "failed", "byHand", ...marksColumnIds]),
+  /** The question whose answers take the place of the marks, counted from 0. */
+  question: v.nullish(v.number(), null),
 });
 
-/** Reads the filter that an earlier page has kept; `all` if there is none. */
-export function readFilter(raw: unknown): Filter {
+export type MarksState = Readonly<v.InferOutput<typeof state>>;
+
+/** Reads what an earlier page has kept. Without it, all marks are shown. */
+export function readMarksState(raw: unknown): MarksState {
   const { success, output } = v.safeParse(state, raw);
-  return success ? output.filter : "all";
+  return success ? output : { filter: "all", question: null };
 }

@@ -1,6 +1,6 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
-import { readFilter, type Filter } from "./filter.ts";
+import { readMarksState, type MarksState } from "./filter.ts";
 import type { MarksUpdate } from "./protocol.ts";
 import { listenToMarksKeys } from "./view/keys.ts";
 import { marksView } from "./view/marks-view.ts";
@@ -10,7 +10,7 @@ import type { MarksRequest } from "./decode-request.ts";
 class Page {
   readonly #host = connectToHost<MarksRequest, MarksUpdate>();
   readonly #main = document.createElement("main");
-  #filter: Filter = readFilter(this.#host.savedState);
+  #state = readMarksState(this.#host.savedState);
   #update: MarksUpdate | undefined;
 
   open(): void {
@@ -27,14 +27,20 @@ class Page {
     });
   }
 
+  #show(state: MarksState): void {
+    this.#state = state;
+    this.#host.saveState(state);
+    this.#draw();
+  }
+
   #draw(): void {
     if (this.#update === undefined) return;
     const view = marksView(this.#update, {
-      filter: this.#filter,
-      choose: (filter) => {
-        this.#filter = filter;
-        this.#host.saveState({ filter });
-        this.#draw();
+      ...this.#state,
+      choose: (filter) => this.#show({ filter, question: null }),
+      ask: (question) => {
+        this.#show({ filter: "all", question });
+        this.#main.scrollTo(0, 0);
       },
       send: this.#host.send,
     });

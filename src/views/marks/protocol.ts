@@ -22,6 +22,20 @@ export interface Marks {
   readonly likenesses: readonly { readonly folders: readonly string[]; readonly reason: string }[];
   /** Other notes about the class, as sentences. */
   readonly notes: readonly string[];
+  readonly answers: ClassAnswers;
+}
+
+export interface ClassAnswers {
+  readonly questions: readonly string[];
+  readonly rows: readonly {
+    readonly person: string;
+    readonly folder: string;
+    /** The report; "" if the submission has none. */
+    readonly file: string;
+    readonly studentNumber: string;
+    /** One for each question; "" if there is none. */
+    readonly answers: readonly string[];
+  }[];
 }
 
 export const marksColumnIds = [

@@ -21,7 +21,7 @@ export interface ShownReport {
   readonly strings: Strings;
 }
 
-export const fieldKinds = ["name", "date", "answer", "earlierAnswer"] as const;
+export const fieldKinds = ["name", "date", "studentNumber", "answer", "earlierAnswer"] as const;
 
 export interface FieldName {
   readonly kind: (typeof fieldKinds)[number];

@@ -315,3 +315,13 @@ test("the file that raft-lab report writes gets full marks by itself", async (t)
     assert.match((await run("--single", page)).out, /^10 of 10 points\.$/m, source);
   }
 });
+
+test("--answers writes its own table, and never in the place of the marks", async (t) => {
+  const folder = await classWith(t, good);
+  const [answers, marks] = [join(folder, "answers.csv"), join(folder, "marks.csv")];
+  assert.equal((await run(folder, "--answers", answers, "--out", marks)).code, 0);
+  assert.match(await readFile(answers, "utf8"), /submission,folder,report,name,student number/);
+  assert.match(await readFile(marks, "utf8"), /submission,folder,points,of,leader,crash,entries,/);
+  assert.match((await run(folder, "--answers", marks, "--out", marks)).err, /different files/);
+  assert.match((await run(folder, "--answers", "a.xlsx")).err, /a\.xlsx must end in \.csv/);
+});

@@ -10,12 +10,9 @@ import {
   type WebviewPanel,
 } from "vscode";
 import {
-  csvText,
+  answerSheetOf,
   exampleTask,
-  jsonText,
-  markdownText,
   pathOnDisk,
-  writeResults,
   type MarkedClass,
   type StoredSubmission,
 } from "../../../teaching/marking/index.ts";
@@ -26,10 +23,11 @@ import {
 } from "../../../views/marks/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { runExtension } from "../ui/manifest.ts";
-import { notify, refuse, type Refused } from "../ui/notifications.ts";
+import type { Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
+import { exportAnswers, exportMarks } from "./export-results.ts";
 import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
 
 type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
@@ -107,7 +105,9 @@ export class MarksPanel {
         return;
       }
       case "export":
-        return await exportMarks(this.#marks);
+        return await exportMarks(this.#marks.marked, this.#marks.folder);
+      case "exportAnswers":
+        return await exportAnswers(this.#marks.marked, this.#marks.folder);
       default:
         return unreachable(request);
     }
@@ -173,45 +173,8 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
       submissions: marked.submissions,
       likenesses: marked.likenesses,
       notes: marked.notes,
+      answers: answerSheetOf(marked.submissions),
     },
     strings: pageStrings(),
   };
-}
-
-const writers = [
-  { ending: ".csv", write: csvText },
-  { ending: ".json", write: jsonText },
-  { ending: ".md", write: markdownText },
-] as const;
-
-async function exportMarks({ folder, marked }: ClassMarks): Promise<void> {
-  const uri = await window.showSaveDialog({
-    title: l10n.t("Export Marks"),
-    filters: { CSV: ["csv"], JSON: ["json"], Markdown: ["md"] },
-    defaultUri: Uri.joinPath(folder, "marks.csv"),
-  });
-  if (uri === undefined) return;
-  const write = writers.find(({ ending }) => uri.path.endsWith(ending))?.write;
-  if (write === undefined) {
-    refuse(l10n.t("Give the file a name that ends in .csv, .json or .md."));
-    return;
-  }
-  const name = fileNameOf(uri);
-  // In a remote window, the user can also save to the local computer.
-  if (uri.scheme !== "file") {
-    await workspace.fs.writeFile(uri, new TextEncoder().encode(write(marked)));
-    notify("information", l10n.t("The marks are in {0}.", name), []);
-    return;
-  }
-  const result = await writeResults(uri.fsPath, write(marked), folder.fsPath);
-  if (result.kind === "notWritten") {
-    refuse(l10n.t("{0} cannot be written: {1}.", name, result.why));
-    return;
-  }
-  const kept = result.kept === null ? null : fileNameOf(Uri.file(result.kept));
-  const text =
-    kept === null
-      ? l10n.t("The marks are in {0}.", name)
-      : l10n.t("The marks are in {0}. The old file is kept as {1}.", name, kept);
-  notify("information", text, []);
 }

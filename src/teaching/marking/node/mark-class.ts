@@ -6,7 +6,7 @@ import type { LineForm } from "../../../sources/logs/index.ts";
 import { findLines, taughtLines } from "../../../sources/files/node/index.ts";
 import { isOwnPuzzle } from "../../answers/index.ts";
 import { isZip } from "../file-types.ts";
-import { likenessesIn, type Traits } from "../likeness.ts";
+import { commonRunNotes, likenessesIn, type Traits } from "../likeness.ts";
 import {
   markOne,
   unaskedPractice,
@@ -65,7 +65,13 @@ export async function markClass(
     task,
     submissions: withNameRemarks(marked.map(({ submission }) => submission)),
     likenesses: likenessesIn(traits, given.traits),
-    notes: [...(lacksTask ? [noTask] : []), ...problems, ...given.problems, ...notes],
+    notes: [
+      ...(lacksTask ? [noTask] : []),
+      ...problems,
+      ...given.problems,
+      ...commonRunNotes(traits, given.traits),
+      ...notes,
+    ],
   };
 }
 

@@ -5,16 +5,19 @@ import { heldFileName, UnreadableSubmission, type HeldFile } from "./held-file.t
 import { withSubmission, type Listing, type StoredSubmission } from "./listing.ts";
 import { filesOfReport, pagesAmong } from "./reports.ts";
 
-/** The paths of all files of a submission, with those that its reports carry. Node files come first. */
+/** The paths of all files of a submission, with those that its reports carry. Reports come first, then node files. */
 export function pathsIn(stored: StoredSubmission): Promise<readonly string[]> {
   return withSubmission(stored, async (listing) => {
     const files = [...listing.files, ...(await carriedIn(listing, () => true))];
-    const isOfNode = (file: HeldFile) => nodeOf(heldFileName(file)) !== null;
-    const inOrder = files.toSorted((one, other) => (one.path < other.path ? -1 : 1));
-    return [...inOrder.filter(isOfNode), ...inOrder.filter((file) => !isOfNode(file))].map(
-      (file) => file.path,
-    );
+    return files
+      .toSorted((one, other) => rankOf(one) - rankOf(other) || (one.path < other.path ? -1 : 1))
+      .map(({ path }) => path);
   });
+}
+
+function rankOf(file: HeldFile): number {
+  if (file.reportForm !== undefined) return 0;
+  return nodeOf(heldFileName(file)) === null ? 2 : 1;
 }
 
 /** Where a file of a submission is on disk; null if it is inside a zip or a report, or is gone. */

@@ -1,11 +1,9 @@
 import { visible } from "../../../cluster/index.ts";
 import { itemsOf } from "../evidence/practice.ts";
 import { practiceOf, reasonsOf, type MarkedClass } from "../marked.ts";
+import { answerSheetOf } from "./answer-sheet.ts";
 
-/**
- * A table for a spreadsheet, with a row for each submission. The byte order mark at the start tells Excel
- * that the text is in UTF-8.
- */
+/** The marks for a spreadsheet, with a row for each submission. */
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
   const items = task.practice === undefined ? [] : itemsOf(task.practice);
@@ -37,12 +35,38 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
     "remarks",
     "same run as",
   ];
-  return `\ufeff${[head, ...rows].map((row) => row.map(cellText).join(",")).join("\r\n")}\r\n`;
+  return fileText([head, ...rows].map((row) => row.map(cellText)));
+}
+
+/** The answers for a spreadsheet, with a row for each report and a column for each question. */
+export function answersCsvText({ submissions }: Pick<MarkedClass, "submissions">): string {
+  const sheet = answerSheetOf(submissions);
+  const head = ["submission", "folder", "report", "name", "student number", ...sheet.questions];
+  const rows = sheet.rows.map(({ person, folder, file, name, studentNumber, answers }) => [
+    ...[person, folder, file].map(cellText),
+    ...[name, studentNumber, ...answers].map(typedCell),
+  ]);
+  return fileText([head.map(cellText), ...rows]);
+}
+
+/** The byte order mark at the start tells Excel that the text is in UTF-8. */
+function fileText(rows: readonly (readonly string[])[]): string {
+  return `\ufeff${rows.map((row) => row.join(",")).join("\r\n")}\r\n`;
+}
+
+/** A spreadsheet would drop the zeros of `007`, round a long number, and make a date of `2/3`. */
+function typedCell(typed: string): string {
+  const text = typed.replace(/[^\n\u200c\u200d]+/g, (part) => visible(part.replaceAll("\t", " ")));
+  const looksLikeValue = /^[\d.(][\d .,:/%()eE+-]*$/.test(text);
+  const staysAsItIs = /^(?:0|[1-9]\d{0,10})$/.test(text);
+  return guarded(looksLikeValue && !staysAsItIs ? `'${text}` : text);
 }
 
 function cellText(cell: string | number): string {
-  if (typeof cell === "number") return String(cell);
-  const text = visible(cell);
+  return typeof cell === "number" ? String(cell) : guarded(visible(cell));
+}
+
+function guarded(text: string): string {
   // Spreadsheets treat a text that begins with one of these characters as a formula. A formula could read the
   // other cells and send them away.
   const safe = /^\s*[=+\-@＝＋－＠]/.test(text) ? `'${text}` : text;

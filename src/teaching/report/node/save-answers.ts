@@ -39,7 +39,10 @@ function draftHtml(say: Say): string {
     title: say("Raft lab report"),
     name: null,
     date: null,
-    summary: say("This draft has only your answers. Choose Write Lab Report to add your run."),
+    warning: say(
+      "Do not hand in this draft: it has your answers, but not your run. In VS Code, choose Write Lab Report.",
+    ),
+    summary: "",
     labels: labelsIn(say),
     sections: [questionsSection([], say)],
   };

@@ -28,8 +28,8 @@ export function typedIn(html: string): Typed | null {
 /** Tells a field from the others, also after the report was written anew. */
 export interface FieldKey {
   /** An earlier answer belongs to a question that the report no longer asks. */
-  readonly kind: "name" | "date" | "answer" | "earlierAnswer";
-  /** “Name”, “Date”, or the question. */
+  readonly kind: "name" | "date" | "studentNumber" | "answer" | "earlierAnswer";
+  /** The word beside the field, such as “Name”, or the question. */
   readonly label: string;
   /** The number of answers with the same question before this one. */
   readonly repeats: number;
@@ -64,6 +64,9 @@ export function questionHtml(question: string, answer: string): string {
   return `<li><p>${htmlText(question)}</p>${fieldHtml(question, answer)}</li>`;
 }
 
+/** The fields before the questions, in their order. Reports of older releases have only the first two. */
+const headFields = ["name", "date", "studentNumber"] as const;
+
 /**
  * The fields of a report, in order; empty if it is no report of ours. Every release has written them in the
  * same way.
@@ -84,7 +87,7 @@ export function fieldsIn(html: string, tokens = htmlTokens(html)): readonly Repo
     const repeats = counts.get(label) ?? 0;
     if (list !== undefined) counts.set(label, repeats + 1);
     fields.push({
-      kind: list ?? (fields.length === 0 ? "name" : "date"),
+      kind: list ?? headFields[fields.length] ?? "date",
       label,
       repeats,
       text: textOf(inside, html),

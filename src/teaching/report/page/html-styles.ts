@@ -46,8 +46,8 @@ h3.part { font-family: inherit; }
 p { margin: 0.5rem 0 1rem; }
 ul, ol { margin: 0.5rem 0 1rem; padding-left: 1.4rem; }
 li { margin: 0.25rem 0; }
-dl { display: flex; flex-wrap: wrap; gap: 0.5rem 2rem; margin: 0; }
-dl div { display: flex; flex: 1 1 12rem; align-items: baseline; gap: 0.6rem; }
+dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: 0.5rem 2rem; margin: 0; }
+dl div { display: flex; align-items: baseline; gap: 0.6rem; }
 dt { color: var(--quiet); }
 dd { flex: 1; margin: 0; }
 .typed { min-height: 1.6em; border-bottom: 1px solid var(--quiet); white-space: pre-wrap; overflow-wrap: anywhere; unicode-bidi: plaintext; }
@@ -55,6 +55,7 @@ dd { flex: 1; margin: 0; }
 .typed:empty::before { content: "\\200b"; }
 .typed:focus-visible, .wide:focus-visible { outline: 2px solid var(--accent); outline-offset: 2px; }
 .hint { color: var(--quiet); font-size: 0.875rem; margin: 0.75rem 0 0; }
+.warning { margin: 0 0 1.25rem; padding: 0.6rem 0.9rem; border: 2px solid var(--accent); background: var(--mark); font-weight: 600; }
 .summary { margin: 1.25rem 0 0; }
 .questions > li { margin: 0 0 1.25rem; }
 .questions > li > p { margin: 0 0 0.25rem; font-weight: 600; }

@@ -1,26 +1,32 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
 import { joined, sayIn, type Say } from "../../wording/index.ts";
-import { isShown, type Filter } from "../filter.ts";
+import { isShown, type Filter, type MarksState } from "../filter.ts";
 import type { MarkedCell, MarkedRow, Marks, MarksUpdate } from "../protocol.ts";
-import type { MarksRequest } from "../decode-request.ts";
+import { answersView, type AnswersTools } from "./answers-view.ts";
 import { headOf, isPartlyMet, requirementOf, verdictOf } from "./words.ts";
 
-export interface MarksTools {
-  readonly filter: Filter;
+export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
   readonly choose: (filter: Filter) => void;
-  readonly send: (request: MarksRequest) => void;
 }
 
-/** The marks of a class. */
-export function marksView({ marks, strings }: MarksUpdate, tools: MarksTools): TemplateResult {
+/** The marks of a class, or its answers to one question. */
+export function marksView({ marks, strings }: MarksUpdate, given: MarksTools): TemplateResult {
   const say = sayIn(strings);
-  const shown = marks.submissions.filter((row) => isShown(row, tools.filter));
+  const question = marks.answers.questions.length === 0 ? null : given.question;
+  const tools = { ...given, question };
   return html`
     <header>
       <h1>${marks.folder}</h1>
       ${filters(marks, tools, say)} ${buttons(marks, tools, say)}
     </header>
+    ${question === null ? tableView(marks, tools, say) : answersView(marks.answers, { ...tools, question }, say)}
+  `;
+}
+
+function tableView(marks: Marks, tools: MarksTools, say: Say): TemplateResult {
+  const shown = marks.submissions.filter((row) => isShown(row, tools.filter));
+  return html`
     ${notesOf(marks, say)}
     <div class=${`table of-${marks.requirements.length}`} role="table" aria-label=${say("Marks")}>
       <div class="row head" role="row">
@@ -39,31 +45,41 @@ export function marksView({ marks, strings }: MarksUpdate, tools: MarksTools): T
   `;
 }
 
-function filters({ submissions }: Marks, { filter, choose }: MarksTools, say: Say): TemplateResult {
+function filters(
+  { submissions, answers }: Marks,
+  { filter, question, choose, ask }: MarksTools,
+  say: Say,
+): TemplateResult {
   const count = (name: Filter) => submissions.filter((row) => isShown(row, name)).length;
   const button = (name: Filter, text: string) =>
     html`<button
       class="choice"
-      aria-pressed=${String(filter === name)}
+      aria-pressed=${String(question === null && filter === name)}
       @click=${() => choose(name)}
     >
       ${text}
     </button>`;
-  return html`<div class="choices" role="group" aria-label=${say("Submissions to show")}>
+  return html`<div class="choices" role="group" aria-label=${say("What to show")}>
     ${button("all", say("All {0}", submissions.length))}
     ${button("failed", say("Below full marks {0}", count("failed")))}
     ${count("byHand") === 0 ? nothing : button("byHand", say("By hand {0}", count("byHand")))}
+    ${answers.questions.length === 0 ? nothing : html`<button class="choice" aria-pressed=${String(question !== null)} @click=${() => ask(question ?? 0)}>${say("Answers")}</button>`}
   </div>`;
 }
 
-function buttons({ task }: Marks, { send }: MarksTools, say: Say): TemplateResult {
-  const button = (kind: "task" | "again" | "export", icon: string, text: string) =>
+function buttons({ task }: Marks, { question, send }: MarksTools, say: Say): TemplateResult {
+  const button = (
+    kind: "task" | "again" | "export" | "exportAnswers",
+    icon: string,
+    text: string,
+  ) =>
     html`<button class="button" @click=${() => send({ kind })}>
       <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
     </button>`;
   return html`<div class="buttons">
     ${button("task", "checklist", task ?? say("Write a Task"))}
-    ${button("again", "refresh", say("Mark Again"))} ${button("export", "export", say("Export…"))}
+    ${button("again", "refresh", say("Mark Again"))}
+    ${question === null ? button("export", "export", say("Export…")) : button("exportAnswers", "export", say("Export Answers…"))}
   </div>`;
 }
 

@@ -27,6 +27,7 @@ function submission(name: string, more: Partial<MarkedSubmission> = {}): MarkedS
     byHand: false,
     remarks: [],
     uncounted: [],
+    reports: [],
     requirements,
     ...more,
   };

@@ -43,6 +43,7 @@ function saying(text: string): Report {
       language: "en",
       name: "Name",
       date: "Date",
+      studentNumber: "Student number",
       figure: "Figure",
       important: "important",
       answer: "Answer",

@@ -265,7 +265,7 @@ test("a run with an impossible date is read whole, and a sentence says why it ha
 
 test("what is typed while the report is written anew goes into the new one", async () => {
   const { out, text } = await write("race.html", { questions: ["A?", "B?"] });
-  const [, , a = assert.fail(), b = assert.fail()] = fieldsIn(text);
+  const [a = assert.fail(), b = assert.fail()] = fieldsIn(text).slice(-2);
   const drawn: string[] = [];
   const file = new ReportFile(out, inEnglish, (html) => drawn.push(html));
   await file.save();

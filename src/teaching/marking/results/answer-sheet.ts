@@ -1,0 +1,42 @@
+import type { MarkedSubmission, TypedReport } from "../marked.ts";
+import { namesIn } from "./summary.ts";
+
+/** The answers of a class as a table. */
+export interface AnswerSheet {
+  /** Every question that a report has, in the order in which they are first met. */
+  readonly questions: readonly string[];
+  /** A row for each report, and an empty one for each submission without a report. */
+  readonly rows: readonly AnswerRow[];
+}
+
+interface AnswerRow extends Omit<TypedReport, "answers"> {
+  /** The name of the submission. `name` is the one that the student has typed. */
+  readonly person: string;
+  readonly folder: string;
+  /** One for each question; "" if there is none. */
+  readonly answers: readonly string[];
+}
+
+const noReport: TypedReport = { file: "", name: "", studentNumber: "", answers: [] };
+
+export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerSheet {
+  const people = namesIn(submissions);
+  const all = submissions.flatMap(({ reports }) => reports).flatMap(({ answers }) => answers);
+  const questions = [...new Set(all.map(({ question }) => question))];
+  const rows = submissions.flatMap(({ folder, reports }) =>
+    (reports.length === 0 ? [noReport] : reports).map((report) => ({
+      ...report,
+      person: people.get(folder) ?? folder,
+      folder,
+      answers: questions.map((question) => answerTo(question, report)),
+    })),
+  );
+  return { questions, rows };
+}
+
+/** A report may also keep an earlier answer to the same question. */
+function answerTo(question: string, { answers }: TypedReport): string {
+  return answers
+    .flatMap((each) => (each.question === question && each.answer !== "" ? each.answer : []))
+    .join("\n");
+}

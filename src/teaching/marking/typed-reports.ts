@@ -1,0 +1,79 @@
+import { shortened } from "../../cluster/index.ts";
+import { htmlOfReport } from "../../sources/saved/index.ts";
+import { fieldsIn, isDraftReport, type ReportField } from "../report/index.ts";
+import type { TypedReport } from "./marked.ts";
+import type { HeldFile } from "./reading/held-file.ts";
+import { pagesAmong } from "./reading/reports.ts";
+
+/** The answers of a whole class are in memory together. docs/marking.md lists these limits, too. */
+const most = {
+  reports: 3,
+  answers: 100,
+  answerLength: 20_000,
+  questionLength: 2_000,
+  nameLength: 80,
+};
+
+/** What the student has typed into the largest reports, and a remark on each. Neither changes points. */
+export async function typedReportsIn(
+  files: readonly HeldFile[],
+): Promise<{ readonly reports: readonly TypedReport[]; readonly remarks: readonly string[] }> {
+  const reports: TypedReport[] = [];
+  const remarks: string[] = [];
+  for (const { path, read } of pagesAmong(files)) {
+    const html = await read().then(htmlOfReport, () => "");
+    const fields = fieldsIn(html);
+    if (fields.length === 0) continue;
+    if (reports.length === most.reports) {
+      remarks.push(`Only the answers of the ${most.reports} largest reports were read.`);
+      break;
+    }
+    const report = reportOf(path, fields);
+    reports.push(report);
+    remarks.push(remarkOn(report, fields));
+    if (isDraftReport(html)) remarks.push(`${path} is a draft: it has answers, but no run.`);
+  }
+  return { reports, remarks };
+}
+
+function reportOf(file: string, fields: readonly ReportField[]): TypedReport {
+  const line = (kind: ReportField["kind"]): string => {
+    const text = fields.find((field) => field.kind === kind)?.text ?? "";
+    return shortened(text.replaceAll("\n", " "), most.nameLength);
+  };
+  const answers = fields
+    .filter(
+      (field) => field.kind === "answer" || (field.kind === "earlierAnswer" && isFilled(field)),
+    )
+    .slice(0, most.answers)
+    .map((field) => ({
+      question: shortened(field.label, most.questionLength),
+      answer: answerIn(field),
+    }));
+  return { file, name: line("name"), studentNumber: line("studentNumber"), answers };
+}
+
+function answerIn({ text, pictures }: ReportField): string {
+  return [
+    ...(text === "" ? [] : [text.slice(0, most.answerLength)]),
+    ...(text.length > most.answerLength ? ["[The rest is in the report.]"] : []),
+    ...(pictures.length > 0 ? ["[A picture is in the report.]"] : []),
+  ].join("\n");
+}
+
+function remarkOn(
+  { file, name, studentNumber }: TypedReport,
+  fields: readonly ReportField[],
+): string {
+  const asked = fields.filter(({ kind }) => kind === "answer");
+  const facts = [
+    name === "" ? "no name" : `name "${name}"`,
+    ...(studentNumber === "" ? [] : [`number "${studentNumber}"`]),
+    ...(asked.length === 0 ? [] : [`${asked.filter(isFilled).length} of ${asked.length} answered`]),
+  ];
+  return `${file}: ${facts.join(", ")}.`;
+}
+
+function isFilled({ text, pictures }: ReportField): boolean {
+  return text !== "" || pictures.length > 0;
+}

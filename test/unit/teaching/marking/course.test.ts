@@ -1,0 +1,137 @@
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import {
+  answersCsvText,
+  markClass,
+  markSubmission,
+  pathsIn,
+  readTask,
+  usualTask,
+} from "../../../../src/teaching/marking/index.ts";
+import {
+  labQuestions,
+  ReportFile,
+  safeBody,
+  saveAnswers,
+} from "../../../../src/teaching/report/index.ts";
+import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
+import { sayIn } from "../../../../src/views/wording/index.ts";
+import { folderWith, fullMarks, prefixed, reportWith } from "../../../marking/class-with.ts";
+import { longTest } from "../../../support/long-test.ts";
+import { playedLab } from "../../../support/played-lab.ts";
+import { labStudent } from "../checklist/lab-student.ts";
+
+const say = sayIn({});
+const read = (path: string) => readFile(join(import.meta.dirname, "../../../..", path), "utf8");
+const taskText = await read("samples/course/lab.jsonc");
+
+test("the recipe has the task that we ship, and every question of the lab", async () => {
+  const recipe = await read("docs/marking.md");
+  for (const text of [taskText, ...Object.values(labQuestions(say))])
+    assert(recipe.includes(text), text);
+});
+
+longTest("in the recipe's task, each point needs an action of the student", async () => {
+  const course = readTask(taskText);
+  assert(course.kind === "task");
+  const steps = [
+    "crash n1",
+    "crash n2",
+    "restart n1",
+    "restart n2",
+    'submit "x=1"',
+    'submit "y=2"',
+  ];
+  const earned = [];
+  for (let done = 0; done <= steps.length; done++) {
+    const one = await labStudent();
+    await one.does(...steps.slice(0, done));
+    earned.push((await markSubmission(one.places.workspace, course.task)).points);
+  }
+  assert.deepEqual(earned, [0, 3, 4, 6, 6, 8, 10]);
+});
+
+function pageWith(number: string, answers: Readonly<Record<string, string>>): string {
+  const head = fieldHtml("Name", "Team") + fieldHtml("Date", "") + fieldHtml("Number", number);
+  const items = Object.entries(answers).map(([question, answer]) => questionHtml(question, answer));
+  return `${head}<ol class="questions">${items.join("")}</ol>`;
+}
+
+test("the exported answers stand under their questions, and each cell stays text", async (t) => {
+  const folder = await folderWith(t, {
+    "blue.html": pageWith("007", { "Why?": '=HYPERLINK("x")', "How?": "One,\ntwo" }),
+    "green.pdf": "%PDF",
+    "red.html": pageWith("1234", { "How?": "2/3", "@Own?": "Größe <b>" }),
+  });
+  assert.deepEqual(answersCsvText(await markClass(folder, usualTask)).split("\r\n"), [
+    "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?",
+    `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",`,
+    "green,green.pdf,,,,,,",
+    "red,red.html,red.html,Team,1234,,'2/3,Größe <b>",
+    "",
+  ]);
+});
+
+test("an answer that is not shown whole says so", async (t) => {
+  const page = pageWith("", { "Why?": "x".repeat(20_001), "How?": "PICTURE" });
+  const folder = await folderWith(t, { "a.html": page.replace("PICTURE", '<img src="a.png">') });
+  const { reports } = await markSubmission(folder, usualTask);
+  assert.deepEqual(
+    reports[0]?.answers.map(({ answer }) => answer.split("\n").at(-1)),
+    ["[The rest is in the report.]", "[A picture is in the report.]"],
+  );
+});
+
+longTest(
+  "a draft warns at its top and in the marks, and its student number reaches the report",
+  async () => {
+    const one = await labStudent();
+    const { report } = one.places;
+    await saveAnswers(report, new Map(), say);
+    const file = new ReportFile(report, say, () => {});
+    file.type({ kind: "studentNumber", label: "Student number", repeats: 0 }, "007");
+    assert.match(
+      safeBody(await file.save()),
+      /<main>\s*<p class="warning">Do not hand in this draft/,
+    );
+    const typed = 'lab-report.html: no name, number "007", 0 of 5 answered.';
+    assert.deepEqual((await markSubmission(report, usualTask)).remarks, [
+      typed,
+      "lab-report.html is a draft: it has answers, but no run.",
+    ]);
+    await one.does();
+    await one.writesReport();
+    assert.doesNotMatch(await readFile(report, "utf8"), /Do not hand in/);
+    assert.deepEqual((await markSubmission(report, usualTask)).remarks, [typed]);
+  },
+);
+
+test("a student's workspace is one submission, whose report is listed first", async (t) => {
+  const root = await folderWith(t, {
+    "lab-report.html": await reportWith(fullMarks),
+    ...prefixed("raft-lab/", fullMarks),
+    ...prefixed("raft-lab-runs/1/", fullMarks),
+  });
+  const { submissions } = await markClass(root, usualTask);
+  assert.deepEqual(
+    submissions.map(({ points }) => points),
+    [10],
+  );
+  const [first] = await pathsIn({ root, uploads: submissions[0]?.uploads ?? [] });
+  assert.equal(first, "lab-report.html");
+});
+
+longTest("a run that most of the class has gets a note, unless it was handed out", async (t) => {
+  const report = await reportWith(Object.fromEntries(playedLab("crash n1", "restart n1").files));
+  const folder = await folderWith(
+    t,
+    Object.fromEntries([1, 2, 3, 4, 5].map((at) => [`${at}.html`, report])),
+  );
+  assert.match(
+    (await markClass(folder, usualTask)).notes.join(),
+    /^5 of 5 submissions hold the same run/,
+  );
+  assert.deepEqual((await markClass(folder, { ...usualTask, handout: ["1.html"] })).notes, []);
+});

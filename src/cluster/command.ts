@@ -1,5 +1,12 @@
 import { invariant } from "../raft/index.ts";
-import { depthLimit, isDeeperThan, objectText, reformat, stringText } from "./python-json.ts";
+import {
+  depthLimit,
+  isDeeperThan,
+  memberTextsOf,
+  objectText,
+  reformat,
+  stringText,
+} from "./python-json.ts";
 import { recentCommands } from "./recent-commands.ts";
 
 /** The longest command, in characters. Commands are ASCII, so this is also their length in bytes. */
@@ -35,6 +42,25 @@ export function commandOf(text: string): CommandText {
   // nested JSON, because only parsing could show the difference.
   if (/^[[{]/.test(value) && isDeeperThan(depthLimit - 1, value)) return { kind: "tooDeep" };
   return setting(name, reformat(value) ?? stringWithin(value));
+}
+
+/** The command that a JSON object is, or the reason why the text is no command. */
+export type ObjectCommand =
+  | CommandText
+  | { readonly kind: "malformed" }
+  /** A node's `.log` could not tell `{}` from a leader's empty entry. */
+  | { readonly kind: "emptyObject" };
+
+/** Takes a JSON object as the command itself, as raftos does: `{"data_id": 2}` sets `data_id`. */
+export function commandOfObject(text: string): ObjectCommand {
+  const tooLong = { kind: "tooLong", limit: commandLimit } as const;
+  if (text.length > commandLimit) return tooLong;
+  if (isDeeperThan(depthLimit, text)) return { kind: "tooDeep" };
+  const members = memberTextsOf(text.trim());
+  if (members === undefined) return { kind: "malformed" };
+  if (members.size === 0) return { kind: "emptyObject" };
+  const command = objectText(members);
+  return command.length > commandLimit ? tooLong : { kind: "command", command };
 }
 
 /** Whether this text can be a command in a log: a JSON object that `reformat` accepts. */

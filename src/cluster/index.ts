@@ -3,11 +3,13 @@ export type { Cluster, Listener, Member, Unsubscribe } from "./cluster.ts";
 export {
   commandLimit,
   commandOf,
+  commandOfObject,
   isCommand,
   membersOfCommand,
   nameOf,
   visible,
   type CommandText,
+  type ObjectCommand,
 } from "./command.ts";
 export { isDeeperThan, isJson, memberTextsOf, objectText, reformat } from "./python-json.ts";
 export { membersOfState, readingMembers } from "./members-of-state.ts";

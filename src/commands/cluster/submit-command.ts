@@ -1,4 +1,4 @@
-import { commandOf, valueText } from "../../cluster/index.ts";
+import { commandOf, commandOfObject, valueText, type ObjectCommand } from "../../cluster/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import { answerText, refusalText, replacementText } from "../../views/wording/sentences/index.ts";
 import { submit, type Submitted } from "../../run/index.ts";
@@ -11,6 +11,8 @@ import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.t
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const patienceMillis = 10_000;
+
+const objectExample = '{"data_id": 2}';
 
 /** Submits an entry to the given node, or else to the leader. */
 export async function submitEntry(
@@ -29,18 +31,18 @@ export async function submitEntry(
   const entry =
     argument.text === null
       ? await askEntry(named, running, host)
-      : { node: named, text: argument.text };
+      : { node: named, text: argument.text, isObject: argument.isObject === true };
   if (entry === undefined) return undefined;
-  const { node, text } = entry;
+  const { node, ...typed } = entry;
 
-  const read = commandOf(text);
+  const read = commandIn(typed);
   if (read.kind !== "command") return host.refuse(problemText(read, host));
   const title = host.say("Submitting an entry: waiting for a leader and a majority of the nodes");
   const since = running.history.count;
   const submitted = await host.withProgressIfLong(title, (signal) =>
     submit(running, { node, command: read.command, signal, patienceMillis }),
   );
-  const stored = answer(submitted, { text, command: read.command, since }, running, host);
+  const stored = answer(submitted, { typed, command: read.command, since }, running, host);
   if (stored !== undefined && "index" in stored) {
     const said = host.say("Entry {0} is committed in term {1}.", stored.index, stored.term);
     host.sayDone(said);
@@ -67,17 +69,32 @@ export async function submitEntryToNode(
   return entry && submitEntry(entry, running, host);
 }
 
+/** The text of an entry, and how to read it. */
+interface TypedEntry {
+  readonly text: string;
+  readonly isObject: boolean;
+}
+
+/** Only the box takes a brace for the start of an object. Programs rely on such a text being stored as a string. */
+function typedInBox(text: string): TypedEntry {
+  return { text, isObject: text.trimStart().startsWith("{") };
+}
+
+function commandIn({ text, isObject }: TypedEntry): ObjectCommand {
+  return isObject ? commandOfObject(text) : commandOf(text);
+}
+
 /** Asks the user for an entry. With a button, they can choose the node that gets it. */
 async function askEntry(
   node: NodeId | null,
   running: RunningCluster,
   host: Host,
-): Promise<{ readonly node: NodeId | null; readonly text: string } | undefined> {
+): Promise<(TypedEntry & { readonly node: NodeId | null }) | undefined> {
   let [to, value] = [node, ""];
   for (;;) {
     const given = await host.askText({
       title: titleOf(to, running, host),
-      prompt: host.say("An entry sets a key to a value: x=1, city=Bern or list=[1, 2]."),
+      prompt: host.say("An entry sets a key to a value: x=1, city=Bern or {0}.", objectExample),
       placeholder: "x=1",
       value,
       judge: (text) => judgementOf(text, host),
@@ -88,7 +105,7 @@ async function askEntry(
     });
     if (given === undefined) return undefined;
     value = given.text;
-    if (given.kind === "text") return { node: to, text: value };
+    if (given.kind === "text") return { node: to, ...typedInBox(value) };
     const title = host.say("Submit Entry to Node");
     to = (await pickNode({ title, running, among: runningNodes }, host)) ?? to;
   }
@@ -102,7 +119,7 @@ function titleOf(node: NodeId | null, { words }: RunningCluster, { say }: Host):
 
 /** Shows what would be stored, while the user types. */
 function judgementOf(text: string, host: Host): TextJudgement {
-  const read = commandOf(text);
+  const read = commandIn(typedInBox(text));
   switch (read.kind) {
     case "command": {
       const message = host.say("Stored as {0}", valueText(read.command, 200));
@@ -110,6 +127,8 @@ function judgementOf(text: string, host: Host): TextJudgement {
     }
     case "empty":
       return { isAcceptable: false, message: undefined, refusal: problemText(read, host) };
+    case "malformed":
+    case "emptyObject":
     case "tooLong":
     case "tooDeep": {
       const message = problemText(read, host);
@@ -120,7 +139,7 @@ function judgementOf(text: string, host: Host): TextJudgement {
   }
 }
 
-type NoCommand = Exclude<ReturnType<typeof commandOf>, { readonly kind: "command" }>;
+type NoCommand = Exclude<ObjectCommand, { readonly kind: "command" }>;
 
 function problemText(problem: NoCommand, { say }: Host): string {
   switch (problem.kind) {
@@ -130,6 +149,13 @@ function problemText(problem: NoCommand, { say }: Host): string {
       return say("The entry is too long. The limit is {0} characters.", problem.limit);
     case "tooDeep":
       return say("The value is nested too deeply.");
+    case "malformed":
+      return say(
+        "This is not a valid JSON object. Write it like {0}, with double quotes.",
+        objectExample,
+      );
+    case "emptyObject":
+      return say("Only a new leader appends an empty entry. Set a key, as in {0}.", objectExample);
     default:
       return unreachable(problem);
   }
@@ -137,7 +163,7 @@ function problemText(problem: NoCommand, { say }: Host): string {
 
 /** What the user has submitted: as it was typed, as it is stored, and at which moment of the run. */
 interface Given {
-  readonly text: string;
+  readonly typed: TypedEntry;
   readonly command: string;
   readonly since: number;
 }
@@ -150,7 +176,7 @@ function answer(
   host: Host,
 ): Stored | Confirmed | Refused | undefined {
   const { words } = running;
-  const { text } = given;
+  const { typed } = given;
   switch (submitted.kind) {
     case "committed": {
       const { node, index, term } = submitted;
@@ -171,7 +197,7 @@ function answer(
     case "notLeader": {
       const { node, leaderId } = submitted;
       if (leaderId === null) {
-        const toLeader = submitAgain(host.say("Submit to the Leader"), { text });
+        const toLeader = submitAgain(host.say("Submit to the Leader"), typed);
         return host.refuse(
           host.say("{0} is not the leader, and does not know who is.", words.nameOf(node)),
           toLeader,
@@ -183,17 +209,17 @@ function answer(
         words.nameOf(node),
         words.nameOf(leaderId),
       );
-      return host.refuse(said, submitAgain(label, { text, node: leaderId }));
+      return host.refuse(said, submitAgain(label, { ...typed, node: leaderId }));
     }
     case "replaced":
       return host.refuse(
         replacedText(submitted.node, given, running, host),
-        submitAgain(host.say("Submit to the Leader"), { text }),
+        submitAgain(host.say("Submit to the Leader"), typed),
       );
     case "busy":
       return host.refuse(
         answerText(submitted, words),
-        submitAgain(host.say("Submit Again"), { text }),
+        submitAgain(host.say("Submit Again"), typed),
       );
     case "unanswered":
       return host.refuse(
@@ -253,7 +279,7 @@ function restarting({ watch }: RunningCluster, { say }: Host): readonly CommandO
 
 function submitAgain(
   label: string,
-  argument: { readonly text: string; readonly node?: NodeId },
+  argument: TypedEntry & { readonly node?: NodeId },
 ): CommandOffer {
   return { label, command: "raftLab.submitEntry", argument };
 }

@@ -46,7 +46,7 @@ export interface Reached {
   readonly time: number;
 }
 
-/** `raftLab.submitEntry`, called with the text or `{ text, node? }`. */
+/** `raftLab.submitEntry`, called with the text or `{ text, node?, isObject? }`. */
 export interface Stored {
   /** The leader that answered. */
   readonly node: NodeId;

@@ -9,6 +9,8 @@ export interface SubmitArgument {
   readonly text: string | null;
   /** The id, name or address of a node. */
   readonly node: string | null;
+  /** The text is a JSON object, which is the command itself. */
+  readonly isObject?: true;
 }
 
 export interface SimulationArgument {
@@ -62,15 +64,16 @@ export function nodeArgument(raw: unknown): string | null {
 }
 
 /**
- * Reads a text, or `{ text, node }`. It ignores the node of a tree item: a button above the tree passes the
- * item that has the focus, and the user may not mean that node.
+ * Reads a text, or `{ text, node, isObject }`. It ignores the node of a tree item: a button above the tree
+ * passes the item that has the focus, and the user may not mean that node.
  */
 export function submitArgument(raw: unknown): SubmitArgument {
   if (typeof raw === "string") return { text: raw, node: null };
-  const { text, node } = fieldsOf(raw);
+  const { text, node, isObject: flag } = fieldsOf(raw);
   return {
     text: typeof text === "string" ? text : null,
     node: typeof node === "string" ? node : null,
+    ...(flag === true && { isObject: true }),
   };
 }
 

@@ -1,12 +1,15 @@
 import assert from "node:assert/strict";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import { ClientSessions, type Action } from "../../../../src/cluster/index.ts";
 import { submitEntry } from "../../../../src/commands/cluster/submit-command.ts";
+import { slice } from "../../../../src/raft/index.ts";
+import { leaderIn } from "../../../../src/trace/index.ts";
+import { until } from "../../../support/until.ts";
 import { Watch } from "../../../../src/run/index.ts";
 import { inEnglish, namesOf } from "../../../../src/views/wording/sentences/index.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
-import { ScriptedHost } from "../scripted-host.ts";
+import { ScriptedHost, scriptedParts } from "../scripted-host.ts";
 
 test("an entry that was submitted to a cut-off leader is said to be replaced after the heal", async () => {
   const host = new ScriptedHost();
@@ -48,4 +51,64 @@ test("an entry that was submitted to a cut-off leader is said to be replaced aft
   assert.deepEqual(host.shown, [
     { kind: "message", text: said, choices: ["Submit to the Leader"] },
   ]);
+});
+
+/** A simulation with a leader. `stored` answers the commands in the leader's log. */
+async function withLeader(context: TestContext) {
+  const { host, lab, run } = scriptedParts(context);
+  await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
+  const { watch } = lab.running ?? assert.fail("no simulation");
+  const leader = await until("a leader", () => leaderIn(watch.view));
+  const stored = () =>
+    slice((leaderIn(watch.view) ?? leader).log, 1).flatMap((entry) =>
+      entry.kind === "command" ? [entry.command] : [],
+    );
+  return { host, run, stored, follower: leader.id === "n1" ? "n2" : "n1" };
+}
+
+test("a JSON object in the box is the command, but a program's text stays a string", async (context) => {
+  const { host, run, stored } = await withLeader(context);
+  for (const text of ['{"data_id": 2}', ' {"a":"b=c","n":1.0} ', "x={}"]) {
+    host.type(text);
+    await run("raftLab.submitEntry");
+  }
+  await run("raftLab.submitEntry", '{"data_id": 2}');
+  await run("raftLab.submitEntry", { text: "{}" });
+  assert.deepEqual(stored(), [
+    '{"data_id": 2}',
+    '{"a": "b=c", "n": 1.0}',
+    '{"x": {}}',
+    String.raw`{"data": "{\"data_id\": 2}"}`,
+    '{"data": "{}"}',
+  ]);
+});
+
+test("an object that a follower has refused is still an object when it goes to the leader", async (context) => {
+  const { host, run, stored, follower } = await withLeader(context);
+  const refuse = context.mock.method(host, "refuse");
+  host.type('{"data_id": 2}');
+  await run("raftLab.submitEntryToNode", follower);
+  const offer = refuse.mock.calls[0]?.arguments[1] ?? assert.fail("no offer");
+  await run(offer.command, offer.argument);
+  assert.deepEqual(stored(), ['{"data_id": 2}']);
+});
+
+test("the box says what is wrong with an object, and does not take it", async (context) => {
+  const { host, run } = await withLeader(context);
+  const ask = context.mock.method(host, "askText");
+  await run("raftLab.submitEntry");
+  const { judge } = ask.mock.calls[0]?.arguments[0] ?? assert.fail("no box");
+  for (const [text, problem] of [
+    ["{'data_id': 2}", /not a valid JSON object\. Write it like \{"data_id": 2\}/],
+    ['{"data_id": 2', /not a valid JSON object/],
+    ['{"a": 1, ', /not a valid JSON object/],
+    ["{x=1}", /not a valid JSON object/],
+    ["{ }", /Only a new leader appends an empty entry/],
+    [`{"a": ${"[".repeat(64)}${"]".repeat(64)}}`, /nested too deeply/],
+    [`{"a": "${"é".repeat(20_000)}"}`, /too long/],
+  ] as const) {
+    const { isAcceptable, message } = judge(text);
+    assert.equal(isAcceptable, false);
+    assert.match(message?.message ?? "", problem);
+  }
 });

@@ -461,3 +461,15 @@ test("when Restart leaves the toolbar, the focus stays in the toolbar", async ()
     await page.locator(".toolbar .more:focus").waitFor();
   });
 });
+
+test("the menu has no empty key cap, and the page without a cluster has the lab's three places", async () => {
+  await withPage("normal", async (preview) => {
+    const { page } = preview;
+    await page.locator(".toolbar .more").click();
+    const keys = await page.locator(".menu kbd").allTextContents();
+    assert(keys.length > 0 && !keys.includes(""), keys.join());
+    await preview.tell({ kind: "closed", why: "noCluster", strings: {} });
+    await page.locator(".closed-picture").waitFor();
+    assert.equal(await page.locator(".empty-node").count(), 3);
+  });
+});

@@ -108,7 +108,7 @@ function textOf(why: ClosedBecause, hadCluster: boolean, isReal: boolean, say: S
   }
 }
 
-/** A ring of five empty places for nodes. */
+/** Three empty places, as many as the lab has nodes. They have no names, because they are no real nodes. */
 function emptyRing(): SVGSVGElement {
   const picture = svg("svg", {
     viewBox: "0 0 200 200",
@@ -116,22 +116,18 @@ function emptyRing(): SVGSVGElement {
     height: 200,
     "aria-hidden": "true",
   });
-  const places = Array.from({ length: 5 }, (_, at) => {
-    const angle = -Math.PI / 2 + (at * 2 * Math.PI) / 5;
-    return { x: 100 + 70 * Math.cos(angle), y: 104 + 70 * Math.sin(angle) };
+  const places = Array.from({ length: 3 }, (_, at) => {
+    const angle = -Math.PI / 2 + (at * 2 * Math.PI) / 3;
+    return { x: 100 + 70 * Math.cos(angle), y: 117 + 70 * Math.sin(angle) };
   });
   for (const [at, from] of places.entries()) {
     for (const to of places.slice(at + 1)) {
       picture.append(svg("path", { class: "link", d: `M${from.x} ${from.y}L${to.x} ${to.y}` }));
     }
   }
-  for (const [at, { x, y }] of places.entries()) {
-    const node = svg("g", { transform: `translate(${x} ${y})` });
-    node.append(svg("path", { class: "empty-node", d: circle(18) }));
-    node.append(
-      svg("text", { class: "empty-name", y: 4, "text-anchor": "middle" }, `node${at + 1}`),
-    );
-    picture.append(node);
+  for (const { x, y } of places) {
+    const transform = `translate(${x} ${y})`;
+    picture.append(svg("path", { class: "empty-node", d: circle(22), transform }));
   }
   return picture;
 }

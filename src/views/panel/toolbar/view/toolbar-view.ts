@@ -115,9 +115,10 @@ export class ToolbarView implements View {
   }
 
   #item(tool: Tool): TemplateResult {
+    const key = tool.key ? template`<kbd>${tool.key}</kbd>` : null;
     return template`<button class="item" role="menuitem" tabindex="-1" data-command=${tool.command}
       @click=${() => this.#run(tool)}
-    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}<kbd>${tool.key}</kbd></button>`;
+    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${tool.title}${key}</button>`;
   }
 
   /** Opens the list of rules in the inspector. The page does that without the host. */

@@ -106,11 +106,13 @@ async function choose(row: string): Promise<void> {
   await vscode.page.mouse.move(width - 200, 15);
 }
 
-/** Waits until a leader has committed this many entries, shows that for a moment, and answers its name. */
-async function leaderWith(panel: Frame, entries: number): Promise<string> {
-  const sentence = new RegExp(`^(node\\d) leads.* ${entries} of ${entries} entr`, "s");
-  const leader = await until(`${entries} committed entries`, async () => {
-    return sentence.exec(await panel.locator(".say").first().innerText())?.[1];
+/** Waits until a leader has committed up to this index, shows that for a moment, and answers its name. */
+async function leaderWith(panel: Frame, index: number): Promise<string> {
+  await panel
+    .locator(`.ring [aria-label*=", leader"][aria-label$="committed up to ${index}"]`)
+    .waitFor();
+  const leader = await until("a leader", async () => {
+    return /^(node\d) leads/.exec(await panel.locator(".say").first().innerText())?.[1];
   });
   await sleep(1000);
   return leader;

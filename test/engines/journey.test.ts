@@ -56,14 +56,14 @@ for (const engine of engines) {
 
     test("a leader is elected and crashes, and the next one commits an entry", async () => {
       await browser.open(`${onDisk("lab.html")}#seed=7&nodes=3`);
-      await browser.find(".say", "1 of 1");
+      await browser.find('.ring [aria-label*=", leader"][aria-label*="committed up to 1"]');
       await browser.click('.ring [data-node][aria-label*=", leader"] .node-outline');
       await browser.click(".inspector-region button", "Crash");
       await browser.find(".ring .is-down");
-      await browser.find(".say", "2 of 2");
+      await browser.find('.ring [aria-label*=", leader"][aria-label*="committed up to 2"]');
       await browser.click('.toolbar [data-command="submitEntry"]');
       await answer(browser, "x=1");
-      await browser.find(".say", "3 of 3");
+      await browser.find(".say", "1 of 1");
     });
 
     test("a drag out of the timeline shows the past, and selects no text", async () => {

@@ -66,7 +66,7 @@ suite(`faults in VS Code ${version}, by clicks`, repetition(), () => {
   after(() => workbench.close());
 
   test("two nodes are cut off from three: the old leader commits nothing, a new one is elected, and after healing its conflicting entries are replaced", async () => {
-    const old = await told(panel, /^(node\d) leads .* committed; can lose 2 more nodes/);
+    const old = await told(panel, /^(node\d) leads .* entries; can lose 2 more nodes/);
     const id = idOf(old);
     await panel.locator(ring(id)).click({ modifiers: ["Shift"] });
     await panel.locator(ring(neighbour(id))).click({ modifiers: ["Shift"] });

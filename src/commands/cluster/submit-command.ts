@@ -44,7 +44,11 @@ export async function submitEntry(
   );
   const stored = answer(submitted, { typed, command: read.command, since }, running, host);
   if (stored !== undefined && "index" in stored) {
-    const said = host.say("Entry {0} is committed in term {1}.", stored.index, stored.term);
+    const said = host.say(
+      "Your entry is committed at index {0}, in term {1}.",
+      stored.index,
+      stored.term,
+    );
     host.sayDone(said);
   }
   return stored;

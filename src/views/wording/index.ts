@@ -16,6 +16,7 @@ export { sayIn, type Say, type Strings } from "./say.ts";
 export { bareTimeText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
 export { withFullStop } from "./full-stop.ts";
+export { logLengthText } from "./log-length-text.ts";
 export { joined } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unseenText } from "./unseen-text.ts";

@@ -162,19 +162,42 @@ function loggedPieces(picture: Picture, say: Say): readonly SentencePiece[] {
 }
 
 function withLeader(picture: Picture, leader: NodePicture, say: Say): readonly SentencePiece[] {
-  const committed = Math.max(0, ...picture.nodes.map(({ commitIndex }) => commitIndex));
-  const last = Math.max(leader.lastLogIndex, committed);
   const isKnown = isMajorityKnown(picture);
-  const end = isKnown ? ";" : ".";
-  const entries =
-    last === 0
-      ? [plain(`${say("no entries yet")}${end}`)]
-      : [strong(say("{0} of {1}", committed, last)), plain(`${say("entries committed")}${end}`)];
   return [
     strong(say("{0} leads", nameIn(picture)(leader.id))),
     { kind: "term", term: leader.currentTerm },
-    ...entries,
+    ...entryPieces(picture, leader, isKnown ? ";" : ".", say),
     ...(isKnown ? majorityPieces(picture, leader, say) : []),
+  ];
+}
+
+/** Counts the submitted entries. If their number is unknown, gives indexes, which nobody takes for that number. */
+function entryPieces(
+  { nodes }: Picture,
+  leader: NodePicture,
+  end: string,
+  say: Say,
+): readonly SentencePiece[] {
+  // A new leader may not know yet what the old one has committed.
+  const furthest = nodes.reduce(
+    (one, other) => (other.commitIndex > one.commitIndex ? other : one),
+    leader,
+  );
+  const last = Math.max(leader.lastLogIndex, furthest.commitIndex);
+  if (last === 0) return [plain(`${say("with no entries yet")}${end}`)];
+  const mayHoldOtherEntries = furthest.lastLogTerm > leader.currentTerm;
+  if (leader.submitted === null || furthest.submitted === null || mayHoldOtherEntries) {
+    return [
+      strong(say("Committed up to index {0}", furthest.commitIndex)),
+      plain(`${say("of {0}", last)}${end}`),
+    ];
+  }
+  const { committed } = furthest.submitted;
+  const all = Math.max(leader.submitted.held, committed);
+  if (all === 0) return [plain(`${say("with no submitted entries")}${end}`)];
+  return [
+    strong(say("{0} of {1}", committed, all)),
+    plain(`${say("submitted entries committed")}${end}`),
   ];
 }
 

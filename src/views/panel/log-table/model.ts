@@ -38,6 +38,7 @@ export interface LogTableModel {
   /** The highest commitIndex of all nodes. */
   readonly commitIndex: LogIndex;
   readonly leader: NodePicture | null;
+  readonly hasEmptyEntry: boolean;
 }
 
 export interface LogTableColumn {
@@ -136,6 +137,7 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
     isJoint: isJoint(configuration),
     commitIndex,
     leader,
+    hasEmptyEntry: logTable.hasEmptyEntry === true,
   };
 }
 

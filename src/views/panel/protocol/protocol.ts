@@ -197,6 +197,8 @@ export interface NodePicture {
   readonly savedIndex: LogIndex;
   readonly commitIndex: LogIndex;
   readonly lastApplied: LogIndex;
+  /** How many submitted entries its log holds, and how many up to its commitIndex. Null if that is unknown. */
+  readonly submitted: { readonly held: number; readonly committed: number } | null;
   /** When its election timeout ends; null for a leader and for a node that is down. */
   readonly electionDeadline: Millis | null;
   /** When a leader sends its next heartbeats; null for all other nodes. */
@@ -257,6 +259,8 @@ export interface LogTablePicture {
   readonly commands: readonly string[];
   /** The commands of nodes whose entry differs from the one that counts. */
   readonly others: readonly OtherCommand[];
+  /** One of `commands` stands for a leader's empty entry. */
+  readonly hasEmptyEntry?: true;
 }
 
 /** The command in one node's entry, with at most 40 characters. */

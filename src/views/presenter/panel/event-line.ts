@@ -54,8 +54,18 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
     }
     case "appended": {
       const [entry] = event.entries;
-      if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
+      if (entry === undefined) return eventText(event, words);
       const { node, first } = event;
+      const last = first + event.entries.length - 1;
+      if (last > first)
+        return words.say("{0} appends entries {1} to {2}", words.nameOf(node), first, last);
+      if (entry.kind === "noOp") {
+        return words.say(
+          "{0} appends an empty entry (no-op) at index {1}",
+          words.nameOf(node),
+          first,
+        );
+      }
       if (isStartEntry(entry, first)) {
         return words.say(
           "{0} appends entry {1}, from term {2}",
@@ -73,7 +83,16 @@ export function eventLineText(event: TraceEvent, messageOf: MessageOf, words: Wo
     }
     case "applied": {
       const [entry] = event.entries;
-      if (event.entries.length !== 1 || entry === undefined) return eventText(event, words);
+      if (entry === undefined) return eventText(event, words);
+      const last = event.first + event.entries.length - 1;
+      if (last > event.first) {
+        return words.say(
+          "{0} applies entries {1} to {2}",
+          words.nameOf(event.node),
+          event.first,
+          last,
+        );
+      }
       if (isStartEntry(entry, event.first)) {
         return words.say("{0} applies entry {1}", words.nameOf(event.node), event.first);
       }

@@ -26,7 +26,8 @@ export function logTablePicture(
   );
   const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
   const to = Math.min(last, first + columns - 1);
-  const textOf = (entry: Entry) => shortened(entryText(entry, words), commandLength);
+  const textOf = (entry: Entry) =>
+    entry.kind === "noOp" ? words.say("empty") : shortened(entryText(entry, words), commandLength);
   const commandOf = (entry: Entry | undefined, index: LogIndex) =>
     entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
   /**
@@ -57,5 +58,13 @@ export function logTablePicture(
     return [id, terms] as const;
   });
   const commands = counted.map((entry, at) => commandOf(entry, first + at));
-  return { first, last, rows: Object.fromEntries(rows), commands, others };
+  const hasEmptyEntry = counted.some((entry) => entry?.kind === "noOp");
+  return {
+    first,
+    last,
+    rows: Object.fromEntries(rows),
+    commands,
+    others,
+    ...(hasEmptyEntry && { hasEmptyEntry }),
+  };
 }

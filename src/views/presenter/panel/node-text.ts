@@ -1,7 +1,7 @@
 import { loggedRoleText, loggedValues, type NodePicture } from "../../panel/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import { entriesText, type Words } from "../../wording/sentences/index.ts";
-import { roleText } from "../../wording/index.ts";
+import type { Words } from "../../wording/sentences/index.ts";
+import { logLengthText, roleText } from "../../wording/index.ts";
 
 /** The values of Figure 2 for a node, as lines of text that the user can paste into a report. */
 export function nodeText(node: NodePicture, words: Words): string {
@@ -14,6 +14,7 @@ export function nodeText(node: NodePicture, words: Words): string {
   }
   const name = (id: NodeId | null) => (id === null ? words.say("nobody") : words.nameOf(id));
   const what = node.life === "running" ? roleText(node.role, words.say) : words.say("down");
+  const entries = logLengthText(node.lastLogIndex, node.submitted?.held ?? null, words.say);
   const peers = Object.entries(node.peers ?? {});
   // A node that goes down loses what it keeps in memory.
   const inMemory = (index: number) => (node.life === "running" ? index : words.say("lost"));
@@ -21,7 +22,7 @@ export function nodeText(node: NodePicture, words: Words): string {
     words.say("{0}: {1}", words.nameOf(node.id), what),
     `currentTerm  ${node.currentTerm}`,
     `votedFor     ${name(node.votedFor)}`,
-    `log[]        ${words.say("{0}, the last from term {1}", entriesText(node.lastLogIndex, words), node.lastLogTerm)}`,
+    `log[]        ${words.say("{0}, the last from term {1}", entries, node.lastLogTerm)}`,
     `commitIndex  ${inMemory(node.commitIndex)}`,
     `lastApplied  ${inMemory(node.lastApplied)}`,
     ...peers.map(([id, { nextIndex, matchIndex }]) => {

@@ -1,5 +1,11 @@
+import { submittedCount } from "../../../cluster/index.ts";
 import { ballotsOf, type Moment } from "../../../run/history/index.ts";
-import type { NodePicture, PeerPicture } from "../../panel/index.ts";
+import {
+  isPlayedByHand,
+  type NodePicture,
+  type PeerPicture,
+  type Source,
+} from "../../panel/index.ts";
 import { lastIndex, lastTerm, type NodeId, type RaftState } from "../../../raft/index.ts";
 import { recogniseVariables, unborn, type NodeView } from "../../../trace/index.ts";
 import { failureText, type Words } from "../../wording/sentences/index.ts";
@@ -13,12 +19,7 @@ export function isDifferent(id: NodeId, before: Moment, after: Moment): boolean 
   );
 }
 
-export function nodePicture(
-  id: NodeId,
-  moment: Moment,
-  words: Words,
-  hasTimers = true,
-): NodePicture {
+export function nodePicture(id: NodeId, moment: Moment, words: Words, source: Source): NodePicture {
   const seen = moment.view.nodes.get(id) ?? unborn(id);
   const state = moment.states.get(id);
   const ballots = ballotsOf(moment, id);
@@ -36,12 +37,23 @@ export function nodePicture(
     savedIndex: seen.savedIndex,
     commitIndex: seen.commitIndex,
     lastApplied: seen.lastApplied,
-    ...deadlines(hasTimers ? state : undefined),
+    submitted: areCommandsKnown(source) ? submittedIn(seen) : null,
+    ...deadlines(isPlayedByHand(source) ? undefined : state),
     ballots: ballots === null ? null : Object.fromEntries(ballots),
     peers: peersOf(state) ?? recordedPeersOf(seen),
     configuration: seen.configuration,
     ...(seen.logged && { logged: seen.logged }),
   };
+}
+
+/** Another program may give its empty entries a command, such as `NO-OP`. We know that raftos does not. */
+function areCommandsKnown({ isObserved, about }: Source): boolean {
+  return !isObserved || (about?.kind === "ownNodes" && about.wire === "raftos");
+}
+
+function submittedIn({ log, commitIndex }: NodeView): NodePicture["submitted"] {
+  const [held, committed] = [submittedCount(log), submittedCount(log, commitIndex)];
+  return held === null || committed === null ? null : { held, committed };
 }
 
 function deadlines(

@@ -434,7 +434,7 @@ export class PanelSession {
   }
 
   #node(id: NodeId, moment: Moment): NodePicture {
-    return nodePicture(id, moment, this.#words, !isPlayedByHand(this.#options.source()));
+    return nodePicture(id, moment, this.#words, this.#options.source());
   }
 
   #momentPicture(moment: Moment): MomentPicture {

@@ -12,10 +12,10 @@ const entryTextLength = 200;
 
 /**
  * The content of an entry, as a user types it: `x=1`. The entry with which a leader begins its term
- * is `no-op`.
+ * has two names: the editor's and the paper's.
  */
 export function entryText(entry: Entry, words: Words): string {
-  if (entry.kind === "noOp") return "no-op";
+  if (entry.kind === "noOp") return words.say("empty (no-op)");
   if (entry.kind === "configuration") {
     return words.say("members {0}", configurationText(entry.configuration, words));
   }

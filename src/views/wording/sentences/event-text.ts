@@ -13,10 +13,11 @@ import {
   type Notice,
   type TraceEvent,
 } from "../../../trace/index.ts";
-import { roleText } from "../index.ts";
+import { roleText, logLengthText } from "../index.ts";
 import { messageText, dropText } from "./message-text.ts";
 import type { Words } from "./words.ts";
 import { answerText, membershipText, transferText } from "./answer-text.ts";
+import { submittedCount } from "../../../cluster/index.ts";
 import { entriesText, configurationText } from "./entry-text.ts";
 import { mentionText } from "./fact-text.ts";
 import { failureText } from "./failure-text.ts";
@@ -120,7 +121,7 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
         "{0} started in term {1} with {2}",
         node,
         currentTerm,
-        entriesText(lastIndex(log), words),
+        logLengthText(lastIndex(log), submittedCount(log), words.say),
       );
     }
     case "appeared":

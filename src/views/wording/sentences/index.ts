@@ -1,5 +1,5 @@
 export { answerText, membershipText, transferText } from "./answer-text.ts";
-export { commandText, configurationText, entriesText, entryText } from "./entry-text.ts";
+export { commandText, configurationText, entryText } from "./entry-text.ts";
 export { eventLevelOf, eventText, isGranted, type EventLevel } from "./event-text.ts";
 export { failureText, ownerText } from "./failure-text.ts";
 export { dropText, messageFields, messageLabel } from "./message-text.ts";

@@ -127,10 +127,10 @@ test("each entry has its leader and the time at which it was committed", () => {
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   const rows = table?.rows.map(([index, , command, by, , where]) => [index, command, by, where]);
   assert.deepEqual(rows, [
-    ["1", "no-op", first, "3 of 3"],
+    ["1", "empty (no-op)", first, "3 of 3"],
     ["2", "x=1", first, "3 of 3"],
     ["3", "y=2", first, "3 of 3"],
-    ["4", "no-op", second, "3 of 3"],
+    ["4", "empty (no-op)", second, "3 of 3"],
     ["5", "z=3", second, "3 of 3"],
   ]);
   assert(table?.rows.every((row) => /^\d+\.\d\d s$/.test(row[4] ?? "")));

@@ -20,6 +20,7 @@ export function node(id: string, more: Partial<NodePicture> = {}): NodePicture {
     savedIndex: 0,
     commitIndex: 0,
     lastApplied: 0,
+    submitted: { held: 0, committed: 0 },
     electionDeadline: 1000,
     heartbeatDeadline: null,
     ballots: null,
@@ -29,7 +30,7 @@ export function node(id: string, more: Partial<NodePicture> = {}): NodePicture {
   };
 }
 
-/** A node whose log ends at `last`, with everything up to `commitIndex` applied. */
+/** A node with `last` submitted entries, with everything up to `commitIndex` applied. */
 export function holding(
   id: string,
   last: number,
@@ -37,7 +38,8 @@ export function holding(
   more: Partial<NodePicture> = {},
 ): NodePicture {
   const log = { lastLogIndex: last, lastLogTerm: 1, savedIndex: last };
-  return node(id, { ...log, commitIndex, lastApplied: commitIndex, ...more });
+  const submitted = { held: last, committed: commitIndex };
+  return node(id, { ...log, submitted, commitIndex, lastApplied: commitIndex, ...more });
 }
 
 /** A heartbeat from n1 to n2, sent at 0, due at 100. */

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from "lit";
+import { logLengthText } from "../../../wording/index.ts";
 import { nodeActions, peersOf } from "../model.ts";
 import {
   ballotTallies,
-  entryCountText,
   isSavingKnown,
   shownRoleText,
   roundedMillis,
@@ -122,11 +122,11 @@ function lostPart({ say }: InspectorScene): TemplateResult {
 }
 
 function logText(
-  { lastLogIndex, savedIndex }: NodePicture,
+  { lastLogIndex, savedIndex, submitted }: NodePicture,
   { picture, say }: InspectorScene,
 ): string {
-  if (lastLogIndex === 0) return say("empty");
-  const entries = entryCountText(lastLogIndex, say);
+  if (lastLogIndex === 0) return say("no entries");
+  const entries = logLengthText(lastLogIndex, submitted?.held ?? null, say);
   if (!isSavingKnown(picture)) return entries;
   return savedIndex >= lastLogIndex
     ? say("{0}, durable", entries)

@@ -12,7 +12,7 @@ export class LogTableLegend {
   #drawn = "";
 
   draw(
-    { leader, rows, last }: LogTableModel,
+    { leader, rows, last, hasEmptyEntry }: LogTableModel,
     { density }: LogTableShape,
     width: number,
     say: Say,
@@ -29,6 +29,7 @@ export class LogTableLegend {
       applied: isFull && cells.some(({ isApplied }) => isApplied),
       striped: cells.some(({ kind }) => kind === "uncommitted" || kind === "conflicting"),
       unsaved: isFull && !isLog && cells.some(({ isSaved }) => !isSaved),
+      empty: isFull && hasEmptyEntry,
     };
     const key = JSON.stringify([isLog, isBare, density, term, width < 400, has]);
     if (key === this.#drawn) return;
@@ -43,6 +44,7 @@ export class LogTableLegend {
       has.applied && item("cell-applied", say("applied"), "M2 2h7v7z"),
       has.striped && striped(term, isLog ? say("no commit seen") : say("uncommitted")),
       has.unsaved && item("cell-unsaved", say("not durable"), dot(3.1)),
+      has.empty && html("span", "key-item", say("empty = a new leader's no-op")),
     ];
     this.element.replaceChildren(...entries.filter((each) => each !== false));
   }

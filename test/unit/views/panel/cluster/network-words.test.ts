@@ -49,7 +49,7 @@ test("a leader that is cut off with one other commits nothing, and the others ca
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   assert.equal(
     sentence(picture(nodes(), { cutLinks })),
-    "node1 leads term 4. 3 of 3 entries committed; it is cut off with node2, so it cannot commit anything new. The others can elect another leader.",
+    "node1 leads term 4. 3 of 3 submitted entries committed; it is cut off with node2, so it cannot commit anything new. The others can elect another leader.",
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
@@ -63,7 +63,7 @@ test("an old leader on the smaller side still believes that it leads, beside the
   const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
   assert.equal(
     sentence(picture(shown, { cutLinks })),
-    "node3 leads term 5. 3 of 3 entries committed; cannot lose another node. node1 still believes it leads term 4 but is cut off with node2 and cannot commit anything.",
+    "node3 leads term 5. 3 of 3 submitted entries committed; cannot lose another node. node1 still believes it leads term 4 but is cut off with node2 and cannot commit anything.",
   );
 });
 

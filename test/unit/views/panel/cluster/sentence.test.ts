@@ -30,7 +30,7 @@ test("it says who leads, what is committed and what can still be lost", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 of 14 entries committed; can lose 2 more nodes.",
+    "node1 leads term 4. 12 of 14 submitted entries committed; can lose 2 more nodes.",
   );
 });
 
@@ -42,7 +42,7 @@ test("it names who is down and who lags", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 of 14 entries committed; cannot lose another node. node2 is down; node3 is 6 entries behind.",
+    "node1 leads term 4. 12 of 14 submitted entries committed; cannot lose another node. node2 is down; node3 is 6 entries behind.",
   );
 });
 
@@ -59,7 +59,7 @@ test("without a majority it says that nothing can commit", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 2 of 3 entries committed; without a majority running, it cannot commit anything new. node2 and node3 are down.",
+    "node1 leads term 4. 2 of 3 submitted entries committed; without a majority running, it cannot commit anything new. node2 and node3 are down.",
   );
 });
 
@@ -71,7 +71,7 @@ test("the smaller side of a partition is no reserve", () => {
   ]);
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 3 of 3 entries committed; cannot lose another node.",
+    "node1 leads term 4. 3 of 3 submitted entries committed; cannot lose another node.",
   );
 });
 
@@ -80,7 +80,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   const cutLinks = [{ from: "n3", to: "n1" }];
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 12 of 14 entries committed; can lose 1 more node. node3 is 6 entries behind and cannot reach node1.",
+    "node1 leads term 4. 12 of 14 submitted entries committed; can lose 1 more node. node3 is 6 entries behind and cannot reach node1.",
   );
 });
 
@@ -260,7 +260,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node. node4 and node5 are learners.",
+    "node1 leads term 4. 3 of 3 submitted entries committed; can lose 1 more node. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
   const roles = nodes.map((each) => shownRoleText(each, whole, say));
@@ -314,7 +314,7 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 of 3 entries committed; can lose 1 more node.",
+    "node1 leads term 4. 3 of 3 submitted entries committed; can lose 1 more node.",
   );
   const [, , , late = node("n4")] = nodes;
   assert.equal(shownRoleText(late, picture(nodes), say), "not a member");
@@ -328,9 +328,16 @@ test("what a node kept in memory is lost with it, what is on its disk is told as
     nodeLabel(down, picture(nodes), say),
     "node1, crashed, on disk: term 4, log up to 1",
   );
-  assert.equal(timerText(down, picture(nodes), 0, say), "disk: t4, 1 entry");
+  assert.equal(timerText(down, picture(nodes), 0, say), "disk: t4, 1 submitted");
   assert.equal(
     timerText(holding("n1", 2, 2, { life: "crashed" }), picture(nodes), 0, say),
-    "disk: t1, 2 entries",
+    "disk: t1, 2 submitted",
   );
+});
+
+test("what an earlier leader has committed counts, but what a later one has is not this leader's entry", () => {
+  const withDown = (lastLogTerm: number) =>
+    sentence([holding("n1", 3, 1, leading), holding("n2", 3, 3, { life: "crashed", lastLogTerm })]);
+  assert.match(withDown(3), /3 of 3 submitted entries committed/);
+  assert.match(withDown(5), /Committed up to index 3 of 3/);
 });

@@ -154,7 +154,7 @@ longTest("where logs conflict, each node's row has the command of its own entry"
           const said = own?.command ?? logTable.commands[at];
           assert.equal(
             said,
-            entryText(entry, { say: inEnglish, nameOf: String }),
+            entry.kind === "noOp" ? "empty" : entryText(entry, { say: inEnglish, nameOf: String }),
             `seed ${seed}: ${index} on ${id} at ${seq}`,
           );
         }
@@ -171,7 +171,10 @@ test("what is copied of a node that is down does not tell what was in its memory
   calm.runUntil(3000, () => false);
   const told = (): string =>
     sessionOf(historyOf(events), calm.members).textOf("n1") ?? assert.fail();
-  assert.match(told(), /^node1: leader\n[^]*log\[\] {8}1 entry, [^]*commitIndex {2}1\n/);
+  assert.match(
+    told(),
+    /^node1: leader\n[^]*log\[\] {8}1 entry \(0 submitted\), [^]*commitIndex {2}1\n/,
+  );
   calm.act("a", { kind: "crash", node: "n1" });
   calm.runUntil(3100, () => false);
   assert.match(told(), /^node1: down\n[^]*commitIndex {2}lost\nlastApplied {2}lost$/);
@@ -574,7 +577,7 @@ test("the command of an entry is there to be copied, whole and as it stood at th
   simulator.act("a", { kind: "submit", node: null, command: `{"x": "${long}"}` });
   simulator.runUntil(2000);
   const session = sessionOf(history, simulator.members);
-  assert.equal(session.commandAt(1), "no-op");
+  assert.equal(session.commandAt(1), "empty (no-op)");
   assert.equal(session.commandAt(2), `x="${long}"`);
   assert.equal(session.commandAt(3), undefined);
   session.seek(10);

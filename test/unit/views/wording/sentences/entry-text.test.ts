@@ -15,7 +15,7 @@ test("an entry says what was typed", () => {
   assert.equal(said("{}"), "{}");
   assert.equal(said("no JSON"), "no JSON");
   assert.equal(said('{"a\\u202eb\\n": 1}'), "a�b�=1");
-  assert.equal(entryText({ kind: "noOp", term: 1 }, words), "no-op");
+  assert.equal(entryText({ kind: "noOp", term: 1 }, words), "empty (no-op)");
   const long = said(`{"x": "${"y".repeat(60_000)}"}`);
   assert.equal(long.length, 200);
   assert(long.endsWith("…"));

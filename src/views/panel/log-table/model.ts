@@ -7,7 +7,13 @@ import {
   type NodeId,
   type Term,
 } from "../../../raft/index.ts";
-import type { LogTablePicture, NodePicture, Picture } from "../protocol/protocol.ts";
+import {
+  isBugHunt,
+  type LogTablePicture,
+  type NodePicture,
+  type Picture,
+  type Source,
+} from "../protocol/protocol.ts";
 import { isSavingKnown } from "../cluster/node-look.ts";
 import {
   configurationOf,
@@ -71,8 +77,8 @@ export interface LogTableRow {
   /** The lowest commitIndex of the nodes in this row. */
   readonly commitIndex: LogIndex;
   /**
-   * What the leader knows about this node. Null for the leader itself, for several nodes, and
-   * without a leader.
+   * What the leader knows about this node. Null for the leader itself, for several nodes,
+   * without a leader, and while the table leaves these values out.
    */
   readonly nextIndex: LogIndex | null;
   readonly matchIndex: LogIndex | null;
@@ -123,7 +129,8 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
   const configuration = configurationOf(picture);
-  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration };
+  const hasPeers = selected !== null || needsPeers(picture.source);
+  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration, hasPeers };
   const rows = rowsOf(scene, selected);
   return {
     first: logTable.first,
@@ -169,6 +176,13 @@ interface Scene {
   readonly commitIndex: LogIndex;
   readonly leader: NodePicture | null;
   readonly configuration: Configuration;
+  /** Whether the leader's nextIndex and matchIndex are shown. */
+  readonly hasPeers: boolean;
+}
+
+/** A lesson may speak of nextIndex and matchIndex, and a bug may be in them. They only distract a newcomer. */
+function needsPeers(source: Source): boolean {
+  return (source.lesson !== undefined && !source.isGuided) || isBugHunt(source);
 }
 
 function columnsOf(scene: Scene): readonly LogTableColumn[] {
@@ -284,7 +298,7 @@ function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {
   const [node] = nodes;
   invariant(node !== undefined, "a row is of at least one node");
   const isSingle = nodes.length === 1;
-  const peer = isSingle ? scene.leader?.peers?.[node.id] : undefined;
+  const peer = isSingle && scene.hasPeers ? scene.leader?.peers?.[node.id] : undefined;
   const isPeer = peer !== undefined && node.id !== scene.leader?.id;
   return {
     key: isSingle ? node.id : `${nodes.length} like ${node.id}`,

@@ -6,7 +6,8 @@ import {
   referenceIn,
   type LogTableModel,
 } from "../../../../../src/views/panel/log-table/model.ts";
-import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import type { NodePicture, Source } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { liveSource } from "../../../../support/sources.ts";
 import { node as pictured, picture } from "../pictures.ts";
 
 // A log is written as its terms, one digit each. After it come other facts about the node.
@@ -135,16 +136,21 @@ test("without a leader the most up-to-date log counts: newest term first, then l
   assert.equal(referenceIn({ nodes })?.id, "n3");
 });
 
-test("nextIndex and matchIndex stand in the rows of the peers as the leader has them", () => {
+test("the leader's nextIndex and matchIndex show with a selected node, in a lesson and in a seed's run", () => {
   const leader = { ...leads("111", 1), peers: { n2: { nextIndex: 3, matchIndex: 2 } } };
-  const model = logTableOf({ n1: leader, n2: follows("11", 1) });
-  assert.deepEqual(
-    model.rows.map(({ nextIndex, matchIndex }) => [nextIndex, matchIndex]),
-    [
-      [null, null],
-      [3, 2],
-    ],
-  );
+  const nodes = [node("n1", leader), node("n2", follows("11", 1))];
+  const shown = (selected: string | null, more: Partial<Source> = {}) =>
+    logTableModel(picture(nodes, { source: { ...liveSource, ...more } }), selected).rows.map(
+      ({ nextIndex, matchIndex }) => [nextIndex, matchIndex],
+    );
+  const none = [null, null];
+  assert.deepEqual(shown(null), [none, none]);
+  assert.deepEqual(shown("n1"), [none, [3, 2]]);
+  assert.deepEqual(shown(null, { lesson: { shows: "", total: null } }), [none, [3, 2]]);
+  assert.deepEqual(shown(null, { about: { kind: "recording", test: "T", seed: "1" } }), [
+    none,
+    [3, 2],
+  ]);
 });
 
 test("a window in the middle of the logs has columns for its own indexes", () => {

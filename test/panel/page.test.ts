@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { ClockPicture, PanelUpdate } from "../../src/views/panel/index.ts";
-import { openSample, type Sample } from "../support/sample-pictures.ts";
+import { openSample, SampleCluster, type Sample } from "../support/sample-pictures.ts";
 import { answering, drawn, showSample, type Preview, type PreviewOptions } from "./preview.ts";
 import { followToRefusal } from "./refusal.ts";
 import { serverOfPage } from "./server-of-page.ts";
@@ -223,7 +223,7 @@ test("events are counted once on the page: which one it is, of how many there ar
     assert.match(await page.locator(".clock").innerText(), new RegExp(`event ${seq} of ${count}$`));
     // The list leaves out repeated events. If it showed their number, users would confuse it with the
     // number of all events.
-    assert.equal(await page.locator(".events-head").innerText(), "Events");
+    assert.equal(await page.locator(".events-head").innerText(), "Events\nShow Details");
   });
 });
 
@@ -263,6 +263,7 @@ test("a run that comes after another has its own timeline and its own events", a
     assert(live.opened.kind === "opened");
     await showSample(preview, live);
     assert((await shownSeconds(preview)) > 4);
+    await page.getByRole("button", { name: "Show Details" }).click();
     const told = await page.locator(".event .event-text").allInnerTexts();
     assert.deepEqual(
       told,
@@ -472,4 +473,30 @@ test("the menu has no empty key cap, and the page without a cluster has the lab'
     await page.locator(".closed-picture").waitFor();
     assert.equal(await page.locator(".empty-node").count(), 3);
   });
+});
+
+test("on a laptop the events show a change of the leader whole, and its details on request", async (context) => {
+  // This is the size of the panel beside the side bar, in a window of 1366×768.
+  const { page, tell } = await server.open({ ...size, width: 1008, height: 666 });
+  context.after(() => page.close());
+  const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
+  cluster.elect();
+  cluster.act({ kind: "crash", node: cluster.leader ?? "" });
+  cluster.elect();
+  await tell(cluster.pause().update());
+  const row = (hasText: string) => page.locator(".event", { hasText });
+  await row("crashed").waitFor();
+  await drawn(page);
+  const list = (await page.locator(".events-list").boundingBox()) ?? assert.fail();
+  for (const text of ["crashed", "becomes leader in term 2"]) {
+    const { y, height } = (await row(text).boundingBox()) ?? assert.fail();
+    assert(y >= list.y && y + height <= list.y + list.height + 1, text);
+  }
+  await page.getByRole("button", { name: "Show Details" }).click();
+  assert.equal(await row("appends an empty entry").count(), 5);
+  await page.getByRole("button", { name: "Hide Details" }).click();
+  assert.equal(await row("empty").count(), 0);
+  await page.getByRole("button", { name: "Filter events" }).click();
+  await page.keyboard.type("appends");
+  assert.equal(await row("empty").count(), 5);
 });

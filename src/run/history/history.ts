@@ -13,6 +13,7 @@ import {
 import { AppliedStates, type ValuesWanted } from "./applied-state.ts";
 import { Assignments } from "./assignments.ts";
 import { stepOfLast } from "./behind.ts";
+import { EventCircumstances, type Circumstance } from "./circumstances.ts";
 import { Commits, type FirstCommit } from "./commits.ts";
 import { FiredRules } from "./fired-rules.ts";
 import { firstIndexAfter } from "./growing.ts";
@@ -77,6 +78,7 @@ export class History {
   #rules = new FiredRules();
   #prints = new Prints();
   #assignments = new Assignments();
+  #circumstances = new EventCircumstances();
   #findings: Finding[] = [];
   readonly #applied = new AppliedStates();
   readonly #stepsBehind = new Map<number, NodeStep | undefined>();
@@ -124,6 +126,7 @@ export class History {
     fork.#rules = this.#rules.upTo(from.seq);
     fork.#prints = this.#prints.upTo(from.seq);
     fork.#assignments = this.#assignments.upTo(from.seq);
+    fork.#circumstances = this.#circumstances;
     fork.#findings = this.#findings.filter(({ at }) => at.seq < from.seq);
     fork.#chunks = [
       ...this.#chunks.slice(0, this.#chunks.indexOf(chunk)),
@@ -200,6 +203,7 @@ export class History {
     this.#replaced.take(event, before, view);
     this.#prints.take(event);
     this.#assignments.take(event, before);
+    this.#circumstances.take(event, before);
     this.#latest = undefined;
   }
 
@@ -304,6 +308,10 @@ export class History {
   /** The commit that included the entry at `index`, if it is still kept. */
   commitOf(index: number): FirstCommit | undefined {
     return this.#commits.of(index);
+  }
+
+  circumstanceOf(event: TraceEvent): Circumstance | undefined {
+    return this.#circumstances.of(event);
   }
 
   /** The deleted commands whose fate became certain between two moments. */

@@ -1,5 +1,5 @@
 import type { Member } from "../../../cluster/index.ts";
-import type { EventIcon, EventLine } from "../protocol/protocol.ts";
+import type { EventIcon, EventLine, Picture } from "../protocol/protocol.ts";
 
 /**
  * The lines that contain the text of the filter, in upper or lower case. The name of a node matches
@@ -20,6 +20,14 @@ export function filteredEvents(
   }
   const name = member.name.toLowerCase();
   return lines.filter(({ text }) => hasWord(text.toLowerCase(), name));
+}
+
+/** The lines without the details. The line that is explained stays, because the explanation stands below it. */
+export function withoutDetails({
+  events,
+  reason,
+}: Pick<Picture, "events" | "reason">): readonly EventLine[] {
+  return events.filter(({ isDetail, seq }) => isDetail !== true || seq === reason?.seq);
 }
 
 /** Adds the event of the shown moment to the lines if it is not among them. */

@@ -310,6 +310,8 @@ export interface EventLine {
   readonly text: string;
   /** `§5.2`, or empty. */
   readonly section: string;
+  /** The list shows this line only on request. */
+  readonly isDetail?: true;
 }
 
 export type EventIcon =

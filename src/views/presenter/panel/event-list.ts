@@ -1,10 +1,11 @@
 import type { Finding } from "../../../rules/index.ts";
 import type { History } from "../../../run/history/index.ts";
-import { keptEvents, type EventLine } from "../../panel/index.ts";
+import { isPlayedLog, keptEvents, type EventLine, type Source } from "../../panel/index.ts";
 import type { MessageId, TraceEvent } from "../../../trace/index.ts";
 import { inNames, replacementText, type Words } from "../../wording/sentences/index.ts";
 import { isOfLinks, isSameWork, linksText } from "./link-lines.ts";
 import { iconOfRoutine, eventLineText, lookOf } from "./event-line.ts";
+import { foldsDetails, isDetail } from "./event-details.ts";
 import type { ListedEvents } from "./print-feed.ts";
 
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
@@ -20,6 +21,7 @@ const pieceSize = 512;
 export class EventList {
   readonly #history: History;
   readonly #words: Words;
+  readonly #source: () => Source;
   readonly #messageOf = (id: MessageId) => this.#history.journey(id)?.message;
   /** The findings of the checks, by the `seq` of the event that showed them. */
   readonly #found = new Map<number, Finding>();
@@ -29,9 +31,10 @@ export class EventList {
   /** The moments of the lines that the panel has. */
   #moments: readonly number[] = [];
 
-  constructor(history: History, words: Words) {
+  constructor(history: History, words: Words, source: () => Source) {
     this.#history = history;
     this.#words = words;
+    this.#source = source;
   }
 
   get listed(): ListedEvents {
@@ -41,9 +44,10 @@ export class EventList {
   /** All lines around the moment. Later events are included only if the moment is in the past. */
   whole(seq: number, isPast: boolean): readonly EventLine[] {
     this.#readFindings();
-    const before = this.#linesBefore(seq);
+    const before = this.#newestLines(0, seq);
     this.#toldTo = this.#reach(seq, isPast);
-    const lines = [...before, ...this.#lines(seq, this.#toldTo)];
+    const after = this.#history.events(seq, this.#toldTo).flatMap((event) => this.#line(event));
+    const lines = [...before, ...after];
     this.#moments = lines.map((line) => line.seq);
     return lines;
   }
@@ -53,8 +57,7 @@ export class EventList {
     this.#readFindings();
     const from = this.#toldTo;
     this.#toldTo = Math.max(from, this.#reach(seq, isPast));
-    const start = Math.max(from, this.#toldTo - this.#mostLookedAt);
-    const lines = this.#lines(start, this.#toldTo, linesBefore);
+    const lines = this.#newestLines(from, this.#toldTo);
     this.#moments = [...this.#moments, ...lines.map((line) => line.seq)].slice(-keptEvents);
     return lines;
   }
@@ -99,24 +102,25 @@ export class EventList {
     return mostLookedAt + Math.min(this.#history.prints.all.length, mostPrintsPassed);
   }
 
-  #linesBefore(seq: number): readonly EventLine[] {
-    let lines: readonly EventLine[] = [];
-    const oldest = Math.max(0, seq - this.#mostLookedAt);
-    for (let to = seq; to > oldest && lines.length < linesBefore; to -= pieceSize) {
-      const more = this.#lines(Math.max(oldest, to - pieceSize), to, linesBefore - lines.length);
-      lines = [...more, ...lines];
+  /** The lines of the events between two moments. If there are many, only the newest of them. */
+  #newestLines(from: number, to: number): readonly EventLine[] {
+    const lines: EventLine[] = [];
+    let mainLines = 0;
+    for (const line of this.#linesBackwards(Math.max(from, to - this.#mostLookedAt), to)) {
+      lines.push(line);
+      // Details do not count, or they would leave the list nearly empty while they are hidden.
+      if (line.isDetail !== true) mainLines++;
+      if (mainLines === linesBefore || lines.length === keptEvents - linesAfter) break;
     }
-    return lines;
+    return lines.toReversed();
   }
 
-  /** The lines of the events between two moments. If there are more than `most`, only the newest of them. */
-  #lines(from: number, to: number, most = Infinity): readonly EventLine[] {
-    const newestFirst: EventLine[] = [];
-    for (const event of this.#history.events(from, to).toReversed()) {
-      if (this.#hasLine(event)) newestFirst.push(...this.#line(event));
-      if (newestFirst.length >= most) break;
+  *#linesBackwards(from: number, to: number): Generator<EventLine> {
+    for (let end = to; end > from; end -= pieceSize) {
+      for (const event of this.#history.events(Math.max(from, end - pieceSize), end).toReversed()) {
+        if (this.#hasLine(event)) yield* this.#line(event);
+      }
     }
-    return newestFirst.toReversed();
   }
 
   #hasLine(event: TraceEvent): boolean {
@@ -146,10 +150,23 @@ export class EventList {
   }
 
   #textOf(event: TraceEvent): string {
+    if (event.kind === "roleChanged" && this.#isHopeless(event)) {
+      const { say, nameOf } = this.#words;
+      return say(
+        "{0} becomes candidate in term {1}, but no majority is up",
+        nameOf(event.node),
+        event.term,
+      );
+    }
     const links = this.#history.isObserved && isOfLinks([event]) ? this.#linksUpTo(event) : [];
     return links.length > 1 && isOfLinks(links)
       ? linksText(links, this.#words)
       : eventLineText(event, this.#messageOf, this.#words);
+  }
+
+  /** A played log may not show that a node has started again. */
+  #isHopeless(event: TraceEvent): boolean {
+    return this.#history.circumstanceOf(event) === "noMajorityUp" && !isPlayedLog(this.#source());
   }
 
   /**
@@ -170,7 +187,10 @@ export class EventList {
       .map((replacement) => replacementText(replacement, this.#words));
     // The line of a deletion would only repeat this, without naming the commands.
     const own = replaced.length > 0 && event.kind === "truncated" ? [] : [this.#textOf(event)];
-    return [{ ...at, ...look, text: [...replaced, ...own].join(" ") }];
+    const line = { ...at, ...look, text: [...replaced, ...own].join(" ") };
+    const isFolded =
+      replaced.length === 0 && isDetail(event, this.#history) && foldsDetails(this.#source());
+    return [isFolded ? { ...line, isDetail: true } : line];
   }
 
   #readFindings(): void {

@@ -143,7 +143,7 @@ export class PanelSession {
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#words);
     this.#timeline = new TimelineFeed(history, this.#words);
-    this.#events = new EventList(history, this.#words);
+    this.#events = new EventList(history, this.#words, options.source);
     this.#prints = new PrintFeed(history, this.#words);
     this.#runs = new RunList(history, this.#words);
     const { beats: all = [] } = options;

@@ -1,4 +1,5 @@
 import type { PanelModel } from "../../model.ts";
+import { withoutDetails } from "../event-filter.ts";
 import { listLines, type ListLine } from "../print-list.ts";
 import { canBeDebugged, isOfOwnNodes, type Picture, type Source } from "../../protocol/protocol.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
@@ -6,7 +7,7 @@ import { bareMomentTime } from "../../cluster/moment-time.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
-import { rove, used } from "../../drawing/view/rove.ts";
+import { keepForButton, rove, used } from "../../drawing/view/rove.ts";
 import type { Send, ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The list counts as scrolled to its end if it is at most this many pixels away from it. */
@@ -20,6 +21,7 @@ export class EventsView implements View {
   readonly element = html("div", "events");
   readonly #title = html("h2", "events-title");
   readonly #filter = html("input", "events-filter");
+  readonly #details = html("button", "link-button events-details");
   readonly #toggle = html("button", "tool");
   readonly #list = html("div", "events-list is-following");
   readonly #lines = html("div");
@@ -41,6 +43,7 @@ export class EventsView implements View {
   #last: PanelModel | null = null;
   #clicked: { readonly seq: number; readonly top: number; readonly hasFocus: boolean } | null =
     null;
+  #wantsDetails = false;
   #isAtEnd = true;
   #isLive = true;
   #isSeen = false;
@@ -50,6 +53,7 @@ export class EventsView implements View {
     this.#switch = new PrintSwitch(send, () => this.#redraw());
     this.#filter.type = "search";
     this.#filter.hidden = true;
+    this.#details.hidden = true;
     this.#toggle.append(codicon("filter"));
     this.#now.setAttribute("aria-hidden", "true");
     this.#reason.id = "event-why";
@@ -60,7 +64,7 @@ export class EventsView implements View {
       this.#switch.element,
       html("span", "grow"),
     );
-    head.append(this.#filter, this.#toggle);
+    head.append(this.#details, this.#filter, this.#toggle);
     this.element.append(head, this.#list, this.#none);
     this.#list.setAttribute("role", "group");
     this.#list.append(this.#lines);
@@ -78,6 +82,12 @@ export class EventsView implements View {
     });
     rove(this.#list, ".event");
     this.#listenToFilter();
+    this.#details.addEventListener("keydown", keepForButton);
+    this.#details.addEventListener("click", () => {
+      this.#wantsDetails = !this.#wantsDetails;
+      this.#drawn = null;
+      this.#redraw();
+    });
     // The list of events gets the room that the log table leaves. This room can change without an
     // update from the host.
     const resized = new ResizeObserver((changes) => {
@@ -111,7 +121,10 @@ export class EventsView implements View {
     // A hidden list is drawn as soon as it becomes visible.
     if (!this.#isSeen) return;
     this.#drawn = { events, seq, filter, event, reason, prints, hasDebugger };
-    const shown = listLines(picture, filter);
+    // The filter searches the details, too.
+    const listed = this.#wantsDetails || filter !== "" ? events : withoutDetails(picture);
+    const shown = listLines({ ...picture, events: listed }, filter);
+    this.#drawDetailsButton(picture, say);
     this.#list.classList.toggle("has-only-prints", prints?.choice.isAlone === true);
     // The rows get their buttons for the debugger when the run has ended.
     if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source, say);
@@ -134,11 +147,19 @@ export class EventsView implements View {
       "Heartbeats and other routine events are left out. Step Back and Step Forward move through this list.",
     );
     this.#list.setAttribute("aria-label", say("Events"));
+    this.#details.title = say("New terms, requests for votes, and each leader's empty entry");
     this.#filter.placeholder = say("Node or text");
     this.#filter.setAttribute("aria-label", say("Filter events by node or text"));
     this.#toggle.title = say("Filter events");
     this.#toggle.setAttribute("aria-label", this.#toggle.title);
     this.#toggle.setAttribute("aria-expanded", "false");
+  }
+
+  #drawDetailsButton({ events, prints }: Picture, say: Say): void {
+    const hasDetails = prints?.choice.isAlone !== true && events.some(({ isDetail }) => isDetail);
+    this.#details.hidden = !hasDetails;
+    const text = this.#wantsDetails ? say("Hide Details") : say("Show Details");
+    if (this.#details.textContent !== text) this.#details.textContent = text;
   }
 
   /** Keeps the rows that stay, so that the focus and the place of the list stay too. */

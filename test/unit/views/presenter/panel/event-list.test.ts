@@ -12,9 +12,9 @@ import { events, history, pictureAt, simulator } from "../picture-at.ts";
 test("the list of events has about 60 lines before a moment, and 40 after one of the past", () => {
   const half = events.length >> 1;
   const past = pictureAt(half).events;
-  assert.equal(past.filter(({ seq }) => seq <= half).length, 60);
+  assert.equal(past.filter(({ seq, isDetail }) => seq <= half && !isDetail).length, 60);
   assert.equal(past.filter(({ seq }) => seq > half).length, 40);
-  assert.equal(pictureAt(Infinity).events.length, 60);
+  assert.equal(pictureAt(Infinity).events.filter(({ isDetail }) => !isDetail).length, 60);
   assertInOrder(past);
 });
 

@@ -1,0 +1,44 @@
+import { entryAt, isQuorum, type LogIndex, type NodeId } from "../../raft/index.ts";
+import type { ClusterView, NodeView, TraceEvent } from "../../trace/index.ts";
+
+/** A fact about an event that only the state before the event shows. */
+export type Circumstance =
+  /** A node commits nothing but empty entries. */
+  | "onlyEmptyEntries"
+  /** A node becomes a candidate while so many voters are down that the others are no majority. */
+  | "noMajorityUp";
+
+/**
+ * Notes the circumstances of events as they come, because it is slow to rebuild the moment of each. A note goes
+ * with its event, so a history and its forks can share the notes.
+ */
+export class EventCircumstances {
+  readonly #notes = new WeakMap<TraceEvent, Circumstance>();
+
+  take(event: TraceEvent, before: ClusterView): void {
+    if (event.kind !== "committed" && event.kind !== "roleChanged") return;
+    const node = before.nodes.get(event.node);
+    if (node === undefined) return;
+    if (event.kind === "committed") {
+      if (commitsOnlyEmpty(node, event.index)) this.#notes.set(event, "onlyEmptyEntries");
+    } else if (event.role === "candidate" && lacksMajority(node, before)) {
+      this.#notes.set(event, "noMajorityUp");
+    }
+  }
+
+  of(event: TraceEvent): Circumstance | undefined {
+    return this.#notes.get(event);
+  }
+}
+
+function commitsOnlyEmpty({ log, commitIndex }: NodeView, upTo: LogIndex): boolean {
+  for (let index = upTo; index > commitIndex; index--) {
+    if (entryAt(log, index)?.kind !== "noOp") return false;
+  }
+  return upTo > commitIndex;
+}
+
+function lacksMajority({ configuration }: NodeView, { nodes }: ClusterView): boolean {
+  const mayBeUp = (id: NodeId) => (nodes.get(id)?.life.kind ?? "running") === "running";
+  return configuration.voters.length > 0 && !isQuorum(configuration, mayBeUp);
+}

@@ -492,6 +492,8 @@ test("on a laptop the events show a change of the leader whole, and its details 
     const { y, height } = (await row(text).boundingBox()) ?? assert.fail();
     assert(y >= list.y && y + height <= list.y + list.height + 1, text);
   }
+  assert.match(await page.locator(".timeline-legend").innerText(), /crash\s+lost message/);
+  assert.match(await page.locator(".ring-region .legend").innerText(), /lost/);
   await page.getByRole("button", { name: "Show Details" }).click();
   assert.equal(await row("appends an empty entry").count(), 5);
   await page.getByRole("button", { name: "Hide Details" }).click();

@@ -164,6 +164,7 @@ test("the timeline has a legend of its marks, and the leader wears a crown in ev
       "commit",
       "crash",
       "restart",
+      "lost message",
     ]);
   });
   await withPage("n3", null, 1000, async ({ page }) => {

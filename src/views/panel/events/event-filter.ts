@@ -61,7 +61,7 @@ export function iconOf(icon: EventIcon): string {
     leader: "crown",
     send: "arrow-right",
     receive: "arrow-left",
-    lost: "close",
+    lost: "trash",
     store: "database",
     commit: "lock",
     apply: "pass",

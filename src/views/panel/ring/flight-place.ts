@@ -84,3 +84,8 @@ export function flightCaption({ kind, term, label, success }: FlightPicture): st
       return unreachable(kind);
   }
 }
+
+/** Whether the message is known never to arrive. */
+export function isLostFlight({ end }: Pick<FlightPicture, "end">): boolean {
+  return end !== null && end.how !== "received";
+}

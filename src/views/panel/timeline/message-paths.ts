@@ -1,5 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { FlightPicture } from "../protocol/protocol.ts";
+import { isLostFlight } from "../ring/flight-place.ts";
 import type { Scale, TimeSpan } from "./model.ts";
 
 /** A message between two lanes, as a line with a sign at its end. */
@@ -43,13 +44,14 @@ export function timelineMessageOf(
   const startY = fromLane + direction * leaving;
   const endY = toLane - direction * reaching;
   // The line of a lost message ends on its way, where the message was when it was lost.
-  const isLost = end !== null && end.how !== "received";
+  const isLost = isLostFlight(flight);
   const whole = Math.max(1e-6, (isLost ? (arrival ?? until + (until - sent)) : until) - sent);
-  const part = Math.max(0.1, Math.min(1, (until - sent) / whole));
+  // A message to a node that is down may fail at once. It ends near that node, or its sender would look broken.
+  const part = end?.how === "down" ? 1 : Math.max(0.1, Math.min(0.85, (until - sent) / whole));
   return {
     flight,
     start: { x: scale.at(sent), y: startY },
-    end: { x: scale.at(until), y: isLost ? startY + (endY - startY) * Math.min(part, 0.85) : endY },
+    end: { x: scale.at(until), y: isLost ? startY + (endY - startY) * part : endY },
     look: lookOf(flight),
     isLost,
   };
@@ -83,12 +85,12 @@ export function linePart({ start, end }: TimelineMessage): string {
 }
 
 /**
- * The sign at the end of a message's line, as a part of an SVG path: a cross for a lost message, an
+ * The sign at the end of a message's line, as a part of an SVG path: a bar for a lost message, an
  * arrowhead for `request`, else a circle.
  */
 export function signPart({ start, end, look, isLost }: TimelineMessage): string {
   const [x, y] = [end.x, end.y];
-  if (isLost) return `M${round(x - 3)} ${round(y - 3)}l6 6m0 -6l-6 6`;
+  if (isLost) return `M${round(x - 4)} ${round(y)}h8`;
   if (look === "request") {
     const length = Math.hypot(end.x - start.x, end.y - start.y) || 1;
     const [along, across] = [(end.x - start.x) / length, (end.y - start.y) / length];

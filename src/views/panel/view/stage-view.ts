@@ -174,6 +174,7 @@ export class StageView implements View {
     dataset["inspector"] = plan.inspector;
     classList.toggle("has-events", plan.hasEvents);
     classList.toggle("has-timeline", plan.hasTimeline);
+    classList.toggle("has-lanes", plan.hasLanes);
     classList.toggle("has-legend", plan.hasLegend);
     return true;
   }

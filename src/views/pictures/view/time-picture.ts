@@ -149,7 +149,7 @@ function itemsOf(scene: LanesScene, last: number, say: Say): readonly LegendItem
   const refused = votes.find(({ flight }) => flight.success === false);
   return [
     ...found,
-    ...(lost === undefined ? [] : [messageItem(lost, say("lost"))]),
+    ...(lost === undefined ? [] : [messageItem(lost, say("lost message"))]),
     ...(granted === undefined ? [] : [ballotItem(granted, say("vote"))]),
     ...(refused === undefined ? [] : [ballotItem(refused, say("vote refused"))]),
     ...rulesOf(scene, say),
@@ -170,10 +170,9 @@ function rulesOf({ picture, window }: LanesScene, say: Say): readonly LegendItem
 }
 
 function messageItem(message: TimelineMessage, text: string): LegendItem {
-  const [start, end] = [
-    { x: 0, y: 9 },
-    { x: 22, y: 9 },
-  ];
+  // The bar of a lost message lies along the lanes, so its line must not.
+  const start = message.isLost ? { x: 14, y: 15 } : { x: 0, y: 9 };
+  const end = { x: 22, y: message.isLost ? 4 : 9 };
   const layer = new MessageLayer("is-sent");
   layer.draw([{ ...message, start, end }]);
   return { sign: [layer.element], signWidth: 27, signHeight: 18, text };

@@ -1,6 +1,6 @@
 import { nothing, svg, type TemplateResult } from "lit";
 import { termColour } from "../../drawing/view/svg.ts";
-import { cross } from "../../drawing/view/shapes.ts";
+import { deadEnd } from "../../drawing/view/shapes.ts";
 import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
 import type { SceneMessage } from "../../protocol/protocol.ts";
 import { flightPlace } from "../../ring/flight-place.ts";
@@ -56,11 +56,11 @@ export function sceneMessagesView(
 
 function pill({ text, half, reach, along }: Way, isLost: boolean): TemplateResult {
   const degrees = Math.round((Math.atan2(along.y, along.x) * 180) / Math.PI);
-  const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)})`;
+  const ahead = `translate(${along.x * (reach + 12)} ${along.y * (reach + 12)}) rotate(${degrees})`;
   return svg`<rect x=${-half} y="-17" width=${2 * half} height="34" rx="17" />
     <text y="6.5">${text}</text>
-    ${isLost ? svg`<path class="scene-loss" d=${cross(9)} transform=${ahead} />` : nothing}
-    ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${`${ahead} rotate(${degrees})`} />`}`;
+    ${isLost ? svg`<path class="scene-loss" d=${deadEnd(14)} transform=${ahead} />` : nothing}
+    ${isLost ? nothing : svg`<path d="M-5 -7l11 7l-11 7z" transform=${ahead} />`}`;
 }
 
 type Way = NonNullable<ReturnType<typeof wayOf>>;

@@ -64,6 +64,11 @@ export function cross(reach: number): string {
   return `M${-reach} ${-reach}L${reach} ${reach}M${reach} ${-reach}L${-reach} ${reach}`;
 }
 
+/** A bar across the way of a lost message that went to the right. A cross would look like a crash. */
+export function deadEnd(reach: number): string {
+  return `M0 ${-reach}V${reach}`;
+}
+
 export const tick = "M-3 0.3L-0.9 2.5L3 -2.1";
 
 /** A part of a circle, clockwise from 12 o'clock. */

@@ -1,10 +1,10 @@
 import { unreachable, type Millis } from "../../../../raft/index.ts";
-import { flightPlace, steppedPart } from "../flight-place.ts";
+import { flightPlace, isLostFlight, steppedPart } from "../flight-place.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { pointOn, type LinkLane, type Point } from "../ring-layout.ts";
 import type { Say } from "../../../wording/index.ts";
-import { circle, cross } from "../../drawing/view/shapes.ts";
+import { circle, cross, deadEnd } from "../../drawing/view/shapes.ts";
 import { move, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
 
 /** How to draw a message. */
@@ -22,8 +22,8 @@ export interface FlightLook {
   readonly say: Say;
 }
 
-/** How far the cross of a lost message stands ahead of it, in pixels. */
-const crossAhead = 12;
+/** How far the bar of a lost message stands ahead of it, in pixels. */
+const barAhead = 12;
 
 /** One message on the ring. Its shape shows the kind of message, its colour the sender's term. */
 export class FlightMark {
@@ -35,7 +35,11 @@ export class FlightMark {
   readonly #ahead = svg("path", { class: "flight-ahead" });
   readonly #shape = svg("path", { class: "flight-shape" });
   readonly #sign = svg("path", { class: "flight-sign" });
-  readonly #lost = svg("path", { class: "flight-lost", d: cross(3.5) });
+  readonly #lost = svg("path", {
+    class: "flight-lost",
+    d: deadEnd(7),
+    transform: `translate(${barAhead} 0)`,
+  });
   readonly #title = svg("title");
   #dressed: FlightPicture | null = null;
   #look: FlightLook | null = null;
@@ -48,16 +52,18 @@ export class FlightMark {
 
   /** Answers the place of the message; null if it is not visible. */
   draw(flight: FlightPicture, look: FlightLook, time: number): Point | null {
-    const stop = stopOf(look);
+    const stop = look.cutAt === null ? null : stopBefore(look.cutAt, look.lane);
     const place = flightPlace(flight, time, look.fadeMillis, stop);
     show(this.element, place !== null);
     if (place === null) return null;
     const { lane, isStepped } = look;
     if (flight !== this.#dressed || !isSameLook(look, this.#look)) this.#dress(flight, look);
     const part = isStepped ? Math.min(steppedPart(place.part), stop ?? 1) : place.part;
-    const point = pointOn(lane, part);
+    // The receiver would cover the bar of a message that is lost as it arrives.
+    const point = pointOn(lane, place.isLost ? Math.min(part, stopBefore(1, lane)) : part);
     move(this.#mover, point.x, point.y, lane.degrees);
     show(this.#lost, place.isLost);
+    show(this.#ahead, !place.isLost);
     const opacity = place.isLost ? String(Math.round(place.strength * 50) / 50) : "";
     if (this.#opacity !== opacity) this.element.style.opacity = this.#opacity = opacity;
     return point;
@@ -95,7 +101,7 @@ export class FlightMark {
       "data-flight": flight.id,
       "data-to": flight.to,
       "aria-label": label,
-      "data-faded": flight.end !== null && flight.end.how !== "received" ? "" : null,
+      "data-faded": isLostFlight(flight) ? "" : null,
       "data-vscode-context": JSON.stringify({
         webviewSection: "message",
         message: flight.id,
@@ -116,14 +122,12 @@ export class FlightMark {
       class: `flight-sign${isReply ? "" : " is-inside"}`,
       transform: upright,
     });
-    set(this.#lost, { transform: `translate(${crossAhead} 0) ${upright}` });
   }
 }
 
-/** A message stops so far before a cut that its cross stands on the cut. */
-function stopOf({ lane: { from, to }, cutAt }: FlightLook): number | null {
-  if (cutAt === null) return null;
-  return Math.max(0, cutAt - crossAhead / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
+/** Where a message stops so that its bar stands at this part of the lane. */
+function stopBefore(part: number, { from, to }: LinkLane): number {
+  return Math.max(0, part - barAhead / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
 }
 
 function isSameLook(look: FlightLook, other: FlightLook | null): boolean {

@@ -2,9 +2,10 @@ import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedByHand, isPlayedLog } from "../../protocol/source.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
+import { isLostFlight } from "../flight-place.ts";
 import { FlightMark } from "./flight-mark.ts";
 import { html } from "../../drawing/view/html.ts";
-import { arc, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
+import { arc, circle, deadEnd, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg, termColour } from "../../drawing/view/svg.ts";
 import type { View } from "../../drawing/view/view.ts";
 
@@ -33,7 +34,8 @@ function messages(picture: Picture, term: number, say: Say): readonly Meaning[] 
   // While time goes on, a kind stays from one heartbeat to the next. Otherwise the legend would flicker.
   const since = clock.runs ? clock.time - 2 * timing.heartbeatMillis : Infinity;
   const recent = picture.messages.filter(({ sent }) => sent >= since && sent <= clock.time);
-  const seen = new Set([...picture.flights, ...recent].map(signOf));
+  const flights = [...picture.flights, ...recent];
+  const seen = new Set(flights.map(signOf));
   const plain: FlightPicture = {
     id: 0,
     kind: "AppendEntries",
@@ -53,9 +55,21 @@ function messages(picture: Picture, term: number, say: Say): readonly Meaning[] 
     [say("RequestVote"), { ...plain, kind: "RequestVote" }],
     [say("reply"), { ...plain, kind: "AppendEntriesReply", success: true }],
   ];
-  return kinds
+  const shown = kinds
     .filter(([, flight]) => seen.has(signOf(flight)))
-    .map(([text, flight]) => [text, () => flightSign(flight, say)]);
+    .map(([text, flight]): Meaning => [text, () => flightSign(flight, say)]);
+  return flights.some(isLostFlight) ? [...shown, [say("lost"), () => lostSign(term)]] : shown;
+}
+
+function lostSign(term: number): SVGElement {
+  const sign = svg(
+    "g",
+    {},
+    svg("path", { class: "flight-shape", d: circle(3.7), transform: "translate(7 9)" }),
+    svg("path", { class: "flight-lost", d: deadEnd(7), transform: "translate(15 9)" }),
+  );
+  sign.style.setProperty("--term", termColour(term));
+  return sign;
 }
 
 function signOf({ kind, success, entries }: FlightPicture): string {

@@ -1,6 +1,7 @@
 import { sayIn, type Say } from "../../../wording/index.ts";
 import type { PanelModel } from "../../model.ts";
 import { isPlayedLog, type MarkPictureKind, type Picture } from "../../protocol/protocol.ts";
+import { isLostFlight } from "../../ring/flight-place.ts";
 import { branchMarks } from "../marks.ts";
 import { html } from "../../drawing/view/html.ts";
 import { markSign } from "./mark-sign.ts";
@@ -13,15 +14,20 @@ type Meaning = readonly [sign: { readonly className: string; readonly d: string 
 /** Explains the kinds of marks that the timeline has. */
 export class TimelineLegend implements View {
   readonly element = html("div", "timeline-legend");
-  #drawn: (Pick<Picture, "runs" | "printMarks"> & Pick<Picture["timeline"], "marks">) | null = null;
+  #drawn:
+    | (Pick<Picture, "runs" | "printMarks"> &
+        Pick<Picture["timeline"], "marks"> & { readonly hasLost: boolean })
+    | null = null;
 
   draw({ picture, strings }: PanelModel): void {
     if (picture === null) return;
     const { runs, timeline, printMarks } = picture;
     const drawn = this.#drawn;
-    if (timeline.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks)
-      return;
-    this.#drawn = { marks: timeline.marks, runs, printMarks };
+    const hasLost = picture.messages.some(isLostFlight);
+    const hasSameMarks =
+      timeline.marks === drawn?.marks && runs === drawn.runs && printMarks === drawn.printMarks;
+    if (hasSameMarks && hasLost === drawn.hasLost) return;
+    this.#drawn = { marks: timeline.marks, runs, printMarks, hasLost };
     const say = sayIn(strings);
     const kinds = new Set([...timeline.marks, ...branchMarks(runs, say)].map(({ kind }) => kind));
     const shown = meanings(isPlayedLog(picture.source), say)
@@ -33,6 +39,8 @@ export class TimelineLegend implements View {
       shown.push([{ className: "lane-unknown", d: "M-6 0h12" }, say("role unknown")]);
     if (printMarks !== null)
       shown.push([{ className: "timeline-print", d: printSign }, say("print")]);
+    if (hasLost)
+      shown.push([{ className: "message-lost", d: "M-4 -4h8M0 -4v9" }, say("lost message")]);
     if (shown.map(([, text]) => text).join("") === this.element.textContent) return;
     this.element.replaceChildren(...shown.map(item));
   }

@@ -131,7 +131,15 @@ function judgementOf(text: string, host: Host): TextJudgement {
     }
     case "empty":
       return { isAcceptable: false, message: undefined, refusal: problemText(read, host) };
-    case "malformed":
+    case "malformed": {
+      // Every object is malformed until its last brace is typed, so this is an error only after Enter.
+      const message = problemText(read, host);
+      return {
+        isAcceptable: false,
+        message: { message, severity: "information" },
+        refusal: message,
+      };
+    }
     case "emptyObject":
     case "tooLong":
     case "tooDeep": {
@@ -155,7 +163,7 @@ function problemText(problem: NoCommand, { say }: Host): string {
       return say("The value is nested too deeply.");
     case "malformed":
       return say(
-        "This is not a valid JSON object. Write it like {0}, with double quotes.",
+        "This is not a valid JSON object yet. Write it like {0}, with double quotes.",
         objectExample,
       );
     case "emptyObject":

@@ -99,7 +99,7 @@ test("the box says what is wrong with an object, and does not take it", async (c
   await run("raftLab.submitEntry");
   const { judge } = ask.mock.calls[0]?.arguments[0] ?? assert.fail("no box");
   for (const [text, problem] of [
-    ["{'data_id': 2}", /not a valid JSON object\. Write it like \{"data_id": 2\}/],
+    ["{'data_id': 2}", /not a valid JSON object yet\. Write it like \{"data_id": 2\}/],
     ['{"data_id": 2', /not a valid JSON object/],
     ['{"a": 1, ', /not a valid JSON object/],
     ["{x=1}", /not a valid JSON object/],

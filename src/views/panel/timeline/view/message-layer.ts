@@ -43,17 +43,28 @@ export class MessageLayer {
 class Bundle {
   readonly #lines = new Strips("message-line", linePart);
   readonly #signs = new Strips("message-sign", signPart);
+  readonly #lostLines = new Strips("message-line is-lost", linePart);
   readonly #lost = new Strips("message-lost", signPart);
-  readonly element = svg("g", {}, this.#lines.element, this.#signs.element, this.#lost.element);
+  readonly element = svg(
+    "g",
+    {},
+    this.#lines.element,
+    this.#signs.element,
+    this.#lostLines.element,
+    this.#lost.element,
+  );
 
   draw(messages: readonly TimelineMessage[]): void {
     const [first] = messages;
     if (first === undefined) return;
     set(this.element, { class: `message is-${first.look}` });
     this.element.style.setProperty("--term", termColour(first.flight.term));
-    this.#lines.draw(messages);
-    this.#signs.draw(messages.filter(({ isLost }) => !isLost));
-    this.#lost.draw(messages.filter(({ isLost }) => isLost));
+    const lost = messages.filter(({ isLost }) => isLost);
+    const others = messages.filter(({ isLost }) => !isLost);
+    this.#lines.draw(others);
+    this.#signs.draw(others);
+    this.#lostLines.draw(lost);
+    this.#lost.draw(lost);
   }
 }
 

@@ -30,9 +30,14 @@ async function leader(panel: Frame): Promise<string> {
   });
 }
 
+/** Waits until the leader has committed its empty entry, which the sentence does not count. */
+async function settled(panel: Frame): Promise<void> {
+  await panel.locator(".log-table .cell.is-committed").first().waitFor({ timeout: 40_000 });
+}
+
 async function committed(panel: Frame, count: number): Promise<void> {
   await until(`${count} committed entries`, async () => {
-    const found = /(\d+) of \d+ entries committed/.exec(await sentence(panel))?.[1];
+    const found = /(\d+) of \d+ submitted entries committed/.exec(await sentence(panel))?.[1];
     return Number(found) >= count ? true : undefined;
   });
 }
@@ -122,7 +127,7 @@ suite(`a journey in VS Code ${version}`, () => {
   test("by clicks: a leader, its crash, the next, an entry, the past, and a broken log", async () => {
     const panel = await startCluster(workbench);
     const first = await leader(panel);
-    await committed(panel, 1);
+    await settled(panel);
     await workbench.picture("journey-leader");
 
     await panel.locator(`.ring [data-node]`, { hasText: first }).click();
@@ -136,7 +141,7 @@ suite(`a journey in VS Code ${version}`, () => {
 
     await panel.locator('.toolbar [data-command="submitEntry"]').click();
     await workbench.answer("x=1");
-    await committed(panel, 3);
+    await committed(panel, 1);
     // The cells of a committed entry fill up slowly, and the picture must show them full.
     await workbench.page.waitForTimeout(500);
     await workbench.picture("journey-submitted");
@@ -339,7 +344,7 @@ suite(`the same journey in VS Code ${version}, with keys alone`, repetition(), (
     await workbench.press("Enter");
     const panel = await workbench.panel();
     const first = await leader(panel);
-    await committed(panel, 1);
+    await settled(panel);
 
     // The panel has the focus. The Tab key goes through the toolbar to the nodes.
     await until("a node with the focus", async () => {
@@ -360,7 +365,7 @@ suite(`the same journey in VS Code ${version}, with keys alone`, repetition(), (
 
     await workbench.press("c");
     await workbench.answer("y=2");
-    await committed(panel, 3);
+    await committed(panel, 1);
 
     await backBeforeCrash(panel, () => workbench.press("Shift+;"));
     assert.match(await sentence(panel), new RegExp(`^${first} leads`));
@@ -408,7 +413,7 @@ suite(`the next day in VS Code ${version}`, () => {
     await old.locator('.toolbar [data-command="submitEntry"]').click();
     await workbench.answer("survivor=1");
     await old.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
-    await committed(old, Number(/of (\d+) entries/.exec(await sentence(old))?.[1]));
+    await committed(old, Number(/of (\d+) submitted entries/.exec(await sentence(old))?.[1]));
 
     await workbench.crashTab();
     await workbench.palette("Raft Lab: Show Cluster Panel");

@@ -11,8 +11,8 @@ import type { ListedEvents } from "./print-feed.ts";
 /** How many lines the list has before the shown moment, and after it if that moment is in the past. */
 const linesBefore = 60;
 const linesAfter = 40;
-/** How many events are searched for these lines at most. Many events have no line. */
-const mostLookedAt = 4096;
+/** How many events are searched for these lines at most. Three idle nodes make so many in about 20 minutes. */
+const mostLookedAt = 24_000;
 /** This many prints may come on top of those events, so that they do not hide the lines. */
 const mostPrintsPassed = 60_000;
 const pieceSize = 512;

@@ -69,3 +69,9 @@ test("a lesson shows the empty entry's lines, and so does a step to one of them"
   cluster.source = { ...cluster.source, about: { kind: "scenario", name: "commit" } };
   assert.equal(count(), 3);
 });
+
+test("a panel that comes back into sight after a quarter of an hour still lists the election", () => {
+  const cluster = elected();
+  cluster.run(15 * 60_000);
+  assert.equal(linesOf(cluster).at(-1), "N becomes leader in term 1");
+});

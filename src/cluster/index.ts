@@ -29,7 +29,7 @@ export { resultOf } from "./result-of.ts";
 export { presets, type Preset, type PresetName } from "./presets.ts";
 export { happeningOf, newestLeader, refusalOf, type Situation } from "./refusal.ts";
 export { isStartEntry, startEntry } from "./start-entry.ts";
-export { submittedCount } from "./submitted-entries.ts";
+export { isSubmitted, submittedCount } from "./submitted-entries.ts";
 export { typedCommand } from "./typed-command.ts";
 export { shortened, valueText } from "./value-text.ts";
 export { encodingOf, textOfBytes, textOfUserFile, type Encoding } from "./text-of-bytes.ts";

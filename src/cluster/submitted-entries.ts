@@ -13,6 +13,6 @@ export function submittedCount(log: Log, upTo: LogIndex = lastIndex(log)): numbe
 }
 
 /** A node's `.log` has the command `{}` for a leader's empty entry, and for a change of the members. */
-function isSubmitted(entry: Entry): boolean {
+export function isSubmitted(entry: Entry): boolean {
   return entry.kind === "command" && entry.command !== "{}";
 }

@@ -38,7 +38,8 @@ function commitsOnlyEmpty({ log, commitIndex }: NodeView, upTo: LogIndex): boole
   return upTo > commitIndex;
 }
 
-function lacksMajority({ configuration }: NodeView, { nodes }: ClusterView): boolean {
+/** Whether too many of the voters that a node knows are down. A node that is slow to start is not down. */
+export function lacksMajority({ configuration }: NodeView, { nodes }: ClusterView): boolean {
   const mayBeUp = (id: NodeId) => (nodes.get(id)?.life.kind ?? "running") === "running";
   return configuration.voters.length > 0 && !isQuorum(configuration, mayBeUp);
 }

@@ -1,5 +1,6 @@
-import { isQuorum, membersIn, type NodeId, type Term } from "../../raft/index.ts";
-import { leaderIn, type ClusterView, type TraceEvent } from "../../trace/index.ts";
+import type { NodeId, Term } from "../../raft/index.ts";
+import { leaderIn, type TraceEvent } from "../../trace/index.ts";
+import { lacksMajority } from "./circumstances.ts";
 import type { History } from "./history.ts";
 
 /** The first moment that shows something, in one of a cluster's histories. */
@@ -71,7 +72,10 @@ export class OutageFinder {
 
   #noteAttempt(node: NodeId, attempt: number, at: HistoryMoment): void {
     if (node !== (this.#found?.node ?? node)) return;
-    if (!lacksMajority(node, at.history.moment(at.seq).view)) return;
+    const { view } = at.history.moment(at.seq);
+    const asking = view.nodes.get(node);
+    if (asking === undefined || !lacksMajority(asking, view) || leaderIn(view) !== undefined)
+      return;
     const attempts = (this.#attempts.get(node) ?? new Set<number>()).add(attempt);
     this.#attempts.set(node, attempts);
     // Only the second attempt shows that the first one has failed.
@@ -85,12 +89,4 @@ function attemptOf(event: TraceEvent): number | undefined {
   if (event.kind === "roleChanged" && event.role === "candidate") return event.term;
   if (event.kind === "voted" && event.candidate === event.node) return event.term;
   return event.kind === "sent" && event.message.kind === "PreVote" ? event.time : undefined;
-}
-
-function lacksMajority(node: NodeId, view: ClusterView): boolean {
-  const configuration = view.nodes.get(node)?.configuration;
-  if (configuration === undefined || membersIn(configuration).length === 0) return false;
-  // A node that is slow to start has not crashed.
-  const hasNotCrashed = (id: NodeId) => (view.nodes.get(id)?.life.kind ?? "running") === "running";
-  return leaderIn(view) === undefined && !isQuorum(configuration, hasNotCrashed);
 }

@@ -54,7 +54,7 @@ function crashTexts(moment: PartMoment, { story, words: { say, nameOf } }: Telli
   const [name, when] = [nameOf(fall.node), whenText(fall, say)];
   return [
     fall.term === undefined
-      ? say("{0} crashes at {1}.", name, when)
+      ? say("{0} goes down at {1}.", name, when)
       : say("{0}, the leader of term {1}, crashes at {2}.", name, fall.term, when),
   ];
 }

@@ -1,5 +1,7 @@
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
+import { submittedCount } from "../../cluster/index.ts";
+import { termAt, type LogIndex } from "../../raft/index.ts";
 import { commitAt } from "./parts.ts";
 import {
   findingsOf,
@@ -51,15 +53,30 @@ function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   return [...texts, then];
 }
 
-function entryTexts({ last, to, gaps }: Story, { say }: Words): readonly string[] {
-  const { index: count, known } = commitAt({ part: last, seq: to });
+/** Counts in a log that surely has the committed entries. Null if there is no such log, or it cannot be counted. */
+function submittedUpTo(index: LogIndex, { history, last, to }: Story): number | null {
+  const nodes = [...history.moment(to).view.nodes.values()];
+  // After a start of the cluster, no node knows yet what is committed.
+  const witness =
+    nodes.find(({ commitIndex }) => commitIndex >= index) ??
+    nodes.find(({ log }) => termAt(log, index) === last.committedTerm);
+  return witness === undefined ? null : submittedCount(witness.log, index);
+}
+
+function entryTexts(story: Story, { say }: Words): readonly string[] {
+  const { last, to, gaps } = story;
+  const { index, known } = commitAt({ part: last, seq: to });
   if (known === "notAtAll") return [];
   if (known === "partly" || gaps > last.gaps) {
-    return count === 0 ? [] : [say("Entries are committed at least up to index {0}.", count)];
+    return index === 0 ? [] : [say("Entries are committed at least up to index {0}.", index)];
   }
-  if (count === 0) return [say("No entry is committed.")];
+  const count = submittedUpTo(index, story);
+  if (count === null) return [say("Entries up to index {0} are committed.", index)];
+  if (count === 0) return [say("No submitted entry is committed.")];
   return [
-    count === 1 ? say("One entry is committed.") : say("In all, {0} entries are committed.", count),
+    count === 1
+      ? say("One submitted entry is committed.")
+      : say("In all, {0} submitted entries are committed.", count),
   ];
 }
 

@@ -13,7 +13,7 @@ export interface Counted {
   readonly lacking: LackingNodes | undefined;
 }
 
-/** Compares the count with the task: `No entry is committed on every node: node1 is still down, so …`. */
+/** Compares the count with the task: `No submitted entry is committed on every node: node1 is still …`. */
 export function countFound(
   { count, lacking }: Counted,
   wanted: number,
@@ -47,8 +47,8 @@ export function countFound(
 
 function countText(count: number, wanted: number): string {
   const verb = count === 1 ? "is" : "are";
-  if (count >= wanted) return `${count} ${count === 1 ? "entry" : "entries"} ${verb}`;
-  return count === 0 ? "No entry is" : `Only ${count} of ${wanted} entries ${verb}`;
+  if (count >= wanted) return `${count} submitted ${count === 1 ? "entry" : "entries"} ${verb}`;
+  return count === 0 ? "No submitted entry is" : `Only ${count} of ${wanted} entries ${verb}`;
 }
 
 const mostNames = 3;

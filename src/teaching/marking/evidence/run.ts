@@ -1,4 +1,5 @@
-import { emptyLog, entryAt, lastIndex, type Entry, type NodeId } from "../../../raft/index.ts";
+import { isSubmitted } from "../../../cluster/index.ts";
+import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
 import { raftosExcuse, type BookRuleId } from "../../../rules/index.ts";
 import { outageIn } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
@@ -205,7 +206,7 @@ function entriesFound(
       const theirs = entryAt(other, index);
       return index <= lastIndex(other) && (!entry || !theirs || theirs.term === entry.term);
     });
-    if (isEverywhere && (entry === undefined || isOfClient(entry))) count++;
+    if (isEverywhere && (entry === undefined || isSubmitted(entry))) count++;
   }
   // The nodes may store entries in messages that we cannot read.
   if (count === 0 && isRunOfOwnNodes(run)) {
@@ -228,7 +229,7 @@ function lackingIn(
   );
   for (let index = 1; index <= lastIndex(newest); index++) {
     const entry = entryAt(newest, index);
-    if (entry === undefined || !isOfClient(entry)) continue;
+    if (entry === undefined || !isSubmitted(entry)) continue;
     const without = nodes
       .filter(
         ({ log }) => index > lastIndex(log) || (entryAt(log, index) ?? entry).term !== entry.term,
@@ -237,8 +238,4 @@ function lackingIn(
     if (without.length > 0) return { index, nodes: without };
   }
   return undefined;
-}
-
-function isOfClient(entry: Entry): boolean {
-  return entry.kind === "command" && entry.command !== "{}";
 }

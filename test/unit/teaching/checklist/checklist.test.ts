@@ -85,7 +85,8 @@ test("a typed answer gives way to a later one in the report, but never to an old
 test("a node that is still down is named with its button, for the cause that the marks give", async () => {
   const one = await student();
   await one.does("crash n1", 'submit "x=1"');
-  const reason = "No entry is committed on every node: node1 is still down, so it lacks entry 3.";
+  const reason =
+    "No submitted entry is committed on every node: node1 is still down, so it lacks entry 3.";
   assert.deepEqual(await one.sees(), {
     lines: [
       "entries: node1 is still down, so it lacks entry 3. [Restart node1]!",

@@ -40,12 +40,12 @@ test("a student who submits after the crash is told that the crashed node lacks 
   const steps = ["crash n1", 'submit "x=1"'];
   assert.deepEqual(await entriesAfter(steps), [
     0,
-    "No entry is committed on every node: node1 is still down, so it lacks entry 3.",
+    "No submitted entry is committed on every node: node1 is still down, so it lacks entry 3.",
     { kind: "down", node: "node1", index: 3 },
   ]);
   assert.deepEqual(await entriesAfter([...steps, "restart n1"]), [
     2,
-    "1 entry is committed on every node.",
+    "1 submitted entry is committed on every node.",
   ]);
 });
 
@@ -61,7 +61,7 @@ test("all nodes that are down are named, and the entries before the crash earn p
 test("a node that runs but is cut off is not said to be down", async () => {
   assert.deepEqual(await entriesAfter(["crash n3", "isolate n3", "restart n3", 'submit "x=1"']), [
     0,
-    "No entry is committed on every node: node3 lacks entry 2.",
+    "No submitted entry is committed on every node: node3 lacks entry 2.",
     { kind: "behind", node: "node3", index: 2 },
   ]);
 });
@@ -69,7 +69,7 @@ test("a node that runs but is cut off is not said to be down", async () => {
 test("a node that is down is not blamed if nobody submitted an entry", async () => {
   assert.deepEqual(await entriesAfter(["crash n1"]), [
     0,
-    "No entry is committed on every node.",
+    "No submitted entry is committed on every node.",
     { kind: "fewSubmitted", count: 0 },
   ]);
 });

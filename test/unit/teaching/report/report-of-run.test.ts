@@ -107,9 +107,12 @@ test("it begins with what happened, in a few sentences", () => {
   assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
   assert.match(
     summary,
-    new RegExp(`, and ${second} takes over [\\d.]+ s later\\. In all, 5 entries`),
+    new RegExp(`, and ${second} takes over [\\d.]+ s later\\. In all, 3 submitted entries`),
   );
-  assert.match(summary, /\. In all, 5 entries are committed\. Raft Lab found no broken rule\.$/);
+  assert.match(
+    summary,
+    /\. In all, 3 submitted entries are committed\. Raft Lab found no broken rule\.$/,
+  );
 });
 
 test("a vote that came too late did not help the winner", () => {

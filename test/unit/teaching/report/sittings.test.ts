@@ -15,7 +15,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
 import { nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
-import { draw, lastIndex } from "../../../../src/raft/index.ts";
+import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
 import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
@@ -153,7 +153,7 @@ test("under load only the milestones are written, and the newest work when it is
   await lab.stop();
   const { text } = await lab.report();
   assert.match(text, /crashes as leader, and node\d takes over/);
-  assert.match(text, /62 entries are committed/);
+  assert.match(text, /60 submitted entries are committed/);
   assert.match(text, /was not kept/);
 });
 
@@ -330,13 +330,26 @@ function truthOf(runs: readonly History[]) {
       const commit = Math.max(clusterCommit(moment), commitOf(runs.slice(0, run - 1)));
       return [{ node: named(event.node), time: event.time, run, order, own, commit }];
     });
-  const crashes = nodeEvents("crashed").filter(({ own }) => own.role === "leader");
-  return { leaders, crashes, starts: nodeEvents("started"), commit: commitOf(runs) };
+  const falls = nodeEvents("crashed");
+  const crashes = falls.filter(({ own }) => own.role === "leader");
+  return { leaders, falls, crashes, starts: nodeEvents("started"), commit: commitOf(runs) };
 }
 
 function commitOf(runs: readonly History[]): number {
   const commits = runs.flatMap((history) => history.events(0, history.count));
   return Math.max(0, ...commits.map((event) => (event.kind === "committed" ? event.index : 0)));
+}
+
+/** Counts in the log of a node that has just committed this entry. */
+function commandsUpTo(commit: number, runs: readonly History[]): number {
+  for (const history of runs) {
+    for (const event of history.events(0, history.count)) {
+      if (event.kind !== "committed" || event.index !== commit) continue;
+      const { log } = history.moment(event.seq + 1).view.nodes.get(event.node) ?? assert.fail();
+      return slice(log, 1, commit).filter(({ kind }) => kind === "command").length;
+    }
+  }
+  return 0;
 }
 
 type Timed = { readonly time: number; readonly run: number };
@@ -348,7 +361,8 @@ const when = String.raw`([\d:.]+(?: s)?(?: of run \d+)?)`;
 function claimsAbout(
   runs: readonly History[],
 ): readonly (readonly [string, (...found: string[]) => boolean])[] {
-  const { leaders, crashes, starts, commit } = truthOf(runs);
+  const { leaders, falls, crashes, starts, commit } = truthOf(runs);
+  const submitted = commandsUpTo(commit, runs);
   const leads = (node = "", term = "") =>
     leaders.some((each) => each.node === node && each.term === Number(term));
   const crashAt = (node = "", time = "") =>
@@ -389,6 +403,10 @@ function claimsAbout(
       String.raw`(node\d), crashes at ${when}\. No new leader`,
       (node, time) => heirOf(crashAt(node, time) ?? { order: 0 }) === undefined,
     ],
+    [
+      String.raw`(node\d) goes down at ${when}\. `,
+      (node, time) => falls.some((each) => each.node === node && isAt(each, time)),
+    ],
     [String.raw`Before (node\d) crashes`, (node) => crashes.some((each) => each.node === node)],
     [
       String.raw`are candidates in term (\d+)`,
@@ -415,9 +433,12 @@ function claimsAbout(
       (node) =>
         runs.at(-1)?.view.nodes.get(node?.replace("node", "n") ?? "")?.life.kind === "crashed",
     ],
-    [String.raw`No entry is committed`, () => commit === 0],
-    [String.raw`One entry is committed`, () => commit === 1],
-    [String.raw`In all, (\d+) entries are committed`, (count) => commit === Number(count)],
+    [String.raw`No submitted entry is committed`, () => submitted === 0],
+    [String.raw`One submitted entry is committed`, () => submitted === 1],
+    [
+      String.raw`In all, (\d+) submitted entries are committed`,
+      (count) => submitted === Number(count),
+    ],
     [String.raw`committed at least up to index (\d+)`, (index) => commit >= Number(index)],
   ];
 }
@@ -497,7 +518,7 @@ test("a crash just before a reload has its next leader in the next run", async (
   await lab.stop();
   await lab.start();
   const early = await lab.report();
-  assert.match(early.report.summary, /2 entries are committed/);
+  assert.match(early.report.summary, /One submitted entry is committed/);
   assert.match(early.text, /crashes at [^"]* of run 1\. No new leader is elected after that/);
   const heir = named(await lab.elect());
   await lab.stop();

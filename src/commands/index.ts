@@ -17,7 +17,7 @@
 export { refuseBusy } from "./cluster/busy.ts";
 export { meantBy, whileRunning } from "./cluster/commands.ts";
 export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";
-export { allNodes, isCalled } from "./cluster/node-choice.ts";
+export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
 export { chosenNode } from "./cluster/node-commands.ts";
 export { nodeSummary } from "./cluster/node-summary.ts";
 export { crashesText, nodesText, sizes } from "./cluster/sizes.ts";

@@ -65,7 +65,7 @@ export async function pickNodes(
   return chosen?.map(({ node }) => node);
 }
 
-function nodeItems(
+export function nodeItems(
   { cluster, watch, words }: RunningCluster,
   among: NodeChoice["among"],
 ): readonly NodeItem[] {

@@ -13,15 +13,20 @@ import {
   entryArgument,
   isCalled,
   nodeArgument,
+  nodeItems,
   type Host,
   type RunningCluster,
 } from "../../../commands/index.ts";
+import { labFilesIn } from "../../../sources/files/node/index.ts";
 import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
+import { kindOf } from "../../../sources/text/index.ts";
+import { leaderIn } from "../../../trace/index.ts";
 import type { Opened } from "../ui/api.ts";
 import { pickOne } from "../ui/ask.ts";
-import { refuse, type Refused } from "../ui/notifications.ts";
+import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { readSettings } from "../ui/settings.ts";
+import { mostSideBySide, editorGrid } from "./editor-grid.ts";
 
 /**
  * Opens the output of a node, or its log in the form of raftos, with a line for each entry. The line of the
@@ -33,25 +38,45 @@ export async function openNodeFile(
   which: "nodeOutput" | "log",
   host: Host,
 ): Promise<Opened | Refused | undefined> {
-  const none = l10n.t("The cluster has no nodes.");
-  const node = await chosenNode(raw, running, host, {
-    title: titleOf(which),
-    among: allNodes,
-    none,
-  });
-  if (typeof node !== "string") return node;
+  const node = await nodeOrAll(raw, running, which, host);
+  if (node !== everyNode && typeof node !== "string") return node;
   const { cluster, files } = running;
   if (files === null) return refuse(l10n.t("A simulated cluster has no files."));
+  // Afterwards, the files hold everything that has happened so far.
+  await files.settled();
+  if (node === everyNode) return await showLogsIn(files.folder);
   // The files of a node that has left the cluster are still there.
   if (cluster.known.every(({ id }) => id !== node)) {
     return refuse(l10n.t("The cluster has no node {0}.", node));
   }
-  // Afterwards, the file holds everything that has happened so far.
-  await files.settled();
   const file = files.filesOf(node)[which];
   const index = which === "log" ? entryArgument(raw) : null;
   const line = index === null ? null : index - running.watch.logFileBeginsAfter(node);
   return await show(file, which, line);
+}
+
+const everyNode = Symbol("every node");
+
+function itemForAll() {
+  return { label: l10n.t("All Logs Side by Side"), node: everyNode } as const;
+}
+
+async function nodeOrAll(
+  raw: unknown,
+  running: RunningCluster,
+  which: "nodeOutput" | "log",
+  host: Host,
+): Promise<string | typeof everyNode | Refused | undefined> {
+  const title = titleOf(which);
+  const nodes = which === "log" && nodeArgument(raw) === null ? nodeItems(running, allNodes) : [];
+  if (nodes.length < 2) {
+    const none = l10n.t("The cluster has no nodes.");
+    return await chosenNode(raw, running, host, { title, among: allNodes, none });
+  }
+  const items = [...nodes, itemForAll()];
+  const leader = leaderIn(running.watch.view)?.id;
+  const active = items.find(({ node }) => node === leader);
+  return (await host.pickOne({ title, placeholder: l10n.t("Which node?"), items, active }))?.node;
 }
 
 /**
@@ -64,9 +89,9 @@ export async function openStoredFile(
   { extension }: Parts,
 ): Promise<Opened | Refused | "noCluster" | undefined> {
   const settings = readSettings(extension);
-  const nodes = settings.kind === "bad" ? [] : await storedNodes(settings.folder.path);
-  const [first] = nodes;
-  if (first === undefined) return "noCluster";
+  if (settings.kind === "bad") return "noCluster";
+  const nodes = await storedNodes(settings.folder.path);
+  if (nodes.length === 0) return "noCluster";
   const called = nodeArgument(raw);
   const items = nodes.map(({ member, files }) => {
     return { label: member.name, description: member.address, member, files };
@@ -76,17 +101,59 @@ export async function openStoredFile(
       ? await pickOne({
           title: titleOf(which),
           placeholder: l10n.t("Which node?"),
-          items,
+          items: [...items, ...(which === "log" && items.length > 1 ? [itemForAll()] : [])],
           active: items[0],
         })
       : items.find(({ member }) => isCalled(called, member));
   if (chosen === undefined) {
     return called === null ? undefined : refuse(l10n.t("The cluster has no node {0}.", called));
   }
+  if (!("files" in chosen)) return await showLogsIn(settings.folder.path);
   const { files } = chosen;
   const index = which === "log" ? entryArgument(raw) : null;
   const line = index === null ? null : index - (await logFileBeginsAfter(files));
   return await show(files[which], which, line);
+}
+
+/** Opens the replicated logs of a folder side by side. Null stands for the lab's folder. */
+export async function openAllLogs(
+  folder: string | null,
+  { lab, extension }: Parts,
+): Promise<Opened | Refused> {
+  const files = lab.latestStarted?.files;
+  await files?.settled();
+  const known = folder ?? files?.folder;
+  if (known !== undefined) return await showLogsIn(known);
+  const settings = readSettings(extension);
+  return settings.kind === "bad"
+    ? refuse(l10n.t("No cluster is running. Start one first."))
+    : await showLogsIn(settings.folder.path);
+}
+
+async function showLogsIn(folder: string): Promise<Opened | Refused> {
+  const logs = await logPathsIn(folder);
+  const [file] = logs;
+  if (file === undefined) return refuse(l10n.t("{0} has no replicated logs.", folder));
+  if (logs.length === 1) return await show(file, "log", null);
+  const shown = logs.slice(0, mostSideBySide).map((path) => Uri.file(path));
+  await editorGrid.show(shown, optionsFor(null));
+  if (shown.length < logs.length) {
+    const text = l10n.t("Only {0} of the {1} logs fit side by side.", shown.length, logs.length);
+    notify("information", text, []);
+  }
+  return { file };
+}
+
+/** If the folder names its members, their order counts, and nodes that have left are left out. */
+async function logPathsIn(folder: string): Promise<readonly string[]> {
+  const { names } = await labFilesIn(folder);
+  const all = names
+    .filter((name) => kindOf(name) === "log")
+    .map((name) => Uri.joinPath(Uri.file(folder), name).fsPath);
+  const ofMembers = (await storedNodes(folder))
+    .map(({ files }) => Uri.file(files.log).fsPath)
+    .filter((path) => all.includes(path));
+  return ofMembers.length > 0 ? ofMembers : all;
 }
 
 function titleOf(which: "nodeOutput" | "log"): string {

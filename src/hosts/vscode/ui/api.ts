@@ -67,7 +67,8 @@ export type { Bookmark } from "../../../run/index.ts";
 
 /**
  * `raftLab.openNodeAccount` and `raftLab.openReplicatedLog`, called with a node's id, name or address.
- * `raftLab.openReplicatedLog` also takes `{ node, index }`, to show an entry.
+ * `raftLab.openReplicatedLog` also takes `{ node, index }`, to show an entry. With `{ all: true, folder? }` it
+ * opens all logs of the lab, or of the folder at this path, and answers the first.
  */
 export interface Opened {
   /** An absolute path. */

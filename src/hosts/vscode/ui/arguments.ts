@@ -20,6 +20,12 @@ export function startArgument(raw: unknown): StartArgument {
   };
 }
 
+/** Reads `{ all: true, folder }` of Open Replicated Log. Answers null if the log of one node is meant. */
+export function allLogsArgument(raw: unknown): { readonly folder: string | null } | null {
+  const { all, folder } = fieldsOf(raw);
+  return all === true ? { folder: typeof folder === "string" ? folder : null } : null;
+}
+
 /** Reads a URI: a text, or the object that VS Code passes for the file on which a menu was opened. */
 export function uriArgument(raw: unknown): string | null {
   if (typeof raw === "string") return raw;

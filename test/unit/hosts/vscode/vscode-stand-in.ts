@@ -46,6 +46,7 @@ const vscode = `
       this.uri = uri;
     }
   }
+  export class TabInputCustom {}
   export class TabInputWebview {}
   export class TreeItem {}
   export class ThemeColor {}

@@ -49,6 +49,7 @@ export const namedPrograms = {
     "logs:seeds": program("test/logs/seeds.ts", "judges the node files of N correct runs"),
     "logs:dialects": program("test/logs/dialect-seeds.ts", "the same in other programs' logs"),
     "logs:disguises": program("test/logs/disguises.ts", "the same with lost and reworded lines"),
+    "logs:mistakes": program("test/logs/mistakes.ts", "changes one line of N correct folders"),
     "logs:etcd": program("test/logs/real-cluster/main.ts", "judges the logs of a real etcd"),
     "logs:sabotage": program("test/logs/sabotage.ts", "plants bugs that the files must show"),
     "recorder:runs": program("test/recorder/runs.ts", "records a correct Raft in Go N times"),

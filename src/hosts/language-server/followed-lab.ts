@@ -7,7 +7,12 @@ import {
   type FileKind,
   type Problem,
 } from "../../sources/text/index.ts";
-import { LabFolder } from "../../sources/files/index.ts";
+import {
+  condenseInSteps,
+  LabFolder,
+  type FolderView,
+  type ProblemsByFile,
+} from "../../sources/files/index.ts";
 import { ClosedLogs } from "./closed-logs.ts";
 import {
   type FoundLines,
@@ -185,6 +190,11 @@ export class FollowedLab {
       });
       await this.#judging;
     } while (edition !== this.#edition && !this.#isClosed);
+  }
+
+  /** The problems of all files, one for each mistake. */
+  problems(): Promise<ProblemsByFile> {
+    return inSlices(condenseInSteps(this.folder));
   }
 
   /** Ends all reports to the listener. Returns the reported files, so that their problems can be cleared. */
@@ -394,14 +404,17 @@ export class FollowedLab {
       return;
     }
     await this.ready();
-    if (!this.#isClosed) this.#tell();
+    if (this.#isClosed) return;
+    const view = this.folder.view();
+    const problems = await this.problems();
+    if (!this.#isClosed) this.#tell(problems, view);
   }
 
-  #tell(): void {
-    const logs = this.folder.view().labLogs.filter(({ statements }) => statements.length > 0);
+  #tell(problems: ProblemsByFile, view: FolderView): void {
+    const logs = view.labLogs.filter(({ statements }) => statements.length > 0);
     const open = logs.find(({ file }) => this.#documents.has(file));
     const isOpen = (file: string): boolean => this.#documents.has(file);
-    const judged = this.#isChecked ? this.folder.allProblems() : shownProblems(this.folder, isOpen);
+    const judged = this.#isChecked ? problems : shownProblems(problems, view, isOpen);
     const notices = new Map([...this.#notices, ...(this.#closedLogs?.notices ?? [])]);
     const notice = this.#closedLogs?.notice ?? null;
     const log = open ?? logs[0];

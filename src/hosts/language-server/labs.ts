@@ -102,7 +102,7 @@ export class Labs {
     const { lab } = this.#hold(folder);
     for (const other of others) this.#letGo(other);
     await lab.check();
-    const problems = [...lab.folder.allProblems().values()].flat();
+    const problems = [...(await lab.problems()).values()].flat();
     const read = lab.folder.whatWasRead();
     const { skipped } = lab;
     return {

@@ -1,5 +1,5 @@
 import { problemLimit, type Problem, type RelatedPlace } from "../../sources/text/index.ts";
-import type { LabFolder } from "../../sources/files/index.ts";
+import type { FolderView, ProblemsByFile } from "../../sources/files/index.ts";
 
 /**
  * Chooses the problems that the editor shows if some logs of other programs are not open.
@@ -10,11 +10,11 @@ import type { LabFolder } from "../../sources/files/index.ts";
  * - A broken rule that only several logs show, such as two leaders. It is shown in its own file.
  */
 export function shownProblems(
-  folder: LabFolder,
+  all: ProblemsByFile,
+  view: FolderView,
   isOpen: (file: string) => boolean,
-): ReadonlyMap<string, readonly Problem[]> {
-  const all = folder.allProblems();
-  const logs = new Set(folder.view().labLogs.map(({ file }) => file));
+): ProblemsByFile {
+  const logs = new Set(view.labLogs.map(({ file }) => file));
   const isClosedLog = (file: string): boolean => logs.has(file) && !isOpen(file);
   const shown = new Map<string, readonly Problem[]>();
   const add = (file: string, problem: Problem) => {

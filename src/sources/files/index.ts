@@ -9,6 +9,11 @@ export {
   namesByAddress,
   readMembers,
 } from "./documents/members-file.ts";
+export {
+  condensedProblems,
+  condenseInSteps,
+  type ProblemsByFile,
+} from "./causes/condensed-problems.ts";
 export { firstLookAt } from "./editor/first-look.ts";
 export {
   checkFolderRequest,

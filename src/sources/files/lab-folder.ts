@@ -145,6 +145,11 @@ export class LabFolder {
     return this.#judged().problems;
   }
 
+  /** All that the files show. It stays the same when a file changes later. */
+  judgement(): Judgement {
+    return this.#judged();
+  }
+
   /** How much of the printed logs is understood. */
   whatWasRead(): WhatWasRead {
     const { logs, clusters } = this.#judged().labLogs;

@@ -45,8 +45,8 @@ suite("the logs of nodes", () => {
     assert.equal(found?.code, "log-matching");
     assert.equal(found.range.start.line, 2);
     assert.equal(found.severity, vscode.DiagnosticSeverity.Error);
-    // The other file has the same finding, though it is not open.
-    assert.deepEqual(codes(await findings(second, 1)), ["log-matching"]);
+    // Two other logs agree, so they have no problem.
+    await findings(second, 0);
     const related = found.relatedInformation?.map(({ location }) => location) ?? [];
     const place = related.find(({ uri }) => uri.fsPath === second);
     assert(place, JSON.stringify(related));
@@ -140,9 +140,9 @@ suite("the logs of nodes", () => {
     await show(first);
     await findings(first, 0);
     await writeFile(second, good.replace('"y": 2', '"y": 3'));
-    assert.deepEqual(codes(await findings(first, 1)), ["log-matching"]);
+    assert.deepEqual(codes(await findings(second, 1)), ["log-matching"]);
     await writeFile(second, good);
-    await findings(first, 0);
+    await findings(second, 0);
   });
 
   test("a folder is checked by command, and its problems are shown", async function () {

@@ -25,6 +25,14 @@ export interface StoredEntryLine {
   readonly isStrict: boolean;
 }
 
+/** False if one of the two is missing. */
+export function isSameStoredEntry(
+  one: StoredEntryLine | undefined,
+  other: StoredEntryLine | undefined,
+): boolean {
+  return one !== undefined && one.term === other?.term && one.hash === other.hash;
+}
+
 export interface BrokenLine {
   readonly kind: "blank" | "cut" | "malformed" | "messagePack" | "long";
   /** Completes a sentence that begins with `Line 3`, for example with `is cut off`. */

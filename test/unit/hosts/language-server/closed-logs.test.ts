@@ -331,6 +331,9 @@ const checkedFolders = [
   ...(await readdir(join(fixtures, "cases"))).map((name) => join("cases", name)),
 ];
 
+/** These logs agree with each other. The editor shows only the third one, which differs from both. */
+const outvoting = new Set(["127.0.0.1_8001.log.txt", "127.0.0.1_8002 - Copy.log"]);
+
 for (const name of checkedFolders) {
   test(`a folder that is checked by command shows the same as raft-lab check: ${name}`, async (t) => {
     const path = join(fixtures, name);
@@ -347,7 +350,9 @@ for (const name of checkedFolders) {
         .diagnostics(uriOf(join(path, file)))
         .map(({ range, code }) => `${file}:${range.start.line + 1} ${code}`),
     );
-    const expected = findings.map(({ file, line, code }) => `${file}:${line ?? 1} ${code}`);
+    const expected = findings
+      .filter(({ file }) => !outvoting.has(file))
+      .map(({ file, line, code }) => `${file}:${line ?? 1} ${code}`);
     assert.deepEqual(shown.toSorted(), expected.toSorted());
   });
 }

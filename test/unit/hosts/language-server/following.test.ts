@@ -74,13 +74,13 @@ class Lab {
 
 test("the files beside an open one are read and have their findings shown", async (t) => {
   const lab = await Lab.with(t, good, other, good);
-  await lab.editor.hasCodes(lab.open, "log-matching");
   await lab.editor.hasCodes(lab.closed, "log-matching");
+  await lab.editor.hasCodes(lab.open);
   assert.match(lab.editor.watched.join(), /"pattern":"\*"/);
 });
 
 test("a file that changes on disk is judged anew, in the open files, too", async (t) => {
-  const lab = await Lab.with(t, good, good, good);
+  const lab = await Lab.with(t, good, good);
   await lab.editor.hasCodes(lab.open);
   await lab.rewrite(other);
   await lab.editor.hasCodes(lab.open, "log-matching");

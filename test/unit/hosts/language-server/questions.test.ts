@@ -25,8 +25,8 @@ const other = uris[1] ?? "";
 const good = log("1: 1:x=1 2:x=2");
 const at = (line: number, character = 12) => ({ position: { line, character } });
 
-test("an entry that differs from that of another node is told in both, each naming the other", async (t) => {
-  const editor = await opened(t, good, log("1: 1:x=1 2:x=9"), good);
+test("an entry that differs from that of the only other node is told in both, each naming the other", async (t) => {
+  const editor = await opened(t, good, log("1: 1:x=1 2:x=9"));
   await editor.hasCodes(uri, "log-matching");
   await editor.hasCodes(other, "log-matching");
   const [told] = editor.diagnostics(uri);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import * as fc from "fast-check";
-import { LabFolder } from "../../../../src/sources/files/index.ts";
+import { condensedProblems, LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Position, Problem } from "../../../../src/sources/text/index.ts";
 import { codePoint } from "../../../support/code-point.ts";
 import { drawn } from "../../../support/drawn.ts";
@@ -189,7 +189,7 @@ function folderOf(texts: ReadonlyMap<string, string>): LabFolder {
 function answersOf(folder: LabFolder, texts: ReadonlyMap<string, string>): unknown {
   return [...texts].map(([file, text]) => ({
     file,
-    problems: folder.problems(file),
+    problems: [...folder.problems(file), ...(condensedProblems(folder).get(file) ?? [])],
     outline: folder.outline(file),
     folds: folder.folds(file),
     tokens: folder.tokens(file, 0, Infinity),

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { LabFolder } from "../../../../src/sources/files/index.ts";
+import { condensedProblems, LabFolder } from "../../../../src/sources/files/index.ts";
 import { nodeOutput, lab, log, one, three, told, two } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -24,6 +24,7 @@ function costOf(files: Readonly<Record<string, string>>): number {
     folder.folds(file);
   }
   for (const file of folder.files) folder.problems(file);
+  condensedProblems(folder);
   folder.tokens(one.log, 0, Number.POSITIVE_INFINITY);
   const { user, system } = process.cpuUsage(start);
   return Math.max((user + system) / 1_000, leastCost);

@@ -1,0 +1,171 @@
+import type { LogDocument } from "../documents/documents.ts";
+import { isSameStoredEntry, type StoredEntryLine } from "../documents/log-line.ts";
+
+/** A line of a log, counted from 0. */
+export interface LineOfLog {
+  readonly log: LogDocument;
+  readonly line: number;
+}
+
+/** Replacing `own` lines of a log by `theirs` lines of the other logs makes the logs agree again. */
+interface Correction {
+  readonly kind: "changed" | "swapped" | "missing" | "extra";
+  readonly own: number;
+  readonly theirs: number;
+}
+
+interface FittingCorrection extends Correction {
+  /** The other log from which the lines are taken. */
+  readonly model: LineOfLog;
+}
+
+/** A place at which one log differs from the others in a way that Raft never produces. */
+export interface Deviation extends LineOfLog, FittingCorrection {
+  /** The same place in the logs that agree with each other. */
+  readonly others: readonly [LineOfLog, ...LineOfLog[]];
+}
+
+interface Cursor {
+  readonly log: LogDocument;
+  /** Negative while the walk has not reached the first entry of a log that begins after a snapshot. */
+  line: number;
+}
+
+type Group = [Cursor, ...Cursor[]];
+
+/**
+ * Walks through all logs at once, as a diff does, and finds the lines in which one log stands alone. Logs that part
+ * for good, as after a partition, go on in separate groups. `doubtful` logs contradict their own node's files.
+ */
+export function* alignLogs(
+  logs: readonly LogDocument[],
+  doubtful: ReadonlySet<string>,
+): Generator<void, readonly Deviation[]> {
+  const deviations: Deviation[] = [];
+  const walks = [logs.map((log): Cursor => ({ log, line: 1 - log.shape.firstIndex }))];
+  for (let walk = walks.pop(); walk !== undefined; walk = walks.pop()) {
+    const groups = yield* nextDifference(walk);
+    if (groups.length === 0 || deviations.length === mostDeviations) continue;
+    const deviation = deviationAmong(groups, doubtful);
+    if (deviation === undefined) {
+      const notBegun = walk.filter(({ line }) => line < 0);
+      walks.push(...groups.map((group, at) => (at === 0 ? [...group, ...notBegun] : group)));
+    } else {
+      deviations.push(deviation);
+      for (const cursor of walk) {
+        cursor.line += cursor.log === deviation.log ? deviation.own : deviation.theirs;
+      }
+      walks.push(walk);
+    }
+    yield;
+  }
+  return deviations;
+}
+
+/** Bounds the work. Later differences are reported as forks. */
+const mostDeviations = 50;
+const visitsInStep = 50_000;
+
+/** Moves the cursors to the next difference, and groups them by entry, the largest group first. Empty at the end. */
+function* nextDifference(walk: readonly Cursor[]): Generator<void, readonly Group[]> {
+  for (let visits = 0; walk.length > 1; visits += walk.length) {
+    const groups = groupsOf(walk);
+    if (groups.length > 1) return groups.toSorted((one, other) => other.length - one.length);
+    const step = groups.length === 1 ? 1 : gapToNextLog(walk);
+    if (step === Infinity) break;
+    for (const cursor of walk) cursor.line += step;
+    if (visits > visitsInStep) {
+      visits = 0;
+      yield;
+    }
+  }
+  return [];
+}
+
+function gapToNextLog(walk: readonly Cursor[]): number {
+  return Math.min(...walk.filter(({ line }) => line < 0).map(({ line }) => -line));
+}
+
+function groupsOf(walk: readonly Cursor[]): readonly Group[] {
+  const groups: Group[] = [];
+  for (const cursor of walk) {
+    const entry = entryAfter(cursor, 0);
+    if (entry === undefined) continue;
+    const group = groups.find(([first]) => isSameStoredEntry(entryAfter(first, 0), entry));
+    if (group === undefined) groups.push([cursor]);
+    else group.push(cursor);
+  }
+  return groups;
+}
+
+function deviationAmong(
+  groups: readonly Group[],
+  doubtful: ReadonlySet<string>,
+): Deviation | undefined {
+  const isDoubtful = (group: Group) => group.every(({ log }) => doubtful.has(log.file));
+  for (const alone of groups.filter(({ length }) => length === 1)) {
+    for (const group of groups) {
+      const isAloneRight = !isDoubtful(alone) && isDoubtful(group);
+      const isAloneWrong = isDoubtful(alone) && !isDoubtful(group);
+      const isOutvoted = group.length > 1 && !isAloneRight;
+      const correction = isOutvoted || isAloneWrong ? bestCorrection(alone[0], group) : undefined;
+      if (correction === undefined) continue;
+      const [first, ...rest] = group;
+      return { ...alone[0], ...correction, others: [copyOf(first), ...rest.map(copyOf)] };
+    }
+  }
+  return undefined;
+}
+
+function copyOf({ log, line }: Cursor): LineOfLog {
+  return { log, line };
+}
+
+/** Of two corrections that fit equally well, the earlier one wins. */
+const corrections: readonly Correction[] = [
+  { kind: "swapped", own: 2, theirs: 2 },
+  ...[1, 2, 3].flatMap((count): readonly Correction[] => [
+    { kind: "changed", own: count, theirs: count },
+    { kind: "missing", own: 0, theirs: count },
+    { kind: "extra", own: count, theirs: 0 },
+  ]),
+];
+
+function bestCorrection(alone: LineOfLog, group: Group): FittingCorrection | undefined {
+  let best: FittingCorrection | undefined;
+  let bestFit = 0;
+  for (const correction of corrections) {
+    for (const other of group) {
+      const fit = fitOf(correction, alone, other);
+      if (fit <= bestFit) continue;
+      best = { ...correction, model: copyOf(other) };
+      bestFit = fit;
+    }
+  }
+  // Each of several changed lines in a row gets its own problem.
+  return best?.kind === "changed" ? { ...best, own: 1, theirs: 1 } : best;
+}
+
+const linesAhead = 100;
+
+/** How well the logs agree after the correction. It is 0 if a correct Raft could have left this difference. */
+function fitOf({ kind, own, theirs }: Correction, one: LineOfLog, other: LineOfLog): number {
+  const agree = (ours: number, others: number) =>
+    isSameStoredEntry(entryAfter(one, ours), entryAfter(other, others));
+  if (kind === "swapped" && !(agree(0, 1) && agree(1, 0))) return 0;
+  let run = 0;
+  while (run < linesAhead && agree(own + run, theirs + run)) run++;
+  const next = [entryAfter(one, own + run), entryAfter(other, theirs + run)];
+  const ended = next.filter((entry) => entry === undefined).length;
+
+  // §5.3: logs that have parted share no later entry, and a term has only one entry at an index.
+  const meetAgain = run > 0 || kind === "swapped";
+  const isLastLine = kind === "changed" && own === 1 && ended > 0;
+  const isSameTerm = entryAfter(one, 0)?.term === entryAfter(other, 0)?.term;
+  if (!meetAgain && !(isLastLine && isSameTerm)) return 0;
+  return ended > 0 ? linesAhead + ended : Math.min(linesAhead, run + (kind === "swapped" ? 2 : 0));
+}
+
+export function entryAfter({ log, line }: LineOfLog, lines: number): StoredEntryLine | undefined {
+  return log.shape.entries[line + lines];
+}

@@ -1,0 +1,58 @@
+import type { Problem, RelatedPlace, TextPlace } from "../../text/index.ts";
+import { ownerOf, type FolderView } from "../documents/folder-view.ts";
+
+/** An edit and a faulty node can leave the same files, so no sentence states either as a fact. */
+export const changedOrBroken =
+  "Was this file changed? If not, a node broke a rule of Raft, or the files are from different runs.";
+
+export const undecided = "If a line was changed, the files do not show which one.";
+
+export function isSerious({ severity }: Problem): boolean {
+  return severity === "error" || severity === "warning";
+}
+
+export function isError({ severity }: Problem): boolean {
+  return severity === "error";
+}
+
+export function namedPlaces({ at, because }: Problem): readonly TextPlace[] {
+  return [at, ...because];
+}
+
+export function startLineOf({ range }: TextPlace): number {
+  return range.start.line;
+}
+
+export function isSameLine(one: TextPlace, other: TextPlace): boolean {
+  return one.file === other.file && startLineOf(one) === startLineOf(other);
+}
+
+/** The same for a problem before and after a correction elsewhere, which may change its text. */
+export function problemKey({ rule, at }: Problem): string {
+  return `${rule} ${startLineOf(at)} ${at.file}`;
+}
+
+/** Begins a text with the name of the node, as `Findings` does in files that are named after an address. */
+export function withOwner(text: string, file: { readonly node: string }, view: FolderView): string {
+  const owner = ownerOf(view, file);
+  return owner === undefined ? text : `${owner}: ${text}`;
+}
+
+/** Adds one related place for each broken rule. The other problems of a rule say the same from another side. */
+export function withConsequences(cause: Problem, consequences: readonly Problem[]): Problem {
+  const repeatsCause = ({ rule, at }: Problem) =>
+    rule === cause.rule && namedPlaces(cause).some((place) => isSameLine(place, at));
+  const errors = consequences.filter((each) => isError(each) && !repeatsCause(each));
+  const related = [...new Set(errors.map(({ rule }) => rule))].flatMap((rule): RelatedPlace[] => {
+    const ofRule = errors.filter((each) => each.rule === rule);
+    const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
+    return shown === undefined ? [] : [{ ...shown.at, message: factIn(shown) }];
+  });
+  return { ...cause, because: [...cause.because, ...related] };
+}
+
+/** The first sentence of a problem says what was found. Advice for implementers follows it. */
+export function factIn({ text }: Problem): string {
+  const end = text.indexOf(". ");
+  return end === -1 ? text : text.slice(0, end + 1);
+}

@@ -1,0 +1,43 @@
+import { resultOf } from "../../../cluster/index.ts";
+import { byStart, type Problem } from "../../text/index.ts";
+import type { LabFolder } from "../lab-folder.ts";
+import { isSerious } from "./cause.ts";
+import { withForks } from "./forks.ts";
+import { withOddLogLines } from "./odd-log-lines.ts";
+import { withOddOutputLines } from "./odd-output-lines.ts";
+import { withOddStates } from "./odd-states.ts";
+import { withOddVotes } from "./odd-votes.ts";
+
+export type ProblemsByFile = ReadonlyMap<string, readonly Problem[]>;
+
+/**
+ * The problems of a folder as the editor shows them. One wrong line breaks several rules in several files. Here it
+ * gets one problem, and the others become its related places. A folder with an error always keeps an error.
+ */
+export function condensedProblems(folder: LabFolder): ProblemsByFile {
+  return resultOf(condenseInSteps(folder));
+}
+
+/** Does the same in steps of some milliseconds. The answer is about the files as they were at the first step. */
+export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByFile> {
+  const judgement = folder.judgement();
+  const printed = new Set(judgement.view.labLogs.map(({ file }) => file));
+  const files = [...judgement.problems.keys()].filter((file) => !printed.has(file));
+  const found = files.flatMap((file) => judgement.problems.get(file) ?? []);
+  if (!found.some(isSerious)) return judgement.problems;
+
+  const condensed = yield* withOddLogLines(found, judgement, function* (left, view) {
+    const ofLogs = withOddStates(yield* withForks(left, view), view);
+    return withOddVotes(yield* withOddOutputLines(ofLogs, view), view);
+  });
+  const inOrder = condensed.toSorted((one, other) => byStart(one.at.range, other.at.range));
+  const byFile = new Map(judgement.problems);
+  for (const file of files) {
+    byFile.set(
+      file,
+      inOrder.filter(({ at }) => at.file === file),
+    );
+    yield;
+  }
+  return byFile;
+}

@@ -1,0 +1,61 @@
+import {
+  boundsOf,
+  listed,
+  shownText,
+  type RelatedPlace,
+  type TextRange,
+} from "../../text/index.ts";
+import { nodeOfFileText, type FolderView } from "../documents/folder-view.ts";
+import { commandRange, termRange, wholeLine } from "../rules/log-lines-rule.ts";
+import { entryAfter, type LineOfLog } from "./align-logs.ts";
+
+/** A sentence about a part of a line. */
+export interface FactInLine {
+  readonly range: TextRange;
+  readonly fact: string;
+}
+
+/** Says how an entry differs from the one that some other logs share. */
+export function entryDifference(
+  own: LineOfLog,
+  others: readonly [LineOfLog, ...LineOfLog[]],
+  view: FolderView,
+): FactInLine {
+  const { log, line } = own;
+  const [other] = others;
+  const [ours, theirs] = [entryAfter(own, 0), entryAfter(other, 0)];
+  const entry = `Entry ${indexOfLine(other)}`;
+  const nodes = holdersText(others, view);
+  if (ours !== undefined && ours.term === theirs?.term) {
+    return {
+      range: commandRange(log, line, ours),
+      fact: `${entry} is ${commandAt(own)} here, but ${commandAt(other)} on ${nodes}.`,
+    };
+  }
+  const isOnlyTerm = ours !== undefined && ours.hash === theirs?.hash;
+  return {
+    range: isOnlyTerm ? termRange(log, line, ours) : wholeLine(log, line),
+    fact: `${entry} has term ${ours?.term} here, but term ${theirs?.term} on ${nodes}.`,
+  };
+}
+
+export function indexOfLine({ log, line }: LineOfLog): number {
+  return log.shape.firstIndex + line;
+}
+
+export function holdersText(lines: readonly LineOfLog[], view: FolderView): string {
+  return listed(lines.map(({ log }) => nodeOfFileText(view, log)).toSorted());
+}
+
+export function relatedEntry(place: LineOfLog, view: FolderView): RelatedPlace {
+  const { log, line } = place;
+  const message = `Entry ${indexOfLine(place)} on ${nodeOfFileText(view, log)}.`;
+  return { file: log.file, range: wholeLine(log, line), message };
+}
+
+function commandAt(place: LineOfLog): string {
+  const { text, lines } = place.log;
+  const [from] = boundsOf(text, lines.starts, place.line);
+  const { commandStart = 0, commandEnd = 0 } = entryAfter(place, 0) ?? {};
+  return shownText(text.slice(from + commandStart, from + commandEnd));
+}

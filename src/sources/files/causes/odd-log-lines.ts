@@ -1,0 +1,219 @@
+import { counted } from "../../../cluster/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { cite } from "../../../rules/index.ts";
+import type { Problem, TextPlace } from "../../text/index.ts";
+import { readDocument, type Document, type LogDocument } from "../documents/documents.ts";
+import type { FolderView } from "../documents/folder-view.ts";
+import { logMovedAfter } from "../documents/log-begins.ts";
+import { isSameStoredEntry } from "../documents/log-line.ts";
+import { judge, type Judgement } from "../rules/judgement.ts";
+import { wholeLine } from "../rules/log-lines-rule.ts";
+import { alignLogs, entryAfter, type Deviation } from "./align-logs.ts";
+import {
+  changedOrBroken,
+  isError,
+  namedPlaces,
+  problemKey,
+  startLineOf,
+  withConsequences,
+  withOwner,
+} from "./cause.ts";
+import {
+  entryDifference,
+  holdersText,
+  indexOfLine,
+  relatedEntry,
+  type FactInLine,
+} from "./entry-difference.ts";
+
+type Condense = (
+  problems: readonly Problem[],
+  view: FolderView,
+) => Generator<void, readonly Problem[]>;
+
+/**
+ * Gives one error to each line in which a log stands alone. To find its consequences, it corrects these lines in a
+ * copy and judges the copy. A problem that remains has another cause, and goes to `condenseRest`.
+ */
+export function* withOddLogLines(
+  found: readonly Problem[],
+  judgement: Judgement,
+  condenseRest: Condense,
+): Generator<void, readonly Problem[]> {
+  const { view } = judgement;
+  const { deviations, corrected } = yield* correct(judgement, doubtfulIn(judgement));
+  if (deviations.length === 0) return yield* condenseRest(found, view);
+
+  const left = [...corrected.problems.values()].flat().filter((each) => !isAboutForm(each));
+  const inOriginal = (problem: Problem): Problem => ({
+    ...problem,
+    at: originalPlace(problem.at, deviations),
+    because: problem.because.map((place) => originalPlace(place, deviations)),
+  });
+  const remaining = new Set(left.map(inOriginal).map(problemKey));
+  const gone = found.filter((each) => !isAboutForm(each) && !remaining.has(problemKey(each)));
+  const causes: Problem[] = [];
+  for (const deviation of deviations) {
+    const consequences = gone.filter((each) => followsFrom(each, deviation, deviations, view));
+    causes.push(withConsequences(problemOf(deviation, view), consequences));
+    yield;
+  }
+  const rest = yield* condenseRest(left, corrected.view);
+  return [...causes, ...found.filter(isAboutForm), ...rest.map(inOriginal)];
+}
+
+interface Corrected {
+  readonly deviations: readonly Deviation[];
+  readonly corrected: Judgement;
+}
+
+/**
+ * Against only one other log, a deviation counts if it is the log's only one, and if its correction ends the doubt.
+ * Otherwise the doubt may come from a second mistake, and says nothing about this line.
+ */
+function* correct(judgement: Judgement, doubtful: ReadonlySet<string>): Generator<void, Corrected> {
+  const deviations = yield* alignLogs(judgement.comparison.logs, doubtful);
+  if (deviations.length === 0) return { deviations, corrected: judgement };
+  const corrected = yield* judge(yield* correctedFiles(judgement.view, deviations), judgement);
+  const stillDoubtful = doubtfulIn(corrected);
+  const isUnfounded = ({ log, others }: Deviation) => {
+    const hasSeveral = deviations.filter((each) => each.log === log).length > 1;
+    return others.length === 1 && (hasSeveral || stillDoubtful.has(log.file));
+  };
+  return deviations.some(isUnfounded)
+    ? yield* correct(judgement, new Set())
+    : { deviations, corrected };
+}
+
+function doubtfulIn({ view, problems }: Judgement): ReadonlySet<string> {
+  const all = [...problems.values()].flat();
+  const logs = view.logs.filter((log) => all.some((each) => isWithinNode(each, log, view)));
+  return new Set(logs.map(({ file }) => file));
+}
+
+/** True if the problem shows that the log contradicts itself, or another file of its node. */
+function isWithinNode(problem: Problem, { file, node }: LogDocument, view: FolderView): boolean {
+  const { rule, at } = problem;
+  if (rule === "terms-in-order") return at.file === file;
+  if (rule === "storage-behind-log") return at.file === view.storageOf.get(node)?.file;
+  return (
+    rule === "state-not-from-log" && isError(problem) && at.file === view.stateOf.get(node)?.file
+  );
+}
+
+/** These problems do not depend on other lines, and their texts have the line numbers of the real file. */
+function isAboutForm({ rule }: Problem): boolean {
+  return rulesOfForm.includes(rule);
+}
+
+const rulesOfForm: readonly Problem["rule"][] = [
+  "malformed-line",
+  "torn-line",
+  "missing-final-newline",
+  "long-line",
+  "odd-number",
+  "index-gap",
+];
+
+function* correctedFiles(
+  { logs, storages, states, nodeOutputs, members }: FolderView,
+  deviations: readonly Deviation[],
+): Generator<void, readonly Document[]> {
+  const documents: Document[] = [...storages, ...states, ...nodeOutputs];
+  if (members !== undefined) documents.push(members);
+  for (const log of logs) {
+    const own = deviations.filter((each) => each.log === log);
+    const read =
+      own.length === 0
+        ? log
+        : yield* readDocument({ ...log, text: correctedText(log, own) }, log, []);
+    if (read.kind === "log") documents.push(logMovedAfter(read, log.shape.firstIndex - 1));
+  }
+  return documents;
+}
+
+function correctedText(log: LogDocument, deviations: readonly Deviation[]): string {
+  let text = "";
+  let done = 0;
+  for (const { line, own, theirs, model } of deviations) {
+    text += linesText(log, done, line);
+    if (theirs > 0) text += `${linesText(model.log, model.line, model.line + theirs).trim()}\n`;
+    done = line + own;
+  }
+  return text + linesText(log, done, log.lines.lines.length);
+}
+
+function linesText({ text, lines }: LogDocument, from: number, to: number): string {
+  return text.slice(lines.starts[from], lines.starts[to]);
+}
+
+/** Moves a place in a corrected log to its line in the real file. */
+function originalPlace<Place extends TextPlace>(
+  place: Place,
+  deviations: readonly Deviation[],
+): Place {
+  let line = startLineOf(place);
+  for (const each of deviations) {
+    if (each.log.file !== place.file || line < each.line) continue;
+    line = Math.max(each.line, line + each.own - each.theirs);
+  }
+  if (line === startLineOf(place)) return place;
+  const { start, end } = place.range;
+  return { ...place, range: { start: { ...start, line }, end: { ...end, line } } };
+}
+
+/** A problem in a log belongs to the last deviation before it. */
+function followsFrom(
+  problem: Problem,
+  { log, line }: Deviation,
+  all: readonly Deviation[],
+  view: FolderView,
+): boolean {
+  if (problem.rule === "state-not-from-log") return isWithinNode(problem, log, view);
+  const place = namedPlaces(problem).find(({ file }) => file === log.file);
+  if (place === undefined) return false;
+  return all.findLast((each) => each.log === log && each.line <= startLineOf(place))?.line === line;
+}
+
+function problemOf(deviation: Deviation, view: FolderView): Problem {
+  const { log, others } = deviation;
+  const { range, fact } = factOf(deviation, view);
+  return {
+    ...cite("files", "log-matching"),
+    severity: "error",
+    certainty: "proved",
+    text: withOwner(`${fact} ${changedOrBroken}`, log, view),
+    at: { file: log.file, range },
+    because: others.map((other) => relatedEntry(other, view)),
+  };
+}
+
+function factOf(deviation: Deviation, view: FolderView): FactInLine {
+  const { kind, log, line, own, theirs, others } = deviation;
+  const range = wholeLine(log, line);
+  const nodes = holdersText(others, view);
+  const index = indexOfLine(others[0]);
+  switch (kind) {
+    case "changed":
+      return entryDifference(deviation, others, view);
+    case "swapped":
+      return { range, fact: `This line and the next one are in the opposite order on ${nodes}.` };
+    case "missing": {
+      const fact =
+        theirs === 1
+          ? `Entry ${index} is missing before this line. It is stored on ${nodes}.`
+          : `Entries ${index} to ${index + theirs - 1} are missing before this line. They are stored on ${nodes}.`;
+      return { range, fact };
+    }
+    case "extra": {
+      const isCopy =
+        own === 1 && isSameStoredEntry(entryAfter(deviation, -1), entryAfter(deviation, 0));
+      const fact = isCopy
+        ? `This line repeats the line above it, but not on ${nodes}.`
+        : `This log has ${counted(own, "extra line", "extra lines")} here, compared with ${nodes}.`;
+      return { range, fact };
+    }
+    default:
+      return unreachable(kind);
+  }
+}

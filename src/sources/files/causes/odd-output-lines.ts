@@ -1,0 +1,159 @@
+import { Findings, type Problem, type TextPlace } from "../../text/index.ts";
+import type { NodeOutputDocument } from "../documents/documents.ts";
+import { addressText, type FolderView } from "../documents/folder-view.ts";
+import { factsOf } from "../node-output/output-facts.ts";
+import { readOutputLine } from "../node-output/output-line.ts";
+import { judgeCommitted } from "../rules/committed-rule.ts";
+import { judgeNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
+import {
+  changedOrBroken,
+  factIn,
+  isError,
+  isSameLine,
+  namedPlaces,
+  problemKey,
+  startLineOf,
+  undecided,
+  withConsequences,
+} from "./cause.ts";
+
+interface OutputLine {
+  readonly output: NodeOutputDocument;
+  readonly line: number;
+}
+
+interface Suspect extends OutputLine {
+  /** The errors that go away without this line. */
+  readonly explained: readonly Problem[];
+}
+
+/** Each tried line costs a pass through its file. */
+const mostTried = 40;
+
+/**
+ * Finds the lines of node output that contradict all others: without such a line, its errors go away. If a node
+ * really broke a rule, many lines usually show it, and its errors stay as they are.
+ */
+export function* withOddOutputLines(
+  problems: readonly Problem[],
+  view: FolderView,
+): Generator<void, readonly Problem[]> {
+  const errors = problems.filter((each) => isError(each) && isOfOutputs(each, view));
+  const suspects: Suspect[] = [];
+  const known = new Set(errors.map(problemKey));
+  for (const tried of linesToTry(errors, view)) {
+    const left = errorsWithout(tried, view);
+    const isOnlyMoved = [...left].some((key) => !known.has(key));
+    const explained = errors.filter((each) => !left.has(problemKey(each)));
+    if (!isOnlyMoved) suspects.push({ ...tried, explained });
+    yield;
+  }
+  const condensed = new Set(problems);
+  for (const suspect of suspects.toSorted((one, other) => weightOf(other) - weightOf(one))) {
+    const { explained } = suspect;
+    const [first] = explained;
+    if (first === undefined || !explained.every((each) => condensed.has(each))) continue;
+    const rivals = suspects.filter(
+      (each) =>
+        each !== suspect && each.explained.includes(first) && weightOf(each) === weightOf(suspect),
+    );
+    for (const each of explained) condensed.delete(each);
+    const shown =
+      rivals.length === 0 ? [oddLine(first, suspect, view)] : contradictions(suspect, rivals);
+    for (const each of shown) condensed.add(each);
+  }
+  return [...condensed];
+}
+
+function isOfOutputs({ at }: Problem, { nodeOutputs }: FolderView): boolean {
+  return nodeOutputs.some(({ file }) => file === at.file);
+}
+
+function linesToTry(errors: readonly Problem[], view: FolderView): readonly OutputLine[] {
+  const lines = new Map<string, OutputLine>();
+  for (const error of errors) {
+    for (const place of namedPlaces(error)) {
+      const output = view.nodeOutputs.find(({ file }) => file === place.file);
+      if (output === undefined) continue;
+      const named = startLineOf(place);
+      // A term that is too high shows only in the next line.
+      for (const line of error.rule === "terms-never-go-back" ? [named, named - 1] : [named]) {
+        lines.set(`${line} ${output.file}`, { output, line });
+      }
+    }
+  }
+  return [...lines.values()].slice(0, mostTried);
+}
+
+function errorsWithout({ output, line }: OutputLine, view: FolderView): ReadonlySet<string> {
+  const { lines, isEnded } = output.lines;
+  const told = lines[line];
+  // Without a start, the lines after it would continue the node's earlier life. So only its term is left out.
+  const neutral = told?.said.kind === "started" ? { ...told, term: 0 } : readOutputLine("", 0, 0);
+  const facts = factsOf(lines.with(line, neutral).slice(0, isEnded ? undefined : -1));
+  const nodeOutputs = view.nodeOutputs.map((each) => (each === output ? { ...each, facts } : each));
+  const found = new Findings();
+  judgeNodeOutput({ ...view, nodeOutputs }, found);
+  judgeCommitted({ ...view, nodeOutputs }, { witnesses: [], known: new Map() }, found);
+  return new Set(nodeOutputs.flatMap(({ file }) => found.of(file).filter(isError).map(problemKey)));
+}
+
+/** Of two lines that explain as many errors, one may be impossible by itself. */
+function weightOf(suspect: Suspect): number {
+  return 2 * suspect.explained.length + (commitsUnstored(suspect) ? 1 : 0);
+}
+
+function commitsUnstored({ output, line }: OutputLine): boolean {
+  const { lines } = output.lines;
+  const own = lines[line]?.said;
+  if (own?.kind !== "committed") return false;
+  for (let at = line - 1; at >= 0; at--) {
+    const said = lines[at]?.said;
+    if (said?.kind === "stores") return own.index > said.last;
+    if (said?.kind === "started") return own.index > said.entries;
+  }
+  return false;
+}
+
+function placeOf({ output, line }: OutputLine): TextPlace {
+  return { file: output.file, range: outputLineRange(output, line) };
+}
+
+function oddLine(first: Problem, suspect: Suspect, view: FolderView): Problem {
+  const { explained } = suspect;
+  const main = explained.find(({ rule }) => rule === "terms-never-go-back") ?? first;
+  const at = placeOf(suspect);
+  const text = `${factOf(main, suspect, view)} ${changedOrBroken}`;
+  const because = main.because.filter((place) => !isSameLine(place, at));
+  return withConsequences({ ...main, at, text, because }, explained);
+}
+
+function factOf(problem: Problem, { output, line }: OutputLine, view: FolderView): string {
+  const { term, said } = output.lines.lines[line] ?? {};
+  if (problem.rule === "terms-never-go-back") {
+    return `Term ${term} does not fit the lines around this one: a node's term never decreases.`;
+  }
+  if (problem.rule === "election-safety") {
+    const isBelief = said?.kind === "leader" && output.facts.ledAt.get(term ?? 0) !== line;
+    const leader = isBelief ? addressText(view, said.address ?? "") : output.node;
+    return `This line says that ${leader} leads term ${term}, but other lines name another leader.`;
+  }
+  return said?.kind === "committed"
+    ? `Commit index ${said.index} does not fit this node's other lines: a committed entry stays committed.`
+    : factIn(problem);
+}
+
+/** Leaves one error in each file, with a link to each line that may be the wrong one. */
+function contradictions(suspect: Suspect, rivals: readonly Suspect[]): readonly Problem[] {
+  const { explained } = suspect;
+  return [...new Set(explained.map(({ at }) => at.file))].flatMap((own) => {
+    const [first, ...others] = explained.filter(({ at }) => at.file === own);
+    if (first === undefined) return [];
+    const unnamed = [suspect, ...rivals]
+      .map(placeOf)
+      .filter((place) => !namedPlaces(first).some((named) => isSameLine(named, place)))
+      .map(({ file, range }) => ({ file, range, message: "This line contradicts it." }));
+    const text = `${factIn(first)} Raft does not allow this. ${undecided}`;
+    return withConsequences({ ...first, text, because: [...first.because, ...unnamed] }, others);
+  });
+}

@@ -1,0 +1,82 @@
+import type { Problem } from "../../text/index.ts";
+import { addressOfFile, type FolderView } from "../documents/folder-view.ts";
+import { rangeIn } from "../documents/object-file.ts";
+import { changedOrBroken, factIn, startLineOf, undecided, withConsequences } from "./cause.ts";
+
+/**
+ * A `.storage` and the node's output may name different votes. The other nodes decide between them if only one of the
+ * two was a candidate in that term. The cause may also be a wrong address in `cluster.json`.
+ */
+export function withOddVotes(problems: readonly Problem[], view: FolderView): readonly Problem[] {
+  const conflicts = problems.flatMap((problem) => conflictIn(problem, view) ?? []);
+  const condensed = new Set(problems);
+  for (const { problem } of conflicts) condensed.delete(problem);
+  for (const name of new Set(conflicts.map(({ printed }) => printed))) {
+    const ofName = conflicts.filter(({ printed }) => printed === name);
+    const address = oddAddress(ofName, view);
+    if (address !== undefined) condensed.add(address);
+    else for (const conflict of ofName) condensed.add(oddVote(conflict, view));
+  }
+  return [...condensed];
+}
+
+interface Conflict {
+  readonly problem: Problem;
+  readonly term: number;
+  /** The address in the `.storage`. */
+  readonly saved: string;
+  /** The name in the node's output. */
+  readonly printed: string;
+}
+
+function conflictIn(problem: Problem, view: FolderView): Conflict | undefined {
+  const [place] = problem.because;
+  if (problem.rule !== "one-vote-per-term" || place === undefined) return undefined;
+  const saved = view.storages.find(({ file }) => file === problem.at.file)?.storage?.votedFor;
+  const output = view.nodeOutputs.find(({ file }) => file === place.file);
+  const vote = output?.facts.votes.find(({ line }) => line === startLineOf(place));
+  if (typeof saved !== "string" || output === undefined || vote === undefined) return undefined;
+  const printed = vote.candidate === "itself" ? output.node : vote.candidate;
+  return { problem, term: vote.term, saved, printed };
+}
+
+/** The problem of a `cluster.json` that lacks the saved address, although a node has files under that address. */
+function oddAddress(conflicts: readonly Conflict[], view: FolderView): Problem | undefined {
+  const { members, storages, names, addresses } = view;
+  const [first] = conflicts;
+  if (first === undefined || members === undefined) return undefined;
+  const { problem, printed, saved } = first;
+  const isUnlisted = !names.has(saved) && storages.some((each) => addressOfFile(each) === saved);
+  const listed = JSON.stringify(addresses.get(printed) ?? "");
+  const start = members.text.indexOf(listed, members.text.indexOf(JSON.stringify(printed)));
+  if (!isUnlisted || start === -1 || conflicts.some((each) => each.saved !== saved))
+    return undefined;
+  const cause = {
+    ...problem,
+    at: { file: members.file, range: rangeIn(members.text, start, start + listed.length) },
+    text: `The saved votes for this node have another address: ${saved}. ${changedOrBroken}`,
+  };
+  return withConsequences(cause, [problem]);
+}
+
+function oddVote({ problem, term, saved, printed }: Conflict, view: FolderView): Problem {
+  const ofSaved = wasCandidate(view.names.get(saved), term, view);
+  const ofPrinted = wasCandidate(printed, term, view);
+  const isDecided = ofSaved !== undefined && ofPrinted !== undefined && ofSaved !== ofPrinted;
+  const text = `${factIn(problem)} ${isDecided ? changedOrBroken : `A node votes only once per term. ${undecided}`}`;
+  const [inOutput] = problem.because;
+  if (!isDecided || ofPrinted || inOutput === undefined) return { ...problem, text };
+  const at = { file: inOutput.file, range: inOutput.range };
+  return { ...problem, text, at, because: [{ ...problem.at, message: "The saved vote." }] };
+}
+
+/** Undefined if the node's output is not there. An address that `cluster.json` lacks has no name. */
+function wasCandidate(
+  name: string | undefined,
+  term: number,
+  view: FolderView,
+): boolean | undefined {
+  if (name === undefined) return view.members === undefined ? undefined : false;
+  const output = view.nodeOutputs.find(({ node }) => node === name);
+  return output?.facts.votes.some((vote) => vote.term === term && vote.candidate === "itself");
+}

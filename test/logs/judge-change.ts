@@ -1,0 +1,57 @@
+import { readdirSync, readFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { isSerious, undecided } from "../../src/sources/files/causes/cause.ts";
+import { condensedProblems, isMembersFile, LabFolder } from "../../src/sources/files/index.ts";
+import { kindOf, type Problem } from "../../src/sources/text/index.ts";
+import type { Change } from "./change-line.ts";
+import type { Files } from "./written-cluster.ts";
+
+/** The errors and warnings of `raft-lab check`, and those of the editor. */
+export function problemsOf(files: Files, ...changes: readonly Change[]) {
+  const folder = new LabFolder();
+  for (const [file, text] of files) {
+    folder.set(file, changes.find((change) => change.file === file)?.text ?? text);
+  }
+  return { check: asListed(folder.allProblems()), editor: asListed(condensedProblems(folder)) };
+}
+
+/** In the order of VS Code's Problems: errors first, then by file and line. */
+function asListed(problems: ReadonlyMap<string, readonly Problem[]>): readonly Problem[] {
+  return [...problems.values()]
+    .flat()
+    .filter(isSerious)
+    .toSorted(
+      (one, other) =>
+        one.severity.localeCompare(other.severity) || one.at.file.localeCompare(other.at.file),
+    );
+}
+
+export function isAtChange({ at }: Problem, { file, from, to }: Change): boolean {
+  return at.file === file && from <= at.range.start.line && at.range.start.line <= to;
+}
+
+/** True for an error in an untouched file, unless it says that the files do not decide. */
+export function blamesOtherFile({ at, severity, text }: Problem, { file }: Change): boolean {
+  return severity === "error" && at.file !== file && !text.includes(undecided);
+}
+
+/** The folders with node files below these folders of the repository, if `raft-lab check` finds nothing in them. */
+export function correctFoldersIn(...tops: readonly string[]): readonly Files[] {
+  const folders = tops.flatMap((top) => {
+    const path = join(import.meta.dirname, "../..", top);
+    return readdirSync(path, { recursive: true, encoding: "utf8" })
+      .filter((name) => name.endsWith(".state_machine"))
+      .map((name) => dirname(join(path, name)));
+  });
+  return [...new Set(folders)]
+    .toSorted()
+    .map(filesIn)
+    .filter((files) => problemsOf(files).check.length === 0);
+}
+
+function filesIn(folder: string): Files {
+  const names = readdirSync(folder).filter(
+    (name) => isMembersFile(name) || (kindOf(name) ?? "wire") !== "wire",
+  );
+  return new Map(names.toSorted().map((name) => [name, readFileSync(join(folder, name), "utf8")]));
+}

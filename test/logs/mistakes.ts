@@ -1,0 +1,133 @@
+/**
+ * `npm run trial -- logs:mistakes [N] [--seed S] [--misses]`: makes one mistake in a correct folder for each of N
+ * seeds, and compares the problems of `raft-lab check` with those of the editor. `--misses` prints each miss.
+ *
+ * The folders are from live clusters, from raftos and from simulated storms. The exit code is 1 if the editor loses
+ * all errors of a folder, or finds more than `check` in a correct one.
+ */
+import { parseArgs } from "node:util";
+import { isError } from "../../src/sources/files/causes/cause.ts";
+import { Chance } from "../../src/sources/simulator/index.ts";
+import { kindOf, type Problem } from "../../src/sources/text/index.ts";
+import { figuresLine } from "../../tools/hunt/figures.ts";
+import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
+import { blamesOtherFile, correctFoldersIn, isAtChange, problemsOf } from "./judge-change.ts";
+import { toldText } from "./judge-files.ts";
+import type { Files } from "./written-cluster.ts";
+import { writeRun } from "./written-runs.ts";
+
+interface Outcome extends ReturnType<typeof problemsOf> {
+  readonly change: Change;
+}
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seed: { type: "string", default: "1" }, misses: { type: "boolean", default: false } },
+});
+const [seeds, first] = [Number(positionals[0] ?? 6000), Number(values.seed)];
+if (!Number.isSafeInteger(seeds) || !Number.isSafeInteger(first)) {
+  console.error("usage: npm run trial -- logs:mistakes [N] [--seed S] [--misses]");
+  process.exit(2);
+}
+
+const storms = Array.from({ length: 20 }, (_, at) => writeRun(first + at)).flatMap(
+  ({ end, middles }) => (end === null ? middles : middles.concat(end)),
+);
+const sources = Object.entries({
+  live: correctFoldersIn("test/released", "samples").filter((files) => files.has("cluster.json")),
+  raftos: correctFoldersIn("test/fixtures/raftos-sets"),
+  simulated: storms.filter((files) => problemsOf(files).check.length === 0),
+});
+const correct = [...new Set([...storms, ...sources.flatMap(([, folders]) => folders)])];
+const figures = {
+  seeds,
+  first,
+  correctFolders: correct.length,
+  falseAlarms: correct.filter(hasFalseAlarm).length,
+  changes: 0,
+  noticed: 0,
+  lost: 0,
+  pairs: 0,
+  bothShown: 0,
+};
+const rows = new Map<string, Outcome[]>();
+/** For each folder, the last change that the editor showed in the right place. */
+const lastShown = new Map<Files, Change>();
+
+for (let seed = first; seed < first + seeds; seed++) {
+  const chance = new Chance(seed);
+  const [source = "", folders = []] = chance.pick(sources) ?? [];
+  const files = chance.pick(folders);
+  const change = files && drawChange(files, chance);
+  if (files === undefined || change === undefined) continue;
+  figures.changes++;
+  const { check, editor } = problemsOf(files, change);
+  if (check.length === 0) continue;
+  figures.noticed++;
+  if (editor.length === 0 || (check.some(isError) && !editor.some(isError))) figures.lost++;
+  const names = hasTwoWitnesses(change, files)
+    ? [
+        "all with two witnesses",
+        `change: ${change.kind}`,
+        `file: ${kindOf(change.file) ?? change.file}`,
+        `folder: ${source}`,
+      ]
+    : ["without two witnesses"];
+  for (const name of names) rows.set(name, [...(rows.get(name) ?? []), { change, check, editor }]);
+  if (isFirstRight(editor, change) && editor.length <= 2) tryWithLast(files, change, seed);
+  else printMiss(`seed ${seed}, ${names[0]}`, [change], editor);
+}
+
+console.log("Each cell: check → editor");
+console.table(
+  Object.fromEntries(
+    [...rows.keys()].toSorted().map((name) => [name, rowOf(rows.get(name) ?? [])]),
+  ),
+);
+console.log(figuresLine(figures));
+process.exitCode = figures.lost + figures.falseAlarms === 0 ? 0 : 1;
+
+/** In the middle of a storm, correct logs may differ, which is a warning. */
+function hasFalseAlarm(files: Files): boolean {
+  const { check, editor } = problemsOf(files);
+  return editor.some(isError) || editor.length > check.length;
+}
+
+function isFirstRight([problem]: readonly Problem[], change: Change): boolean {
+  return problem !== undefined && isAtChange(problem, change);
+}
+
+/** Two mistakes that are shown alone should be shown together, too. */
+function tryWithLast(files: Files, change: Change, seed: number): void {
+  const last = lastShown.get(files);
+  lastShown.set(files, change);
+  if (last === undefined || last.file === change.file) return;
+  figures.pairs++;
+  const { editor } = problemsOf(files, last, change);
+  const isShown = (each: Change) => editor.some((problem) => isAtChange(problem, each));
+  if (isShown(last) && isShown(change)) figures.bothShown++;
+  else printMiss(`seed ${seed}, as a pair`, [last, change], editor);
+}
+
+function printMiss(title: string, changes: readonly Change[], problems: readonly Problem[]): void {
+  if (!values.misses) return;
+  console.log(title, ...changes.map(({ kind, file, line }) => `${kind} ${file}:${line + 1}`));
+  for (const problem of problems.slice(0, 3)) {
+    console.log(`  ${toldText({ file: problem.at.file, problem })}`);
+  }
+}
+
+function rowOf(outcomes: readonly Outcome[]) {
+  const count = (holds: (problems: readonly Problem[], change: Change) => boolean) =>
+    (["check", "editor"] as const)
+      .map((side) => outcomes.filter((each) => holds(each[side], each.change)).length)
+      .join(" → ");
+  return {
+    noticed: outcomes.length,
+    "first at the place": count(isFirstRight),
+    "at most two": count(({ length }) => length <= 2),
+    "blames another file": count((all, change) =>
+      all.some((each) => blamesOtherFile(each, change)),
+    ),
+  };
+}

@@ -1,5 +1,6 @@
 import { pathToFileURL } from "node:url";
 import {
+  CodeLensRefreshRequest,
   DidChangeWatchedFilesNotification,
   LSPErrorCodes,
   MarkupKind,
@@ -15,7 +16,13 @@ import {
   type SemanticTokens,
 } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
-import { checkFolderRequest, firstLookRequest, type FirstLook } from "../../sources/files/index.ts";
+import {
+  checkFolderRequest,
+  entryNotesIn,
+  firstLookRequest,
+  logCaptionsOf,
+  type FirstLook,
+} from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
 import { usualTiming, type LabTiming } from "./followed-lab.ts";
 import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
@@ -23,12 +30,23 @@ import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
 import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
 import { Publisher } from "./publisher.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
-import { legend, toFoldingRange, toHover, TokenNumbers, toLocation, toSymbol } from "./to-lsp.ts";
+import {
+  legend,
+  toCodeLens,
+  toFoldingRange,
+  toHover,
+  toInlayHint,
+  TokenNumbers,
+  toLocation,
+  toSymbol,
+} from "./to-lsp.ts";
 
 /** What the editor told about itself at the start. */
 interface Abilities {
   readonly watches: boolean;
   readonly refreshesTokens: boolean;
+  readonly refreshesHints: boolean;
+  readonly refreshesLenses: boolean;
   readonly hoverFormat: MarkupKind;
   /** The folders that are open in the editor. */
   readonly roots: readonly string[];
@@ -39,6 +57,8 @@ export function serve(connection: Connection, timing: LabTiming = usualTiming): 
   let abilities: Abilities = {
     watches: false,
     refreshesTokens: false,
+    refreshesHints: false,
+    refreshesLenses: false,
     hoverFormat: MarkupKind.PlainText,
     roots: [],
   };
@@ -132,6 +152,18 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   );
   connection.onFoldingRanges(({ textDocument: { uri } }, cancelled) =>
     about(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
+  );
+  connection.languages.inlayHint.on(({ textDocument: { uri }, range: { start, end } }, cancelled) =>
+    about(uri, cancelled, ({ lab, file }) => {
+      // An editor asks only for the lines around those in sight.
+      const to = Math.min(end.line + 1, start.line + linesAtATime);
+      return entryNotesIn(file, start.line, to, lab.folder.judgement()).map(toInlayHint);
+    }),
+  );
+  connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
+    about(uri, cancelled, ({ lab, file, uriOf }) =>
+      logCaptionsOf(file, lab.folder.judgement()).map((caption) => toCodeLens(caption, uriOf)),
+    ),
   );
   /** Finds the call in the user's Go source that printed this line of a log. */
   const printAt = async (uri: string, line: number): Promise<Location | null> => {
@@ -233,8 +265,11 @@ function editorBehind(connection: Connection, abilities: () => Abilities): Edito
       return () => void watching.then((each) => each.dispose()).catch(ignoreGone);
     },
     judgedAll() {
-      if (!abilities().refreshesTokens) return;
-      void connection.languages.semanticTokens.refresh().catch(ignoreGone);
+      const { refreshesTokens, refreshesHints, refreshesLenses } = abilities();
+      if (refreshesTokens) void connection.languages.semanticTokens.refresh().catch(ignoreGone);
+      if (refreshesHints) void connection.languages.inlayHint.refresh().catch(ignoreGone);
+      if (refreshesLenses)
+        void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreGone);
     },
     failed: (error) => connection.console.error(errorText(error)),
   };
@@ -253,6 +288,8 @@ const whatWeDo: InitializeResult = {
     definitionProvider: true,
     implementationProvider: true,
     referencesProvider: true,
+    inlayHintProvider: true,
+    codeLensProvider: {},
     semanticTokensProvider: { legend, full: true, range: true },
   },
 };
@@ -264,6 +301,8 @@ function abilitiesOf({ capabilities, workspaceFolders }: InitializeParams): Abil
   return {
     watches: files?.dynamicRegistration === true && files.relativePatternSupport === true,
     refreshesTokens: workspace?.semanticTokens?.refreshSupport === true,
+    refreshesHints: workspace?.inlayHint?.refreshSupport === true,
+    refreshesLenses: workspace?.codeLens?.refreshSupport === true,
     hoverFormat: showsMarkdown === true ? MarkupKind.Markdown : MarkupKind.PlainText,
     roots: workspaceFolders?.map(({ uri }) => uri) ?? [],
   };

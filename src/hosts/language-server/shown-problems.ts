@@ -1,4 +1,9 @@
-import { problemLimit, type Problem, type RelatedPlace } from "../../sources/text/index.ts";
+import {
+  hasOnlyNodeName,
+  problemLimit,
+  type Problem,
+  type RelatedPlace,
+} from "../../sources/text/index.ts";
 import type { FolderView, ProblemsByFile } from "../../sources/files/index.ts";
 
 /**
@@ -8,6 +13,8 @@ import type { FolderView, ProblemsByFile } from "../../sources/files/index.ts";
  * the output of a hundred runs, each with its own problems. So of a closed log only these count:
  * - A problem that a line of an open log helps to prove. It is shown at that line.
  * - A broken rule that only several logs show, such as two leaders. It is shown in its own file.
+ *
+ * A file that only has the name of a node's log gets no problem.
  */
 export function shownProblems(
   all: ProblemsByFile,
@@ -32,6 +39,10 @@ export function shownProblems(
         add(file, problem);
       }
     }
+  }
+  for (const { file, node, text } of view.logs) {
+    const isOfNode = isOpen(file) || view.storageOf.has(node) || view.stateOf.has(node);
+    if (!isOfNode && hasOnlyNodeName(file, text)) shown.delete(file);
   }
   return shown;
 }

@@ -2,10 +2,12 @@ import {
   DiagnosticSeverity,
   MarkupKind,
   SymbolKind,
+  type CodeLens,
   type Diagnostic,
   type DocumentSymbol,
   type FoldingRange,
   type Hover as LspHover,
+  type InlayHint,
   type Location,
   type SemanticTokensLegend,
 } from "vscode-languageserver";
@@ -20,6 +22,7 @@ import type {
   Token,
   TokenKind,
 } from "../../sources/text/index.ts";
+import type { EntryNote, LogCaption } from "../../sources/files/index.ts";
 import { markdownOf, plainTextOf } from "./markdown.ts";
 import {
   noticeCodes,
@@ -89,6 +92,23 @@ export function toFoldingRange({ startLine, endLine }: Fold): FoldingRange {
 
 export function toLocation({ file, range }: TextPlace, uriOf: UriOf): Location {
   return { uri: uriOf(file), range };
+}
+
+export function toInlayHint({ at, side, text, meaning }: EntryNote): InlayHint {
+  const padding = side === "before" ? { paddingRight: true } : { paddingLeft: true };
+  return { position: at, label: text, tooltip: meaning, ...padding };
+}
+
+/** A lens with an empty command is plain text. */
+export function toCodeLens({ line, text, file }: LogCaption, uriOf: UriOf): CodeLens {
+  const start = { line, character: 0 };
+  // The text may have the name of a file, and VS Code would draw `$(name)` as an icon.
+  const title = oneLine(text, 200).replaceAll("$(", "\\$(");
+  const action =
+    file === undefined
+      ? { command: "" }
+      : { command: "raftLab.openNodeAccount", arguments: [{ file: uriOf(file) }] };
+  return { range: { start, end: start }, command: { title, ...action } };
 }
 
 /** The names of token types and modifiers. package.json must declare the same names. */

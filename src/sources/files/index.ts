@@ -14,6 +14,8 @@ export {
   condenseInSteps,
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
+export { entryNotesIn, type EntryNote } from "./editor/entry-notes.ts";
+export { logCaptionsOf, type LogCaption } from "./editor/log-captions.ts";
 export { firstLookAt } from "./editor/first-look.ts";
 export {
   checkFolderRequest,

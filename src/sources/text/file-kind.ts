@@ -75,6 +75,31 @@ export function mayBePrinted(fileName: string, start: string): boolean {
   return kind === "log" && !/"command"\s{0,9}:/.test(start.slice(0, charactersLookedAt * 10));
 }
 
+/**
+ * True if a log is named after an address, as a web server's may be, but its text has no trace of Raft. A log that is
+ * empty, torn or in MessagePack may still be a node's.
+ */
+export function hasOnlyNodeName(fileName: string, text: string): boolean {
+  if (kindOf(fileName) !== "log" || /\.raft\.log/i.test(fileName)) return false;
+  const start = text.slice(0, linesLookedAt * charactersLookedAt).trimStart();
+  const hasWholeLine = start.includes("\n");
+  return hasWholeLine && !/["'\u0080-\u00ff\ufffd](?:term|command)\b/.test(start);
+}
+
+/**
+ * True for the lines of the lab's scripts, or for node files that `cat` has printed, among any other text. Such lines
+ * accuse no node, so a wrong guess does no harm. Lines with a term could: a copy would look like a second leader.
+ */
+export function isLabTerminalText(start: string): boolean {
+  if (start.includes(" | term ")) return false;
+  const lines = start.split("\n").map((line) => line.slice(0, charactersLookedAt).trim());
+  const namesLeader = lines.some((line) => /^LEADER (?:=>|->|IS NOW NODE) \S/.test(line));
+  const printsFile = lines.some(
+    (line) => !line.startsWith("{") && /\b(?:cat|type|tail|head) /.test(line),
+  );
+  return namesLeader || (printsFile && lines.some((line) => likeness(line) === "log"));
+}
+
 const linesLookedAt = 100;
 const charactersLookedAt = 200;
 

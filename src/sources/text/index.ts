@@ -2,6 +2,8 @@ export type { Fold, Hover, HoverPart, OutlineItem, Token, TokenKind } from "./an
 export {
   addressOf,
   exampleNames,
+  hasOnlyNodeName,
+  isLabTerminalText,
   kindOf,
   looksLike,
   mayBePrinted,

@@ -11,7 +11,12 @@ export interface Token {
   readonly scopes: readonly string[];
 }
 
-export type Language = "raft-log" | "raft-account" | "raft-output" | "raft-scenario";
+export type Language =
+  | "raft-log"
+  | "raft-in-log"
+  | "raft-account"
+  | "raft-output"
+  | "raft-scenario";
 
 const syntaxes = join(import.meta.dirname, "../../../syntaxes");
 const require = createRequire(import.meta.url);

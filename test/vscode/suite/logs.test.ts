@@ -192,12 +192,58 @@ suite("the logs of nodes", () => {
       "task_list.txt": "plaintext",
     };
     const folder = await folderWith(
-      Object.fromEntries(Object.keys(expected).map((name) => [name, "x\n"])),
+      Object.fromEntries(Object.keys(expected).map((name) => [name, ""])),
     );
     for (const [name, language] of Object.entries(expected)) {
       const { languageId } = await vscode.workspace.openTextDocument(join(folder, name));
       assert.equal(languageId, language, name);
     }
+  });
+
+  test("a web server's log loses our language, and a terminal's text gets it without a question", async function () {
+    this.timeout(60_000);
+    await detection("ask");
+    for (const [name, text, language] of [
+      ["127.0.0.1_8080.log", '::1 - - "GET / HTTP/1.1" 200\n', "log"],
+      ["copied.txt", "$ python node.py\nLEADER => None\n", "raft-account"],
+      ["terminal.log", `$ cat 127.0.0.1_8000.log\n${good}`, "raft-account"],
+    ] as const) {
+      const { document } = await show(join(await folderWith({ [name]: text }), name));
+      await until(`${name} as ${language}`, () => document.languageId === language || undefined);
+      await vscode.languages.setTextDocumentLanguage(document, "raft-log");
+      await vscode.commands.executeCommand("workbench.action.keepEditor");
+      assert.equal(document.languageId, "raft-log", "the user's own choice stays");
+    }
+  });
+
+  test("the logs open side by side with their marks and links, until the panel comes to the front", async function () {
+    this.timeout(60_000);
+    const folder = await folderWith({
+      ...Object.fromEntries(names.map((name) => [name, good])),
+      "127.0.0.1_8000.storage": '{"term": 9, "voted_for": null}',
+    });
+    const { executeCommand } = vscode.commands;
+    const groups = (count: number) =>
+      until(`${count} groups`, () => vscode.window.tabGroups.all.length === count || undefined);
+    await executeCommand("raftLab.showPanel");
+    await executeCommand("raftLab.openReplicatedLog", { all: true, folder });
+    await groups(3);
+    const uri = vscode.Uri.file(join(folder, "127.0.0.1_8000.log"));
+    const link = await until("the link", async () => {
+      const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", uri);
+      return lenses.find(({ command }) => command?.title === ".storage")?.command;
+    });
+    const range = new vscode.Range(0, 0, 1, 0);
+    const [mark] = await executeCommand<vscode.InlayHint[]>(
+      "vscode.executeInlayHintProvider",
+      uri,
+      range,
+    );
+    assert.equal(mark?.label, "?");
+    await executeCommand(link.command, link.arguments?.[0]);
+    await groups(4);
+    await executeCommand("raftLab.showPanel");
+    await groups(1);
   });
 
   test("a log of another name is told by what is in it, if the user says so", async function () {

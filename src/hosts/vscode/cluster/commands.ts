@@ -9,10 +9,10 @@ import {
   type CommandParts,
   type RunningCluster,
 } from "../../../commands/index.ts";
-import { allLogsArgument } from "../ui/arguments.ts";
+import { allLogsArgument, linkedFileArgument } from "../ui/arguments.ts";
 import { refuse } from "../ui/notifications.ts";
 import type { WindowCommand, CommandHandlers } from "../window/command.ts";
-import { openAllLogs, openNodeFile, openStoredFile } from "./open-node-file.ts";
+import { openAllLogs, openLinkedFile, openNodeFile, openStoredFile } from "./open-node-file.ts";
 import { startCluster } from "./start-command.ts";
 
 /** The commands that need the folder of a live cluster. */
@@ -41,6 +41,8 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
   };
   const whileThere = whileRunning(open);
   return async (raw, parts, isByHand) => {
+    const linked = which === "nodeOutput" ? linkedFileArgument(raw) : null;
+    if (linked !== null) return await openLinkedFile(linked);
     const all = which === "log" ? allLogsArgument(raw) : null;
     if (all !== null) return await openAllLogs(all.folder, parts);
     const { latest, state } = parts.lab;

@@ -130,6 +130,17 @@ export async function openAllLogs(
     : await showLogsIn(settings.folder.path);
 }
 
+/** Opens the `.storage`, the `.state_machine` or the output to which a replicated log links. */
+export async function openLinkedFile(given: string): Promise<Opened | Refused> {
+  const uri = Uri.parse(given);
+  const kind = kindOf(uri.path.slice(uri.path.lastIndexOf("/") + 1));
+  const isFile = uri.scheme === "file" || uri.scheme === "vscode-vfs";
+  if (!isFile || kind === null) return refuse(l10n.t("{0} is not the file of a node.", given));
+  if (kind === "nodeOutput") await asNodeOutput(uri);
+  await editorGrid.showBelow(uri, optionsFor(kind === "nodeOutput" ? null : 1));
+  return { file: uri.fsPath };
+}
+
 async function showLogsIn(folder: string): Promise<Opened | Refused> {
   const logs = await logPathsIn(folder);
   const [file] = logs;

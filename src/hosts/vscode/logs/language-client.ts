@@ -2,6 +2,7 @@ import { l10n, workspace } from "vscode";
 import type { Disposable, ExtensionContext, LogOutputChannel, TextDocument } from "vscode";
 import type { FolderChecked } from "../../../sources/files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
+import { isMistakenForLog } from "../ui/document-start.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 
 /**
@@ -86,7 +87,7 @@ export class LanguageClient implements Disposable {
   }
 
   #see(document: TextDocument): void {
-    if (this.#server !== undefined || !isOurs(document)) return;
+    if (this.#server !== undefined || !isOurs(document) || isMistakenForLog(document)) return;
     // `#start` has written the error to the output. No notification: the user opened a file and did not ask
     // for a server.
     this.#start().catch(() => {});

@@ -2,17 +2,17 @@ import {
   ConfigurationTarget,
   l10n,
   languages,
-  Range,
   window,
   workspace,
   type Disposable,
   type ExtensionContext,
   type TextDocument,
 } from "vscode";
-import { looksLike } from "../../../sources/text/index.ts";
+import { isLabTerminalText, looksLike } from "../../../sources/text/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { isDetection, settingDefaults, type Detection } from "../ui/manifest.ts";
 import { choose } from "../ui/notifications.ts";
+import { isMistakenForLog, startOfDocument } from "../ui/document-start.ts";
 
 /** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
 const memoryKey = "raftLab.detectedLogs";
@@ -25,6 +25,7 @@ type Answer = "yes" | "no";
  * files. The setting `raftLab.detectLogs` decides whether it asks the user first.
  *
  * It only looks at a document that the user has in front, and only if VS Code has found no language for it.
+ * But it takes our language away from any file that only has the name of a log.
  * It never overrules `files.associations`.
  */
 export class LogDetection implements Disposable {
@@ -34,6 +35,8 @@ export class LogDetection implements Disposable {
   readonly #asked = new Set<string>();
   /** The open files whose language we have set. */
   readonly #taken = new Set<string>();
+  /** The document whose language is being changed right now, if any. */
+  #justClosed: TextDocument | undefined;
 
   constructor(extension: ExtensionContext) {
     this.#extension = extension;
@@ -42,7 +45,9 @@ export class LogDetection implements Disposable {
         if (editor !== undefined) void this.#look(editor.document);
       }),
       workspace.onDidCloseTextDocument((document) => void this.#seeClosed(document)),
+      workspace.onDidOpenTextDocument((document) => this.#release(document)),
     ];
+    for (const document of workspace.textDocuments) this.#release(document);
     const { activeTextEditor } = window;
     if (activeTextEditor !== undefined) void this.#look(activeTextEditor.document);
   }
@@ -60,6 +65,18 @@ export class LogDetection implements Disposable {
     await this.#take(document, (await languageOf(document, true)) ?? "raft-log");
   }
 
+  #release(document: TextDocument): void {
+    if (!isMistakenForLog(document) || isAssociated(document)) return;
+    const isChosen =
+      document === this.#justClosed || this.#answers[document.uri.toString()] === "yes";
+    if (isChosen) return;
+    // It may be the output of a Raft program. The change fails if the file was closed meanwhile.
+    languages.setTextDocumentLanguage(document, "log").then(
+      () => (document === window.activeTextEditor?.document ? this.#look(document) : undefined),
+      () => {},
+    );
+  }
+
   async #look(document: TextDocument): Promise<void> {
     const detection = currentDetection(document);
     if (detection === "never" || !isUnclaimed(document)) return;
@@ -67,7 +84,11 @@ export class LogDetection implements Disposable {
     if (answer === "no") return;
     const language = await languageOf(document);
     if (language === undefined || isAssociated(document)) return;
-    if (answer === "yes" || detection === "always") {
+    if (
+      answer === "yes" ||
+      detection === "always" ||
+      isLabTerminalText(startOfDocument(document))
+    ) {
       await this.#take(document, language);
     } else await this.#ask(document, language);
   }
@@ -102,9 +123,13 @@ export class LogDetection implements Disposable {
    * To change the language of a document, VS Code closes it and opens it again at once. If the user has
    * taken back our language in this way, we do not set it again.
    */
-  async #seeClosed({ uri }: TextDocument): Promise<void> {
-    if (!this.#taken.delete(uri.toString())) return;
+  async #seeClosed(document: TextDocument): Promise<void> {
+    const { uri } = document;
+    const wasTaken = this.#taken.delete(uri.toString());
+    this.#justClosed = document;
     await Promise.resolve();
+    this.#justClosed = undefined;
+    if (!wasTaken) return;
     const now = workspace.textDocuments.find((each) => each.uri.toString() === uri.toString());
     if (now !== undefined && isUnclaimed(now)) await this.#remember(now, "no");
   }
@@ -141,11 +166,9 @@ function isUnclaimed({ languageId, fileName, uri }: TextDocument): boolean {
   );
 }
 
-const linesLookedAt = 100;
-const charactersLookedAt = 20_000;
-
 async function languageOf(document: TextDocument, isAsked = false): Promise<string | undefined> {
-  const start = document.getText(new Range(0, 0, linesLookedAt, 0)).slice(0, charactersLookedAt);
+  const start = startOfDocument(document);
+  if (isLabTerminalText(start)) return "raft-account";
   const likeness = looksLike(start);
   switch (likeness) {
     case "log":

@@ -26,6 +26,11 @@ export function allLogsArgument(raw: unknown): { readonly folder: string | null 
   return all === true ? { folder: typeof folder === "string" ? folder : null } : null;
 }
 
+/** Reads `{ file }`, the URI that a link above a replicated log passes. */
+export function linkedFileArgument(raw: unknown): string | null {
+  return uriArgument(fieldsOf(raw)["file"]);
+}
+
 /** Reads a URI: a text, or the object that VS Code passes for the file on which a menu was opened. */
 export function uriArgument(raw: unknown): string | null {
   if (typeof raw === "string") return raw;

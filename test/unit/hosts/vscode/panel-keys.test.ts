@@ -140,7 +140,7 @@ test("above a log about Raft there is one icon, which plays it", () => {
 test("above the panel there are at most two icons at a time", () => {
   // The other groups are in the menu behind the icons.
   const items = menus["editor/title"].filter(({ group, when }) => {
-    return group.startsWith("navigation") && when !== "resourceLangId == raft-output";
+    return group.startsWith("navigation") && !when.startsWith("resourceLangId == raft-");
   });
   for (const isRunning of [false, true]) {
     const shown = items.filter(({ when }) => {

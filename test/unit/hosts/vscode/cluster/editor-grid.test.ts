@@ -17,6 +17,7 @@ interface Layout {
 
 interface OpenTab {
   readonly input: unknown;
+  readonly group: { readonly viewColumn: number };
   readonly place: string;
   isDirty: boolean;
 }
@@ -35,6 +36,7 @@ async function windowWith(nodes: number, context: TestContext) {
   const changes = new vscode.EventEmitter();
   Object.assign(vscode.Uri, {
     file: (fsPath: string) => ({ fsPath }),
+    parse: (uri: string) => ({ scheme: uri.split(":")[0], path: uri, fsPath: uri }),
     joinPath: ({ fsPath }: Uri, name: string) => ({ fsPath: join(fsPath, name) }),
   });
   Object.assign(vscode.commands, {
@@ -42,7 +44,12 @@ async function windowWith(nodes: number, context: TestContext) {
       if (command === "vscode.setEditorLayout") layout = given;
       if (command === "vscode.open") {
         const place = `${viewColumn} ${basename(given.fsPath)}`;
-        group.tabs.unshift({ input: new vscode.TabInputText(given), place, isDirty: false });
+        group.tabs.push({
+          input: new vscode.TabInputText(given),
+          group: { viewColumn },
+          place,
+          isDirty: false,
+        });
       }
       return layout;
     },
@@ -51,7 +58,9 @@ async function windowWith(nodes: number, context: TestContext) {
     showInformationMessage: say,
     showWarningMessage: say,
     tabGroups: {
-      all: [group],
+      get all() {
+        return [group, ...(layout.groups ?? []).slice(1).map(() => ({ tabs: [] }))];
+      },
       onDidChangeTabs: changes.event,
       close(closed: readonly OpenTab[]) {
         group.tabs = group.tabs.filter((tab) => !closed.includes(tab));
@@ -69,9 +78,12 @@ async function windowWith(nodes: number, context: TestContext) {
   const command = liveClusterCommands["raftLab.openReplicatedLog"];
   return {
     group,
+    folder,
     said,
     bringToFront,
     openAll: () => Reflect.apply(command, undefined, [{ all: true, folder }, { lab: {} }]),
+    follow: (file: string) =>
+      Reflect.apply(liveClusterCommands["raftLab.openNodeAccount"], undefined, [{ file }, {}]),
     places: () => group.tabs.map(({ place }) => place),
     grid: () => layout.groups?.map(({ groups }) => groups?.length ?? "|").join(""),
   };
@@ -98,6 +110,26 @@ test("the user is told if some logs do not fit", async (context) => {
 test("a folder without logs is refused", async (context) => {
   const window = await windowWith(0, context);
   assert.match(JSON.stringify(await window.openAll()), /"refused":.* has no replicated logs/);
+});
+
+test("a link of a log opens a node's file in a wide group below, and no other file", async (context) => {
+  const window = await windowWith(3, context);
+  await window.openAll();
+  await window.follow("file:///lab/a.storage");
+  await window.follow("file:///lab/notes.md");
+  assert.equal(window.grid(), "3|");
+  assert.deepEqual(window.places().slice(3), ["4 a.storage"]);
+});
+
+test("a log that was open before stays open", async (context) => {
+  const window = await windowWith(3, context);
+  await vscode.commands.executeCommand(
+    "vscode.open",
+    vscode.Uri.file(join(window.folder, "127.0.0.1_8000.log")),
+  );
+  await window.openAll();
+  await window.bringToFront(panel);
+  assert.deepEqual([...new Set(window.places())], ["1 127.0.0.1_8000.log"]);
 });
 
 test("a page gets the earlier layout back, and an unsaved log stays open", async (context) => {

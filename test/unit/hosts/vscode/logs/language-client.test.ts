@@ -14,10 +14,16 @@ type Open = (document: unknown) => void;
 /**
  * An editor that shows the log of a node, with our language client and the servers that it starts.
  */
-function clientIn(t: TestContext) {
+function clientIn(t: TestContext, text = "") {
   t.mock.timers.enable({ apis: ["setTimeout"] });
   const calls = vscodeCalls(vscode);
-  const document = { languageId: "raft-log", fileName: "a.log", uri: { scheme: "file" } };
+  const path = "/127.0.0.1_8080.log";
+  const document = {
+    languageId: "raft-log",
+    fileName: path,
+    uri: { scheme: "file", path },
+    getText: () => text,
+  };
   let open: Open = () => {};
   Object.assign(vscode.workspace, {
     textDocuments: [document],
@@ -36,6 +42,10 @@ function clientIn(t: TestContext) {
   t.after(() => client.dispose());
   return { client, servers, calls, open: () => open(document) };
 }
+
+test("a web server's log with the name of a node starts no server", (t) => {
+  assert.equal(clientIn(t, '::1 - - "GET / HTTP/1.1" 200\n').servers.length, 0);
+});
 
 test("after a server that crashed too often a new one starts, for files that are open", (t) => {
   const { servers } = clientIn(t);

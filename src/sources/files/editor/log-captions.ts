@@ -1,0 +1,114 @@
+import { counted } from "../../../cluster/index.ts";
+import type { LogDocument } from "../documents/documents.ts";
+import {
+  addressOfFile,
+  nodeOfFileText,
+  ownerOf,
+  type FolderView,
+} from "../documents/folder-view.ts";
+import { endIndexOf } from "../documents/log-shape.ts";
+import { commonEnd } from "../rules/comparison.ts";
+import type { Judgement } from "../rules/judgement.ts";
+import { entryMarkOf, entryMarks } from "./entry-notes.ts";
+
+/** A text above a line of a replicated log. With a file, it is a link. */
+export interface LogCaption {
+  readonly line: number;
+  readonly text: string;
+  readonly file?: string;
+}
+
+type Words = Omit<LogCaption, "line">;
+
+/** More entries may not fit into a narrow editor. */
+const entriesInSight = 12;
+
+/**
+ * The links to the node's other files stand above the log, and its progress below. A narrow editor has no room for
+ * both in one row. A long log has both at each end.
+ */
+export function logCaptionsOf(file: string, judgement: Judgement): readonly LogCaption[] {
+  const log = judgement.view.logs.find((each) => each.file === file);
+  if (log === undefined) return [];
+  const links = linksOf(log, judgement.view);
+  const progress = [...behind(log, judgement), ...committed(log, judgement)];
+  const { lines, isEnded } = log.lines;
+  const end = isEnded ? lines.length : lines.length - 1;
+  if (end === 0) return above(0, [...progress, ...links]);
+  if (end <= entriesInSight) return [...above(0, links), ...above(end, progress)];
+  return [...above(0, [...links, ...progress]), ...above(end - 1, links), ...above(end, progress)];
+}
+
+function above(line: number, row: readonly Words[]): readonly LogCaption[] {
+  return row.map((words) => ({ line, ...words }));
+}
+
+function committed(log: LogDocument, judgement: Judgement): readonly Words[] {
+  const { entries, firstIndex } = log.shape;
+  if (entries.length === 0) return log.text === "" ? [{ text: "no entries" }] : [];
+  const last = endIndexOf(log.shape) - 1;
+  const differing = judgement.comparison.differences.find(({ index }) => {
+    return index >= firstIndex && index <= last && entryMarkOf(log, index, judgement) === "differs";
+  })?.index;
+  const known = judgement.commitment.known.get(log)?.index ?? 0;
+  const upTo = Math.min(known, differing === undefined ? last : differing - 1);
+  const { committed: sure, differs, open } = entryMarks;
+  if (upTo === last && log.shape.isWhole) return [{ text: `${sure.text} committed` }];
+  const words = upTo < firstIndex ? [] : [{ text: `${sure.text} committed up to ${upTo}` }];
+  if (differing !== undefined) words.push({ text: `${differs.text} differs at ${differing}` });
+  else if (upTo < last) words.push({ text: `${open.text} no proof of commit` });
+  return words;
+}
+
+/** A log is behind another one if it is the beginning of that one. Of several, the one with most committed entries counts. */
+function behind(log: LogDocument, judgement: Judgement): readonly Words[] {
+  const end = endIndexOf(log.shape);
+  const isAhead = (other: LogDocument) => {
+    const last = endIndexOf(other.shape) - 1;
+    return last >= end && commonEnd(log, other) >= end;
+  };
+  const committedOn = (other: LogDocument) => judgement.commitment.known.get(other)?.index ?? 0;
+  const [ahead] = judgement.comparison.logs
+    .filter(isAhead)
+    .toSorted(
+      (one, other) =>
+        committedOn(other) - committedOn(one) || endIndexOf(other.shape) - endIndexOf(one.shape),
+    );
+  if (ahead === undefined || !log.shape.isWhole) return [];
+  const entries = counted(endIndexOf(ahead.shape) - end, "entry", "entries");
+  return [{ text: `${entries} behind ${nodeOfFileText(judgement.view, ahead)}` }];
+}
+
+function linksOf(log: LogDocument, view: FolderView): readonly Words[] {
+  const owner = ownerOf(view, log);
+  const name = view.names.get(addressOfFile(log));
+  const links = [
+    { text: ".storage", file: view.storageOf.get(log.node)?.file },
+    { text: ".state_machine", file: view.stateOf.get(log.node)?.file },
+    name === undefined
+      ? { text: "likely output", file: outputOf(likelyName(log, view), view) }
+      : { text: "output", file: outputOf(name, view) },
+  ].flatMap(({ text, file }) => (file === undefined ? [] : { text, file }));
+  return owner === undefined ? links : [{ text: owner }, ...links];
+}
+
+/** The course's scripts number their nodes from 1, in the order of their ports. No file proves that. */
+function likelyName(
+  log: LogDocument,
+  { logs, nodeOutputs, addresses }: FolderView,
+): string | undefined {
+  const names = new Set(nodeOutputs.map(({ node }) => node));
+  const isNumbered =
+    names.size === logs.length && logs.every((_, at) => names.has(`node${at + 1}`));
+  const name = `node${logs.filter(({ node }) => node <= log.node).length}`;
+  return isNumbered && !addresses.has(name) ? name : undefined;
+}
+
+/** Of `task2_node1.txt` and `task3_node1.txt`, the later task has written the log. */
+function outputOf(name: string | undefined, { nodeOutputs }: FolderView): string | undefined {
+  return nodeOutputs
+    .filter(({ node }) => node === name)
+    .map(({ file }) => file)
+    .toSorted()
+    .at(-1);
+}

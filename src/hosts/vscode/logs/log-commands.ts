@@ -5,6 +5,7 @@ import type { LogsChecked, SameEntry } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
+import { askForFolder } from "./ask-for-folder.ts";
 import { folderAt } from "./folder-at.ts";
 import type { LanguageClient } from "./language-client.ts";
 import type { LogDetection } from "./log-detection.ts";
@@ -136,15 +137,6 @@ export async function treatAsRaftLog(
 /** The given folder, the folder of the given file, or a folder that the user chooses. */
 async function folderOf(raw: unknown): Promise<Uri | undefined> {
   const given = uriArgument(raw);
-  if (given === null) {
-    const defaultUri = workspace.workspaceFolders?.[0]?.uri;
-    const chosen = await window.showOpenDialog({
-      canSelectFiles: false,
-      canSelectFolders: true,
-      openLabel: l10n.t("Check"),
-      ...(defaultUri === undefined ? {} : { defaultUri }),
-    });
-    return chosen?.[0];
-  }
+  if (given === null) return await askForFolder(l10n.t("Check"));
   return await folderAt(Uri.parse(given));
 }

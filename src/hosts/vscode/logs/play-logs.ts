@@ -1,4 +1,13 @@
-import { FileType, l10n, Range, Uri, ViewColumn, workspace, type TextDocument } from "vscode";
+import {
+  FileType,
+  l10n,
+  Range,
+  Uri,
+  ViewColumn,
+  window,
+  workspace,
+  type TextDocument,
+} from "vscode";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
@@ -19,6 +28,7 @@ import { withProgressIfLong } from "../ui/progress.ts";
 import { uriInFront } from "../ui/uri-in-front.ts";
 import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { LinesOfRun } from "./lines-of-run.ts";
+import { askForFolder } from "./ask-for-folder.ts";
 import { skippedSentence } from "./skipped-sentence.ts";
 import { formsFor } from "./taught-forms.ts";
 
@@ -28,7 +38,8 @@ export async function playLogs(
   { panel }: Pick<Parts, "panel">,
 ): Promise<LogsPlayed | Refused | undefined> {
   const given = uriArgument(raw);
-  const uri = given === null ? uriInFront() : uriOf(given);
+  const uri = given === null ? await logInFrontOrChosen() : uriOf(given);
+  if (given === null && uri === undefined) return undefined;
   if (uri === undefined) return refuse(l10n.t("Open a log first, or choose a folder with logs."));
   const name = workspace.asRelativePath(uri);
   const played = await withProgressIfLong(l10n.t("Reading {0}", name), async (signal) => {
@@ -62,6 +73,15 @@ export async function playLogs(
     events: logged.events.length,
     findings: logged.findings.map(({ code, text }) => ({ check: code, text })),
   };
+}
+
+/** The Explorer's menu lacks this command in a workspace without Raft files, so the palette asks for a folder. */
+async function logInFrontOrChosen(): Promise<Uri | undefined> {
+  const inFront = uriInFront();
+  const language = window.activeTextEditor?.document.languageId ?? "plaintext";
+  const mayBeLog = /^(?:log|plaintext|json|csv|raft-)/.test(language);
+  if (inFront !== undefined && (mayBeLog || isNamedAsLog(fileNameOf(inFront)))) return inFront;
+  return await askForFolder(l10n.t("Play"));
 }
 
 interface Log {

@@ -170,6 +170,7 @@ export const workspaceKeys = [
   "raftLab.hasLastRun",
   "raftLab.hasStoredCluster",
   "raftLab.hasGoLab",
+  "raftLab.hasRaftFiles",
 ] as const;
 
 export type WorkspaceKey = (typeof workspaceKeys)[number];

@@ -3,6 +3,7 @@ import type { Lab } from "../../../commands/index.ts";
 import { membersFileName } from "../../../sources/files/index.ts";
 import { goLabFiles, workspaceKeys, type WorkspaceKey } from "../ui/manifest.ts";
 import { readSettings } from "../ui/settings.ts";
+import { hasRaftFiles, isRaftDocument } from "./has-raft-files.ts";
 import { hasLastRun } from "./last-run.ts";
 
 /** Sets the contexts for what an earlier day or another program has left in the workspace. */
@@ -11,6 +12,7 @@ export class WorkspaceContexts implements Disposable {
   readonly #lab: Lab;
   readonly #watching: readonly Disposable[];
   #isGoLabOpened = false;
+  #hasRaftFiles = false;
   /** Settles when the last look at the disk is over. An older look must not overwrite a newer one. */
   #looking = Promise.resolve();
 
@@ -18,6 +20,9 @@ export class WorkspaceContexts implements Disposable {
     this.#extension = extension;
     this.#lab = lab;
     this.#watching = [
+      workspace.onDidOpenTextDocument((document) => {
+        if (!this.#hasRaftFiles && isRaftDocument(document)) this.#refresh();
+      }),
       lab.onDidChange(() => this.#refresh()),
       workspace.onDidChangeWorkspaceFolders(() => this.#refresh()),
       workspace.onDidChangeConfiguration((change) => {
@@ -51,9 +56,13 @@ export class WorkspaceContexts implements Disposable {
       settings.kind === "bad"
         ? []
         : [Uri.joinPath(Uri.file(settings.folder.path), membersFileName)];
+    const hasStoredCluster = await existsOneOf(clusters);
+    const hasGoLab = await this.hasGoLab();
+    this.#hasRaftFiles ||= hasStoredCluster || hasGoLab || (await hasRaftFiles());
     const contexts: Readonly<Record<WorkspaceKey, boolean>> = {
-      "raftLab.hasStoredCluster": await existsOneOf(clusters),
-      "raftLab.hasGoLab": await this.hasGoLab(),
+      "raftLab.hasStoredCluster": hasStoredCluster,
+      "raftLab.hasGoLab": hasGoLab,
+      "raftLab.hasRaftFiles": this.#hasRaftFiles,
       "raftLab.hasLastRun": this.#lab.latestStarted !== undefined || hasLastRun(this.#extension),
     };
     for (const key of workspaceKeys) void commands.executeCommand("setContext", key, contexts[key]);

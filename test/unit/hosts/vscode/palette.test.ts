@@ -33,6 +33,7 @@ const { commands, menus, keybindings } = v.parse(
       ),
       menus: v.object({
         commandPalette: conditional,
+        "explorer/context": conditional,
         "view/title": conditional,
         "view/item/context": conditional,
         "editor/title": conditional,
@@ -137,13 +138,13 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
   assertShown({}, ["practise"]);
 });
 
-test("with a cluster the palette has at most 20 commands, and 2 more to heal and to close; only one of them pauses", () => {
+test("with a cluster the palette has at most 21 commands, and 2 more to heal and to close; only one of them pauses", () => {
   const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
   for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
-    const most = contexts["raftLab.running"] === true ? 22 : 30;
+    const most = contexts["raftLab.running"] === true ? 23 : 30;
     assert(shown(contexts).length <= most, `${state}: ${shown(contexts).join()}`);
   }
-  assert(shown(running).length <= 20, shown(running).join());
+  assert(shown(running).length <= 21, shown(running).join());
   assert.deepEqual(
     shown(running).filter((id) => /pause|resume/i.test(id)),
     ["playOrPause"],
@@ -177,6 +178,21 @@ test("what the palette hides while a cluster runs has a key, a button or a menu 
     // The quick fix of a problem runs this one.
     ["showFinding"],
   );
+});
+
+test("the Explorer's menu has our items only in a workspace with Raft files, but the palette in any", () => {
+  const items = (contexts: ContextValues) =>
+    menus["explorer/context"].filter(({ when }) =>
+      holds(when, { resourceScheme: "file", ...contexts }),
+    );
+  assert.deepEqual(items({ explorerResourceIsFolder: true }), []);
+  assert.deepEqual(items(editing("127.0.0.1_8080.log", "raft-log")), []);
+  assert.equal(items({ explorerResourceIsFolder: true, ...on("hasRaftFiles") }).length, 3);
+  assertShown({}, ["checkLogs", "playLogs", "markClass"]);
+});
+
+test("a teacher can mark a class while a cluster runs", () => {
+  assertShown(running, ["markClass"]);
 });
 
 test("an open file that is no log adds no command", () => {
@@ -271,8 +287,8 @@ test("a log brings the commands that read it", () => {
   assertShown(editing("127.0.0.1_8000.log", "raft-log"), ["goToSameEntry", "showOutput"]);
   assertShown(editing("etcd.log", "log"), ["playLogs", "teachForm", "treatAsRaftLog"]);
   assertShown(editing("test.out", "raft-output"), ["playLogs", "restartLanguageServer"]);
-  assertShown(editing("Untitled-1", "plaintext"), ["playLogs"]);
-  assertShown(editing("mongod.json", "json"), ["playLogs"]);
+  assertShown({ ...running, ...editing("Untitled-1", "plaintext") }, ["playLogs"]);
+  assertShown({ ...running, ...editing("mongod.json", "json") }, ["playLogs"]);
 });
 
 test("a Go lab brings the commands that record it", () => {

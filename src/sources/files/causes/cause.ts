@@ -1,3 +1,4 @@
+import { firstSentence } from "../../../platform/index.ts";
 import type { Problem, RelatedPlace, TextPlace } from "../../text/index.ts";
 import { ownerOf, type FolderView } from "../documents/folder-view.ts";
 
@@ -57,6 +58,5 @@ export function withConsequences(cause: Problem, consequences: readonly Problem[
 
 /** The first sentence of a problem says what was found. Advice for implementers follows it. */
 export function factIn({ text }: Problem): string {
-  const end = text.indexOf(". ");
-  return end === -1 ? text : text.slice(0, end + 1);
+  return firstSentence(text);
 }

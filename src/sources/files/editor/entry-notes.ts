@@ -23,6 +23,11 @@ const empty = {
   meaning: "A new leader appends an entry without a command, to commit the entries before it.",
 };
 
+const withoutCommand = {
+  text: "no command",
+  meaning: "This entry sets no value. A change of the cluster's members looks like this.",
+};
+
 /** The notes of the lines from `from` up to `to`, without line `to` itself. Only a replicated log has notes. */
 export function entryNotesIn(
   file: string,
@@ -32,14 +37,16 @@ export function entryNotesIn(
 ): readonly EntryNote[] {
   const log = judgement.view.logs.find((each) => each.file === file);
   if (log === undefined) return [];
-  return log.shape.entries.slice(from, to).flatMap(({ writes, length }, offset) => {
+  return log.shape.entries.slice(from, to).flatMap(({ term, writes, length }, offset) => {
     const line = from + offset;
     const character = firstColumn(log.text, line);
     const mark = entryMarks[entryMarkOf(log, log.shape.firstIndex + line, judgement)];
     const notes: EntryNote[] = [{ at: { line, character }, side: "before", ...mark }];
-    if (writes.length === 0)
-      notes.push({ at: { line, character: character + length }, side: "after", ...empty });
-    return notes;
+    if (writes.length > 0) return notes;
+    const before = log.shape.entries[line - 1];
+    const beginsTerm = before === undefined ? log.shape.firstIndex === 1 : before.term !== term;
+    const end = { line, character: character + length };
+    return [...notes, { at: end, side: "after", ...(beginsTerm ? empty : withoutCommand) }];
   });
 }
 

@@ -78,3 +78,11 @@ test("a long log has its captions at both ends, and notes only in the lines that
   );
   assert.equal(notes(files, one.log, 50), "? ? ?");
 });
+
+test("only the first entry of a term is a leader's empty one: a change of members looks the same", () => {
+  const text = [1, 1, 2].map((term) => `{"term": ${term}, "command": {}}\n`).join("");
+  assert.equal(
+    notes({ [one.log]: text }),
+    "? leader's empty entry ? no command ? leader's empty entry",
+  );
+});

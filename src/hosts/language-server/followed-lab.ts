@@ -35,9 +35,16 @@ export interface LabTiming {
   readonly most: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
   readonly patience: number;
+  /** The editor does not say when it begins to watch a folder. So the files are read once more after this time. */
+  readonly watcherStart: number;
 }
 
-export const usualTiming: LabTiming = { quiet: 150, most: 600, patience: 1_000 };
+export const usualTiming: LabTiming = {
+  quiet: 150,
+  most: 600,
+  patience: 1_000,
+  watcherStart: 3_000,
+};
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
 export type FindLines = (path: string) => Promise<FoundLines | null>;
@@ -90,6 +97,7 @@ export class FollowedLab {
   #told = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
+  readonly #secondReading: NodeJS.Timeout;
   #timer: NodeJS.Timeout | undefined;
   /** When the next look at the files was first asked for; undefined if none is due. */
   #asked: number | undefined;
@@ -103,6 +111,9 @@ export class FollowedLab {
     this.#findLines = findLines;
     this.#listener = listener;
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
+    this.#secondReading = globalThis
+      .setTimeout(() => this.learnAnew(), timing.watcherStart)
+      .unref();
     this.#ask(0);
   }
 
@@ -140,7 +151,7 @@ export class FollowedLab {
     this.#ask(this.#timing.quiet);
   }
 
-  /** Reads `raft-lines.json` again, because it may have changed. */
+  /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
   learnAnew(): void {
     this.#isListed = false;
     this.#ask(this.#timing.quiet);
@@ -201,6 +212,7 @@ export class FollowedLab {
   close(): ReadonlySet<string> {
     this.#isClosed = true;
     clearTimeout(this.#timer);
+    clearTimeout(this.#secondReading);
     this.#closedLogs?.close();
     return this.#told;
   }

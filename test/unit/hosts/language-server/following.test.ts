@@ -88,6 +88,16 @@ test("a web server's log beside the nodes' logs gets no problem, unless a node h
   await lab.editor.hasCodes(lab.closed, "malformed-line");
 });
 
+test("a change is found that came before the editor began to watch the folder", async (t) => {
+  const timers = t.mock.method(globalThis, "setTimeout");
+  const lab = await Lab.with(t, good, other);
+  await lab.editor.hasCodes(lab.open, "log-matching");
+  await lab.write(names[1] ?? "", good);
+  const late = timers.mock.calls.find((call) => call.arguments[1] === testTiming.watcherStart);
+  (late?.arguments[0] ?? assert.fail("no second reading is planned"))();
+  await lab.editor.hasCodes(lab.open);
+});
+
 test("a file that changes on disk is judged anew, in the open files, too", async (t) => {
   const lab = await Lab.with(t, good, good);
   await lab.editor.hasCodes(lab.open);

@@ -17,7 +17,7 @@ import type { LabTiming } from "../../../../src/hosts/language-server/followed-l
 import { serve } from "../../../../src/hosts/language-server/serve.ts";
 
 /** Fast enough for tests, and slow enough for a machine that is shared. */
-export const testTiming: LabTiming = { quiet: 10, most: 50, patience: 400 };
+export const testTiming: LabTiming = { quiet: 10, most: 50, patience: 400, watcherStart: 600_000 };
 
 /** Something that ends the editor when it ends itself: a test or a measurement. */
 export interface Endable {

@@ -17,9 +17,12 @@ export const previousEntryHasArrived: ObservedDetector = {
     const holders = new Map<Term, Map<LogIndex, number>>();
     /** These nodes have got a snapshot, or entries whose place is not known. */
     const unknown = new Set<NodeNumber>();
+    const ledTerms = new Set<Term>();
     const hold = (node: NodeNumber, { request }: Call): void => {
       if (request.kind === "InstallSnapshot") unknown.add(node);
-      if (request.kind !== "AppendEntries" || request.entries.length === 0) return;
+      if (request.kind !== "AppendEntries") return;
+      ledTerms.add(request.term);
+      if (request.entries.length === 0) return;
       if (request.prevLogIndex === undefined) return void unknown.add(node);
       for (const [at, { term }] of request.entries.entries()) {
         const index = request.prevLogIndex + 1 + at;
@@ -35,8 +38,9 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (call?.reply?.isGranted !== true || isHeartbeat(call)) return;
       const { from, to, method, request } = call;
       const { prevLogIndex: index, prevLogTerm: term } = request;
-      // An entry that nobody has sent may be from an earlier run, and any node may have it on its disk.
-      const nodes = term === undefined ? undefined : holders.get(term)?.get(index);
+      // Any node may have an entry of an earlier run on its disk, even if another node had to be sent it.
+      const isOfThisRun = term !== undefined && ledTerms.has(term);
+      const nodes = isOfThisRun ? holders.get(term)?.get(index) : undefined;
       if (nodes === undefined) return;
       const hasGotEntry = (nodes & (1 << to)) !== 0;
       if (hasGotEntry || unknown.has(to)) return;

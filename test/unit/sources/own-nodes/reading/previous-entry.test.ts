@@ -30,3 +30,11 @@ test("a follower may have the previous entry from a message that was not read", 
   talk.copy(0, 2, appendOf(1, [2, 1], ["c"]));
   assert.deepEqual(talk.broken, []);
 });
+
+test("a follower may have the previous entry from an earlier run, although another one lacked it", () => {
+  const talk = new Talk();
+  talk.elect(0, 1, 9, [2, 4]);
+  talk.copy(0, 1, { ...appendOf(9, [1, 1], []), entries: [{ term: 4, command: "old" }] });
+  talk.copy(0, 2, appendOf(9, [2, 4], ["new"]));
+  assert.deepEqual(talk.broken, []);
+});

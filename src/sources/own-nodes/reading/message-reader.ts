@@ -1,4 +1,4 @@
-import type { Message, NodeId, Term } from "../../../raft/index.ts";
+import type { LogIndex, Message, NodeId, Term } from "../../../raft/index.ts";
 import { Recent } from "../../../rules/checks/index.ts";
 import type { Diagnosis, Finding } from "../../../rules/index.ts";
 import type { Call, Coverage, EvidenceGap, NodeNumber } from "../../../rules/observed/index.ts";
@@ -86,6 +86,8 @@ export class MessageReader {
   #namesTrials = false;
   /** Whether a message with a term was not read. A reply that names no subject may then be for it. */
   #hasUnread = false;
+  /** The rules allow for a program that counts its commits from 1, so at first they count one fewer than this. */
+  #shownCommit: LogIndex = 0;
 
   constructor(run: ReadingContext, corrections: Corrections, code = new ProjectCode([])) {
     this.#run = run;
@@ -115,7 +117,10 @@ export class MessageReader {
   }
 
   get coverage(): Coverage {
-    return this.#verdicts.coverage;
+    const { coverage } = this.#verdicts;
+    const { exercised } = coverage;
+    const commits = Math.max(exercised.commits, Math.min(this.#shownCommit, exercised.entries));
+    return { ...coverage, exercised: { ...exercised, commits } };
   }
 
   /** Whether a node has restarted without its term and its log. */
@@ -301,8 +306,10 @@ export class MessageReader {
     if (form !== undefined) this.#voteForms.ask(form, from, { request, shown });
     if (kind === "AppendEntries") this.#voteForms.lead(from, shown.term);
     this.#guesses.count(method, kind, isCorrected);
-    if (shown.kind === "AppendEntries")
+    if (shown.kind === "AppendEntries") {
       this.#led.set(from, Math.max(shown.term, this.#led.get(from) ?? 0));
+      this.#shownCommit = Math.max(this.#shownCommit, shown.leaderCommit ?? 0);
+    }
     if ("lastLogIndex" in shown && !this.#voteNames.has(kind)) this.#voteNames.set(kind, method);
     const call: Call = { from, to, method, request };
     const asked = { call, shown, end: endOf(shown), form: form?.key ?? method };

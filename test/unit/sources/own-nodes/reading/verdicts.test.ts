@@ -491,3 +491,14 @@ test("candidates that never try again get a hint, unless their timeout may be th
     assert.deepEqual(talk.broken, firstTimeout === 1000 ? ["timeout-starts-election?"] : []);
   }
 });
+
+test("the summary counts the first commits as the panel shows them", () => {
+  const talk = new Talk();
+  talk.elect(0, 1, 1);
+  talk.copy(0, 1, appendOf(1, [0, 0], ["a", "b", "c"]));
+  const counts = [0, 1, 2].map((commit) => {
+    talk.copy(0, 1, appendOf(1, [3, 1], [], commit));
+    return talk.reader.coverage.exercised.commits;
+  });
+  assert.deepEqual(counts, [0, 1, 2]);
+});

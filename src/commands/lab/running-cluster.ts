@@ -82,7 +82,7 @@ export function runningCluster(
     isSimulated,
     watch,
     history,
-    words: { say, nameOf: namesOf(cluster.known, history) },
+    words: { say, nameOf: namesOf(cluster.known, history), isOwnProgram: () => isOwnProgram },
     sessions: new ClientSessions(nameClient, () => cluster.logTime),
     perform: (action, signal) => run.perform(action, signal),
     start(listener) {

@@ -139,7 +139,8 @@ export class PanelSession {
   constructor(options: SessionOptions) {
     const { history, members, say = inEnglish } = options;
     this.#options = options;
-    this.#words = { say, nameOf: namesOf(members, history) };
+    const isOwnProgram = () => isOfOwnNodes(options.source());
+    this.#words = { say, nameOf: namesOf(members, history), isOwnProgram };
     this.#playhead = new Playhead(options);
     this.#flights = new FlightFeed(history, this.#words);
     this.#timeline = new TimelineFeed(history, this.#words);

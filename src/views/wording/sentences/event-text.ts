@@ -242,6 +242,9 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
         event.index,
       );
     case "compacted":
+      if (words.isOwnProgram?.() === true) {
+        return words.say("{0} has entries up to {1} that no message has shown", node, event.index);
+      }
       return words.say(
         "{0} has a snapshot up to entry {1}; its log starts at entry {2}",
         node,

@@ -9,6 +9,8 @@ export type NameOf = (id: NodeId) => string;
 export interface Words {
   readonly say: Say;
   readonly nameOf: NameOf;
+  /** True for a student's own nodes, of which only the messages are known. */
+  readonly isOwnProgram?: () => boolean;
 }
 
 /** The names of a cluster's first members, and of the nodes that joined later. */

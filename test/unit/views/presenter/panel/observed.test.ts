@@ -8,7 +8,7 @@ import { PanelSession } from "../../../../../src/views/presenter/panel/panel-ses
 import { shownRoleText } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { longTest } from "../../../../support/long-test.ts";
-import { observedRun } from "../../../../support/observed-run.ts";
+import { observedRun, Observer } from "../../../../support/observed-run.ts";
 import { recordedSource } from "../../../../support/sources.ts";
 import { assertWellFormed } from "../../../../support/well-formed.ts";
 import { historyOf } from "../../../run/history/runs.ts";
@@ -172,4 +172,14 @@ test("the output of recorded nodes can be followed, too", () => {
   session.read(() => false);
   const update = session.nextUpdate({ seq: history.count, isPast: false });
   assert.match(JSON.stringify(update), /LEADER IS NOW NODE 0/);
+});
+
+test("entries of own nodes that no message has shown are not called a snapshot", () => {
+  const observer = new Observer();
+  observer.at("n0", { kind: "appeared", members: ["n0"] });
+  observer.at("n0", { kind: "compacted", index: 2, term: 1, logStart: 2 });
+  const about = { kind: "ownNodes", name: "lab", wire: "raftos" } as const;
+  const source = () => ({ ...recordedSource("", { outcome: null }), about });
+  const session = new PanelSession({ history: historyOf(observer.events), members: [], source });
+  assert.match(JSON.stringify(pictureOf(session)), /has entries up to 2 that no message has shown/);
 });

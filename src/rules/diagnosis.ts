@@ -17,6 +17,8 @@ export interface Diagnosis {
   readonly evidence?: readonly EndFact[] | undefined;
   /** Only in a lab on top of Raft. */
   readonly service?: ServiceDiagnosis | undefined;
+  /** The library that has the cause, if the student has not written their own Raft. */
+  readonly library?: string | undefined;
 }
 
 /** Whose bug it is, and what has become of the requests that show it. */

@@ -53,6 +53,7 @@ export const diagnosisSchema = v.object({
   lastEvents: list(v.string()),
   evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
   service: v.optional(serviceSchema),
+  library: v.optional(v.string()),
 });
 
 /** Reads a diagnosis from JSON; undefined if the text is none. */

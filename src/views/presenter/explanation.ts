@@ -136,7 +136,8 @@ function diagnosedText(
   }
   const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
-  const whose = diagnosis.service === undefined ? label : causeHeading(diagnosis, say);
+  const whose =
+    (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, say);
   return [how, ...told(whose, cause, paper), ...ending, ...second, ...evidence];
 }
 

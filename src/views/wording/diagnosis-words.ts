@@ -16,10 +16,15 @@ export function diagnosisText(diagnosis: Diagnosis, say: Say): string {
 
 /** What stands before the cause. A broken rule is surely a mistake, but not surely why the test has failed. */
 export function causeHeading(diagnosis: Diagnosis, say: Say): string {
-  const { cause, earlier, service } = diagnosis;
+  const { cause, earlier, service, library } = diagnosis;
   const sound = soundRaftTexts(diagnosis, say);
   if (cause === null) return [say("The cause is not known."), ...sound].join(" ");
   if (!hasFact(cause)) return say("The recording does not show the cause.");
+  if (library !== undefined) {
+    return cause.isHint
+      ? say("This may be a bug of {0} itself:", library)
+      : say("{0} itself broke a rule:", library);
+  }
   if (sound[0] !== undefined) return sound[0];
   if (service?.raft === "broken") return say("Look at your Raft first:");
   if (service?.raft === "brokenToo")

@@ -12,7 +12,7 @@ import type { ClientOperation, ClientOutcome, ClientReading, OperationName } fro
  * rejects with a `StartFailure` if they cannot start.
  */
 export interface OwnNodesSource extends RunSource<OwnNodesResult> {
-  /** In the order of the wire's nodes. */
+  /** In the order of the wire's nodes. `feed` names them again if the nodes choose their own addresses. */
   readonly members: readonly Member[];
   readonly control: OwnNodesControl;
 }
@@ -106,4 +106,6 @@ export interface OwnNodesResult {
   readonly coverage: Coverage;
   /** Missing if the nodes wrote no file that is kept. */
   readonly kept?: KeptFiles | undefined;
+  /** How many files of an earlier run were left out of the nodes' copies. */
+  readonly oldFiles?: number | undefined;
 }

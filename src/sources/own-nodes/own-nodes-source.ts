@@ -2,6 +2,7 @@ import { errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import { FileKeeper } from "./file-keeper.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
+import { NoteFollower } from "./note-follower.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
 import { readProjectFiles } from "./proposal/index.ts";
@@ -41,7 +42,8 @@ async function makeReady(
   return {
     wireName: setup.wire,
     wire,
-    launcher: launcherOf(launches, setup, wire),
+    oldFiles: launches.oldFiles,
+    launcher: launcherOf(launches, setup, wire, await followersOf(launches, wire)),
     readerFor: (run) => new MessageReader(run, setup.messages, code),
     async close() {
       await wire.close();
@@ -68,7 +70,24 @@ async function openWire(setup: Setup, switchboard: Switchboard, hasCas: boolean)
   }
 }
 
-function launcherOf({ nodes, scratchFolders }: Launches, setup: Setup, wire: Wire): Launcher {
+function followersOf({ nodes }: Launches, wire: Wire): Promise<readonly NoteFollower[]> {
+  const scripts = wire.isScripted === true ? nodes : [];
+  return Promise.all(
+    scripts.map(({ folder }, node) => {
+      const isShared = nodes.some((other, at) => at !== node && other.folder === folder);
+      const id = wire.nodes[node]?.id ?? "";
+      const name = id.startsWith("node") ? id : `node${id}`;
+      return NoteFollower.open(folder, isShared ? name : undefined);
+    }),
+  );
+}
+
+function launcherOf(
+  { nodes, scratchFolders }: Launches,
+  setup: Setup,
+  wire: Wire,
+  followers: readonly NoteFollower[],
+): Launcher {
   const prepared = Date.now();
   const launchOf = (node: number) => {
     const launch = nodes[node];
@@ -76,7 +95,10 @@ function launcherOf({ nodes, scratchFolders }: Launches, setup: Setup, wire: Wir
     return launch;
   };
   return {
-    start: (node, listener) => new NodeProcess(launchOf(node), listener),
+    start(node, listener) {
+      const process = new NodeProcess(launchOf(node), listener);
+      return followers[node]?.follow(process) ?? process;
+    },
     named: (text) => withNodeNames(text, setup, wire.nodes, scratchFolders),
     hasSavedNothing: (node) =>
       isUnchangedSince(

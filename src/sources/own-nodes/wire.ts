@@ -15,6 +15,8 @@ export interface Wire {
   readonly silenceAdvice: string;
   /** True if the student's script writes the entries. It may then end its node, which stands for a crash. */
   readonly isScripted?: boolean;
+  /** Only if the nodes choose their own addresses: where this one listens, once it has said so. */
+  addressOf?(node: number): string | undefined;
   /** Says what is wrong, if a node has printed a known error of the wire's library. */
   explain?(line: string): LibraryError | undefined;
   /** True if the wire reads the nodes' stdout itself. Otherwise its lines are node output. */
@@ -49,6 +51,11 @@ export interface WireNode {
   readonly words?: readonly string[];
   /** Variables that the wire adds to the node's environment, such as a proxy. */
   readonly environment?: Readonly<Record<string, string>>;
+}
+
+/** A bare number would be hard to read in a sentence. */
+export function nameOfId(id: string): string {
+  return /^\d{1,2}$/.test(id) ? `node ${id}` : id;
 }
 
 /** The stdin and stdout of one process. */

@@ -30,6 +30,7 @@ export interface SummedNodes {
       | undefined;
     readonly missing: readonly string[];
     readonly idle: readonly string[];
+    readonly oldFiles?: number | undefined;
     readonly leaderlessSeconds?: number | undefined;
     readonly warnings: readonly {
       readonly kind: string;
@@ -59,7 +60,12 @@ export interface SummedNodes {
 /** The summary of a run of a student's own nodes. It never says that they are correct. */
 export function ownNodesSummary(nodes: SummedNodes, say: Say): VerdictSummary {
   const { result, series } = nodes;
-  const remarks = [...endTexts(nodes, say), ...(series?.remarks ?? []), ...keptTexts(nodes, say)];
+  const remarks = [
+    ...endTexts(nodes, say),
+    ...(series?.remarks ?? []),
+    ...oldFilesTexts(nodes, say),
+    ...keptTexts(nodes, say),
+  ];
   if (result.messages === 0) {
     const sentence = say("The nodes sent no message to each other, so nothing was checked.");
     return { result: sentence, exercised: [], gaps: [], notes: remarks };
@@ -93,6 +99,8 @@ function resultText(nodes: SummedNodes, say: Say): string {
     const all = nodes.members.length;
     return say("{0} of {1} nodes died ({2}): {3}.", dead.length, all, dead.join(", "), counts);
   }
+  if (errors > 0 && nodes.wire === "raftos")
+    return say("raftos itself broke a rule of Raft: {0}.", counts);
   if (errors > 0) return say("Your nodes broke a rule of Raft: {0}.", counts);
   if (!hasLed) return say("No node was seen to lead, so little could be judged: {0}.", counts);
   if (!lacksEntries(nodes)) return say("No rule was seen to be broken in this run: {0}.", counts);
@@ -173,6 +181,18 @@ function endTexts({ result, series }: SummedNodes, say: Say): readonly string[] 
         leaderlessSeconds,
       ),
   ].filter((text) => typeof text === "string");
+}
+
+function oldFilesTexts({ result: { oldFiles = 0 } }: SummedNodes, say: Say): readonly string[] {
+  if (oldFiles === 0) return [];
+  return [
+    oldFiles === 1
+      ? say("The nodes started without 1 file of an earlier run. It is still in your folder.")
+      : say(
+          "The nodes started without {0} files of an earlier run. They are still in your folder.",
+          oldFiles,
+        ),
+  ];
 }
 
 function keptTexts({ result: { kept } }: SummedNodes, say: Say): readonly string[] {

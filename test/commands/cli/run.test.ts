@@ -155,7 +155,9 @@ test("without the file, a proposal is printed, and nothing is written", async (t
 test("the course's lab keeps its files, and check, report and mark read them", async (t) => {
   const folder = await emptyFolder(t);
   const command = [process.execPath, join(import.meta.dirname, "lab-script.ts"), "{number}"];
-  const setup = { wire: "raftos", command, copy: true };
+  const setup = { wire: "raftos", command, copy: true, address: "127.0.0.1:{index+8001}" };
+  const oldFiles = ["task3_node1.txt", "127.0.0.1_8000.log"].map((name) => join(folder, name));
+  for (const file of oldFiles) await writeFile(file, "of an earlier run\n");
   await writeFile(join(folder, "raft-nodes.jsonc"), JSON.stringify(setup));
   const does = (line: string) => raftLab(folder, line.split(" "));
   const { code, out } = await does("run --seconds 2 --out a.rafttrace");
@@ -163,6 +165,12 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   assert.match(out, /^What the nodes wrote is kept in raft-lab-runs.run-1: 12 files\.$/m);
   assert.equal(out.match(/The script of node1 has ended/g)?.length, 1);
   assert.doesNotMatch(out, /must keep running|no client asked/);
+  assert.match(out, /^The nodes started without 2 files of an earlier run\./m);
+  assert.match(out, /node1 listens on port 8000, and not at 127\.0\.0\.1:8001\./);
+  const trace = await readFile(join(folder, "a.rafttrace"), "utf8");
+  assert.match(trace, /"name":"node1","address":"127\.0\.0\.1:8000"/);
+  assert.match(trace, /"node":"node1","kind":"printed","text":"LEADER -> 1"/);
+  for (const file of oldFiles) await rm(file);
   // What `run` has printed looks like a log.
   await writeFile(join(folder, "run.out"), out);
   assert.match((await does("check .")).out, /^12 files in 1 folder: 0 errors/m);
@@ -171,6 +179,7 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   const report = await readFile(join(folder, "a.md"), "utf8");
   assert.equal(report.match(/^#### 127\.0\.0\.1_800\d\./gm)?.length, 9);
   assert.match(report, /## What the scripts wrote[^#]*`LEADER -> 1` \| `LEADER => 127.0.0.1:8000`/);
+  assert.doesNotMatch(report, /of an earlier run/);
   assert.match(report, /found no contradictions between the files/);
 
   const log = join(folder, "raft-lab-runs/run-1/127.0.0.1_8002.log");

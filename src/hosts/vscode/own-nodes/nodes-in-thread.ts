@@ -173,13 +173,16 @@ export class NodesInThread implements RunSource, HostedCluster {
         this.#findings.push({ certainty: finding.certainty });
         this.#pass((into) => into.note(finding));
       },
-      take: (event) =>
+      take: (event) => {
+        // The members have their final addresses before the first event.
+        this.#hasStarted();
         this.#pass((into) => {
           this.#time = Math.max(this.#time, event.time);
           this.#hasLed ||= event.kind === "roleChanged" && event.role === "leader";
           into.take(event);
           for (const subscriber of this.#subscribers) subscriber(event);
-        }),
+        });
+      },
       rest: () => undefined,
     };
     const { signal } = this.#stopping;
@@ -195,7 +198,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     switch (news.kind) {
       case "time":
         this.#time = Math.max(this.#time, news.time);
-        return this.#hasStarted();
+        return undefined;
       case "warning":
         this.#warn(news.warning);
         return this.#listener.onWarning(news.warning);

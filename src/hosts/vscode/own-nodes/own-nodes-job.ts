@@ -27,7 +27,7 @@ export type OwnNodesOrder =
   | { readonly kind: "cancelSeries" };
 
 export type OwnNodesNews =
-  /** All events up to this time have been sent. The first one says that the wire is open. */
+  /** All events up to this time have been sent. */
   | { readonly kind: "time"; readonly time: Millis }
   | { readonly kind: "warning"; readonly warning: OwnNodesWarning }
   | { readonly kind: "folder"; readonly folder: string }

@@ -8,6 +8,7 @@ import { Warnings } from "./warnings.ts";
 /** Nodes that are ready to start, with their open wire. */
 export interface ReadyNodes extends Pick<RouterOptions, "wire" | "launcher" | "readerFor"> {
   readonly wireName: string;
+  readonly oldFiles?: number;
   /** Closes the wire, keeps what the nodes wrote, and removes what was made for them. Never rejects. */
   close(): Promise<KeptFiles | undefined | void>;
 }
@@ -54,7 +55,7 @@ export async function openRoutedSource(
       if (kept === undefined) return result;
       // The report must not pass a part of the files off as all.
       into.describe({ missing: [...result.missing, ...kept.problems] });
-      return { ...result, kept };
+      return { ...result, kept, oldFiles: nodes.oldFiles };
     },
   };
 }

@@ -5,22 +5,24 @@ import {
   type Member,
   type Situation,
 } from "../../../cluster/index.ts";
+import { sleep } from "../../../platform/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
-import { raftosExcuse, type Finding } from "../../../rules/index.ts";
+import type { Finding } from "../../../rules/index.ts";
 import { Outcomes, stopped, type ActionOutcome, type RunInput } from "../../../run/index.ts";
 import type { ActionId, MessageId, Refusal, TraceEvent } from "../../../trace/index.ts";
 import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
 import type { MessageGuess, MessageReader, ReadingContext } from "../reading/index.ts";
-import type {
-  ClientOperation,
-  ClientOutcome,
-  LearningView,
-  OperationName,
-  StartFailure,
-  Switchboard,
-  Wire,
-  WireMessage,
-  WireNode,
+import {
+  nameOfId,
+  type ClientOperation,
+  type ClientOutcome,
+  type LearningView,
+  type OperationName,
+  type StartFailure,
+  type Switchboard,
+  type Wire,
+  type WireMessage,
+  type WireNode,
 } from "../wire.ts";
 import { Backlog } from "./backlog.ts";
 import { Clients, operationOf, type ClientAction } from "./clients.ts";
@@ -28,6 +30,7 @@ import { LeaderlessTime } from "./leaderless.ts";
 import type { RouterLimits } from "./limits.ts";
 import { NodeProcesses, type Launcher } from "./lives.ts";
 import { RouterNetwork } from "./network.ts";
+import { RaftosBlame } from "./raftos-blame.ts";
 import { RunWriter } from "./run-writer.ts";
 import type { Warnings } from "./warnings.ts";
 
@@ -56,12 +59,15 @@ const faults = [
 /** A node may need this long to start. If a shorter run is silent, the node is not at fault. */
 const startMillis = 2000;
 
+/** How long the run waits for the nodes' own addresses, and how often it looks for them. */
+const addressWait = { mostMillis: 10_000, restMillis: 20 };
+
 /** A run may be saved while it goes on, so its description is renewed this often. */
 const describeMillis = 1000;
 
 /** Stands between the nodes of a wire. It carries out the user's actions, and feeds what happens to a run. */
 export class Router implements Switchboard, OwnNodesControl {
-  readonly members: readonly Member[];
+  members: readonly Member[];
   readonly #options: RouterOptions;
   readonly #ids: readonly NodeId[];
   readonly #backlog: Backlog;
@@ -69,6 +75,7 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #lives: NodeProcesses;
   readonly #clients: Clients | undefined;
   readonly #writer: RunWriter;
+  readonly #blame: RaftosBlame | undefined;
   readonly #leaderless = new LeaderlessTime();
   readonly #outcomes = new Outcomes();
   readonly #listeners = new Set<(event: TraceEvent) => void>();
@@ -78,7 +85,6 @@ export class Router implements Switchboard, OwnNodesControl {
   #origin: number | undefined;
   #isStopped = false;
   #actions = 0;
-  #excuses: readonly string[] = [];
 
   constructor(options: RouterOptions) {
     const { wire, launcher, warnings, seed, limits } = options;
@@ -93,6 +99,7 @@ export class Router implements Switchboard, OwnNodesControl {
     this.#options = options;
     this.#ids = nodes;
     this.#backlog = backlog;
+    this.#blame = wire.isScripted === true ? new RaftosBlame() : undefined;
     this.#network = new RouterNetwork({ nodes, seed, limits, backlog, now, isUp, onLimit });
     this.#clients = wire.client && new Clients(wire.client, backlog, isUp);
     this.#lives = new NodeProcesses({
@@ -141,17 +148,14 @@ export class Router implements Switchboard, OwnNodesControl {
   async run(into: RunInput, signal: AbortSignal): Promise<OwnNodesResult> {
     this.#into = into;
     this.#origin = performance.now();
-    const reading = this.#backlog.read(
-      (sighting, time) => this.#writer.take(sighting, time),
-      () => into.rest(),
-    );
+    const ending = new AbortController();
+    const reading = this.#read(into, ending.signal);
     const silence = setTimeout(() => this.#tellSilence(), this.#options.limits.silenceMillis);
     const describing = setInterval(() => {
       this.#describe([]);
       this.#lookForLeader();
     }, describeMillis);
     const failed = new Promise<StartFailure>((resolve) => (this.#onFailure = resolve));
-    const ending = new AbortController();
     let failure: StartFailure | void;
     try {
       if (!signal.aborted) this.#lives.startAll();
@@ -166,7 +170,8 @@ export class Router implements Switchboard, OwnNodesControl {
     }
     if (failure !== undefined) throw failure;
     const { clients, diagnoses } = this.#writer.end(this.#backlog.readTime);
-    if (diagnoses.length > 0) into.describe({ diagnoses });
+    if (diagnoses.length > 0)
+      into.describe({ diagnoses: this.#blame?.diagnoses(diagnoses) ?? diagnoses });
     const missing = this.#describe(this.isScripted ? [] : clients.missing);
     const { kept: warnings } = this.#options.warnings;
     return {
@@ -246,6 +251,32 @@ export class Router implements Switchboard, OwnNodesControl {
     if (this.#clients === undefined || !canAsk) return { kind: "refused" };
     const question = { node: this.#ids.indexOf(node), action: this.#newId(), operation };
     return await this.#clients.ask(question, signal);
+  }
+
+  async #read(into: RunInput, signal: AbortSignal): Promise<void> {
+    if (this.#options.wire.addressOf !== undefined) {
+      this.members = await this.#membersWithAddresses(signal);
+      into.begin({ members: this.members });
+    }
+    await this.#backlog.read(
+      (sighting, time) => this.#writer.take(sighting, time),
+      () => into.rest(),
+    );
+  }
+
+  /** A run names its members before its first event. A node that says nothing in time gets no address. */
+  async #membersWithAddresses(signal: AbortSignal): Promise<readonly Member[]> {
+    const { wire } = this.#options;
+    const isAwaited = (id: NodeId, node: number) =>
+      this.isUp(id) && wire.addressOf?.(node) === undefined;
+    const mayWait = () =>
+      !signal.aborted && !this.cannotStart && this.#now() < addressWait.mostMillis;
+    do await sleep(addressWait.restMillis, signal);
+    while (mayWait() && this.#ids.some(isAwaited));
+    return this.members.map((member, node) => ({
+      ...member,
+      address: wire.addressOf?.(node) ?? "",
+    }));
   }
 
   async #learnClient(signal: AbortSignal): Promise<void> {
@@ -329,9 +360,7 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   #note(finding: Finding): void {
-    const isOfMessages = finding.certainty === "proved" && finding.rule !== "node-keeps-running";
-    if (this.isScripted && isOfMessages) this.#excuses = [raftosExcuse];
-    this.#into?.note(finding);
+    this.#into?.note(this.#blame?.take(finding) ?? finding);
   }
 
   #take(event: TraceEvent): void {
@@ -387,7 +416,7 @@ export class Router implements Switchboard, OwnNodesControl {
       this.#network.count === 0
         ? [`No rule can be judged, because ${silence}.`]
         : this.#writer.reader.missing;
-    const missing = [gap ?? [], aboutMessages, aboutClients, this.#excuses].flat();
+    const missing = [gap ?? [], aboutMessages, aboutClients, this.#blame?.excuses ?? []].flat();
     this.#into?.describe({ missing });
     return missing;
   }
@@ -408,7 +437,6 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 }
 
-/** A bare number would be hard to read in a sentence. */
 function memberOf({ id, address }: WireNode): Member {
-  return { id, name: /^\d{1,2}$/.test(id) ? `node ${id}` : id, address };
+  return { id, name: nameOfId(id), address };
 }

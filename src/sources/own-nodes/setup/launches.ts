@@ -1,6 +1,7 @@
 import { lstat, mkdir, rm, writeFile, copyFile, readdir, stat, symlink } from "node:fs/promises";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
 import { makeTemporaryFolder, runFoldersName } from "../../../platform/node/index.ts";
+import { kindOf } from "../../text/index.ts";
 import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
 import { portForNode } from "./node-port.ts";
@@ -13,6 +14,8 @@ export interface Launches {
   readonly nodes: readonly Launch[];
   /** The value of `{folder}` for each node. */
   readonly scratchFolders: readonly string[];
+  /** How many files of an earlier run were left out of each copy. */
+  readonly oldFiles: number;
   /** Removes the scratch folders. Call it after the processes have ended. Never rejects. */
   remove(): Promise<void>;
 }
@@ -25,6 +28,7 @@ export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]):
     const secondPorts = await freePorts(wired);
     const nodes: Launch[] = [];
     const scratchFolders: string[] = [];
+    let oldFiles = 0;
     for (const [index, node] of wired.entries()) {
       const placeOf = ({ id, address, port2 }: WireNode, at: number): NodePlace => {
         const seen = at === index ? address : (node.reaches[at] ?? address);
@@ -34,10 +38,12 @@ export async function prepareLaunches(setup: Setup, wired: readonly WireNode[]):
       };
       const folder = join(scratch, `node${index + 1}`);
       scratchFolders.push(folder);
+      await mkdir(folder);
+      if (setup.copy) ({ oldFiles } = await copyProject(setup, folder));
       const [own, all] = [placeOf(node, index), wired.map(placeOf)];
       nodes.push(await prepareNode(setup, node, { own, all, folder, project: setup.project }));
     }
-    return { nodes, scratchFolders, remove };
+    return { nodes, scratchFolders, oldFiles, remove };
   } catch (error) {
     await remove();
     throw error;
@@ -49,8 +55,6 @@ async function prepareNode(
   wired: WireNode,
   values: PlaceholderValues,
 ): Promise<Launch> {
-  await mkdir(values.folder);
-  if (setup.copy) await copyProject(setup.project, values.folder);
   for (const [name, text] of Object.entries(setup.files)) {
     await writeInside(values.folder, name, fillText(text, values));
   }
@@ -105,13 +109,21 @@ const mostFiles = 5000;
 const mostBytes = 200_000_000;
 
 /** Copies the project into an empty folder. Installed packages are linked. Rejects with a sentence. */
-async function copyProject(project: string, target: string): Promise<void> {
-  let [files, bytes] = [0, 0];
+async function copyProject(
+  { project, wire }: Setup,
+  target: string,
+): Promise<Pick<Launches, "oldFiles">> {
+  let [files, bytes, oldFiles] = [0, 0, 0];
   const copyFolder = async (from: string, to: string): Promise<void> => {
     for (const entry of await readdir(from, { withFileTypes: true })) {
       const [source, copy] = [join(from, entry.name), join(to, entry.name)];
       const found = await stat(source).catch(() => undefined);
       if (found === undefined || [".git", runFoldersName].includes(entry.name)) continue;
+      // raftos 0.2.6 commits nothing after it has started with an old log, so each write would hang.
+      if (wire === "raftos" && found.isFile() && kindOf(entry.name) !== null) {
+        oldFiles++;
+        continue;
+      }
       files++;
       bytes += found.size;
       if (files > mostFiles || bytes > mostBytes) {
@@ -130,4 +142,5 @@ async function copyProject(project: string, target: string): Promise<void> {
     }
   };
   await copyFolder(project, target);
+  return { oldFiles };
 }

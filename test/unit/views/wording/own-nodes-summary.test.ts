@@ -53,6 +53,7 @@ test("an error is an accusation, and a hint is none", () => {
   const [hint, error] = [{ certainty: "likely" }, { certainty: "proved" }] as const;
   assert.match(linesOf({}, { findings: [hint] })[0] ?? "", /^No rule .*: 0 errors, 1 hint\.$/);
   assert.match(linesOf({}, { findings: [hint, error] })[0] ?? "", /^Your nodes broke a rule/);
+  assert.match(linesOf({}, { findings: [error], wire: "raftos" })[0] ?? "", /^raftos itself broke/);
 });
 
 test("without an entry, the first line says so and how to change it, and no other line repeats it", () => {

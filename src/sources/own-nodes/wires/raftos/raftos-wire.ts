@@ -5,9 +5,10 @@ import { createServer, type Server, type Socket } from "node:net";
 import { join } from "node:path";
 import { errorText, makeTemporaryFolder } from "../../../../platform/node/index.ts";
 import { LineSplitter } from "../../processes/index.ts";
-import type { Setup } from "../../setup/index.ts";
+import { setupName, type Setup } from "../../setup/index.ts";
 import {
   messageBytesLimit,
+  nameOfId,
   StartFailure,
   type Switchboard,
   type Wire,
@@ -103,6 +104,11 @@ class RaftosWire implements Wire {
     });
   }
 
+  addressOf(node: number): string | undefined {
+    const address = this.#shims[node]?.address;
+    return address && `${address.host}:${address.port}`;
+  }
+
   started(node: number): void {
     const shim = this.#shims[node];
     if (shim !== undefined) shim.isRunning = true;
@@ -150,6 +156,14 @@ class RaftosWire implements Wire {
         "has registered a second address, which gets no messages. Raft Lab needs a process for each node, so each must register one address.",
       );
       return undefined;
+    }
+    const planned = this.#prepared.addresses[shim.node] ?? "";
+    if (planned !== "" && !planned.endsWith(`:${address.port}`)) {
+      this.#warn(
+        shim,
+        "address",
+        `listens on port ${address.port}, and not at ${planned}. Check "id" and "address" in ${setupName}.`,
+      );
     }
     shim.link?.destroy();
     shim.link = socket;
@@ -206,6 +220,6 @@ class RaftosWire implements Wire {
   }
 
   #warn({ node, id }: Shim, topic: string, predicate: string): void {
-    this.#switchboard.warn(node, topic, `${id} ${predicate}`);
+    this.#switchboard.warn(node, topic, `${nameOfId(id)} ${predicate}`);
   }
 }

@@ -8,6 +8,8 @@ import { StartFailure } from "../../../../../src/sources/own-nodes/index.ts";
 import { CallsLearning } from "../../../../../src/sources/own-nodes/wires/calls/calls-learning.ts";
 import { ValueWatch } from "../../../../../src/sources/own-nodes/wires/calls/value-watch.ts";
 import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/index.ts";
+import { causeHeading } from "../../../../../src/views/wording/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { until } from "../../../../support/until.ts";
 import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
 
@@ -203,6 +205,12 @@ test("a run says that a rule about messages is raftos's fault, but only with raf
     nodes.heartbeat("c", "b");
     await nodes.settled();
     assert.equal((await nodes.stop()).missing.includes(raftosExcuse), isScripted);
+    const { history, description } = nodes.run;
+    assert.equal(history.findings[0]?.text.startsWith("In raftos itself: "), isScripted);
+    assert.equal(
+      causeHeading(description.diagnoses?.[0] ?? assert.fail(), inEnglish),
+      isScripted ? "raftos itself broke a rule:" : "The first mistake:",
+    );
   }
 });
 

@@ -21,15 +21,18 @@ export {
   type SeriesResult,
   type SeriesStep,
 } from "./series/index.ts";
-export { proposeSetup, type SetupProposal } from "./proposal/index.ts";
+export { hasRaftosScripts, proposeSetup, type SetupProposal } from "./proposal/index.ts";
 export {
   commandLinesOf,
   loadSetup,
   mostOwnNodes,
+  runNameOf,
   setupMistakeText,
   setupName,
   setupOfFlags,
   wireNames,
+  withProgram,
   type Setup,
   type SetupFlags,
 } from "./setup/index.ts";
+export { findRaftosPythons, pythonWithRaftos } from "./wires/raftos/index.ts";

@@ -12,13 +12,14 @@ export interface OwnNodesAsked {
 }
 
 /** The least and the greatest value of each option that takes a whole number. */
-const ranges = { nodes: [1, mostOwnNodes], seed: [0, 2 ** 32 - 1] } as const;
+const ranges = { nodes: [1, mostOwnNodes], task: [1, 9], seed: [0, 2 ** 32 - 1] } as const;
 
 const mostSeconds = 24 * 60 * 60;
 
 export const runOptions = {
   wire: { type: "string" },
   nodes: { type: "string" },
+  task: { type: "string" },
   seconds: { type: "string" },
   faults: { type: "boolean", default: false },
   seed: { type: "string" },
@@ -39,7 +40,7 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
   if (values.wire !== undefined && wire === undefined) {
     throw new UsageError(`--wire must be one of ${wireNames.join(", ")}, not ${values.wire}`);
   }
-  for (const name of ["nodes", "seed"] as const) {
+  for (const name of ["nodes", "task", "seed"] as const) {
     const [text, [least, most]] = [values[name], ranges[name]];
     if (text === undefined || (/^\d+$/.test(text) && least <= +text && +text <= most)) continue;
     throw new UsageError(`--${name} needs a whole number from ${least} to ${most}, not ${text}`);
@@ -51,7 +52,7 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
     );
   }
   return {
-    flags: { wire, nodes: numberIn(values.nodes), command },
+    flags: { wire, nodes: numberIn(values.nodes), command, task: numberIn(values.task) },
     seconds,
     hasFaults: values.faults,
     seed: numberIn(values.seed),

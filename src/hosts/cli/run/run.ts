@@ -1,10 +1,12 @@
-import { basename, join } from "node:path";
+import { join } from "node:path";
 import { counted } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
   commandLinesOf,
+  findRaftosPythons,
   loadSetup,
   proposeSetup,
+  runNameOf,
   setupMistakeText,
   setupName,
   setupOfFlags,
@@ -25,7 +27,7 @@ import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
 
 const help = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
-                    [--out FILE.rafttrace] [--format text|json] [-- COMMAND…]
+                    [--task N] [--out FILE.rafttrace] [--format text|json] [-- COMMAND…]
 
 run starts your own Raft nodes, in any language, reads the messages between them, and
 reports which rules of Raft they break. Clients write and read, if their protocol is known.
@@ -35,6 +37,7 @@ What the nodes write in their copies of the project is kept in raft-lab-runs.
 
   --wire W       how the nodes talk: ${wireNames.join(", ")}
   --nodes N      the number of nodes
+  --task N       which of the file's "tasks" to start; by default the first
   --seconds S    how long to run after the first election: 10, or with --faults until
                  each step was taken once. A short run leaves out the last steps, and a
                  long one repeats them. Slow elections make the run longer. run waits 30
@@ -81,12 +84,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   );
   let ended;
   try {
-    ended = await feedOwnNodes(
-      setup,
-      { ...asked, seed, name: basename(setup.project) },
-      { say },
-      signal,
-    );
+    ended = await feedOwnNodes(setup, { ...asked, seed, name: runNameOf(setup) }, { say }, signal);
   } catch (error) {
     if (!(error instanceof StartFailure)) throw error;
     const lines = error.message.split("\n").map((line) => `${oneLine(line)}\n`);
@@ -94,6 +92,9 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
     return exitCodes.wrong;
   }
   terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended));
+  const { all = [], chosen = 0 } = setup.tasks ?? {};
+  const next = all.find((task) => task > chosen);
+  if (next !== undefined) say(`This was task ${chosen}. Go on with: raft-lab run --task ${next}\n`);
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)
@@ -125,7 +126,7 @@ async function setupFor(
   }
   if (reading?.kind === "read") return reading.setup;
   if (reading !== undefined) throw new UsageError(...reading.mistakes.map(setupMistakeText));
-  const { text } = await proposeSetup(project);
+  const { text } = await proposeSetup(project, findRaftosPythons);
   terminal.err(
     isEmpty
       ? `raft-lab: ${setupName} was empty, so nothing was started, and a guess at it is printed.\nCheck that guess in the file, and run the command again.\n`

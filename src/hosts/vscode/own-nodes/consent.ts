@@ -12,7 +12,8 @@ export async function consentTo(
   file: Uri,
   memento: Memento,
 ): Promise<"start" | "edit" | undefined> {
-  const key = `raftLab.ownNodes.agreed ${file.fsPath}`;
+  const task = setup.tasks === undefined ? "" : ` task ${setup.tasks.chosen}`;
+  const key = `raftLab.ownNodes.agreed ${file.fsPath}${task}`;
   const [agreed, text] = [memento.get(key), launchText(setup)];
   if (agreed === text) return "start";
   const name = workspace.asRelativePath(file);

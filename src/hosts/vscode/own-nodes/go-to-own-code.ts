@@ -3,7 +3,7 @@ import { fieldsOf } from "../../../commands/index.ts";
 import type { HandlerShown } from "../ui/api.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
-import { lastSetupFile } from "./setup-choice.ts";
+import { lastSetupFile } from "../window/last-setup.ts";
 
 /** Opens `{ file, line }` in the project whose nodes ran last. A saved run may name any path. */
 export async function goToOwnCode(

@@ -1,10 +1,17 @@
 import { FileType, l10n, Uri, window, workspace, type ExtensionContext } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
-import { proposeSetup, setupName, type SetupProposal } from "../../../sources/own-nodes/index.ts";
+import { pathExists } from "../../../platform/node/index.ts";
+import {
+  findRaftosPythons,
+  proposeSetup,
+  setupName,
+  type SetupProposal,
+} from "../../../sources/own-nodes/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { lastSetupFile } from "../window/last-setup.ts";
 import { copySample, writeNew } from "./node/new-files.ts";
 import { pythonProgram } from "./node/python-program.ts";
 
@@ -13,8 +20,6 @@ type Chosen = Promise<Uri | Refused | undefined>;
 interface Way extends PickItem {
   readonly choose: () => Chosen;
 }
-
-const lastFileKey = "raftLab.ownNodes.file";
 
 /** The search for files looks into this many folders of the workspace. */
 const mostFolders = 200;
@@ -33,22 +38,21 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
     label: l10n.t("Start {0}", workspace.asRelativePath(file)),
     choose: () => Promise.resolve(file),
   }));
+  const title = l10n.t("Looking for your node's program");
+  const propose = () => proposeSetup(root.fsPath, findRaftosPythons);
+  const proposal = hasUsual ? undefined : await withProgressIfLong(title, propose);
+  // The search for a Python may take seconds, in which the student may have pressed the button twice.
+  if (!hasUsual && (await pathExists(usual.fsPath))) return undefined;
+  // The list Your Lab has offered these very scripts.
+  if (isAgain && files.length === 0 && proposal?.wire === "raftos")
+    return await newSetup(root, proposal);
   const way = await pickOne({
     title: l10n.t("Start My Own Nodes"),
     placeholder: l10n.t("Which nodes?"),
-    items: hasUsual ? written : [...written, ...(await newWays(root, extension))],
+    items: proposal === undefined ? written : [...written, ...newWays(root, proposal, extension)],
     active: undefined,
   });
   return await way?.choose();
-}
-
-export function lastSetupFile({ workspaceState }: ExtensionContext): Uri | undefined {
-  const path = workspaceState.get(lastFileKey);
-  return typeof path === "string" ? Uri.file(path) : undefined;
-}
-
-export function rememberSetupFile(file: Uri, { workspaceState }: ExtensionContext): Thenable<void> {
-  return workspaceState.update(lastFileKey, file.fsPath);
 }
 
 /** The last file first, then those in the folders of the workspace and in the folders directly inside them. */
@@ -68,9 +72,7 @@ async function setupFiles(last: Uri | undefined): Promise<readonly Uri[]> {
 }
 
 /** The ways for a workspace that has no file of its own yet. */
-async function newWays(root: Uri, extension: ExtensionContext): Promise<readonly Way[]> {
-  const title = l10n.t("Looking for your node's program");
-  const proposal = await withProgressIfLong(title, () => proposeSetup(root.fsPath));
+function newWays(root: Uri, proposal: SetupProposal, extension: ExtensionContext): readonly Way[] {
   const { program, wire, command } = proposal;
   const own: Way = {
     ...(program === undefined

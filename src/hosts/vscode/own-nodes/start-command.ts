@@ -2,6 +2,7 @@ import { l10n, Range, Uri, ViewColumn, window, workspace, type LogOutputChannel 
 import { fieldsOf, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
+  runNameOf,
   setupMistakeText,
   setupName,
   type OwnNodesWarning,
@@ -9,16 +10,19 @@ import {
 } from "../../../sources/own-nodes/index.ts";
 import type { OwnNodesStarted } from "../ui/api.ts";
 import { fileArgument } from "../ui/arguments.ts";
+import { pickOne } from "../ui/ask.ts";
 import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { say } from "../ui/say.ts";
 import { rememberRunFolder } from "../window/last-run.ts";
+import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
 import type { Parts } from "../window/parts.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
-import { chosenSetupFile, lastSetupFile, rememberSetupFile } from "./setup-choice.ts";
+import { settlePython } from "./python-choice.ts";
+import { chosenSetupFile } from "./setup-choice.ts";
 
 type Answer = Promise<OwnNodesStarted | Refused | undefined>;
 
@@ -42,7 +46,24 @@ export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
   }
   // The student wants to run the code that they see.
   await workspace.saveAll(false);
+  const { task } = fieldsOf(raw);
+  if (typeof task === "number") return await startFrom(file, task, parts);
   const reading = await loadSetup(Uri.joinPath(file, "..").fsPath);
+  const tasks = reading?.kind === "read" ? (reading.setup.tasks?.all ?? []) : [];
+  const last = tasks.find((each) => each === lastSetupTask(parts.extension));
+  if (isAgain || tasks.length < 2) return await startFrom(file, last, parts);
+  const chosen = await pickOne({
+    title: l10n.t("Start My Own Nodes"),
+    placeholder: l10n.t("Which task? One report shows all that you have run."),
+    items: tasks.map((number) => ({ label: l10n.t("Task {0}", number), number })),
+    active: undefined,
+  });
+  return chosen && (await startFrom(file, chosen.number, parts));
+}
+
+/** Reads the file, and starts its nodes if the student agrees. */
+async function startFrom(file: Uri, task: number | undefined, parts: Parts): Answer {
+  const reading = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
   if (reading === undefined) {
     return refuse(l10n.t("{0} does not exist.", workspace.asRelativePath(file)));
   }
@@ -53,16 +74,19 @@ export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
   }
   const consent = await consentTo(reading.setup, file, parts.extension.workspaceState);
   if (consent === "edit") await showFile(file);
-  return consent === "start" ? await start(reading.setup, file, parts) : undefined;
+  if (consent !== "start") return undefined;
+  const python = await settlePython(reading.setup, file);
+  if (python === "changed") return await startFrom(file, task, parts);
+  return python === "kept" ? await start(reading.setup, file, parts) : undefined;
 }
 
 /** Starts the very setup that the user has seen. The file is not read again. */
 async function start(setup: Setup, file: Uri, parts: Parts): Answer {
   const { lab, panel, extension, channel } = parts;
-  await rememberSetupFile(file, extension);
+  await rememberSetup(file, setup.tasks?.chosen, extension);
   // Another cluster may have been started while the user was asked.
   if (lab.started.kind !== "idle") return refuseBusy(parts);
-  const task = { setup, name: file.path.split("/").at(-2) ?? "", seed: drawSeed() };
+  const task = { setup, name: runNameOf(setup), seed: drawSeed() };
   const edit: Offer = {
     label: l10n.t("Open {0}", setupName),
     command: "raftLab.openNodesFile",

@@ -44,7 +44,10 @@ export interface Started {
   readonly folder: string;
 }
 
-/** `raftLab.startOwnNodes`, called with a `raft-nodes.jsonc`, or with `{ isAgain: true }` for the last one. */
+/**
+ * `raftLab.startOwnNodes`, called with a `raft-nodes.jsonc`, or with `{ isAgain: true }` for the last one.
+ * `task` chooses one of its tasks.
+ */
 export interface OwnNodesStarted {
   readonly members: readonly Member[];
   /** The absolute path of that file. */

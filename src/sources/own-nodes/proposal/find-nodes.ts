@@ -55,7 +55,7 @@ export function findNodes(
   const lacksExamples = shared === undefined && lines.length < count;
   const commands = shared === undefined ? lines.slice(0, lacksExamples ? 1 : count) : [shared];
   const usesId = JSON.stringify([commands, told.environment, told.input]).includes("{id}");
-  const ids = usesId ? idsOf(told, shown, inList, count) : undefined;
+  const ids = usesId ? idsOf(told, shown, inList, count, firstIdIn(program)) : undefined;
   return { count, commands, ids, fixed, told, example, lacksExamples };
 }
 
@@ -83,6 +83,7 @@ function idsOf(
   shown: readonly NodeArguments[],
   list: FixedNodes | undefined,
   count: number,
+  usualFirst: string,
 ): readonly string[] {
   // A port that is used as an id would be wrong, because the nodes get other ports.
   const ofExamples = shown.flatMap(({ id = "" }) =>
@@ -93,5 +94,10 @@ function idsOf(
   const fits = (name: string) =>
     told.id === undefined ? !told.hasNumberAsId || /^\d{1,3}$/.test(name) : name === told.id;
   if (list?.firstId === undefined && list?.names?.some(fits) === true) return list.names;
-  return [list?.firstId ?? told.id ?? "0"];
+  return [list?.firstId ?? told.id ?? usualFirst];
+}
+
+/** A program that looks up its port as in `PORTS[NODE_ID - 1]` counts its nodes from 1. */
+function firstIdIn({ main }: NodeProgram): string {
+  return /(?:ports|addresses|nodes)\[[\w.()]{1,40} ?- ?1\]/i.test(main.text) ? "1" : "0";
 }

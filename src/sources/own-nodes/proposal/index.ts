@@ -1,2 +1,3 @@
 export { proposeSetup, type SetupProposal } from "./propose-setup.ts";
 export { readProjectFiles } from "./project-files.ts";
+export { hasRaftosScripts } from "./has-raftos-scripts.ts";

@@ -75,7 +75,7 @@ export async function findNodePrograms(
     const reached = new Set<ProjectFile>([main]);
     for (const file of reached) for (const other of imports.get(file) ?? []) reached.add(other);
     const has = (sign: RegExp) => [...reached].some((file) => signs.get(file)?.has(sign));
-    const [wire] = wireSigns.find(([, ...patterns]) => patterns.every(has)) ?? [];
+    const wire = wireShownBy(has);
     const isRaft = wire === "raftos" || raftSigns.every(has);
     if (!isRaft && (wire === undefined || !raftSigns.some(has))) continue;
     const name = posix.basename(main.path);
@@ -96,6 +96,11 @@ export async function findNodePrograms(
     scored.push([points.reduce((a, b) => a + b), { main, scripts, code: [...reached], wire }]);
   }
   return scored.toSorted(([a], [b]) => b - a).map(([, program]) => program);
+}
+
+/** `has` says whether the code has a sign. */
+export function wireShownBy(has: (sign: RegExp) => boolean): WireName | undefined {
+  return wireSigns.find(([, ...patterns]) => patterns.every(has))?.[0];
 }
 
 /** The files that a file may use. It goes by names alone, so it may find too many. */

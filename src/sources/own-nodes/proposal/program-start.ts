@@ -14,10 +14,15 @@ export interface ProgramStart {
   readonly advice?: string | undefined;
 }
 
+/** A project, and the Python that is best for it unless it has an environment of its own. */
+export interface KnownProject extends ProjectFiles {
+  readonly python?: string | undefined;
+}
+
 /** How a program of its language is started. */
 export async function programStartOf(
   program: NodeProgram,
-  known: ProjectFiles,
+  known: KnownProject,
   project: string,
 ): Promise<ProgramStart> {
   const { path, kind, text } = program.main;
@@ -65,7 +70,7 @@ async function pythonStart(
   program: NodeProgram,
   script: string,
   folder: string,
-  known: ProjectFiles,
+  known: KnownProject,
   project: string,
 ): Promise<ProgramStart> {
   const python = await pythonFor(program.main.path, folder, known, project);
@@ -96,7 +101,7 @@ async function pythonStart(
 async function pythonFor(
   main: string,
   folder: string,
-  { paths }: ProjectFiles,
+  { paths, python: best }: KnownProject,
   project: string,
 ): Promise<string> {
   const isWindows = process.platform === "win32";
@@ -108,7 +113,7 @@ async function pythonFor(
       if (await pathExists(join(project, python))) return posix.relative(folder, python);
     }
   }
-  return isWindows ? "python" : "python3";
+  return best ?? (isWindows ? "python" : "python3");
 }
 
 /** A script runs in its own folder if it names a file that lies there. */

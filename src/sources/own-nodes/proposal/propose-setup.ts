@@ -1,14 +1,16 @@
 import { Pace } from "../../../platform/index.ts";
 import type { WireName } from "../setup/index.ts";
 import { whyNoDetour } from "../wires/calls/index.ts";
+import type { RaftosPython } from "../wires/raftos/index.ts";
 import { findNodes } from "./find-nodes.ts";
+import { keysOfTasks, programsOfTasks } from "./lab-tasks.ts";
 import { nodeKeysOf, type ProposedKey } from "./node-keys.ts";
 import { findNodePrograms, type NodeProgram } from "./node-programs.ts";
-import { programStartOf } from "./program-start.ts";
-import { readProjectFiles, type ProjectFiles } from "./project-files.ts";
+import { programStartOf, type KnownProject } from "./program-start.ts";
+import { readProjectFiles } from "./project-files.ts";
 import { sharedFormOf } from "./shared-form.ts";
 
-/** A guess at how a student's nodes start. Nothing was run to make it. */
+/** A guess at how a student's nodes start. None of their code was run to make it. */
 export interface SetupProposal {
   /** The main file, from the project's folder. Undefined if no node was found: then `text` is a form. */
   readonly program: string | undefined;
@@ -22,10 +24,27 @@ export interface SetupProposal {
 }
 
 /** Looks at a project, and proposes a setup for the program that is most likely a node. */
-export async function proposeSetup(project: string): Promise<SetupProposal> {
-  const known = await readProjectFiles(project);
-  const [program, ...others] = await findNodePrograms(known.files, new Pace());
-  return program === undefined ? blankProposal() : proposalFor(program, others, known, project);
+export async function proposeSetup(
+  project: string,
+  findPythons?: () => Promise<readonly RaftosPython[]>,
+): Promise<SetupProposal> {
+  const read = await readProjectFiles(project);
+  const [program, ...others] = await findNodePrograms(read.files, new Pace());
+  if (program === undefined) return blankProposal();
+  const isRaftos = program.wire === "raftos";
+  const pythons = isRaftos ? await findPythons?.() : [];
+  const known = { ...read, python: pythons?.[0]?.program };
+  const { keys, ...likeliest } = await proposalFor(program, others, known, project);
+  const tasks = isRaftos ? programsOfTasks([program, ...others]) : [];
+  if (tasks.length < 2) return { ...likeliest, text: setupTextOf(likeliest.advice, keys) };
+  const ofTasks = new Map<number, readonly ProposedKey[]>();
+  const advice: string[] = [];
+  for (const [task, scripts] of tasks) {
+    const proposal = await proposalFor(scripts, [], known, project);
+    ofTasks.set(task, proposal.keys);
+    advice.push(...proposal.advice.filter((sentence) => !advice.includes(sentence)));
+  }
+  return { ...likeliest, advice, text: setupTextOf(advice, keysOfTasks(ofTasks)) };
 }
 
 function blankProposal(): SetupProposal {
@@ -56,9 +75,9 @@ const writesFiles =
 async function proposalFor(
   program: NodeProgram,
   others: readonly NodeProgram[],
-  known: ProjectFiles,
+  known: KnownProject,
   project: string,
-): Promise<SetupProposal> {
+): Promise<Omit<SetupProposal, "text"> & { readonly keys: readonly ProposedKey[] }> {
   const wire = program.wire ?? "http";
   const start = await programStartOf(program, known, project);
   const otherStarts = await Promise.all(
@@ -107,11 +126,13 @@ async function proposalFor(
       "The code writes files, so each node runs in a fresh copy of the project.",
     ],
   ];
-  const text = setupTextOf(
+  return {
+    program: program.main.path,
+    wire,
+    command,
     advice,
-    keys.filter((key) => key !== false),
-  );
-  return { program: program.main.path, wire, command, advice, text };
+    keys: keys.filter((key) => key !== false),
+  };
 }
 
 const mostOthers = 5;
@@ -143,12 +164,17 @@ function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): s
   return `${lines.join("\n")}\n`;
 }
 
-/** A value on one line. A list of objects gets a line for each. */
+/** A value on one line. If it consists of objects, each of them gets a line. */
 function valueText(value: unknown): string {
-  if (!Array.isArray(value) || typeof value[0] !== "object") {
-    return JSON.stringify(value, undefined, 1).replaceAll(/\n ?/g, " ");
-  }
-  return `[\n${value.map((item) => `    ${valueText(item)},\n`).join("")}  ]`;
+  const parts = typeof value === "object" ? Object.entries(value ?? {}) : [];
+  if (typeof parts[0]?.[1] !== "object") return valueLine(value);
+  return Array.isArray(value)
+    ? `[\n${value.map((item) => `    ${valueLine(item)},\n`).join("")}  ]`
+    : `{\n${parts.map(([key, item]) => `    "${key}": ${valueLine(item)},\n`).join("")}  }`;
+}
+
+function valueLine(value: unknown): string {
+  return JSON.stringify(value, undefined, 1).replaceAll(/\n {0,9}/g, " ");
 }
 
 /** A comment may quote the name of a file, and a line end in that name must not end the comment. */

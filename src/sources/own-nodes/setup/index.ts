@@ -14,6 +14,7 @@ export {
 } from "./read-setup.ts";
 export {
   mostOwnNodes,
+  runNameOf,
   setupName,
   usualNodeCount,
   wireNames,
@@ -23,3 +24,4 @@ export {
   type Setup,
   type WireName,
 } from "./setup.ts";
+export { withProgram } from "./with-program.ts";

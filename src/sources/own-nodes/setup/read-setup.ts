@@ -6,6 +6,7 @@ import { parseSettings, type Setting } from "../../settings/index.ts";
 import { correctionsIn } from "../../translation/index.ts";
 import { commandLineOf } from "./command-words.ts";
 import { nodeSetupsIn } from "./read-nodes.ts";
+import { chosenTaskIn } from "./read-tasks.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
 import {
   setupName,
@@ -35,11 +36,13 @@ export interface SetupFlags {
   readonly wire?: WireName | undefined;
   readonly nodes?: number | undefined;
   readonly command?: readonly string[] | undefined;
+  /** Chooses one of the file's `tasks`. */
+  readonly task?: number | undefined;
 }
 
 /** The keys that the file may have. Its schema in media/schemas has the same. */
 export const setupKeys = {
-  top: "$schema version wire command nodes id address environment input folder copy files proto client messages entry firstIndex".split(
+  top: "$schema version wire command nodes id address environment input folder tasks copy files proto client messages entry firstIndex".split(
     " ",
   ),
   client: ["write", "read"],
@@ -81,11 +84,14 @@ export function readSetup(text: string, project: string, flags: SetupFlags = {})
   if (!root.isObject) root.refuse("The file must be one object in braces.");
   else checkVersion(root.member("version"));
   if (mistakes.length > 0) return mistaken(...mistakes);
-  const written = root.object(setupKeys.top);
+  const task = chosenTaskIn(root.member("tasks"), flags.task);
+  if (mistakes.length > 0) return mistaken(...mistakes);
+  const shared = root.object(setupKeys.top);
+  const written = (key: string) => task?.settings.find((each) => each.key === key) ?? shared(key);
   const ofFlags = parseSettings(flagsText(flags, written("nodes")));
   const top = (key: string) =>
     ofFlags.root.members.find((each) => each.key === key) ?? written(key);
-  const setup = setupIn(top, resolve(project));
+  const setup = { ...setupIn(top, resolve(project)), ...(task && { tasks: task.tasks }) };
   const all = [
     ...ofFlags.mistakes.map(({ sentence }) => ({ sentence })),
     ...mistakes.toSorted((one, other) => one.line - other.line),

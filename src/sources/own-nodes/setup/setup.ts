@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import type { Corrections } from "../../translation/index.ts";
 
 /**
@@ -22,6 +23,8 @@ export interface Setup {
   readonly proto: readonly string[];
   readonly messages: Corrections;
   readonly client?: ClientSetup | undefined;
+  /** Only if the file has `tasks`: their numbers in rising order, and the one that this setup starts. */
+  readonly tasks?: { readonly all: readonly number[]; readonly chosen: number };
 }
 
 export interface NodeSetup {
@@ -66,6 +69,11 @@ export type WireName = (typeof wireNames)[number];
 /** Northeastern's course always runs five nodes, and many of its programs take 3 as the majority. */
 export function usualNodeCount(wire: unknown): number {
   return wire === "udp" ? 5 : 3;
+}
+
+/** The title of a run: the project's folder, and the task. */
+export function runNameOf({ project, tasks }: Setup): string {
+  return tasks === undefined ? basename(project) : `${basename(project)}, task ${tasks.chosen}`;
 }
 
 export const setupName = "raft-nodes.jsonc";

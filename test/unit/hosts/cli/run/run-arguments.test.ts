@@ -24,9 +24,9 @@ async function read(line: string): Promise<unknown> {
 
 test("all words after -- are the command, also those that look like our options", async () => {
   assert.deepEqual(
-    await read("--wire udp --nodes 5 --seconds 1.5 --faults --seed 0 -- go --help -- x"),
+    await read("--wire udp --nodes 5 --task 3 --seconds 1.5 --faults --seed 0 -- go --help -- x"),
     {
-      flags: { wire: "udp", nodes: 5, command: ["go", "--help", "--", "x"] },
+      flags: { wire: "udp", nodes: 5, task: 3, command: ["go", "--help", "--", "x"] },
       seconds: 1.5,
       hasFaults: true,
       seed: 0,

@@ -254,3 +254,27 @@ test("the sample goes into a new folder, and names the Python that was found", a
   assert.match(await readFile(setup, "utf8"), /"command": \["py", "raft.py"/);
   assert.equal(await readFile(join(root, "raft-sample/raft.py"), "utf8"), "mine");
 });
+
+test("the student chooses a task, and is then asked about the command of that task", async (context) => {
+  const tasks = { 2: { command: "second" }, 3: { command: "third" } };
+  const { run, calls } = await project(context, program, setupWith({ tasks }));
+  calls.press(1);
+  await run("raftLab.startOwnNodes");
+  assert.deepEqual(calls.shown[0]?.choices, ["Task 2", "Task 3"]);
+  assert.match(calls.texts.join("\n"), /The nodes run:\nthird\n/);
+});
+
+longTest(
+  "a Python without raftos starts no node, and the student can name another",
+  async (context) => {
+    const setup = setupWith({ wire: "raftos", command: "missing/python node.py" });
+    const { run, calls, lab, vscode } = await project(context, program, setup);
+    Object.assign(vscode.window, { showInformationMessage: () => Promise.resolve("Start") });
+    await run("raftLab.startOwnNodes");
+    assert.deepEqual(calls.shown.at(-1)?.choices.slice(-2), [
+      "Enter the path of a Python…",
+      "Try missing/python anyway",
+    ]);
+    assert.equal(lab.latest, undefined);
+  },
+);

@@ -10,14 +10,14 @@ import { readSetup } from "../../../../../src/sources/own-nodes/setup/index.ts";
 type Files = Readonly<Record<string, string>>;
 
 /** The proposal for a project with these files. Once each ? is filled in, it must have no mistake. */
-async function proposed(files: Files) {
+async function proposed(files: Files, findPythons?: Parameters<typeof proposeSetup>[1]) {
   const project = await mkdtemp(join(tmpdir(), "raft-lab-proposal-"));
   try {
     for (const [path, text] of Object.entries(files)) {
       await mkdir(dirname(join(project, path)), { recursive: true });
       await writeFile(join(project, path), text);
     }
-    const proposal = await proposeSetup(project);
+    const proposal = await proposeSetup(project, findPythons);
     const filled = proposal.text.replaceAll(/ \?(?=[ "])/g, " 1");
     assert.equal(readSetup(filled, project).kind, "read", proposal.text);
     const keys: Record<string, unknown> = { ...parse(proposal.text) };
@@ -372,3 +372,26 @@ test("the package of gRPC for Node.js shows the wire", async () => {
   const text = `import { Server } from "@grpc/grpc-js";\nlet votedFor, heartbeat;\nmain();`;
   assert.equal((await proposed({ "peer.js": text })).wire, "grpc");
 });
+
+const ofRaftos = "import raftos\nPORTS = [8000, 8001, 8002]\nraftos.register(own)\n";
+
+test("a script that subtracts 1 to find its port gets ids from 1", async () => {
+  const script = `${ofRaftos}parser.add_argument('--node')\nme = int(args.node)\n`;
+  const idFor = async (line: string) => (await proposed({ "node.py": script + line })).keys["id"];
+  assert.deepEqual([await idFor("PORTS[me-1]"), await idFor("PORTS[me]")], ["{number}", "{index}"]);
+});
+
+for (const form of ["taskT_nodeN.py", "taskT/N.py", "TaskT/nodeN.py"]) {
+  test(`scripts like ${form} give two tasks, with a Python that has raftos`, async () => {
+    const named = (task: string, node: string) => form.replace("kT", `k${task}`).replace("N", node);
+    const files = ["2", "3"].flatMap((task) =>
+      [1, 2, 3].map((node) => [named(task, `${node}`), `PORT = ${7999 + node}\n${ofRaftos}`]),
+    );
+    const found = [{ program: "/env/python", version: "3.7" }];
+    const { keys } = await proposed(Object.fromEntries(files), () => Promise.resolve(found));
+    assert.deepEqual(structuredClone(keys["tasks"]), {
+      2: { command: `/env/python ${named("2", "{number}")}` },
+      3: { command: `/env/python ${named("3", "{number}")}` },
+    });
+  });
+}

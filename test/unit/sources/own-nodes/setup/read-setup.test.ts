@@ -17,6 +17,8 @@ import {
 } from "../../../../../src/sources/own-nodes/setup/index.ts";
 import { placeholderNames } from "../../../../../src/sources/own-nodes/setup/placeholders.ts";
 import { nodeKeys } from "../../../../../src/sources/own-nodes/setup/read-nodes.ts";
+import { taskKeys } from "../../../../../src/sources/own-nodes/setup/read-tasks.ts";
+import { withProgram } from "../../../../../src/sources/own-nodes/setup/with-program.ts";
 import { setupKeys } from "../../../../../src/sources/own-nodes/setup/read-setup.ts";
 
 const root = join(import.meta.dirname, "../../../../..");
@@ -168,6 +170,7 @@ test("the schema and the manual have the keys and the placeholders that are read
   );
   assert.deepEqual(Object.keys(properties), setupKeys.top);
   assert.deepEqual(Object.keys(properties.nodes.items.properties), nodeKeys);
+  assert.deepEqual(Object.keys(properties.tasks.additionalProperties.properties), taskKeys);
   assert.deepEqual(Object.keys(properties.client.properties), setupKeys.client);
   assert.deepEqual(Object.keys(definitions.call.properties), setupKeys.call);
   assert.deepEqual(properties.wire.enum, wireNames);
@@ -188,4 +191,35 @@ test("a ? that a proposal has left in the command is refused", () => {
     /has a \? after peer\.py\. Replace it with the argument/,
   );
   assert.match(refusal("peer {id} --lease ?"), /has a \? after --lease\./);
+});
+
+const withTasks = (tasks: unknown, task?: number) =>
+  readSetup(fileOf({ command: "shared", tasks }), project, { task });
+
+test("a task's keys replace those at the top, and the first task is the default", () => {
+  const tasks = { 2: {}, 3: { command: "third" } };
+  const [first, third] = [setupOf(withTasks(tasks)), setupOf(withTasks(tasks, 3))];
+  assert.deepEqual(
+    [first.nodes[0]?.command, first.tasks],
+    [["shared"], { all: [2, 3], chosen: 2 }],
+  );
+  assert.deepEqual(third.nodes[0]?.command, ["third"]);
+});
+
+test("a task that is missing or wrong starts nothing", () => {
+  assert.match(mistakesOf(withTasks({ 2: {}, 3: {} }, 4)), /no task 4\. The tasks are 2, 3\.$/);
+  assert.match(mistakesOf(withTasks(undefined, 3)), /"tasks" is missing/);
+  assert.match(mistakesOf(withTasks({ 2: {}, 3: { wire: "udp" } })), /"wire"/);
+  for (const tasks of [{}, [], "2", { second: {} }])
+    assert.match(mistakesOf(withTasks(tasks)), /needs a digit/);
+});
+
+const withCommands = (line: string, word: string) =>
+  `// python3\n{ "id": "python3", "command": "${line} a.py", "nodes": [{ "command": ["${word}", "python3"] }, { "command": "sh" }], }`;
+
+test("another Python replaces the program of each command, and nothing else", () => {
+  assert.equal(
+    withProgram(withCommands("python3", "python3"), "python3", "C:\\my env"),
+    withCommands("'C:\\\\my env'", "C:\\\\my env"),
+  );
 });

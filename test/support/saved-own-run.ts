@@ -15,6 +15,9 @@ export interface OwnRunPlan {
   readonly isSilent?: boolean;
   /** How many reads the first leader answers. */
   readonly reads?: number;
+  readonly wire?: string;
+  /** What n2 prints at the end. */
+  readonly prints?: readonly string[];
   readonly finding?: Certainty;
   readonly missing?: readonly string[];
 }
@@ -39,7 +42,9 @@ export async function savedOwnRun(plan: OwnRunPlan) {
     observer.at("n0", { kind: "crashed", unsaved: 0, action: null });
     observer.elect("n1", 2, ["n2"], log);
   }
-  const about = { kind: "ownNodes", name: "my-raft", wire: "udp" } as const;
+  for (const text of plan.prints ?? [])
+    observer.at("n2", { kind: "printed", text, file: "", line: 0 });
+  const about = { kind: "ownNodes", name: "my-raft", wire: plan.wire ?? "udp" } as const;
   const run = new Run({
     description: { about, recorded: observedKinds, missing },
     members: members.map((id) => ({ id, name: id, address: "" })),

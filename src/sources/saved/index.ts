@@ -7,6 +7,7 @@
 export {
   carriedFiles,
   carriedRun,
+  carriedTaskRun,
   carryLimits,
   htmlOfReport,
   isCarriedRun,
@@ -14,6 +15,7 @@ export {
   lacksFiles,
   lineEndsIn,
   reportTooLarge,
+  taskOfCarried,
   type CarriedFile,
 } from "./packed/carried-files.ts";
 export { earlierCopies } from "./node/earlier-work.ts";
@@ -23,6 +25,7 @@ export { RunKeeper } from "./node/run-keeper.ts";
 export { saveRun } from "./node/save-run.ts";
 export { storyIn } from "./node/story-folder.ts";
 export { StoryKeeper } from "./node/story-keeper.ts";
+export { newestTaskRuns, runsOfLab, type TaskRun } from "./node/task-runs.ts";
 export { plainPageName, writePage } from "./node/write-page.ts";
 export { CannotUnpack, type CourseTexts } from "./packed/index.ts";
 export { isNamedAsPage } from "./packed/open-file.ts";

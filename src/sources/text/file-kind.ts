@@ -37,6 +37,12 @@ export function nodeOf(fileName: string): string | null {
   return name.slice(0, name.lastIndexOf("."));
 }
 
+/** The task of the raftos lab whose script wrote a file such as `task2_node1.txt`. */
+export function taskOfNote(fileName: string): number | undefined {
+  const [, digit] = /^task([1-9])_node\d{1,4}\.txt$/i.exec(fileName) ?? [];
+  return digit === undefined ? undefined : Number(digit);
+}
+
 /**
  * Turns `127.0.0.1_8000` into `127.0.0.1:8000`. Raftos writes `_`, because names of files may not contain
  * `:`.

@@ -8,6 +8,7 @@ export {
   looksLike,
   mayBePrinted,
   nodeOf,
+  taskOfNote,
   type FileKind,
 } from "./file-kind.ts";
 export { exportReaderFor, type ExportRow, type ReadExport } from "./export-rows.ts";

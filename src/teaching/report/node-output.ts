@@ -108,9 +108,9 @@ function unlike(lines: readonly ReportOutputLine[]): readonly ReportOutputLine[]
   });
 }
 
-/** Two lines are nearly the same if only their numbers differ. It does not matter which nodes wrote them. */
+/** Two lines are nearly the same if only their numbers differ, apart from ports. It does not matter which nodes wrote them. */
 function keyOf({ text }: ReportOutputLine): string {
-  return text.replaceAll(/\d+/g, "0");
+  return text.replaceAll(/(?<![:\d])\d+/g, "0");
 }
 
 /** Chooses the important lines first. Then it adds other lines, from the earliest on, while there is room. */

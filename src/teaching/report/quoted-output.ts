@@ -35,9 +35,10 @@ export class QuotedOutput {
   readonly #words: Words;
   readonly #shown = new Set<string>();
 
-  constructor({ parts }: Story, words: Words) {
+  /** With `hasOwnLines`, only what the nodes have printed is quoted. Our lines look like those of the lab's scripts. */
+  constructor({ parts }: Story, words: Words, hasOwnLines = false) {
     this.#words = words;
-    this.#lines = parts.flatMap((part) => linesOf(part, words));
+    this.#lines = parts.flatMap((part) => linesOf(part, words, hasOwnLines));
   }
 
   /** How many lines there are, and how many of them the report shows. */
@@ -81,16 +82,17 @@ export class QuotedOutput {
   }
 }
 
-function linesOf(part: ToldPart, words: Words): readonly LineAtMoment[] {
+function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly LineAtMoment[] {
   const { history, members, from, to, run } = part;
-  const reader = new NodeOutputLines(history, members, { keep: Infinity });
+  const reader = new NodeOutputLines(history, members, { keep: Infinity, hasOwnLines });
   reader.read(() => false);
   const crowd = crowdIn(history);
   return reader.between(reader.start, reader.end).flatMap((told) => {
     const { seq, time, node, term, role, sign } = told;
     if (seq < from || seq >= to) return [];
+    if (hasOwnLines && told.text.startsWith("Raft Lab: ")) return [];
     const standing = words.say("term {0}, {1}", term, roleText(role, words.say));
-    const text = sign === "down" ? withoutPaths(told.text) : told.text;
+    const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
     const said = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };
     const line = { ...said, isImportant: isImportant(told) };
     return [{ order: orderOf({ part, seq }), run, isOfCrowd: crowd.has(seq), line }];

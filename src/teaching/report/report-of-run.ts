@@ -28,6 +28,7 @@ import {
 import { storyOf, type Story } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
+import { toldByTask, type ToldRun } from "./tasks.ts";
 import { QuotedOutput } from "./quoted-output.ts";
 import type { ReaderGuess } from "../../views/panel/index.ts";
 import { tourSection } from "./tour-section.ts";
@@ -48,6 +49,11 @@ export interface RunToReport {
   readonly missing?: readonly string[];
   /** What a comparison of the files has found. */
   readonly contradictions?: readonly Section[];
+  /** In the raftos lab: the runs of the tasks before this one. `files` has their scripts' files, too. */
+  readonly earlierTasks?: readonly {
+    readonly task: number;
+    readonly run: Omit<RunToReport, "files">;
+  }[];
   /** All runs that the cluster has kept in its folder. The fields above are then those of the last part. */
   readonly kept?: {
     readonly parts: readonly RunPart[];
@@ -74,17 +80,45 @@ export interface ReportOptions {
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
   const { title, name, say, draw, questions = [], showsTour = false, leftOut = [] } = options;
+  const { about } = run;
+  const drawn = { count: 0 };
+  const told = toldByTask(run, (each) => toldRun(each, options, drawn), say);
+  const words: Words = { say, nameOf: (id) => id };
+  const figures = new Figures({ ...run, words, draw }, drawn);
+  const sections = [
+    questionsSection(questions, say),
+    ...told.sections,
+    ...(options.practice === undefined ? [] : [options.practice]),
+    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
+    leftOutSection([...told.leftOut, ...leftOut], words),
+  ] satisfies readonly Section[];
+  return {
+    title: title ?? say("Raft lab report"),
+    name: name ?? null,
+    date: about === null || about.date === null ? null : dateText(about.date),
+    summary: told.summary,
+    labels: labelsIn(say),
+    sections: sections.filter(({ blocks }) => blocks.length > 0),
+  };
+}
+
+/** `drawn` counts the figures of the whole report. */
+function toldRun(
+  run: RunToReport,
+  { say, draw }: ReportOptions,
+  drawn: { count: number },
+): ToldRun {
   const { history, members: first, about, kept } = run;
   const story = storyOf(partsToTell(run), kept?.lacksEnd ?? false);
   const words = { say, nameOf: namesIn(story) };
   const members = history.membersAt(story.to, first);
-  const figures = new Figures({ history, members: first, words, draw });
-  const nodeOutputs = new QuotedOutput(story, words);
+  const figures = new Figures({ history, members: first, words, draw }, drawn);
+  const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
+  const nodeOutputs = new QuotedOutput(story, words, isOfScripts);
   const telling: Telling = { story, members, nodeOutputs, figures, words };
   const onDisk = run.files === null ? [] : filesIn(run.files);
   const files = onDisk.length > 0 || history.isObserved ? onDisk : filesOfRun(story, members);
   const sections = [
-    questionsSection(questions, say),
     clusterSection(telling, about?.run ?? null, kept !== undefined),
     firstElectionSection(telling),
     successionSection(telling),
@@ -99,17 +133,11 @@ export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
     filesSection(files, words),
     { heading: say("The rules of Raft"), blocks: findingsBlocks(story, run.verdicts, words) },
     ...(run.contradictions ?? []),
-    ...(options.practice === undefined ? [] : [options.practice]),
-    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
-    leftOutSection([...leftOutTexts(run, telling), ...leftOut], words),
-  ] satisfies readonly Section[];
+  ];
   return {
-    title: title ?? say("Raft lab report"),
-    name: name ?? null,
-    date: about === null || about.date === null ? null : dateText(about.date),
+    sections,
     summary: summaryOf(story, run.missing ?? [], words),
-    labels: labelsIn(say),
-    sections: sections.filter(({ blocks }) => blocks.length > 0),
+    leftOut: leftOutTexts(run, telling),
   };
 }
 

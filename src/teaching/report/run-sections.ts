@@ -80,6 +80,12 @@ export function clusterSection(
 }
 
 function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): string {
+  if (run?.kind === "ownNodes" && run.wire === "raftos") {
+    return say(
+      "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab concluded their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
+      run.name,
+    );
+  }
   if (run?.kind === "ownNodes") {
     return say(
       "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are concluded from the messages, and the tables of node output tell them in Raft Lab's words.",

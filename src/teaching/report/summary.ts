@@ -1,3 +1,4 @@
+import { raftosExcuse } from "../../rules/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
@@ -17,9 +18,11 @@ export function summaryOf(story: Story, missing: readonly string[], words: Words
   return [
     ...leaderTexts(story, words),
     ...entryTexts(story, words),
-    ...ruleTexts(story, words),
+    ...ruleTexts(story, missing.includes(raftosExcuse), words),
     ...(story.gaps > 0 ? [words.say("A part of the cluster's past is missing.")] : []),
-    ...(missing.length === 0 ? [] : [words.say("Not everything could be judged.")]),
+    ...(missing.every((each) => each === raftosExcuse)
+      ? []
+      : [words.say("Not everything could be judged.")]),
   ].join(" ");
 }
 
@@ -80,10 +83,17 @@ function entryTexts(story: Story, { say }: Words): readonly string[] {
   ];
 }
 
-function ruleTexts(story: Story, { say }: Words): readonly string[] {
+function ruleTexts(story: Story, isOfRaftos: boolean, { say }: Words): readonly string[] {
   const found = findingsOf(story).map(({ finding }) => finding);
   if (found.length === 0) return [say("Raft Lab found no broken rule.")];
   const proved = found.filter(({ certainty }) => certainty === "proved");
+  if (isOfRaftos) {
+    const hasDied = proved.some(({ rule }) => rule === "node-keeps-running");
+    return [
+      say("raftos itself breaks a rule of Raft."),
+      ...(hasDied ? [say("A script dies of an error.")] : []),
+    ];
+  }
   const count = new Set(proved.map(({ code }) => code)).size;
   if (count === 0) return [say("Raft Lab suspects a mistake, but cannot prove it.")];
   return [

@@ -179,7 +179,7 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   const report = await readFile(join(folder, "a.md"), "utf8");
   assert.equal(report.match(/^#### 127\.0\.0\.1_800\d\./gm)?.length, 9);
   assert.match(report, /## What the scripts wrote[^#]*`LEADER -> 1` \| `LEADER => 127.0.0.1:8000`/);
-  assert.doesNotMatch(report, /of an earlier run/);
+  assert.doesNotMatch(report, /of an earlier run|LEADER IS NOW|Raft Lab: /);
   assert.match(report, /found no contradictions between the files/);
 
   const log = join(folder, "raft-lab-runs/run-1/127.0.0.1_8002.log");

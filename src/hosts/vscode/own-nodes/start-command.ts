@@ -16,7 +16,8 @@ import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { say } from "../ui/say.ts";
-import { rememberRunFolder } from "../window/last-run.ts";
+import { copyLastRunTo } from "../window/keep-run.ts";
+import { lastRunFolder, rememberRunFolder } from "../window/last-run.ts";
 import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setup.ts";
 import type { Parts } from "../window/parts.ts";
 import { consentTo } from "./consent.ts";
@@ -84,6 +85,7 @@ async function startFrom(file: Uri, task: number | undefined, parts: Parts): Ans
 async function start(setup: Setup, file: Uri, parts: Parts): Answer {
   const { lab, panel, extension, channel } = parts;
   await rememberSetup(file, setup.tasks?.chosen, extension);
+  if (setup.wire === "raftos") await keepTaskBefore(parts);
   // Another cluster may have been started while the user was asked.
   if (lab.started.kind !== "idle") return refuseBusy(parts);
   const task = { setup, name: runNameOf(setup), seed: drawSeed() };
@@ -119,6 +121,14 @@ async function start(setup: Setup, file: Uri, parts: Parts): Answer {
       throw error;
     }
   });
+}
+
+/** The report needs the run of the task before. If its window was closed, that run is only in our storage. */
+async function keepTaskBefore(parts: Parts): Promise<void> {
+  const folder = lastRunFolder(parts.extension);
+  if (folder === undefined || parts.lab.started.kind !== "idle") return;
+  await parts.lastRun.settled();
+  await copyLastRunTo(folder, parts);
 }
 
 /** Opens the file from which the student's nodes were last started. */

@@ -5,6 +5,7 @@ import { answersFileName } from "../../../teaching/answers/index.ts";
 import { isDraftReport } from "../../../teaching/report/index.ts";
 import { readSettings } from "../ui/settings.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
@@ -13,7 +14,8 @@ import type { ReportSubject } from "./report-source.ts";
 
 /**
  * What the lab's report is about: all runs of the user's cluster, else its run in this window, else its last run,
- * else its files, else a simulation, else the user's practice alone. Undefined if there is none of these.
+ * else its files or those of raftos, else a simulation, else the user's practice alone.
+ * Undefined if there is none of these.
  */
 export async function labSubject(parts: Parts): Promise<ReportSubject | undefined> {
   const { extension, lab, lastRun } = parts;
@@ -29,7 +31,8 @@ export async function labSubject(parts: Parts): Promise<ReportSubject | undefine
   await lastRun.settled();
   if (await isThere(last)) return { kind: "file", uri: last, ...(folder && { folder }) };
   if (latestStarted !== undefined) return { kind: "run", run: latestStarted.run };
-  if (folder !== undefined) return { kind: "file", uri: folder };
+  const withFiles = folder ?? (await folderOfFinishedFiles());
+  if (withFiles !== undefined) return { kind: "file", uri: withFiles };
   if (lab.front !== undefined) return { kind: "run", run: lab.front.run };
   const answers = ownAnswers();
   if (answers === undefined || !(await isThere(answers))) return undefined;

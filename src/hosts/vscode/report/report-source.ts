@@ -5,10 +5,12 @@ import type { Run } from "../../../run/index.ts";
 import { aboutOf, saveRun as write } from "../../../sources/saved/index.ts";
 import { removePatiently } from "../../../platform/node/index.ts";
 import { earlierWorkItems } from "../window/earlier-work-items.ts";
+import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { hasLastRun, lastRunFolder } from "../window/last-run.ts";
 import { runExtension, type CommandId } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
+import { fileNameOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
 /** The files from which a report is made. The thread that writes the report can read them. */
@@ -150,13 +152,27 @@ export async function chooseSubject(
     ofLab?.kind === "file" && ofLab.isStory === true
       ? [...(showsOther ? [shown] : []), whole]
       : [first, ...earlier];
+  const finished = await finishedFilesItems();
+  const usual = finished.length > 0 ? own.filter((each) => each !== nothingYet) : own;
   const chosen = await pickOne({
     title: l10n.t("Write Lab Report"),
     placeholder: l10n.t("What is the report about?"),
-    items: [...own, ...(hasPrevious ? [before] : []), run, folder],
+    items: [...usual, ...finished, ...(hasPrevious ? [before] : []), run, folder],
     active: undefined,
   });
   return await chosen?.choose();
+}
+
+async function finishedFilesItems() {
+  const uri = await folderOfFinishedFiles();
+  if (uri === undefined) return [];
+  return [
+    {
+      label: l10n.t("The node files in {0}", fileNameOf(uri)),
+      detail: l10n.t("What your scripts wrote when you ran them yourself"),
+      choose: () => Promise.resolve({ kind: "file", uri } as const),
+    },
+  ];
 }
 
 function nameOfShown({ run }: Parts["panel"]): string {

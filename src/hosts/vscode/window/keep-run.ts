@@ -1,7 +1,7 @@
 import { l10n, Uri, workspace, type ExtensionContext, type LogOutputChannel } from "vscode";
 import type { RunningCluster } from "../../../commands/index.ts";
 import { carriedRun, RunKeeper, StoryKeeper } from "../../../sources/saved/index.ts";
-import { errorText } from "../../../platform/node/index.ts";
+import { errorText, pathExists } from "../../../platform/node/index.ts";
 import { notify } from "../ui/notifications.ts";
 
 /** The extension in whose storage runs are kept, and the output that is told of failures. */
@@ -49,11 +49,20 @@ export function keepRun(
     async close() {
       const folder = folderOfFiles();
       await keeper.close();
-      if (folder === undefined) return;
-      const copied = workspace.fs.copy(last, Uri.joinPath(Uri.file(folder), carriedRun));
-      await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));
+      if (folder !== undefined) await copyLastRunTo(folder, { extension, channel });
     },
   };
+}
+
+/** Puts the last run beside the files that its nodes wrote, unless it is there. Never rejects. */
+export async function copyLastRunTo(
+  folder: string,
+  { extension, channel }: Keeping,
+): Promise<void> {
+  const copy = Uri.joinPath(Uri.file(folder), carriedRun);
+  if (!(await pathExists(folder)) || (await pathExists(copy.fsPath))) return;
+  const copied = workspace.fs.copy(keptRuns(extension).last, copy);
+  await copied.then(undefined, (error: unknown) => channel.warn(errorText(error)));
 }
 
 /** Adds the run to the story in the cluster's folder. Undefined for a cluster without files. */

@@ -16,6 +16,17 @@ export interface CarriedFile {
 /** The name under which a report carries its run. */
 export const carriedRun = "run.rafttrace";
 
+/** The name under which a report of the raftos lab carries the run of an earlier task. */
+export function carriedTaskRun(task: number): string {
+  return `task${task}.rafttrace`;
+}
+
+/** Undefined unless `carriedTaskRun` gives this name. */
+export function taskOfCarried(name: string): number | undefined {
+  const task = Number(name.charAt("task".length));
+  return task > 0 && name === carriedTaskRun(task) ? task : undefined;
+}
+
 /** Whether a carried file is the report's run, or a part of its cluster's story. */
 export function isCarriedRun({ name }: Pick<CarriedFile, "name">): boolean {
   return name.endsWith(".rafttrace");

@@ -5,6 +5,7 @@ import {
   carriedFiles,
   carriedHtml,
   carriedRun,
+  carriedTaskRun,
   carryLimits,
   lackHtml,
   lineEndsIn,
@@ -17,7 +18,7 @@ import {
 import type { Say } from "../../../views/wording/index.ts";
 import { answersFileName, holdsAllOf, readAnswers } from "../../answers/index.ts";
 import { runWithoutPaths } from "../without-paths.ts";
-import type { Originals } from "./read-source.ts";
+import type { EarlierTask, Originals } from "./read-source.ts";
 
 /** What an HTML report carries, so that it can be marked and opened without any other file. */
 export interface Carried {
@@ -31,6 +32,7 @@ interface ToCarry extends Originals {
   readonly answers?: string | undefined;
   /** The story of the cluster, if there is no single run. */
   readonly parts?: readonly OpenedPart[];
+  readonly earlierTasks?: readonly EarlierTask[];
 }
 
 /**
@@ -38,7 +40,7 @@ interface ToCarry extends Originals {
  * a part of them could look like a broken rule. The limit for the answers is far below the room.
  */
 export async function carry(
-  { files, run, hasOtherLogs, answers, parts = [] }: ToCarry,
+  { files, run, hasOtherLogs, answers, parts = [], earlierTasks = [] }: ToCarry,
   say: Say,
   room: number = carryLimits.pageBytes,
 ): Promise<Carried> {
@@ -54,7 +56,10 @@ export async function carry(
         ? null
         : await packed(new Map([[carriedRun, runWithoutPaths(text)]]), left);
   const ofStory = await packedStory(parts, left);
+  const ofTasks = await packedTasks(earlierTasks, left - lengthOf(ofRun ?? []));
   const leftOut = [
+    ofTasks === null &&
+      say("The runs of the earlier tasks are too long to be packed into this report."),
     ofStory.length < parts.length &&
       say("Not all runs fit into this report. Hand in the cluster's folder, too."),
     ofNodes === null &&
@@ -67,9 +72,30 @@ export async function carry(
   // Otherwise the marking would take this for a report that was written without a cluster.
   const lack = answers !== undefined && leftOut.length > 0 ? [lackHtml] : [];
   return {
-    elements: [...(ofRun ?? []), ...ofStory, ...(ofNodes ?? []), ...ofAnswers, ...lack],
+    elements: [
+      ...(ofRun ?? []),
+      ...ofStory,
+      ...(ofTasks ?? []),
+      ...(ofNodes ?? []),
+      ...ofAnswers,
+      ...lack,
+    ],
     leftOut,
   };
+}
+
+/** Null unless all fit. */
+async function packedTasks(
+  tasks: readonly EarlierTask[],
+  room: number,
+): Promise<readonly string[] | null> {
+  const runs = new Map<string, string>();
+  for (const { task, text } of tasks) {
+    const run = await text();
+    if (run === null) return null;
+    runs.set(carriedTaskRun(task), runWithoutPaths(run));
+  }
+  return await packed(runs, room);
 }
 
 /** Packs the parts that fit, at least those with the milestones or none. Open Run shows the first of them. */

@@ -23,11 +23,15 @@ import {
   isCarriedRun,
   openRun,
   openRunIn,
+  runsOfLab,
   storyAmong,
   storyIn,
+  taskOfCarried,
+  type CarriedFile,
   type OpenedRun,
   type StoryFile,
 } from "../../../sources/saved/index.ts";
+import { taskOfNote } from "../../../sources/text/index.ts";
 import { answersFileName, isAnswersFile, readAnswers } from "../../answers/index.ts";
 import { readAnswersAt, type FoundAnswers } from "../../answers/node/index.ts";
 import { outputWithoutPaths } from "../file-output.ts";
@@ -40,6 +44,8 @@ export type ReportSource =
       readonly run: Omit<RunToReport, "files"> | null;
       /** The runs that a cluster has kept with its node files. They are not read yet. */
       readonly story?: readonly StoryFile[];
+      /** In the raftos lab: the runs of the tasks before that of `run`. `lab` has their scripts' files, too. */
+      readonly earlierTasks?: readonly EarlierTask[];
       /** The node files. With a run, there may be none. */
       readonly lab: LabFolder;
       readonly originals: Originals;
@@ -55,12 +61,25 @@ export type ReportSource =
     }
   | { readonly kind: "unreadable"; readonly reason: string };
 
+export interface EarlierTask {
+  readonly task: number;
+  readonly run: Omit<RunToReport, "files">;
+  readonly text: RunText;
+}
+
+/** Reads the text of a saved run, or answers null if it is too long. */
+type RunText = () => Promise<string | null>;
+
+interface OpenedTask extends Omit<EarlierTask, "run"> {
+  readonly opened: OpenedRun;
+}
+
 /** The files of a source, for a report to carry. */
 export interface Originals {
   /** The text of each node file, by its name. Paths are taken out of the node output. */
   readonly files: ReadonlyMap<string, string>;
-  /** Reads the text of the saved run, or answers null if it is too long. Null itself if there is no run. */
-  readonly run: (() => Promise<string | null>) | null;
+  /** Null if there is no run. */
+  readonly run: RunText | null;
   readonly hasOtherLogs: boolean;
 }
 
@@ -87,12 +106,48 @@ export function readSource(
     if (answers !== null) return sourceOfAnswers(answers);
     const opened = await openRun(path, options);
     const ofFiles = folder ?? (await folderOfRun(path, opened));
-    const files = ofFiles === undefined ? new Map<string, string>() : await filesIn(ofFiles);
-    return sourceOfRun(opened, files, textAt(path));
+    if (ofFiles === undefined) return sourceOfRun(opened, new Map(), textAt(path));
+    const ofTasks = await sourceOfTasks(ofFiles, path, options);
+    return ofTasks ?? sourceOfRun(opened, await filesIn(ofFiles), textAt(path));
   });
 }
 
-function textAt(path: string): Originals["run"] {
+/** Undefined unless the run is a task of the raftos lab, and another task has run before it. */
+async function sourceOfTasks(
+  folder: string,
+  run: string,
+  options: ReadingOptions,
+  remarks: readonly string[] = [],
+): Promise<ReportSource | undefined> {
+  const { last, earlier } = await runsOfLab({ folder, run });
+  if (earlier.length === 0) return undefined;
+  const files = new Map(await filesIn(last.folder));
+  const tasks: OpenedTask[] = [];
+  for (const each of earlier) {
+    const { task } = each;
+    for (const [name, text] of await filesIn(each.folder)) {
+      if (taskOfNote(name) === task) files.set(name, text);
+    }
+    tasks.push({ task, opened: await openRun(each.run, options), text: textAt(each.run) });
+  }
+  return withTasks(
+    sourceOfRun(await openRun(last.run, options), files, textAt(last.run), remarks),
+    tasks,
+  );
+}
+
+function withTasks(source: ReportSource, tasks: readonly OpenedTask[]): ReportSource {
+  if (source.kind !== "source") return source;
+  const earlierTasks: EarlierTask[] = [];
+  const remarks = [...source.remarks];
+  for (const { task, opened, text } of tasks) {
+    if (opened.kind === "run") earlierTasks.push({ task, run: runToReport(opened), text });
+    else remarks.push(`The run of task ${task} cannot be read. ${opened.problem.text}`);
+  }
+  return { ...source, earlierTasks, remarks };
+}
+
+function textAt(path: string): RunText {
   return async () =>
     (await stat(path)).size > carryLimits.fileBytes ? null : readFile(path, "utf8");
 }
@@ -130,11 +185,24 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
       return withAnswers({ ...sourceOfFiles(labOf(files), files), story }, answers);
     }
     const opened = await openRunIn(Buffer.from(run), options);
-    return withAnswers(
-      sourceOfRun(opened, files, () => Promise.resolve(run)),
-      answers,
-    );
+    const source = sourceOfRun(opened, files, () => Promise.resolve(run));
+    return withAnswers(withTasks(source, await tasksAmong(parts, options)), answers);
   });
+}
+
+async function tasksAmong(
+  carried: readonly CarriedFile[],
+  options: ReadingOptions,
+): Promise<readonly OpenedTask[]> {
+  const tasks: OpenedTask[] = [];
+  for (const { name, unpack } of carried) {
+    const task = taskOfCarried(name);
+    if (task === undefined) continue;
+    const bytes = await unpack();
+    const text = () => Promise.resolve(textOfBytes(bytes));
+    tasks.push({ task, opened: await openRunIn(bytes, options), text });
+  }
+  return tasks;
 }
 
 async function orUnreadable(
@@ -157,11 +225,17 @@ function sourceOfRun(
   remarks: readonly string[] = [],
 ): ReportSource {
   if (opened.kind === "refused") return { kind: "unreadable", reason: opened.problem.text };
-  const { about, members, history, verdicts, problem } = opened;
-  const { missing = [] } = opened.run.description;
-  const run = { about, members, history, verdicts, missing, problem: problem?.text ?? null };
+  const run = runToReport(opened);
   const lab = labOf(files);
   return { kind: "source", run, lab, originals: originalsOf(files, lab, text), remarks };
+}
+
+function runToReport(
+  opened: Extract<OpenedRun, { readonly kind: "run" }>,
+): Omit<RunToReport, "files"> {
+  const { about, members, history, verdicts, problem } = opened;
+  const { missing = [] } = opened.run.description;
+  return { about, members, history, verdicts, missing, problem: problem?.text ?? null };
 }
 
 function sourceOfFiles(
@@ -182,7 +256,13 @@ function withAnswers(source: ReportSource, answers: FoundAnswers | null): Report
 
 async function readFolder(named: string, options: ReadingOptions): Promise<ReportSource> {
   const path = await folderWithFiles(named);
+  const [newest] = await runFoldersIn(named);
   if (path !== named) options.remarked?.(`The report is about the newest run, ${basename(path)}.`);
+  else if (newest !== undefined) {
+    options.remarked?.(
+      `The report is about the node files in this folder. For your newest run, name ${oneLine(newest)}.`,
+    );
+  }
   const found = await findInFolder(path, options);
   const lab = found.toLab();
   const remarks = remarksOn(found);
@@ -193,8 +273,13 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
     const run = join(path, carriedRun);
     const hasRun = story.length === 0 && (await startOf(run).catch(() => null)) !== null;
     const opened = hasRun ? await openRun(run, options) : undefined;
-    if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes")
-      return withAnswers(sourceOfRun(opened, found.texts, textAt(run), remarks), answers);
+    if (opened?.kind === "run" && opened.about?.run?.kind === "ownNodes") {
+      const ofTasks = await sourceOfTasks(path, run, options, remarks);
+      return withAnswers(
+        ofTasks ?? sourceOfRun(opened, found.texts, textAt(run), remarks),
+        answers,
+      );
+    }
     return withAnswers({ ...sourceOfFiles(lab, found.texts, remarks), story }, answers);
   }
   const runs = (await readdir(named)).filter((name) => name.endsWith(".rafttrace")).toSorted();

@@ -168,7 +168,13 @@ async function make(
   const answers = own ?? found.answers;
   const story = await openStory(found.story ?? [], reading);
   const { parts } = story;
-  const originals = { ...found.originals, parts, answers: answers?.text ?? undefined };
+  const { earlierTasks = [] } = found;
+  const originals = {
+    ...found.originals,
+    parts,
+    earlierTasks,
+    answers: answers?.text ?? undefined,
+  };
   const carried = isHtml ? await carry(originals, say) : { elements: [], leftOut: [] };
   const practice = answers && practicePart(answers.read, request.practice, say);
   const old = isHtml ? await readReportFile(out) : null;
@@ -193,7 +199,7 @@ async function make(
   const contradictions = run === null ? [] : ownContradictions(run, lab, options);
   const made =
     run !== null
-      ? reportOfRun({ ...run, files: lab.view(), contradictions }, options)
+      ? reportOfRun({ ...run, files: lab.view(), contradictions, earlierTasks }, options)
       : lab.judged.length === 0 && practice !== undefined
         ? reportOfPractice(options)
         : reportOfStory(story, lab, options);

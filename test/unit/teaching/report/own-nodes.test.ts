@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { raftosExcuse } from "../../../../src/rules/index.ts";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { unseenText } from "../../../../src/views/wording/index.ts";
@@ -39,4 +40,25 @@ test("the summary calls a rule broken only if that is proved", async () => {
 test("the tables of node output show a few questions of clients, but no crowd of them", async () => {
   assert.match(JSON.stringify(await reportOf({ entries: 1, reads: 2 })), /done reading x/);
   assert.doesNotMatch(JSON.stringify(await reportOf({ entries: 1, reads: 60 })), /done reading x/);
+});
+
+test("the summary names raftos if the library has broken the rule", async () => {
+  const { summary } = await reportOf({ entries: 1, finding: "proved", missing: [raftosExcuse] });
+  assert.match(summary, /raftos itself breaks a rule of Raft\.$/);
+});
+
+test("the output of scripts has each leader that they name, and no line of ours", async () => {
+  const prints = [8000, 8001, 8002].flatMap((port) =>
+    Array.from({ length: 9 }, () => `LEADER => 127.0.0.1:${port}`),
+  );
+  const { sections } = await reportOf({
+    entries: 1,
+    wire: "raftos",
+    prints: [...prints, "Raft Lab: The script has ended."],
+  });
+  const quoted = sections
+    .flatMap(({ blocks }) => blocks)
+    .flatMap((block) => (block.kind === "output" ? block.columns : []))
+    .flatMap(({ lines }) => lines.flatMap(({ kind, text }) => (kind === "line" ? text : [])));
+  assert.deepEqual(new Set(quoted), new Set(prints));
 });

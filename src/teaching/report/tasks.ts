@@ -1,0 +1,53 @@
+import type { FolderView } from "../../sources/files/index.ts";
+import { taskOfNote } from "../../sources/text/index.ts";
+import type { Say } from "../../views/wording/index.ts";
+import type { Section } from "./model.ts";
+
+/** What a report says about a run. */
+export interface ToldRun {
+  readonly sections: readonly Section[];
+  readonly summary: string;
+  readonly leftOut: readonly string[];
+}
+
+interface WithFiles {
+  readonly files: FolderView | null;
+}
+
+/** Tells the tasks of the raftos lab one after the other, each under its number. Any other run is told as it is. */
+export function toldByTask<Run>(
+  last: NoInfer<Run> &
+    WithFiles & { readonly earlierTasks?: readonly { readonly task: number; readonly run: Run }[] },
+  tell: (run: NoInfer<Run> & WithFiles) => ToldRun,
+  say: Say,
+): ToldRun {
+  const { files, earlierTasks = [] } = last;
+  const tasks = files?.nodeOutputs.flatMap(({ file }) => taskOfNote(file) ?? []) ?? [];
+  if (files === null || earlierTasks.length === 0 || tasks.length === 0) return tell(last);
+  const lastTask = Math.max(...tasks);
+  const told = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
+    return underNumber(task, tell({ ...run, files: filesOfTask(task, lastTask, files) }), say);
+  });
+  return {
+    sections: told.flatMap(({ sections }) => sections),
+    summary: told.map(({ summary }) => summary).join(" "),
+    leftOut: told.flatMap(({ leftOut }) => leftOut),
+  };
+}
+
+/** All files but those that name another task are from the last one. */
+function filesOfTask(task: number, lastTask: number, all: FolderView): FolderView {
+  const nodeOutputs = all.nodeOutputs.filter(({ file }) => (taskOfNote(file) ?? lastTask) === task);
+  return task === lastTask
+    ? { ...all, nodeOutputs }
+    : { ...all, nodeOutputs, logs: [], storages: [], states: [] };
+}
+
+function underNumber(task: number, { sections, summary, leftOut }: ToldRun, say: Say): ToldRun {
+  const numbered = (text: string) => say("Task {0}: {1}", task, text);
+  return {
+    sections: sections.map((section) => ({ ...section, heading: numbered(section.heading) })),
+    summary: numbered(summary),
+    leftOut: leftOut.length === 0 ? [] : [numbered(leftOut.join(" "))],
+  };
+}

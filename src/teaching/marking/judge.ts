@@ -19,6 +19,8 @@ export interface Evidence {
   readonly run: { readonly file: string; readonly opened: OpenedRun } | null;
   /** The runs that the cluster has kept with its node files, oldest first. */
   readonly story?: readonly RunInFile[];
+  /** In the raftos lab: the runs of the tasks before that of `run`. Each had a new cluster. */
+  readonly earlierTasks?: readonly RunInFile[];
   /** Files that are known to be edited. If two logs contradict each other, the reason names such a file. */
   readonly edited?: readonly string[];
 }
@@ -27,19 +29,23 @@ export type JudgedSubmission = Pick<MarkedSubmission, "requirements" | "uncounte
 
 /** Compares a submission with what the task asks of a cluster. */
 export function judgeEvidence(
-  { lab, folder, run, story = [], edited = [] }: Evidence,
+  { lab, folder, run, story = [], earlierTasks = [], edited = [] }: Evidence,
   task: Task,
 ): JudgedSubmission {
   const ofFiles = lab === null ? undefined : foundInFiles(lab, task, edited);
   const saved = run?.opened.kind === "run" ? [{ file: run.file, opened: run.opened }] : [];
   const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
+  const ofTasks = earlierTasks.flatMap((each) => foundInRuns([each], task) ?? []);
   const isOfOwnFiles =
     saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !isOfRaftLab(lab.view());
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);
     const ofCluster = file === undefined ? ofStory?.[id] : together(id, file, ofStory?.[id]);
-    const ofSaved = ofRun?.[id];
+    const ofSaved = ofTasks.reduce(
+      (later, each) => withEarlierTask(id, later, each[id]),
+      ofRun?.[id],
+    );
     const { share, reason, place, shortfall } =
       isOfOwnFiles && ofSaved !== undefined && outweighsFiles(id, ofSaved, ofCluster)
         ? ofSaved
@@ -72,6 +78,16 @@ function together(
   if (run === undefined) return first;
   if (id === "agree" || id === "rules") return first.share === null ? run : first;
   return better(first, run);
+}
+
+/** A step may be done in any task, and a rule must hold in each. What is still missing is said of the later task. */
+function withEarlierTask(
+  id: ClusterRequirementId,
+  later: RequirementEvidence | undefined,
+  earlier: RequirementEvidence,
+): RequirementEvidence | undefined {
+  const decidingShare = id === "agree" || id === "rules" ? 0 : 1;
+  return earlier.share === decidingShare ? earlier : later;
 }
 
 /** The files of own nodes cannot excuse their messages. In a tie, only the run knows which nodes are down. */

@@ -15,8 +15,10 @@ import {
   openStory,
   partNamed,
   storyAmong,
+  taskOfCarried,
 } from "../../../sources/saved/index.ts";
 import { isOfRaftLab } from "../evidence/findings.ts";
+import type { RunInFile } from "../evidence/run.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../judge.ts";
 import {
@@ -85,6 +87,7 @@ export async function readFiles(
   return {
     ...evidence,
     story,
+    earlierTasks: hasOwnRun ? await readEarlierTasks(files, chosen, problems) : [],
     run: readsRuns ? await readRun(hasOwnRun ? ownRun : files.filter(isSaved), problems) : null,
     problems,
     remarks: [
@@ -279,6 +282,21 @@ async function readStory(
   const story = await openStory(storyAmong(candidates, cluster));
   problems.push(...story.problems);
   return story.parts.map(({ file, opened }) => ({ file: file.path, opened }));
+}
+
+/** Reads the runs that a report of the raftos lab carries for its earlier tasks. */
+async function readEarlierTasks(
+  files: readonly HeldFile[],
+  { path }: ReadFolder,
+  problems: string[],
+): Promise<readonly RunInFile[]> {
+  const runs: RunInFile[] = [];
+  for (const file of files) {
+    if (folderOf(file) !== path || taskOfCarried(heldFileName(file)) === undefined) continue;
+    const { opened } = (await readRun([file], problems)) ?? {};
+    if (opened?.kind === "run") runs.push({ file: file.path, opened });
+  }
+  return runs;
 }
 
 /** Reads the largest saved run that can be read, because it usually tells the most. */

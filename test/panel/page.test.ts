@@ -298,6 +298,15 @@ test("without a cluster it says whether there was one, and offers to start it", 
   }
 });
 
+test("after a run of own nodes, the empty panel offers these nodes", async () => {
+  await withPage("normal", async (preview) => {
+    const closed = { kind: "closed", why: "noCluster", hadOwnNodes: true, strings: {} };
+    await preview.page.evaluate((update) => Reflect.get(globalThis, "raftLabPost")(update), closed);
+    await preview.page.getByRole("button", { name: "Start My Own Nodes" }).click();
+    assert.deepEqual(await lastOf(preview, "run"), { kind: "run", command: "startOwnNodes" });
+  });
+});
+
 test("an update that it cannot understand is told, and the page stays", async () => {
   await withPage("normal", async ({ page }) => {
     await page.evaluate(() => Reflect.get(globalThis, "raftLabPost")({ kind: "changed" }));

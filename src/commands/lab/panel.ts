@@ -96,7 +96,11 @@ export abstract class Panel {
   /** Sends an update to the page. Never rejects. */
   protected abstract post(update: PanelUpdate): Promise<void>;
   /** What the page says while there is no run to show. */
-  protected abstract withoutRun(): { readonly why: ClosedBecause; readonly hasLastRun: boolean };
+  protected abstract withoutRun(): {
+    readonly why: ClosedBecause;
+    readonly hasLastRun: boolean;
+    readonly hadOwnNodes?: boolean;
+  };
   /** The translations of all texts. The page looks up those that it needs. */
   protected abstract strings(): Readonly<Record<string, string>>;
   /** Whether the panel comes to the front when a cluster starts. */

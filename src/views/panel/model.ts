@@ -23,6 +23,8 @@ export interface PanelModel extends HostLimits {
   readonly closedBecause: ClosedBecause | null;
   /** In phase `closed`: true if the user can open the last run. */
   readonly hasLastRun: boolean;
+  /** In phase `closed`: true if the last run was one of the student's own nodes. */
+  readonly hadOwnNodes: boolean;
   /** The run that all of this belongs to; null if there was none yet. */
   readonly run: string | null;
   readonly strings: Strings;
@@ -42,6 +44,7 @@ export const loading: PanelModel = {
   phase: "loading",
   closedBecause: null,
   hasLastRun: false,
+  hadOwnNodes: false,
   run: null,
   strings: {},
   picture: null,
@@ -70,9 +73,9 @@ export function modelAfter(before: PanelModel, update: PanelUpdate): PanelModel 
 function updated(model: PanelModel, update: PanelUpdate): PanelModel {
   switch (update.kind) {
     case "closed": {
-      const { why, hasLastRun = false, lacking, strings } = update;
+      const { why, hasLastRun = false, hadOwnNodes = false, lacking, strings } = update;
       const { hadCluster } = model;
-      const closed = { phase: "closed", closedBecause: why, hasLastRun } as const;
+      const closed = { phase: "closed", closedBecause: why, hasLastRun, hadOwnNodes } as const;
       return { ...loading, ...closed, ...(lacking && { lacking }), strings, hadCluster };
     }
     case "opened": {

@@ -11,7 +11,7 @@ import {
 } from "vscode";
 import { Panel, type Host, type Lab } from "../../../commands/index.ts";
 import type { PanelUpdate } from "../../../views/panel/index.ts";
-import { hasLastRun } from "./last-run.ts";
+import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
@@ -104,7 +104,11 @@ export class ClusterPanel extends Panel implements Disposable {
   }
 
   protected withoutRun() {
-    return { why: whyClosed(this.#lab), hasLastRun: hasLastRun(this.#extension) };
+    return {
+      why: whyClosed(this.#lab),
+      hasLastRun: hasLastRun(this.#extension),
+      hadOwnNodes: isLastRunOfOwnProgram(this.#extension),
+    };
   }
 
   protected strings(): Readonly<Record<string, string>> {

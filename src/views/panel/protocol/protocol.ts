@@ -44,6 +44,8 @@ export type PanelUpdate =
       readonly why: ClosedBecause;
       /** True if the last run was kept and can be opened. */
       readonly hasLastRun?: boolean;
+      /** True if the last run was one of the student's own nodes. */
+      readonly hadOwnNodes?: boolean;
       readonly strings: Strings;
     })
   /** The whole picture, sent at the start and whenever the panel becomes visible again. */

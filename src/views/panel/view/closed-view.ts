@@ -33,18 +33,27 @@ export class ClosedView implements View {
   #content(why: ClosedBecause, model: PanelModel, say: Say): TemplateResult {
     const { refusal } = model;
     const isIdle = why === "noCluster";
-    const start = wayToStart(model, say);
-    const isReal = start.command === "startCluster";
+    const isOwn = isIdle && model.hadOwnNodes;
+    const start = isOwn
+      ? ({ command: "startOwnNodes", title: say("Start My Own Nodes") } as const)
+      : wayToStart(model, say);
+    const isReal = start.command !== "startSimulation";
     // A simulation leaves no files behind.
     const hadCluster = model.hadCluster && isReal;
     const hasLastRun = model.hasLastRun && hostHas(model, "openLastRun");
     // Where a real cluster can run, the list Your Lab leads, and offers the tour.
     const hasLessons = !isReal && hostHas(model, "playScenario");
+    const [title, text] = isOwn
+      ? [
+          say("Your nodes are not running in this window"),
+          say("Their last run is kept for the report. If you start them again, a new run begins."),
+        ]
+      : [titleOf(why, hadCluster, say), textOf(why, hadCluster, isReal, say)];
     return template`
       <div class="closed-picture">${emptyRing()}</div>
       <div class="closed-words">
-        <h1>${titleOf(why, hadCluster, say)}</h1>
-        <p class="muted">${textOf(why, hadCluster, isReal, say)}</p>
+        <h1>${title}</h1>
+        <p class="muted">${text}</p>
         <div class="buttons" ?hidden=${!isIdle}>
           <button class="button ${isReal ? "" : "primary"}" @click=${() => this.#run(start.command)}>
             <i class="codicon codicon-play" aria-hidden="true"></i>${start.title}

@@ -284,6 +284,7 @@ export const layerTable: readonly Layer[] = [
     imports: [
       ...core,
       "platform",
+      "rules",
       "sources/text",
       "sources/logs",
       "sources/files",

@@ -9,7 +9,7 @@ import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
 import type { Standing } from "./standing.ts";
-import { hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
+import { hintForScripts, hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
 import { labelOf } from "./move-label.ts";
 
 export interface LabChecklist {
@@ -25,20 +25,22 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   // A student who has nodes of their own does the lab with them, unless they have started ours.
   const isUnstarted = !hasBegun && (now.cluster === "none" || now.cluster === "busy");
   const isOwnProgram = now.isOwnProgram === true || (kinds.includes("ownNodes") && isUnstarted);
-  const situation = { ...now, isOwnProgram };
+  const scripts = isOwnProgram ? now.scripts : undefined;
+  const situation = { ...now, isOwnProgram, scripts };
   const steps = labStepsOf(task, needsStepForRules(progress)).map((id) => ({
     id,
     ...standingOf(id, progress, situation, say),
   }));
-  const isUnderWay = hasBegun || sumOf(progress.requirements, "points") > 0;
+  // Python may need some seconds to start the scripts.
+  const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
+  const isUnderWay = hasBegun || areScriptsStarting || sumOf(progress.requirements, "points") > 0;
   // The tour earns no points, so it does not hold up a student who has begun without it.
   const nextStep =
     steps.find(({ id, state }) => state === "open" && !(id === "tour" && isUnderWay)) ??
     steps.at(-1);
-  const offers = kinds.map((kind) => offerFor(kind, situation, say));
+  const offers = kinds.map((kind) => offerFor(kind, progress, situation, say));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
-  const isLabMeant =
-    taskFile !== null || (isUnderWay && (!isOwnProgram || now.isScripted === true));
+  const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
   const next = nextOffered ?? nextStep?.move;
   const moves = new Map<string, Move>();
@@ -56,7 +58,8 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   const items = steps.map(({ id, state, text, move }): Item => {
     const title = titleOf(id, task, say);
-    const guide = { hint: hintOf(id, hasLogFiles, say), question: questionOf(id, progress, say) };
+    const hint = (scripts && hintForScripts(id, say)) ?? hintOf(id, hasLogFiles, say);
+    const guide = { hint, question: questionOf(id, progress, say) };
     return {
       id,
       title,

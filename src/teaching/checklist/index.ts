@@ -5,6 +5,7 @@ export type {
   ClusterNow,
   FileError,
   LabProgress,
+  LabScripts,
   ProjectKind,
   WindowSituation,
 } from "./progress.ts";

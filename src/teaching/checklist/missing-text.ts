@@ -56,12 +56,13 @@ function majorityText(
 function entriesText(
   requirement: MarkedRequirement,
   { nodes, entries }: Task,
-  { hasSubmitted = false, isOwnProgram = false, isScripted = false }: WindowSituation,
+  { hasSubmitted = false, isOwnProgram = false, scripts }: WindowSituation,
   say: Say,
 ): string {
   const { shortfall, verdict } = requirement;
-  if (isScripted && verdict === "notJudged")
-    return say("Your script sets a value when its node leads. No value is on every node yet.");
+  const hasNone =
+    verdict === "notJudged" || (shortfall?.kind === "fewSubmitted" && shortfall.count === 0);
+  if (scripts !== undefined && hasNone) return say("No entry is on every node yet.");
   if (shortfall === undefined || shortfall.kind === "noRecovery") {
     return isOwnProgram && verdict === "notJudged"
       ? say("The messages do not show a submitted entry on every node yet.")

@@ -16,6 +16,14 @@ export function labelOf(move: Move, say: Say): string {
       return say("Start Raft Cluster");
     case "startOwnNodes":
       return say("Start My Own Nodes");
+    case "startTask":
+      return say("Start Task {0}", move.task);
+    case "showOutput":
+      return say("Show Node Output");
+    case "showFiles":
+      return say("Show Their Files");
+    case "reportFiles":
+      return say("Write a Report of These Files");
     case "testWithFaults":
       return say("Test with Faults");
     case "checkLab":

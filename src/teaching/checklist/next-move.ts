@@ -5,7 +5,7 @@ import {
   type RequirementId,
   type Task,
 } from "../marking/index.ts";
-import type { ClusterNow, WindowSituation } from "./progress.ts";
+import type { ClusterNow, LabScripts, WindowSituation } from "./progress.ts";
 
 /** What a button of the list does. */
 export type Move =
@@ -16,6 +16,9 @@ export type Move =
         | "openFolder"
         | "openLogs"
         | "startOwnNodes"
+        | "showOutput"
+        | "showFiles"
+        | "reportFiles"
         | "testWithFaults"
         | "checkLab"
         | "recordTest"
@@ -31,6 +34,8 @@ export type Move =
   | { readonly kind: "crash" | "restart" | "isolate"; readonly node: string }
   /** `size` is for a new cluster. */
   | { readonly kind: "start"; readonly size: number }
+  /** It stops the scripts of another task first. */
+  | { readonly kind: "startTask"; readonly task: number }
   | { readonly kind: "openTask"; readonly path: string }
   /** `file` is in the folder of the nodes. */
   | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };
@@ -39,7 +44,7 @@ export type Move =
 export function nextMove(
   requirement: MarkedRequirement,
   { nodes }: Task,
-  { cluster, isOwnProgram = false, isScripted = false }: WindowSituation,
+  { cluster, isOwnProgram = false, scripts }: WindowSituation,
 ): Move | null {
   const { id, place, shortfall } = requirement;
   if (id === "practice") return { kind: "practise" };
@@ -48,15 +53,25 @@ export function nextMove(
     return isOwnProgram && place?.line == null ? null : place && { kind: "showFault", ...place };
   }
   if (cluster === "busy") return null;
+  // In the course's lab, only the scripts of the later task write entries.
+  const later = scripts?.tasks.find((task) => task > (scripts.task ?? 0));
+  const needsEntries = id === "entries" || id === "agree";
+  if (needsEntries && later !== undefined && cluster !== "hidden")
+    return { kind: "startTask", task: later };
   if (cluster === "none") {
-    return isOwnProgram ? { kind: "startOwnNodes" } : { kind: "start", size: Math.max(nodes, 3) };
+    return isOwnProgram ? moveToStart(scripts) : { kind: "start", size: Math.max(nodes, 3) };
   }
   if (cluster === "hidden") return { kind: "closeSimulation" };
   if (isOwnProgram) {
     const move = moveOnOwnNodes(requirement, cluster);
-    return isScripted && move?.kind === "submit" ? null : move;
+    return scripts !== undefined && move?.kind === "submit" ? null : move;
   }
   return cluster.isPaused ? { kind: "resume" } : moveOnCluster(id, shortfall, cluster);
+}
+
+export function moveToStart(scripts: LabScripts | undefined): Move {
+  const task = scripts?.task;
+  return task === undefined ? { kind: "startOwnNodes" } : { kind: "startTask", task };
 }
 
 function moveOnOwnNodes(requirement: MarkedRequirement, cluster: ClusterNow): Move | null {

@@ -21,6 +21,8 @@ export interface LabProgress {
   readonly logs: readonly string[];
   /** The first error in the nodes' files, as they are saved. */
   readonly fileError: FileError | undefined;
+  /** True if the library has broken a rule in a run of the student's scripts. */
+  readonly isRaftosAtFault: boolean;
   /** Null if there is no report yet, or only a draft. */
   readonly report: ReportProgress | null;
   /** The answers in the report or its draft. */
@@ -66,8 +68,10 @@ export interface WindowSituation {
   readonly isTourTaken: boolean;
   /** True if the student does the lab with nodes of their own program. */
   readonly isOwnProgram?: boolean;
-  /** True if the student's script writes the entries, so that nobody can submit one. */
-  readonly isScripted?: boolean;
+  /** Only if the student's own nodes are scripts of raftos. Nobody can submit an entry to those. */
+  readonly scripts?: LabScripts | undefined;
+  /** True if the workspace has node files that raftos wrote without Raft Lab. */
+  readonly hasFinishedFiles?: boolean;
   readonly projects?: readonly ProjectKind[];
   /** True if a node of the latest cluster got an entry from a client. */
   readonly hasSubmitted?: boolean;
@@ -78,6 +82,13 @@ export interface WindowSituation {
   readonly lacksFolder?: boolean;
   /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
   readonly cluster: ClusterNow | "none" | "busy" | "hidden";
+}
+
+export interface LabScripts {
+  /** The numbers of the tasks in rising order; empty if the scripts are those of one task. */
+  readonly tasks: readonly number[];
+  /** The task that was started last, or else the first. */
+  readonly task?: number | undefined;
 }
 
 export interface ClusterNow {

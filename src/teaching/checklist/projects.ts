@@ -1,6 +1,6 @@
 import type { Say } from "../../views/wording/index.ts";
-import type { Move } from "./next-move.ts";
-import type { ProjectKind, WindowSituation } from "./progress.ts";
+import { moveToStart, type Move } from "./next-move.ts";
+import type { LabProgress, ProjectKind, WindowSituation } from "./progress.ts";
 
 /** What a student can do with a Raft of their own. The first move leads on. */
 export interface ProjectOffer {
@@ -9,7 +9,14 @@ export interface ProjectOffer {
   readonly moves: readonly Move[];
 }
 
-export function offerFor(project: ProjectKind, situation: WindowSituation, say: Say): ProjectOffer {
+export function offerFor(
+  project: ProjectKind,
+  progress: LabProgress,
+  situation: WindowSituation,
+  say: Say,
+): ProjectOffer {
+  if (project === "ownNodes" && situation.scripts !== undefined)
+    return scriptsOffer(progress, situation, say);
   if (project === "ownNodes") {
     return { title: say("Your own nodes"), ...ownNodesOffer(situation, say) };
   }
@@ -18,6 +25,31 @@ export function offerFor(project: ProjectKind, situation: WindowSituation, say: 
     text: say("See which parts hold, and which bugs are left."),
     moves: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
+}
+
+/** Once the lab has begun, its steps lead on, and this offer must leave them room. */
+function scriptsOffer(
+  progress: LabProgress,
+  { scripts, cluster, hasFinishedFiles = false }: WindowSituation,
+  say: Say,
+): ProjectOffer {
+  const { hasBegun, logs, isRaftosAtFault } = progress;
+  const title =
+    scripts?.task === undefined
+      ? say("Your raftos scripts")
+      : say("Your raftos scripts, task {0}", scripts.task);
+  if (!hasBegun && cluster === "none") {
+    const start = moveToStart(scripts);
+    if (!hasFinishedFiles) return { title, text: say("They run here unchanged."), moves: [start] };
+    const text = say("Run them here, or use the files of your earlier run.");
+    return { title, text, moves: [start, { kind: "reportFiles" }] };
+  }
+  const text = isRaftosAtFault
+    ? say("raftos itself broke a rule. That costs no points if the logs agree.")
+    : "";
+  if (!hasBegun || cluster === "busy") return { title, text, moves: [] };
+  if (cluster !== "none") return { title, text, moves: [{ kind: "showOutput" }] };
+  return { title, text, moves: logs.length > 0 ? [{ kind: "showFiles" }] : [] };
 }
 
 function ownNodesOffer(

@@ -85,6 +85,17 @@ export function hintOf(id: LabStepId, hasLogFiles: boolean, say: Say): string {
   }
 }
 
+/** The hints that differ if the nodes are scripts of raftos. */
+export function hintForScripts(id: LabStepId, say: Say): string | undefined {
+  if (id === "crash")
+    return say(
+      "Wait until Node Output names the leader. Then crash it, unless its script ends by itself.",
+    );
+  if (id === "entries")
+    return say("Only your scripts can write an entry: the leader must set a replicated value.");
+  return undefined;
+}
+
 /** How a step is explained to a student who reads it in advance. The texts are Markdown. */
 export interface StepGuide {
   readonly text: string;

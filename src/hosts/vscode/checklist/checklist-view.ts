@@ -32,9 +32,10 @@ import { readSettings } from "../ui/settings.ts";
 import { hearPage, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
+import { folderOfFinishedFiles } from "../window/finished-files.ts";
 import { keptRuns } from "../window/keep-run.ts";
 import { labReportOf } from "../window/lab-report.ts";
-import { isLastRunOfOwnProgram, lastRunFolder } from "../window/last-run.ts";
+import { hasLastRun, isLastRunOfOwnProgram } from "../window/last-run.ts";
 import type { Parts } from "../window/parts.ts";
 import { hasTakenTour } from "../window/tour-taken.ts";
 import { workspaceHasOneOf, type WorkspaceContexts } from "../window/workspace-contexts.ts";
@@ -42,6 +43,7 @@ import { AnswerSaver, type ChangeReport } from "./answer-saver.ts";
 import { clusterNow } from "./cluster-now.ts";
 import { editorErrorIn } from "./editor-error.ts";
 import { makeMove } from "./make-move.ts";
+import { labScripts, placesOfOwnNodes } from "./own-lab.ts";
 import { Refresher } from "./refresher.ts";
 import { SeenLogs } from "./seen-logs.ts";
 
@@ -191,6 +193,7 @@ export class ChecklistView implements Disposable {
     if (shown === undefined || move === undefined) return;
     try {
       await this.#answers.save();
+      if (move.kind === "startTask") await this.#parts.lab.stopStarted();
       await makeMove(move, shown.places);
     } finally {
       this.refresh();
@@ -200,18 +203,17 @@ export class ChecklistView implements Disposable {
   async #refresh(signal: AbortSignal): Promise<void> {
     const { lab, lastRun, extension, channel } = this.#parts;
     // The situation is read first. So no button asks for a move whose result the files already show.
-    const situation = { ...this.#situation(), projects: await this.#projects() };
+    const situation = { ...this.#situation(), ...(await this.#projects()) };
     const settings = readSettings(extension);
     const files = lab.latestStarted?.files;
     const folder = files?.folder ?? (settings.kind === "settings" ? settings.folder.path : null);
     if (folder === null) return this.#showProblem(settings.kind === "bad" ? settings.text : "");
-    const runFolder = lastRunFolder(extension);
     const places = {
       workspace: workspaceOnDisk()?.fsPath ?? null,
-      folder: runFolder ?? folder,
-      hasOwnFiles: runFolder !== undefined,
+      folder,
       run: keptRuns(extension).last.fsPath,
       report: labReportOf(extension).fsPath,
+      ...(await placesOfOwnNodes(extension)),
       isOwnProgram: isLastRunOfOwnProgram(extension),
     };
     try {
@@ -263,13 +265,11 @@ export class ChecklistView implements Disposable {
 
   #situation(): WindowSituation {
     const { lab, extension } = this.#parts;
-    const about = lab.latestStarted?.run.description.about;
     const situation = (cluster: WindowSituation["cluster"]) => ({
       isTourTaken: hasTakenTour(extension),
       isOwnProgram: isLastRunOfOwnProgram(extension),
       lacksFolder: workspaceOnDisk() === undefined,
       hasSubmitted: this.#hasSubmitted,
-      isScripted: about?.kind === "ownNodes" && about.wire === "raftos",
       cluster,
     });
     const { started, running } = lab;
@@ -278,13 +278,20 @@ export class ChecklistView implements Disposable {
     return situation(clusterNow(running.watch.view, running.words.nameOf));
   }
 
-  async #projects(): Promise<readonly ProjectKind[]> {
+  async #projects(): Promise<Pick<WindowSituation, "projects" | "scripts" | "hasFinishedFiles">> {
+    const { extension } = this.#parts;
+    const scripts = await labScripts(extension);
     const hasOwnNodes =
-      isLastRunOfOwnProgram(this.#parts.extension) || (await workspaceHasOneOf([setupName]));
-    return [
+      scripts !== undefined ||
+      isLastRunOfOwnProgram(extension) ||
+      (await workspaceHasOneOf([setupName]));
+    const projects: readonly ProjectKind[] = [
       ...((await this.#inWorkspace.hasGoLab()) ? (["goLab"] as const) : []),
       ...(hasOwnNodes ? (["ownNodes"] as const) : []),
     ];
+    const isUnstarted = scripts !== undefined && !hasLastRun(extension);
+    const hasFinishedFiles = isUnstarted && (await folderOfFinishedFiles()) !== undefined;
+    return { projects, scripts, hasFinishedFiles };
   }
 
   #showProblem(text: string): void {

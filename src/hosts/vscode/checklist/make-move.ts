@@ -22,6 +22,12 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
       return run("raftLab.openReplicatedLog", { all: true, folder });
     case "startOwnNodes":
       return run("raftLab.startOwnNodes", { isAgain: true });
+    case "startTask":
+      return run("raftLab.startOwnNodes", { isAgain: true, task: move.task });
+    case "showOutput":
+      return run("raftLab.followAccounts");
+    case "showFiles":
+      return commands.executeCommand("revealInExplorer", Uri.file(folder));
     case "testWithFaults":
       return run("raftLab.runFaultSeries");
     case "checkLab":
@@ -44,6 +50,7 @@ export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<un
       return run("raftLab.restartNode", { ...byHand, node: move.node });
     case "isolate":
       return run("raftLab.isolateNode", { ...byHand, node: move.node });
+    case "reportFiles":
     case "writeReport":
     case "updateReport":
       return run("raftLab.writeReport", { lab: true });

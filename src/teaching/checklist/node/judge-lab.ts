@@ -2,6 +2,7 @@ import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
+import { raftosExcuse } from "../../../rules/index.ts";
 import type { LabFolder } from "../../../sources/files/index.ts";
 import { editedIn } from "../../../sources/live/index.ts";
 import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
@@ -35,6 +36,8 @@ export interface LabPlaces {
   readonly isOwnProgram?: boolean;
   /** True if `folder` has what the student's own nodes wrote in that run. */
   readonly hasOwnFiles?: boolean;
+  /** In the raftos lab: the runs of the tasks before that of `run`. */
+  readonly earlierRuns?: readonly string[];
 }
 
 /** Judges a lab as `raft-lab mark` would. It reads whole files, so call it in a thread. */
@@ -54,9 +57,13 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     task.requirements.some(({ id }) => id === "partition" || id === "majority");
   const opened = needsLast || isOwnProgram ? await openRun(places.run).catch(unlessAbsent) : null;
   const run = opened && { file: basename(places.run), opened };
+  const earlierTasks = await runsAt(places.earlierRuns ?? []);
+  const isRaftosAtFault = [opened, ...earlierTasks.map((each) => each.opened)].some(
+    (each) => each?.kind === "run" && each.run.description.missing?.includes(raftosExcuse) === true,
+  );
   const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
   const requirements = [
-    ...judgeEvidence({ lab, folder: "", run, story, edited }, task).requirements,
+    ...judgeEvidence({ lab, folder: "", run, story, earlierTasks, edited }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
   const written = await reportAt(places.report, task);
@@ -67,8 +74,18 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     requirements,
     logs: lab?.view().logs.map(({ file }) => file) ?? [],
     fileError: fileErrorOf(requirements),
+    isRaftosAtFault,
     ...written,
   };
+}
+
+async function runsAt(paths: readonly string[]) {
+  const runs = [];
+  for (const path of paths) {
+    const opened = await openRun(path).catch(unlessAbsent);
+    if (opened?.kind === "run") runs.push({ file: basename(path), opened });
+  }
+  return runs;
 }
 
 function fileErrorOf(requirements: readonly MarkedRequirement[]): FileError | undefined {

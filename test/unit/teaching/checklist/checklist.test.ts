@@ -321,10 +321,10 @@ test("with raftos, nobody is asked to submit, and the kept files are compared", 
     }
     const progress = await judgeLab({ ...one.places, isOwnProgram: true, hasOwnFiles: true });
     const cluster = { ...clusterNow(history.view, (node) => node), down: [] };
-    const now = { isTourTaken: true, isOwnProgram: true, isScripted: true, cluster };
+    const now = { isTourTaken: true, isOwnProgram: true, scripts: { tasks: [] }, cluster };
     return JSON.stringify(checklistOf(progress, now, sayIn({})).checklist);
   };
-  assert.doesNotMatch(await stepsWith(), /Submit Entry/);
+  assert.doesNotMatch(await stepsWith(), /submit/i);
   assert.match(await stepsWith(1, 1, 2), /Open 127\.0\.0\.1_8002\.log/);
 });
 

@@ -395,3 +395,11 @@ for (const form of ["taskT_nodeN.py", "taskT/N.py", "TaskT/nodeN.py"]) {
     });
   });
 }
+
+test("if the project itself is an environment of Python, its packages are not taken for its code", async () => {
+  const { text } = await proposed({
+    "node.py": ofRaftos,
+    "lib/python3.8/site-packages/tool.py": ofRaftos,
+  });
+  assert.doesNotMatch(text, /site-packages/);
+});

@@ -35,9 +35,11 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const areScriptsStarting = scripts !== undefined && now.cluster === "busy";
   const isUnderWay = hasBegun || areScriptsStarting || sumOf(progress.requirements, "points") > 0;
   // The tour earns no points, so it does not hold up a student who has begun without it.
-  const nextStep =
-    steps.find(({ id, state }) => state === "open" && !(id === "tour" && isUnderWay)) ??
-    steps.at(-1);
+  const isToDo = ({ id, state }: (typeof steps)[number]) =>
+    state === "open" && !(id === "tour" && isUnderWay);
+  // An edited file would cost points in the report. A bug of a student's own nodes cannot be undone.
+  const isToUndo = ({ state }: Standing) => state === "broken" && !isOwnProgram;
+  const nextStep = steps.find((step) => isToDo(step) || isToUndo(step)) ?? steps.at(-1);
   const offers = kinds.map((kind) => offerFor(kind, progress, situation, say));
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
@@ -59,7 +61,7 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   const items = steps.map(({ id, state, text, move }): Item => {
     const title = titleOf(id, task, say);
     const hint = (scripts && hintForScripts(id, say)) ?? hintOf(id, hasLogFiles, say);
-    const guide = { hint, question: questionOf(id, progress, say) };
+    const guide = { hint: state === "broken" ? "" : hint, question: questionOf(id, progress, say) };
     return {
       id,
       title,

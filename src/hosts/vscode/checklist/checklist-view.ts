@@ -14,7 +14,6 @@ import {
   areLogsWorthSeeing,
   checklistOf,
   needsSecondLook,
-  type FileError,
   type LabChecklist,
   type LabProgress,
   type ProjectKind,
@@ -67,6 +66,12 @@ const tellingEvents: ReadonlySet<TraceEvent["kind"]> = new Set([
   "nodeRemoved",
 ] as const);
 
+interface JudgedLab {
+  readonly progress: LabProgress;
+  readonly situation: WindowSituation;
+  readonly places: LabPlaces;
+}
+
 /** The walkthrough, which has the same steps as the list. */
 interface Walkthrough {
   readonly mayBeShown: boolean;
@@ -87,8 +92,7 @@ export class ChecklistView implements Disposable {
   readonly #refresher = new Refresher((signal) => this.#refresh(signal));
   #view: WebviewView | undefined;
   #listening: Disposable | undefined;
-  #shown: (LabChecklist & { readonly places: LabPlaces }) | undefined;
-  #editorError: FileError | undefined;
+  #shown: (LabChecklist & JudgedLab) | undefined;
   #hasSubmitted = false;
   #hasNewAnswers = false;
   #isDisposed = false;
@@ -106,7 +110,7 @@ export class ChecklistView implements Disposable {
       () => labReportOf(parts.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
-    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.refresh());
+    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.#followEditors());
     this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
@@ -158,7 +162,8 @@ export class ChecklistView implements Disposable {
       watcher.onDidDelete(refresh),
       languages.onDidChangeDiagnostics(() => {
         const error = this.#shown && editorErrorIn(this.#shown.places.folder);
-        if (JSON.stringify(error) !== JSON.stringify(this.#editorError)) refresh();
+        if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
+          this.#followEditors();
       }),
       workspace.onDidSaveTextDocument(refresh),
       workspace.onDidChangeConfiguration(
@@ -237,11 +242,8 @@ export class ChecklistView implements Disposable {
       )
         return;
       const answers = [...unsaved, ...progress.answers];
-      const now = { ...situation, ...this.#inEditors(progress, places.folder) };
-      this.#shown = { ...checklistOf({ ...progress, answers }, now, say), places };
-      const { checklist } = this.#shown;
-      this.#post(checklist);
-      this.#walkthrough.tick(doneIn(checklist));
+      if (!areLogsWorthSeeing(progress)) this.#seenLogs.forget();
+      this.#show({ progress: { ...progress, answers }, situation, places });
     } catch (error) {
       if (signal.aborted) return;
       channel.error(error instanceof Error ? error : String(error));
@@ -250,17 +252,22 @@ export class ChecklistView implements Disposable {
     }
   }
 
-  #inEditors(
-    progress: LabProgress,
-    folder: string,
-  ): Pick<WindowSituation, "seenLogs" | "editorError"> {
-    const editorError = editorErrorIn(folder);
-    this.#editorError = editorError;
-    if (areLogsWorthSeeing(progress)) {
-      return { editorError, seenLogs: this.#seenLogs.among(folder, progress.logs) };
-    }
-    this.#seenLogs.forget();
-    return { editorError };
+  #show(judged: JudgedLab): void {
+    const { progress, situation, places } = judged;
+    const editorError = editorErrorIn(places.folder);
+    const seenLogs = areLogsWorthSeeing(progress)
+      ? this.#seenLogs.among(places.folder, progress.logs)
+      : [];
+    const now = { ...situation, editorError, seenLogs };
+    this.#shown = { ...judged, situation: now, ...checklistOf(progress, now, say) };
+    this.#post(this.#shown.checklist);
+    this.#walkthrough.tick(doneIn(this.#shown.checklist));
+  }
+
+  /** Judging can take seconds. Meanwhile the list must not say that the files agree beside an error. */
+  #followEditors(): void {
+    if (this.#shown !== undefined && this.#view?.visible === true) this.#show(this.#shown);
+    this.refresh();
   }
 
   #situation(): WindowSituation {

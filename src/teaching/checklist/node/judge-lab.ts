@@ -3,7 +3,7 @@ import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
 import { raftosExcuse } from "../../../rules/index.ts";
-import type { LabFolder } from "../../../sources/files/index.ts";
+import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
 import { editedIn } from "../../../sources/live/index.ts";
 import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
 import { answersFileName, noAnswers } from "../../answers/index.ts";
@@ -66,6 +66,8 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     ...judgeEvidence({ lab, folder: "", run, story, earlierTasks, edited }, task).requirements,
     ...(await practiceIn(places.workspace, task)),
   ];
+  // raftos rewrites its files in place, so our copies may seem to contradict each other while it runs.
+  const doErrorsCount = !isOwnProgram || requirements.some(isFindingInFiles);
   const written = await reportAt(places.report, task);
   return {
     task,
@@ -73,7 +75,7 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
     hasBegun: lab !== null || run !== null,
     requirements,
     logs: lab?.view().logs.map(({ file }) => file) ?? [],
-    fileError: fileErrorOf(requirements),
+    fileError: lab !== null && doErrorsCount ? fileErrorIn(lab, edited) : undefined,
     isRaftosAtFault,
     ...written,
   };
@@ -88,10 +90,12 @@ async function runsAt(paths: readonly string[]) {
   return runs;
 }
 
-function fileErrorOf(requirements: readonly MarkedRequirement[]): FileError | undefined {
-  const { place, reason = "" } = requirements.find(isFindingInFiles) ?? {};
-  if (place?.line == null) return undefined;
-  return { file: place.file, line: place.line, text: reason.replace(`${place.file}: `, "") };
+/** The error that the editor would show. If several files have one, an edited file comes first. */
+function fileErrorIn(lab: LabFolder, edited: readonly string[]): FileError | undefined {
+  const problems = [...condensedProblems(lab).values()].flat();
+  const errors = problems.filter(({ severity }) => severity === "error");
+  const error = errors.find(({ at }) => edited.includes(at.file)) ?? errors[0];
+  return error && { file: error.at.file, line: error.at.range.start.line + 1, text: error.text };
 }
 
 async function practiceIn(

@@ -252,7 +252,7 @@ test("an edited log fails its step, and the button opens that file", async () =>
     playedLab('submit "x=7"', "crash n1", "restart n1").files.get(file) ?? "",
   );
   const [line] = (await one.sees()).lines;
-  assert.match(line ?? "", /^agree broken: .*\[Open 127\.0\.0\.1_8001\.\w+\]$/);
+  assert.match(line ?? "", /^agree broken: .*\[Open 127\.0\.0\.1_8001\.\w+\]!$/);
 });
 
 longTest(

@@ -17,8 +17,14 @@ test("of two logs that contradict each other, the list offers the edited one", a
     const { log } = lab.cluster.filesOf(node);
     const text = await readFile(log, "utf8");
     await writeFile(log, text.replace('"x": 1', '"x": 7'));
-    const { requirements } = await judgeLab({ workspace: null, folder, run: none, report: none });
+    const { requirements, fileError } = await judgeLab({
+      workspace: null,
+      folder,
+      run: none,
+      report: none,
+    });
     assert.equal(requirements.find(({ id }) => id === "agree")?.place?.file, basename(log));
+    assert.equal(fileError?.file, basename(log));
     await writeFile(log, text);
   }
 });

@@ -16,7 +16,7 @@ const pictures = {
   "lab-still-down": "panel",
   "lab-done": "report",
   "journey-node-output": "node-output",
-  "journey-conflict": "log",
+  "lab-changed": "log",
   "seed-print": "seed",
   "seed-debugger": "debug",
   "answer-3": "answer",
@@ -34,7 +34,7 @@ await timed("Filming the lab", () => runQuietly(node, ["tools/lab-animation.ts"]
 const tests = [
   "--test",
   "--test-name-pattern",
-  "by clicks|of three nodes side by side|planted",
+  "by clicks|of three nodes side by side",
   "test/window/journey.test.ts",
 ];
 await timed("Doing the lab in VS Code", () => runQuietly(node, tests));

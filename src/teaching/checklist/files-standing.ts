@@ -32,7 +32,7 @@ export function filesStanding(
   const error = editorError ?? fileError;
   if (error !== undefined) {
     const { file, line } = error;
-    const found = say("{0} has an error in line {1}. {2}", file, line, firstSentence(error.text));
+    const found = say("See line {1} of {0}. {2}", file, line, firstSentence(error.text));
     const move = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
       const text = say("{0} If you edited a file, undo your change.", found);

@@ -1,5 +1,5 @@
-import { outageIn, type HistoryMoment } from "../../run/history/index.ts";
-import { invariant } from "../../raft/index.ts";
+import { ballotsOf, outageIn, type HistoryMoment } from "../../run/history/index.ts";
+import { invariant, type NodeId } from "../../raft/index.ts";
 import type { Section } from "./model.ts";
 import { namesText } from "./names.ts";
 import { orderOf, whenText, type PartMoment } from "./parts.ts";
@@ -24,7 +24,7 @@ export function outageSection(telling: Telling): Section {
     ...crashTexts(last, telling),
     say("Of the {0} nodes, that leaves only {1}.", nodes.size, namesText(running, words)),
     say(
-      "{0} asks for votes {1} times, and never gets a majority. Its term is then {2}.",
+      "While the others are down, {0} asks for votes {1} times, and gets no majority. Its term is then {2}.",
       nameOf(node),
       attempts,
       nodes.get(node)?.currentTerm ?? 0,
@@ -41,9 +41,23 @@ export function outageSection(telling: Telling): Section {
         );
   return {
     heading,
-    blocks: [paragraph(texts.join(" ")), clusterFigure(telling, last), paragraph(end)],
+    blocks: [
+      paragraph(texts.join(" ")),
+      clusterFigure(telling, withOwnVote(node, last)),
+      paragraph(end),
+    ],
   };
 }
+
+/** A candidate counts its own vote only after it has saved it, which takes a few events. */
+function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
+  for (let at = seq; at <= Math.min(seq + eventsToSave, part.to); at++) {
+    if (ballotsOf(part.history.moment(at), node)?.get(node) !== "none") return { part, seq: at };
+  }
+  return { part, seq };
+}
+
+const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
 function crashTexts(moment: PartMoment, { story, words: { say, nameOf } }: Telling): string[] {

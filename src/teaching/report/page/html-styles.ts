@@ -46,10 +46,9 @@ h3.part { font-family: inherit; }
 p { margin: 0.5rem 0 1rem; }
 ul, ol { margin: 0.5rem 0 1rem; padding-left: 1.4rem; }
 li { margin: 0.25rem 0; }
-dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(17rem, 100%), 1fr)); gap: 0.5rem 2rem; margin: 0; }
-dl div { display: flex; align-items: baseline; gap: 0.6rem; }
+dl { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(11rem, 100%), 1fr)); gap: 0.5rem 1.5rem; margin: 0; }
 dt { color: var(--quiet); }
-dd { flex: 1; margin: 0; }
+dd { margin: 0; }
 .typed { min-height: 1.6em; border-bottom: 1px solid var(--quiet); white-space: pre-wrap; overflow-wrap: anywhere; unicode-bidi: plaintext; }
 .typed img { max-width: 100%; }
 .typed:empty::before { content: "\\200b"; }

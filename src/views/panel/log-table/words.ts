@@ -46,7 +46,7 @@ export function cellWord(kind: CellKind, { node }: LogTableRow, say: Say): strin
     case "missing":
       return isLogged ? say("unknown") : say("missing");
     case "replaced":
-      return say("replaced by a snapshot");
+      return say("before the known part of its log");
     case "onDisk":
       return say("committed, on disk");
     default:

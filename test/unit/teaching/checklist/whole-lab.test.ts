@@ -52,7 +52,7 @@ test("an error in the editor fails the step with the files, also before it is sa
   const editorError = { file: "node2.log", line: 4, text: "This is wrong. Here is why." };
   assert.equal(
     (await one.sees({ editorError })).lines[0],
-    "agree broken: node2.log has an error in line 4. This is wrong. If you edited a file, undo your change. [Open node2.log]!",
+    "agree broken: See line 4 of node2.log. This is wrong. If you edited a file, undo your change. [Open node2.log]!",
   );
 });
 
@@ -68,9 +68,7 @@ test("one changed term fails one step, which names that line", async () => {
   assert.equal(lines.filter((line) => line.includes(" broken: ")).length, 1);
   assert.match(
     lines[0] ?? "",
-    new RegExp(
-      `^agree broken: 127.0.0.1_8001.log has an error in line ${changed}. .* has term 1 here`,
-    ),
+    new RegExp(`^agree broken: See line ${changed} of 127.0.0.1_8001.log. .* has term 1 here`),
   );
 });
 
@@ -79,7 +77,10 @@ test("an error that costs no points fails the step, too", async () => {
   await one.does(...wholeLab, 'submit "y=2"');
   const file = join(one.places.folder, "127.0.0.1_8001.log");
   await writeFile(file, (await readFile(file, "utf8")).replace(/.*"y".*\n/, ""));
-  assert.match((await one.sees()).lines[0] ?? "", /^agree broken: 127\.0\.0\.1_8001\.log /);
+  assert.match(
+    (await one.sees()).lines[0] ?? "",
+    /^agree broken: See line \d of 127\.0\.0\.1_8001\.log/,
+  );
 });
 
 test("without a folder, the list says where the files go, and offers one before the start", async () => {

@@ -17,7 +17,7 @@ test("the report tells the second crash, the failed elections, and the way back"
   run.act({ kind: "crash", node: run.leader ?? "" }).run(15_000);
   const [told = "", end] = paragraphsOf(run);
   const [, before, attempts, after] =
-    /^node\d, the leader of term (\d+), crashes at .* Of the 3 nodes, that leaves only node\d\. node\d asks for votes (\d+) times, .* Its term is then (\d+)\.$/.exec(
+    /^node\d, the leader of term (\d+), crashes at .* Of the 3 nodes, that leaves only node\d\. While the others are down, node\d asks for votes (\d+) times, .* Its term is then (\d+)\.$/.exec(
       told,
     ) ?? assert.fail(told);
   assert.equal(Number(before) + Number(attempts), Number(after));

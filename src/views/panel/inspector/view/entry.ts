@@ -74,10 +74,11 @@ function standingOf(
   ].join(", ");
 }
 
-/** An entry that only snapshots have. */
-export function replacedPart(index: LogIndex, { say }: InspectorScene): TemplateResult {
+/** An entry before the known part of every log. */
+export function replacedPart(index: LogIndex, { picture, say }: InspectorScene): TemplateResult {
+  const text = isOfOwnNodes(picture.source)
+    ? say("No message has shown it. It may be in a snapshot, or from an earlier run.")
+    : say("It is committed. A snapshot has replaced it, so its command is no longer known.");
   return html`<h2>${say("Entry {0}", index)}</h2>
-    ${hint(
-      say("It is committed. A snapshot has replaced it, so its command is no longer known."),
-    )}`;
+    ${hint(text)}`;
 }

@@ -153,7 +153,8 @@ export class ColumnHead {
 export function headLabel(column: LogTableColumn, { model, say }: HeadScene): string {
   const { index, term, copies, command, isCommitted } = column;
   const standing = standingOf(column, say);
-  if (term === null && isCommitted) return say("index {0}: replaced by a snapshot", index);
+  if (term === null && isCommitted)
+    return say("index {0}: before the known part of the logs", index);
   if (term === null) return say("index {0}: not in the most up-to-date log", index);
   return say(
     "index {0}, term {1}. Copies: {2} of {3}, {4}",

@@ -97,6 +97,29 @@ test(
   },
 );
 
+test("the list's start asks nothing for a new cluster, and never moves an old one away", async (context) => {
+  const { calls, lab, start } = await emptyWindow(context);
+  const sizeAfter = async (sizeIfNew: number) => {
+    await start({ sizeIfNew });
+    const size = lab.running?.cluster.members.length;
+    await lab.stopStarted();
+    return size;
+  };
+  calls.press(0);
+  assert.deepEqual([await sizeAfter(2), calls.shown.length], [2, 0]);
+  assert.deepEqual([await sizeAfter(3), calls.shown.length], [2, 1]);
+});
+
+test("of several workspace folders, none gets files without a question", async (context) => {
+  const { root, calls, start } = await emptyWindow(context);
+  const workspaceFolders = [root, `${root}-2`].map((fsPath) => ({
+    uri: { scheme: "file", fsPath },
+  }));
+  Object.assign(vscode.workspace, { workspaceFolders, asRelativePath: () => "first/raft-lab" });
+  await start({ sizeIfNew: 3 });
+  assert.deepEqual([calls.shown.length, await readdir(root)], [1, []]);
+});
+
 test("Start Over asks for the size, and moves the files away", async (context) => {
   const { root, calls, lab, start } = await emptyWindow(context);
   await start({ size: 1 });

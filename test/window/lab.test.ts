@@ -178,7 +178,8 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   });
 
   test("the walkthrough has ticked the same steps, also after the reload", async () => {
-    await walkthroughTicks("tour leader crash rules files agree report");
+    // The changed line has also done the extra step.
+    await walkthroughTicks("tour leader crash rules files agree report break");
     await workbench.picture("lab-walkthrough");
   });
 

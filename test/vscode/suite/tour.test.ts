@@ -55,9 +55,10 @@ async function openStep(name: string): Promise<void> {
   await texts(`${step(name)}.expanded .monaco-button`);
 }
 
-/** Waits until VS Code has marked a step as done. */
+/** Waits until VS Code has marked a step as done. On a busy computer, the list rests long between two judgements. */
 async function isDone(name: string): Promise<void> {
-  await texts(`[data-done-step-id$="raftLab.start.${name}"][aria-checked="true"]`);
+  const tick = `[data-done-step-id$="raftLab.start.${name}"][aria-checked="true"]`;
+  await until(`the tick at ${name}`, () => texts(tick).catch(() => undefined), 60);
 }
 
 /** Matches the player while it stands at a beat, from 0. */
@@ -170,12 +171,16 @@ suite("getting started", () => {
   test("the walkthrough ticks the steps of the list, while the list is out of sight", async function () {
     if (!hasWindow) this.skip();
     this.timeout(180_000);
+    // Other tests may have left a cluster. With this one, the button always offers to continue.
+    await run<Started>("startCluster", { size: 3, startAnew: true });
+    await vscode.commands.executeCommand("raftLab.stopCluster");
     const { leader } = await watched();
 
     await openWalkthrough();
     await openStep("leader");
     await screenshot("walkthrough-leader");
     await click(`${step("leader")}.expanded .monaco-button`);
+    await click('.quick-input-list .monaco-list-row:has-text("Continue with 3 nodes")');
     const first = await leader();
 
     await run<NodeChanged>("crashNode", first);

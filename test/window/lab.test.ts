@@ -51,7 +51,9 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     // These are the files with which `npm start` opens a new lab.
     const readme = await readFile(join(root, "samples/lab/README.md"), "utf8");
     const files = { "README.md": readme, ".raft-lab-start": "first" };
-    workbench = await Workbench.open({ version, files, theme: "dark" });
+    // As on a desktop. Otherwise the changed log could be on disk just when the report is written.
+    const settings = { "files.autoSave": "off" };
+    workbench = await Workbench.open({ version, files, settings, theme: "dark" });
   });
   after(() => workbench.close());
 
@@ -124,8 +126,10 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await entries.nth(1).click({ position: { x: 4, y: 4 } });
     for (const key of ["End", "ArrowLeft", "ArrowLeft", "7"]) await page.keyboard.press(key);
     await step("agree").getByText("undo your change").waitFor({ timeout: 60_000 });
+    await page.locator(".codelens-decoration", { hasText: "differs" }).waitFor();
     await workbench.picture("lab-changed");
-    await page.keyboard.press("Backspace");
+    await page.locator(".tab.dirty").waitFor();
+    await page.keyboard.press("ControlOrMeta+z");
     await isDone("agree");
   });
 

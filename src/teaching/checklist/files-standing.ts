@@ -35,7 +35,7 @@ export function filesStanding(
     const found = say("See line {1} of {0}. {2}", file, line, firstSentence(error.text));
     const move = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
-      const text = say("{0} If you edited a file, undo your change.", found);
+      const text = say("{0} If you edited a file, undo your change and save.", found);
       return { state: "broken", text, move };
     }
     const costsPoints = requirements.some(isFindingInFiles);

@@ -52,7 +52,7 @@ test("an error in the editor fails the step with the files, also before it is sa
   const editorError = { file: "node2.log", line: 4, text: "This is wrong. Here is why." };
   assert.equal(
     (await one.sees({ editorError })).lines[0],
-    "agree broken: See line 4 of node2.log. This is wrong. If you edited a file, undo your change. [Open node2.log]!",
+    "agree broken: See line 4 of node2.log. This is wrong. If you edited a file, undo your change and save. [Open node2.log]!",
   );
 });
 

@@ -64,7 +64,8 @@ const largestRead = 16 * 1024 * 1024;
 
 /**
  * Reads the lab's source once, and answers a function that tries one seed. That function reads the recording after
- * the run, so it needs one core. It answers undefined if it was stopped.
+ * the run, so it needs one core. It answers undefined if it was stopped. It calls `onRefused` as soon as the tester
+ * has failed the seed, which may be long before the recording is read.
  *
  * Some seeds of a costly test are not recorded, and the tester alone judges them. If it fails such a seed, the seed
  * runs again and is read. The recorder does not change the run.
@@ -79,11 +80,13 @@ export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
     source: { raft, all: raft, tests: "", statements: program.statements },
   };
   const budget = new ReadingBudget(lab.folder !== lab.raftFolder);
-  const tryAt = async (seed: WholeSeed, depth: Depth) => {
+  const tryAt = async (seed: WholeSeed, depth: Depth, onRefused?: () => void) => {
     const folder = await mkdtemp(join(bench.folder, "seed-"));
     const begin = performance.now();
     const ran = await runAt(depth, seed, { ...bench, folder }, known, signal);
     const running = performance.now() - begin;
+    if (ran !== undefined && isRefusedByTester(ran) && ran.faults.endlessLoop === null)
+      onRefused?.();
     const tried = ran && (await judged(ran, lab, known, signal));
     const reading = performance.now() - begin - running;
     await rm(folder, { recursive: true, force: true });
@@ -91,8 +94,8 @@ export async function seedTrier(bench: SeedBench, signal: AbortSignal) {
     budget.spend(seed, { depth, messages: tried.messages, running, reading });
     return { tried, needsReading: depth === "nothing" && isSuspect(ran) };
   };
-  return async (seed: WholeSeed): Promise<TriedSeed | undefined> => {
-    const first = await tryAt(seed, budget.depthOf(seed));
+  return async (seed: WholeSeed, onRefused?: () => void): Promise<TriedSeed | undefined> => {
+    const first = await tryAt(seed, budget.depthOf(seed), onRefused);
     if (first?.needsReading !== true) return first?.tried;
     const again = await tryAt(seed, budget.readDepthOf(seed));
     // A failure that does not come again is still reported: the test depends on something besides its seed.
@@ -157,6 +160,10 @@ function isSuspect({ seed: { test, faults: kind }, exitCode, output, faults }: S
   return !hasGivenUp(test, kind, output) || !isKnown || hasReport;
 }
 
+function isRefusedByTester(ran: Pick<SeedRun, "exitCode" | "output" | "seed">): boolean {
+  return ran.exitCode !== 0 && !hasGivenUp(ran.seed.test, ran.seed.faults, ran.output);
+}
+
 async function judged(
   { seed, recording, exitCode, schedule, output, faults }: SeedRun,
   lab: GoLab,
@@ -193,7 +200,7 @@ async function judged(
   if (signal.aborted) return undefined;
   reader.end(exitCode === 0 ? null : output.lastWords);
   const endlessLoop = seen.isBroken ? null : faults.endlessLoop;
-  const isRefused = exitCode !== 0 && !hasGivenUp(seed.test, seed.faults, output);
+  const isRefused = isRefusedByTester({ seed, exitCode, output });
   const hasFailed = seen.isBroken || (isRefused && endlessLoop === null);
   const complaint = output.verdictOf(seed.test) ?? output.lastWords;
   const { messages, missing, coverage, isWhole } = reader;

@@ -1,5 +1,6 @@
 /** Checks the stand-in lab while a student mends it. A check ends when it has shown what the test waits for. */
 import assert from "node:assert/strict";
+import { appendFileSync } from "node:fs";
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
@@ -75,6 +76,28 @@ test("a check goes on after a hidden bug, finds the one that fails a test, and f
   const real = await checkUntil(() => false, { way: "real", only: ["TestBasicAgree2B"] });
   const { runs, failed, broken } = real.parts[1]?.tests[0]?.real ?? assert.fail("no test");
   assert.deepEqual([runs, failed, broken], [1, 0, 1]);
+});
+
+test("a check names the rules that cannot read a vote, and ends as old when a file is saved", async () => {
+  const withNumber = right
+    .replace("VoteGranted bool", "Ballot int")
+    .replace("reply.VoteGranted = true", "reply.Ballot = 1")
+    .replace("if reply.VoteGranted", "if reply.Ballot == 1");
+  await writeFile(join(lab, "raft.go"), withNumber);
+  const end = await checkLab(
+    { folder: lab, go, way: "own", millis: 120_000, only: ["TestInitialElection2A"] },
+    {
+      signal: new AbortController().signal,
+      say(news) {
+        const hasRun =
+          news.kind === "checking" && news.check.tests.some(({ runs }) => runs.own > 0);
+        if (hasRun) appendFileSync(join(lab, "raft.go"), "// saved\n");
+      },
+    },
+  );
+  assert(end.kind === "checked" && end.isOld, JSON.stringify(end));
+  const gap = end.check.unjudged.find(({ rules }) => rules.includes("vote-is-saved"));
+  assert.match(gap?.advice ?? JSON.stringify(end.check.unjudged), /raft-conventions\.jsonc/);
 });
 
 test("code that Go cannot build gets the compiler's errors, and the last answer stays", async () => {

@@ -25,6 +25,7 @@ export {
 } from "./regular-file.ts";
 export { pathExists } from "./path-exists.ts";
 export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
+export { withFileLock } from "./with-file-lock.ts";
 export { keepOld } from "./keep-old.ts";
 export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";

@@ -4,6 +4,7 @@ import {
   partOf,
   runsIn,
   trueFailures,
+  undecidedTests,
   unwrittenFor,
   type CheckedFailure,
   type LabCheck,
@@ -15,14 +16,13 @@ import {
 import { fateOf, type BugFate } from "./past-bugs.ts";
 
 /** Answers "Am I done?". Every host shows this one answer. */
-export interface LabAnswer {
+export interface LabAnswer extends Pick<LabCheck, "notes" | "unjudged" | "unread"> {
   readonly parts: readonly PartAnswer[];
   readonly bugs: readonly (LabBug & { readonly isNew: boolean | null })[];
   /** The bugs of earlier code that have not shown again. */
   readonly absent: readonly (PastBug & { readonly fate: Exclude<BugFate, "remains"> })[];
   /** The steps that are left. Empty until all parts hold. */
   readonly lastSteps: readonly Extract<RunWay, "race" | "real">[];
-  readonly notes: readonly string[];
 }
 
 export interface PartAnswer {
@@ -38,11 +38,13 @@ export interface TestAnswer extends Readonly<Record<RunWay, WayCount>> {
   readonly name: string;
   /** Harsh faults do not change it, because the course does not grade them. */
   readonly state: "passed" | "fails" | "breaksRule" | "notTried";
+  /** Whether it is known if the tester passes it. A test may break a rule before that is known. */
+  readonly hasResult: boolean;
 }
 
 export interface WayCount {
   readonly runs: number;
-  /** The rules have judged this many. The tester alone has judged the others. */
+  /** The rules have read this many. The tester alone has judged the others. */
   readonly judged: number;
   /** The tester has failed this many. */
   readonly failed: number;
@@ -54,11 +56,17 @@ export interface WayCount {
 
 export function labAnswerOf(check: LabCheck): LabAnswer {
   const failures = new Set(trueFailures(check));
-  const tests = check.tests.map((each) => testAnswer(each, check.failures, failures));
+  const { before, notes, unjudged, unread } = check;
+  const inDoubt = new Set([
+    ...undecidedTests(check),
+    ...unread.filter(({ way }) => way !== "harsh").map(({ test }) => test),
+  ]);
+  const tests = check.tests.map((each) => {
+    return testAnswer(each, check.failures, failures, inDoubt.has(each.name));
+  });
   const parts = [...grouped(tests, ({ name }) => partOf(name))].map(([name, own]) =>
     partAnswer(name, own, unwrittenFor(own[0]?.name ?? "", check) ?? null),
   );
-  const { before, notes } = check;
   const bugs = bugsIn(check).map((bug) => {
     return { ...bug, isNew: before && !before.some(({ key }) => key === bug.key) };
   });
@@ -69,20 +77,49 @@ export function labAnswerOf(check: LabCheck): LabAnswer {
   });
   const isHolding = parts.length > 0 && parts.every(({ state }) => state === "holds");
   const left = (["race", "real"] as const).filter((way) => {
-    return tests.some((each) => each[way].runs === 0);
+    return tests.some((each) => each[way].runs === each[way].doubtful);
   });
-  return { parts, bugs, absent, lastSteps: isHolding ? left : [], notes };
+  return { parts, bugs, absent, lastSteps: isHolding ? left : [], notes, unjudged, unread };
 }
 
 /** Whether nothing is left to write or to fix, as far as the check has seen. */
-export function isLabSound({ parts, bugs }: LabAnswer): boolean {
-  return parts.length > 0 && parts.every(({ state }) => state === "holds") && bugs.length === 0;
+export function isLabSound({ parts, bugs, unread }: LabAnswer): boolean {
+  const isHolding = parts.length > 0 && parts.every(({ state }) => state === "holds");
+  return isHolding && bugs.length === 0 && unread.length === 0;
+}
+
+/** The tests that could run, but have no result. */
+export function openTestsOf({ parts }: Pick<LabAnswer, "parts">): readonly TestAnswer[] {
+  return parts
+    .filter(({ unwritten }) => unwritten === null)
+    .flatMap(({ tests }) => tests.filter(({ hasResult }) => !hasResult));
+}
+
+export function sumOfCounts(counts: readonly WayCount[]): WayCount {
+  const sum = (field: keyof WayCount) => counts.reduce((all, each) => all + each[field], 0);
+  return {
+    runs: sum("runs"),
+    judged: sum("judged"),
+    failed: sum("failed"),
+    broken: sum("broken"),
+    doubtful: sum("doubtful"),
+  };
+}
+
+/** The runs of these tests that the course would grade. */
+export function gradedCountOf(tests: readonly TestAnswer[]): WayCount {
+  return sumOfCounts(tests.flatMap(({ own, race, real }) => [own, race, real]));
+}
+
+export function passedRunsIn({ runs, failed, broken, doubtful }: WayCount): number {
+  return runs - failed - broken - doubtful;
 }
 
 function testAnswer(
   { name, runs, judged }: TriedTest,
   all: readonly CheckedFailure[],
   trueOnes: ReadonlySet<CheckedFailure>,
+  isInDoubt: boolean,
 ): TestAnswer {
   const countOf = (way: RunWay): WayCount => {
     const here = all.filter((each) => each.test === name && each.way === way);
@@ -92,14 +129,17 @@ function testAnswer(
     return { runs: runs[way], judged: judged[way], failed, broken, doubtful };
   };
   const [own, race, real] = [countOf("own"), countOf("race"), countOf("real")];
-  const state = stateOf([own, race, real]);
-  return { name, state, own, harsh: countOf("harsh"), race, real };
+  const graded = [own, race, real];
+  const hasFailed = graded.some(({ failed }) => failed > 0);
+  const hasResult = hasFailed || (!isInDoubt && graded.some((each) => each.runs > each.doubtful));
+  const state = stateOf(graded, hasResult);
+  return { name, state, hasResult, own, harsh: countOf("harsh"), race, real };
 }
 
-function stateOf(graded: readonly WayCount[]): TestAnswer["state"] {
+function stateOf(graded: readonly WayCount[], hasResult: boolean): TestAnswer["state"] {
   if (graded.some(({ failed }) => failed > 0)) return "fails";
   if (graded.some(({ broken }) => broken > 0)) return "breaksRule";
-  return graded.some(({ runs, doubtful }) => runs > doubtful) ? "passed" : "notTried";
+  return hasResult ? "passed" : "notTried";
 }
 
 function partAnswer(

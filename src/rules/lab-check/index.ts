@@ -1,6 +1,10 @@
 export {
   labAnswerOf,
   isLabSound,
+  gradedCountOf,
+  openTestsOf,
+  passedRunsIn,
+  sumOfCounts,
   type LabAnswer,
   type PartAnswer,
   type TestAnswer,
@@ -8,16 +12,21 @@ export {
 } from "./answer.ts";
 export { bugKeyOf, type LabBug } from "./bugs.ts";
 export {
+  emptyCheck,
   partOf,
   runsIn,
-  untriedTest,
+  undecidedTests,
   unwrittenFor,
+  withNotes,
+  withoutCause,
   withRun,
   type CheckedFailure,
   type EndedRun,
   type LabCheck,
   type PastBug,
   type RunWay,
+  type UnjudgedRules,
+  type UnreadSeed,
   type UnwrittenPart,
 } from "./lab-check.ts";
 export { bugsToFollow } from "./past-bugs.ts";

@@ -2,12 +2,15 @@ import type { Diagnosis } from "../diagnosis.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
 export interface LabCheck {
-  readonly version: 1;
+  readonly version: 2;
   /** Changes with each edit of the code or of the tests. */
   readonly digest: string;
   /** In the lab's order. */
   readonly tests: readonly TriedTest[];
   readonly failures: readonly CheckedFailure[];
+  /** They count as runs only after the next check has made them again. */
+  readonly unread: readonly UnreadSeed[];
+  readonly unjudged: readonly (UnjudgedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
   /** The bugs before the last edit; null if no earlier code was checked. */
   readonly before: readonly PastBug[] | null;
@@ -21,7 +24,7 @@ export type RunWay = "own" | "harsh" | "race" | "real";
 export interface TriedTest {
   readonly name: string;
   readonly runs: Readonly<Record<RunWay, number>>;
-  /** The rules have judged this many of the runs. Only these can show a hidden bug. */
+  /** The rules have read this many of the runs. Only these can show a hidden bug. */
   readonly judged: Readonly<Record<RunWay, number>>;
 }
 
@@ -41,6 +44,23 @@ export interface CheckedFailure {
   /** This run, and the later ones with the same symptom that got no diagnosis of their own. */
   readonly count: number;
   readonly diagnosis: Diagnosis;
+}
+
+/** A seed that has failed, but the check was stopped before it had read why. */
+export interface UnreadSeed {
+  readonly test: string;
+  readonly way: RunWay;
+  readonly seed: string;
+}
+
+/** Rules that could not judge a run that was read. */
+export interface UnjudgedRules {
+  /** Empty if it is not known which ones. */
+  readonly rules: readonly string[];
+  /** Why, in whole sentences. */
+  readonly text: string;
+  /** A sentence with the line for the conventions, if one would help. */
+  readonly advice?: string | undefined;
 }
 
 export interface UnwrittenPart {
@@ -67,6 +87,7 @@ export interface EndedRun {
   readonly test: string;
   readonly way: RunWay;
   readonly isJudged: boolean;
+  readonly unjudged?: readonly UnjudgedRules[];
   /** Nothing was recorded, so the rules have not judged even a failure. */
   readonly isPlain?: true;
   readonly failure:
@@ -76,9 +97,11 @@ export interface EndedRun {
     | null;
 }
 
-export function untriedTest(name: string): TriedTest {
+export function emptyCheck(digest: string, names: readonly string[]): LabCheck {
   const none = { own: 0, harsh: 0, race: 0, real: 0 };
-  return { name, runs: none, judged: none };
+  const tests = names.map((name) => ({ name, runs: none, judged: none }));
+  const nothing = { failures: [], unread: [], unjudged: [], unwritten: [], notes: [] };
+  return { version: 2, digest, tests, before: null, ...nothing };
 }
 
 /** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */
@@ -101,7 +124,24 @@ export function withRun(check: LabCheck, run: EndedRun): LabCheck {
     const judged = { ...each.judged, [way]: each.judged[way] + Number(isJudged) };
     return { ...each, runs, judged };
   });
-  return { ...check, tests, failures: withFailure(check.failures, run) };
+  return {
+    ...check,
+    tests,
+    failures: withFailure(check.failures, run),
+    unread: check.unread.filter(({ seed }) => seed !== failure?.seed),
+    unjudged: (isJudged ? (run.unjudged ?? []) : []).reduce(withUnjudged, check.unjudged),
+  };
+}
+
+export function withNotes(check: LabCheck, notes: readonly string[]): LabCheck {
+  return { ...check, notes: [...new Set([...check.notes, ...notes])] };
+}
+
+function withUnjudged(all: LabCheck["unjudged"], next: UnjudgedRules): LabCheck["unjudged"] {
+  const same = all.find(({ text }) => text === next.text);
+  if (same === undefined) return [...all, { ...next, runs: 1 }];
+  const rules = [...new Set([...same.rules, ...next.rules])];
+  return all.map((each) => (each === same ? { ...same, rules, runs: same.runs + 1 } : each));
 }
 
 function withFailure(
@@ -109,13 +149,22 @@ function withFailure(
   { test, way, failure }: EndedRun,
 ): readonly CheckedFailure[] {
   if (failure === null) return failures;
-  const { diagnosis, symptom, isRefused } = failure;
-  if (diagnosis !== null) return [...failures, { ...failure, diagnosis, test, way, count: 1 }];
+  const { symptom, isRefused, isDoubtful } = failure;
   const same = failures.find((each) => {
     const isSameRun = each.test === test && each.way === way;
-    return isSameRun && each.symptom === symptom && each.isRefused === isRefused;
+    const isSameVerdict = each.isRefused === isRefused && each.isDoubtful === isDoubtful;
+    return isSameRun && isSameVerdict && each.symptom === symptom;
   });
-  return failures.map((each) => (each === same ? { ...each, count: each.count + 1 } : each));
+  if (failure.diagnosis === null && same !== undefined) {
+    return failures.map((each) => (each === same ? { ...each, count: each.count + 1 } : each));
+  }
+  const diagnosis = failure.diagnosis ?? withoutCause(test, symptom);
+  return [...failures, { ...failure, diagnosis, test, way, count: 1 }];
+}
+
+/** The diagnosis of a failure of which only the complaint is known. */
+export function withoutCause(test: string, complaint: string): Diagnosis {
+  return { test, cause: null, seq: 0, complaint, lastEvents: [] };
 }
 
 /** How many runs these failures stand for. */
@@ -125,17 +174,28 @@ export function runsIn(failures: readonly CheckedFailure[]): number {
 
 /**
  * The failures that show a mistake. A seed delays goroutines as a busy computer does, so a doubtful
- * failure counts only in real time, or in most seeds of its test.
+ * failure is excused unless its test has one in real time, too, or in most seeds.
  */
 export function trueFailures({ tests, failures }: LabCheck): readonly CheckedFailure[] {
   return failures.filter(({ isDoubtful, test, way }) => {
-    if (!isDoubtful || way === "real") return true;
+    if (!isDoubtful) return true;
+    const doubtful = failures.filter((each) => each.isDoubtful && each.test === test);
+    if (doubtful.some(({ seed }) => seed === null)) return true;
     const runs = tests.find(({ name }) => name === test)?.runs[way] ?? 0;
-    const doubtful = failures.filter((each) => {
-      return each.isDoubtful && each.test === test && each.way === way;
-    });
-    return runs >= leastToDecide && 2 * runsIn(doubtful) > runs;
+    const failed = runsIn(doubtful.filter((each) => each.way === way));
+    return runs >= leastToDecide && 2 * failed > runs;
   });
 }
 
 const leastToDecide = 3;
+
+/** The tests that wait for a run in real time, because the tester has failed only seeds that are excused. */
+export function undecidedTests(check: LabCheck): readonly string[] {
+  const sure = new Set(trueFailures(check));
+  const graded = check.failures.filter(({ way, isRefused }) => isRefused && way !== "harsh");
+  const undecided = check.tests.filter(({ name, runs }) => {
+    const own = graded.filter(({ test }) => test === name);
+    return runs.real === 0 && own.length > 0 && !own.some((each) => sure.has(each));
+  });
+  return undecided.map(({ name }) => name);
+}

@@ -44,7 +44,7 @@ export {
 } from "./check/check-lab.ts";
 export { checkLaneJob } from "./check/check-lane.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
-export { keepCheck, keptCheck } from "./check/kept-check.ts";
+export { changeKeptCheck, keptCheck } from "./check/kept-check.ts";
 export { Builds } from "./running/builds.ts";
 export { closing, codeOnly, testHeads } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";

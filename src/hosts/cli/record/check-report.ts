@@ -1,30 +1,52 @@
-import { isLabSound, type LabAnswer } from "../../../rules/lab-check/index.ts";
+import { isLabSound, openTestsOf, type LabAnswer } from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { wordedAnswer, type WordedBug, type WordedPart } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { aligned } from "../aligned.ts";
 import { shellWord } from "./virtual-report.ts";
 
+/** What the report says about one call of the command, besides the lab's answer. */
+export interface CheckCall {
+  /** Whether the code has changed during the check. */
+  readonly isOld?: boolean;
+}
+
+/** Whether the command exits with 0. */
+export function isCheckPassed(answer: LabAnswer, { isOld = false }: CheckCall): boolean {
+  return !isOld && isLabSound(answer);
+}
+
+const oldSentence = "Your code has changed during the check, so this answer is old. Check again.";
+
 /** The answer of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
-export function labAnswerText(answer: LabAnswer, folder: string): string {
+export function labAnswerText(answer: LabAnswer, folder: string, call: CheckCall = {}): string {
   const { sentence, parts, bugs, absent, limits, last } = wordedAnswer(answer, inEnglish);
   const command = (...words: readonly string[]) =>
     `  raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
   const seed = bugs.find((each) => each.seed !== null)?.seed ?? null;
-  const steps = answer.lastSteps.map((way) =>
-    command("--check", way === "race" ? "--race" : "--real-time"),
-  );
-  const blocks = [
-    [sentence],
+  const steps = nextFlags(answer).map((flags) => command("--check", ...flags));
+  const results = [
     parts.flatMap(partLines),
     ...bugs.map(bugLines),
     absent.map(({ label, fact }) => `${label}: ${fact}`),
     limits,
+  ];
+  const advice = [
     last === "" ? [] : [last, ...steps],
     seed === null ? [] : ["To see a seed's whole run:", command("--virtual", "--seed", seed)],
   ];
+  const blocks =
+    call.isOld === true
+      ? [[oldSentence], ["Before the change:"], ...results]
+      : [[sentence], ...results, ...advice];
   const texts = blocks.map((lines) => lines.map((line) => `${oneLine(line)}\n`).join(""));
   return texts.filter((text) => text !== "").join("\n");
+}
+
+/** The flags of each check that the answer's last sentence asks for. */
+function nextFlags(answer: LabAnswer): readonly (readonly string[])[] {
+  if (openTestsOf(answer).length > 0) return [[]];
+  return answer.lastSteps.map((way) => [way === "race" ? "--race" : "--real-time"]);
 }
 
 /** A part whose tests are wrong names this many of them. JSON has all. */
@@ -63,13 +85,14 @@ export function progressText(answer: LabAnswer, millis: number): string {
 }
 
 /** The same answer for other programs: the sentences, and the numbers behind them. */
-export function labAnswerJson(answer: LabAnswer): object {
+export function labAnswerJson(answer: LabAnswer, { isOld = false }: CheckCall = {}): object {
   const { sentence, bugs, absent, limits } = wordedAnswer(answer, inEnglish);
   const numberOf = (key: string | null) => answer.bugs.findIndex((each) => each.key === key) + 1;
   return {
-    sentence,
+    sentence: isOld ? oldSentence : sentence,
     isBuilt: true,
-    isSound: isLabSound(answer),
+    isSound: !isOld && isLabSound(answer),
+    isOld,
     parts: answer.parts,
     bugs: answer.bugs.map(({ reach, cause, tests, shown, runs, failure, isNew, mayBe }, at) => {
       const { seed, seconds } = failure;
@@ -77,6 +100,8 @@ export function labAnswerJson(answer: LabAnswer): object {
       return { ...about, cause, tests, shown, runs, seed, seconds };
     }),
     absent: absent.map(({ fact, isGone }) => ({ fact, isGone })),
+    unread: answer.unread,
+    unjudged: answer.unjudged,
     lastSteps: answer.lastSteps,
     limits,
   };

@@ -1,9 +1,15 @@
 import { resolve } from "node:path";
-import { labAnswerOf, isLabSound, type LabAnswer } from "../../../rules/lab-check/index.ts";
+import { labAnswerOf } from "../../../rules/lab-check/index.ts";
 import { checkLab, type CheckNews } from "../../../sources/go-tests/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import type { Terminal } from "../terminal.ts";
-import { labAnswerJson, labAnswerText, progressText, tableLines } from "./check-report.ts";
+import {
+  isCheckPassed,
+  labAnswerJson,
+  labAnswerText,
+  progressText,
+  tableLines,
+} from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { CheckAsked } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
@@ -35,7 +41,10 @@ export async function recordCheck(
     );
     return false;
   }
-  const answer: LabAnswer = labAnswerOf(end.check);
-  terminal.out(isJson ? shownJson(labAnswerJson(answer)) : labAnswerText(answer, folder));
-  return isLabSound(answer);
+  const answer = labAnswerOf(end.check);
+  const call = { isOld: end.isOld };
+  terminal.out(
+    isJson ? shownJson(labAnswerJson(answer, call)) : labAnswerText(answer, folder, call),
+  );
+  return isCheckPassed(answer, call);
 }

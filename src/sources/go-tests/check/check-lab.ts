@@ -8,9 +8,8 @@ import {
 import { sleep } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
-  bugsToFollow,
-  untriedTest,
-  withRun,
+  emptyCheck,
+  withNotes,
   type LabCheck,
   type RunWay,
 } from "../../../rules/lab-check/index.ts";
@@ -28,15 +27,16 @@ import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
 import { memoryTestsAmong } from "../virtual/index.ts";
-import { checkLaneJob, type CheckBench, type LaneOutcome } from "./check-lane.ts";
+import { checkLaneJob, type CheckBench, type LaneNews } from "./check-lane.ts";
 import { CheckPlan, type CheckOrder } from "./check-plan.ts";
-import { keepCheck, keptCheck } from "./kept-check.ts";
+import { Dispatcher, type LaneLine } from "./dispatcher.ts";
+import { SharedCheck } from "./shared-check.ts";
 import { unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds, too. `real` runs each test once, however long that takes. */
   readonly way: Exclude<RunWay, "harsh">;
-  /** The time for the seeds, after the build. */
+  /** The time for the seeds, after the build. A failure is still followed to its end after that. */
   readonly millis: Millis;
   /** The tests to run; by default, all. The others keep their results. */
   readonly only?: readonly string[] | undefined;
@@ -55,7 +55,8 @@ export type CheckNews =
     };
 
 export type CheckEnd =
-  | { readonly kind: "checked"; readonly check: LabCheck }
+  /** `isOld` if the code has changed during the check, which has ended it. */
+  | { readonly kind: "checked"; readonly check: LabCheck; readonly isOld: boolean }
   /** `output` has the compiler's errors. The last check is kept as it was. */
   | { readonly kind: "notBuilt"; readonly output: string }
   /** It was stopped before the first run. */
@@ -88,6 +89,8 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     const listed = program === null ? undefined : await testsMatching(program, options);
     const output = listed === undefined ? await buildErrorsOf(options) : undefined;
     if (signal.aborted) return { kind: "stopped" };
+    // If a file was saved during the build, it is not known which code Go has built.
+    if ((await digestOfLab(lab)) !== digest) return await checkLab(task, link);
     if (output !== undefined) return { kind: "notBuilt", output };
     const tests = listed ?? (await testsInSource(lab));
     const ofMemory = program === null ? [] : await memoryTestsAmong(tests, lab);
@@ -99,11 +102,13 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
         ? [...build.notices.map(({ text }) => text), ...build.program.missing]
         : []),
     ];
-    const check = withNotes(await checkToGoOn(lab, digest, tests), notes);
+    const unwritten = await unwrittenPartsOf(lab, tests);
+    const shared = await SharedCheck.open(lab.folder, { ...emptyCheck(digest, tests), unwritten });
+    shared.change((check) => withNotes(check, notes));
     const isRealTime = program === null;
     const chosen = tests.filter((test) => task.only?.includes(test) !== false);
     const plan = new CheckPlan(
-      check,
+      shared.check,
       chosen,
       isRealTime && task.way === "own" ? "real" : task.way,
       {
@@ -114,7 +119,12 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     );
     for (const test of ofMemory) plan.leaveVirtualTime(test);
     const bench = { lab, go: task.go, digest, program, environment, folder };
-    return { kind: "checked", check: await runLanes(check, plan, bench, task, link) };
+    const ways: readonly RunWay[] = task.way === "race" ? ["race"] : ["own", "harsh"];
+    const dispatcher = new Dispatcher(shared, plan, {
+      tests: chosen,
+      ways: isRealTime ? [] : ways,
+    });
+    return await runLanes(shared, dispatcher, bench, task, link);
   } finally {
     await builds.close();
     await rm(folder, { recursive: true, force: true });
@@ -134,64 +144,34 @@ async function testsInSource({ folder }: GoLab): Promise<readonly string[]> {
   return Array.from(code.matchAll(testHeads), ([, name = ""]) => name);
 }
 
-async function checkToGoOn(
-  lab: GoLab,
-  digest: string,
-  tests: readonly string[],
-): Promise<LabCheck> {
-  const kept = await keptCheck(lab.folder);
-  if (kept?.digest === digest) return kept;
-  return {
-    version: 1,
-    digest,
-    tests: tests.map(untriedTest),
-    failures: [],
-    unwritten: await unwrittenPartsOf(lab, tests),
-    before: kept === undefined ? null : bugsToFollow(kept),
-    notes: [],
-  };
-}
-
-function withNotes(check: LabCheck, notes: readonly string[]): LabCheck {
-  return { ...check, notes: [...new Set([...check.notes, ...notes])] };
-}
-
 async function runLanes(
-  first: LabCheck,
-  plan: CheckPlan,
+  shared: SharedCheck,
+  dispatcher: Dispatcher,
   bench: CheckBench,
   { millis, thread }: CheckTask,
   link: Link,
-): Promise<LabCheck> {
-  let check = first;
+): Promise<CheckEnd> {
   const isRealTime = bench.program === null;
   const begin = performance.now();
   const over = new AbortController();
   const signal = AbortSignal.any([link.signal, over.signal]);
-  const orderAfter = (outcome: LaneOutcome | null): CheckOrder | null => {
-    if (outcome !== null) plan.spend(outcome.test, outcome.millis);
-    if (outcome?.kind === "ended") check = withRun(check, outcome.run);
-    if (outcome?.kind === "stuck") {
-      plan.leaveVirtualTime(outcome.test);
-      if (!check.notes.some((note) => note.includes(outcome.loop)))
-        check = withNotes(check, [stuckNote(outcome.loop, outcome.seed)]);
-    }
-    return signal.aborted ? null : (plan.next(check) ?? null);
-  };
+  const hasChanged = async () => (await digestOfLab(bench.lab)) !== bench.digest;
+  let isOld = false;
   const watch = async (): Promise<void> => {
-    for (let kept: LabCheck | undefined; !signal.aborted;) {
+    while (!signal.aborted) {
       const passed = performance.now() - begin;
-      link.say({ kind: "checking", check, millis: passed, isRealTime });
-      if (kept !== check) await keepCheck(bench.lab.folder, (kept = check));
-      const isLate = !isRealTime && passed >= millis;
-      if (isLate || (await digestOfLab(bench.lab)) !== bench.digest) over.abort();
+      link.say({ kind: "checking", check: shared.check, millis: passed, isRealTime });
+      await shared.keep();
+      if (!isRealTime && passed >= millis) dispatcher.endTime();
+      isOld = await hasChanged();
+      if (isOld) over.abort();
       else await sleep(newsMillis, signal);
     }
   };
   const errors: unknown[] = [];
   const work = () =>
-    runLane(bench, thread, signal, orderAfter).catch((error: unknown) => {
-      if (!signal.aborted) errors.push(error);
+    runLane(bench, thread, signal, dispatcher.connect()).catch((error: unknown) => {
+      errors.push(error);
       over.abort();
     });
   const lanes = isRealTime ? realTimeLaneCount() : laneCount();
@@ -199,30 +179,34 @@ async function runLanes(
   await Promise.all(Array.from({ length: lanes }, work));
   over.abort();
   await watching;
-  const isKept = await keepCheck(bench.lab.folder, check);
+  const check = await shared.close();
   if (errors.length > 0) throw errors[0];
-  return isKept ? check : withNotes(check, [notKeptNote]);
+  return { kind: "checked", check, isOld: isOld || (await hasChanged()) };
 }
 
 async function runLane(
   bench: CheckBench,
   thread: Thread | undefined,
-  signal: AbortSignal,
-  orderAfter: (outcome: LaneOutcome | null) => CheckOrder | null,
+  ofCheck: AbortSignal,
+  line: LaneLine,
 ): Promise<void> {
+  const signal = AbortSignal.any([ofCheck, line.signal]);
   let send = (_order: CheckOrder | null): void => {};
-  const hear = (outcome: LaneOutcome | null) => send(orderAfter(outcome));
+  const hear = (news: LaneNews): void => {
+    const order = line.hear(news);
+    if (order !== undefined) send(signal.aborted ? null : order);
+  };
   const connect = (listener: typeof send) => void (send = listener);
-  await (thread === undefined
-    ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
-    : runInThread(thread, bench, { signal, hear, connect, patienceMillis }));
-}
-
-function stuckNote(loop: string, seed: string): string {
-  return `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that meets this loop runs once in real time. Even if that passes, the loop may be endless in rare runs.`;
+  try {
+    await (thread === undefined
+      ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
+      : runInThread(thread, bench, { signal, hear, connect, patienceMillis }));
+  } catch (error) {
+    if (!signal.aborted) throw error;
+  } finally {
+    line.close();
+  }
 }
 
 const plainNote =
   "In real time only the tester judges this lab, because each server is a process of its own.";
-
-const notKeptNote = "This answer is not kept, because your cache folder cannot be written.";

@@ -1,7 +1,7 @@
 import type { ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { EndedRun } from "../../../rules/lab-check/index.ts";
+import { withoutCause, type EndedRun, type UnreadSeed } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
@@ -9,7 +9,7 @@ import { seedText } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
 import type { CheckOrder } from "./check-plan.ts";
-import { endedRunIn } from "./ended-runs.ts";
+import { endedRunIn, unjudgedRulesIn } from "./ended-runs.ts";
 
 /** What one core needs for its part of a check. */
 export interface CheckBench extends Omit<SeedBench, "program"> {
@@ -18,6 +18,12 @@ export interface CheckBench extends Omit<SeedBench, "program"> {
   /** Null if only real time is used. */
   readonly program: VirtualProgram | null;
 }
+
+export type LaneNews =
+  | { readonly kind: "ready" }
+  /** Comes as soon as a seed has failed. The outcome follows when the seed has its diagnosis. */
+  | { readonly kind: "failed"; readonly failed: UnreadSeed }
+  | LaneOutcome;
 
 export type LaneOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
 
@@ -28,33 +34,35 @@ type OrderEnd =
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
   | { readonly kind: "void" };
 
-interface LaneLink extends Pick<ThreadChannel<LaneOutcome | null>, "say" | "signal"> {
+interface LaneLink extends Pick<ThreadChannel<LaneNews>, "say" | "signal"> {
   onOrder(listener: (order: CheckOrder | null) => void): void;
 }
 
 /** A diagnosis reads this many bytes of a run. A Raft that floods the network must not hold up the check. */
 const largestRecording = 64 * 1024 * 1024;
 
-/** Says null, and then the outcome of each order, until an order is null. */
+/** Says that it is ready, and then the outcome of each order, until an order is null. */
 export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<void> {
   const { signal } = link;
-  const obey = await obeyerOf(bench, signal);
+  const obey = await obeyerOf(bench, link);
   let give = (_order: CheckOrder | null): void => {};
   link.onOrder((order) => give(order));
   signal.addEventListener("abort", () => give(null));
-  let outcome: LaneOutcome | null = null;
+  let news: LaneNews = { kind: "ready" };
   while (!signal.aborted) {
     const coming = new Promise<CheckOrder | null>((resolve) => void (give = resolve));
-    link.say(outcome);
+    link.say(news);
     const order = await coming;
     if (order === null) return;
     const begin = performance.now();
     const end = await obey(order);
-    outcome = { ...end, test: order.test, millis: performance.now() - begin };
+    news = { ...end, test: order.test, millis: performance.now() - begin };
   }
+  link.say(news);
 }
 
-async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
+async function obeyerOf(bench: CheckBench, link: LaneLink) {
+  const { signal } = link;
   const { lab, go, program, environment, digest } = bench;
   const trySeed = program && (await seedTrier({ ...bench, program }, signal));
   const options = { folder: lab.folder, go, environment, signal, largestRecording };
@@ -75,20 +83,9 @@ async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
     const last = recorded.tests.findLast(({ name }) => name === test);
     // A test may fail before it has made a cluster.
     const outcome = recorded.exitCode === 0 ? "passed" : "failed";
-    if (
-      ran.isPlain &&
-      ran.exitCode !== null &&
-      outcome === "failed" &&
-      ran.diagnoses.length === 0
-    ) {
-      // A panic or a timeout has ended the program, so Go has not named the test.
-      recorded.diagnoses.push({
-        test,
-        cause: null,
-        seq: 0,
-        complaint: output.lastWords,
-        lastEvents: [],
-      });
+    if (ran.exitCode !== null && outcome === "failed") {
+      // If a panic or a timeout has ended the program, Go has not named the test, and it has no other diagnosis.
+      recorded.diagnoses.push(withoutCause(test, output.lastWords));
     }
     const run = endedRunIn({ name: test, millis: 0, ...last, outcome }, recorded, way, null);
     return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };
@@ -99,15 +96,19 @@ async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
     if (isRealTime || program === null || trySeed === null) return await inRealTime(order);
     const faults = way === "harsh" ? "harsh" : "own";
     const seed = wholeSeedOf(program, { test, number, faults }, way === "race");
-    const tried = await trySeed(seed);
+    const sayFailed = () =>
+      link.say({ kind: "failed", failed: { test, way, seed: seedText(seed) } });
+    const tried = await trySeed(seed, sayFailed);
     if (tried === undefined) return { kind: "void" };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
     if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
+    const unjudged = unjudgedRulesIn(tried.coverage);
     const ended = (failure: EndedRun["failure"]) =>
-      ({ kind: "ended", run: { test, way, isJudged, failure } }) as const;
+      ({ kind: "ended", run: { test, way, isJudged, unjudged, failure } }) as const;
     if (!hasFailed) return ended(null);
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
+    sayFailed();
     const built = { kind: "ready", program, notices: [] } as const;
     const recorded = await recordTests(
       { ...options, run: "", seed, isRace: seed.isRace },
@@ -118,7 +119,7 @@ async function obeyerOf(bench: CheckBench, signal: AbortSignal) {
     const again = endedRunIn({ name: test, millis, outcome: "failed" }, recorded, way, seen.seed);
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
     // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
-    const diagnosis = { test, cause: null, seq: 0, complaint: symptom, lastEvents: [] };
+    const diagnosis = withoutCause(test, symptom);
     return ended({ ...seen, seconds: millis / 1000, diagnosis });
   };
 }

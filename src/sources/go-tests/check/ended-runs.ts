@@ -1,6 +1,6 @@
 import type { Diagnosis } from "../../../rules/index.ts";
-import type { EndedRun, RunWay } from "../../../rules/lab-check/index.ts";
-import type { Coverage } from "../../../rules/observed/index.ts";
+import type { EndedRun, RunWay, UnjudgedRules } from "../../../rules/lab-check/index.ts";
+import { harshFaults, type Coverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
 
@@ -20,7 +20,8 @@ export function endedRunIn(
   seed: string | null,
 ): EndedRun | undefined {
   const found = diagnoses.find((each) => each.test === test);
-  const run = { test, way, isJudged: missing.length === 0, ...(isPlain && { isPlain }) };
+  const unjudged = unjudgedRulesIn(coverage);
+  const run = { test, way, isJudged: missing.length === 0, unjudged, ...(isPlain && { isPlain }) };
   if (found === undefined) return outcome === "passed" ? { ...run, failure: null } : undefined;
   const { evidence: _, ...diagnosis } = found;
   const failure = {
@@ -32,6 +33,13 @@ export function endedRunIn(
     diagnosis,
   };
   return { ...run, failure };
+}
+
+/** That only safety is judged under harsh faults is no news about this lab. */
+export function unjudgedRulesIn({ unjudged }: Coverage): readonly UnjudgedRules[] {
+  return unjudged
+    .filter(({ text }) => text !== harshFaults.text)
+    .map(({ rules, text, advice }) => ({ rules, text, ...(advice !== undefined && { advice }) }));
 }
 
 /**

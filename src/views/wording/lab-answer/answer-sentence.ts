@@ -4,21 +4,22 @@ import type { LabAnswer, PartAnswer } from "../../../rules/lab-check/index.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
 
-type Verdict = PartAnswer["state"] | "failsSometimes";
+type Verdict = PartAnswer["state"] | "failsSometimes" | "breaksRuleSoFar" | "undecided";
 
 /** Such as "3A and 3B hold. 3C fails. 3D is not written yet. Two different bugs." */
-export function answerSentence({ parts, bugs }: LabAnswer, say: Say): string {
+export function answerSentence({ parts, bugs, unread }: LabAnswer, say: Say): string {
   if (parts.length === 0) return say("The lab has no tests.");
-  const ofParts = [...grouped(parts, verdictOn)].map(([verdict, same]) => {
+  const verdicts = grouped(parts, (part) => verdictOn(part, unread));
+  const ofParts = [...verdicts].map(([verdict, same]) => {
     const names = joined(
       same.map((part) => partName(part, parts, say)),
       say,
     );
     return same.length === 1 ? ofOnePart(verdict, names, say) : ofSeveralParts(verdict, names, say);
   });
-  const isTried = parts.some(({ state }) => state === "holds");
+  const isClear = verdicts.has("holds") && !verdicts.has("undecided") && unread.length === 0;
   const ofBugs =
-    bugs.length > 0 ? [bugsText(bugs, say)] : isTried ? [say("No bug was found.")] : [];
+    bugs.length > 0 ? [bugsText(bugs, say)] : isClear ? [say("No bug was found.")] : [];
   return [...ofParts, ...ofBugs].join(" ");
 }
 
@@ -27,7 +28,13 @@ export function partName({ name }: PartAnswer, all: readonly PartAnswer[], say: 
   return all.length === 1 ? say("The lab") : say("The rest");
 }
 
-function verdictOn({ state, tests }: PartAnswer): Verdict {
+function verdictOn({ state, tests }: PartAnswer, unread: LabAnswer["unread"]): Verdict {
+  const open = tests.filter(({ hasResult }) => !hasResult);
+  if (state === "breaksRule" && open.length > 0) return "breaksRuleSoFar";
+  const hasOpenFailure = open.some(({ name, own, race }) => {
+    return own.doubtful + race.doubtful > 0 || unread.some(({ test }) => test === name);
+  });
+  if (state === "notTried" && hasOpenFailure) return "undecided";
   const isUsual = tests.some(({ own, race, real }) =>
     [own, race, real].some(({ runs, failed }) => 2 * failed > runs),
   );
@@ -44,6 +51,10 @@ function ofOnePart(verdict: Verdict, name: string, say: Say): string {
       return say("{0} fails sometimes.", name);
     case "breaksRule":
       return say("{0} passes, but breaks a rule.", name);
+    case "breaksRuleSoFar":
+      return say("{0} breaks a rule.", name);
+    case "undecided":
+      return say("{0} is not decided yet.", name);
     case "unwritten":
       return say("{0} is not written yet.", name);
     case "waits":
@@ -65,6 +76,10 @@ function ofSeveralParts(verdict: Verdict, names: string, say: Say): string {
       return say("{0} fail sometimes.", names);
     case "breaksRule":
       return say("{0} pass, but break a rule.", names);
+    case "breaksRuleSoFar":
+      return say("{0} break a rule.", names);
+    case "undecided":
+      return say("{0} are not decided yet.", names);
     case "unwritten":
       return say("{0} are not written yet.", names);
     case "waits":

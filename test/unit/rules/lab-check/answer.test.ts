@@ -185,10 +185,30 @@ test("a doubtful failure in a few seeds accuses nobody, but in most seeds or in 
   const doubtful = failing(b, null, { isDoubtful: true });
   const stateAfter = (...runs: readonly EndedRun[]) => labAnswerOf(checked(runs)).parts[1]?.state;
   assert.equal(stateAfter(doubtful), "notTried");
-  assert.equal(stateAfter(doubtful, ...passing(b, 2)), "holds");
-  assert.match(worded(checked([doubtful])).limits[0] ?? "", /failed a few seeds of TestB3B, but/);
+  assert.equal(stateAfter(doubtful, ...passing(b, 2)), "notTried");
+  assert.equal(stateAfter(doubtful, ...passing(b, 2), ...passing(b, 1, "real")), "holds");
+  assert.match(worded(checked([doubtful])).limits[0] ?? "", /failed 1 of 1 seeds of TestB3B, but/);
   assert.equal(stateAfter(doubtful, doubtful, ...passing(b, 1)), "fails");
   assert.equal(stateAfter(failing(b, null, { isDoubtful: true, way: "real" })), "fails");
+});
+
+test("an excused failure stays in its row, and is not counted as passed", () => {
+  const runs = [failing(b, null, { isDoubtful: true }), ...passing(b, 4)];
+  assert.equal(worded(checked(runs)).sentence, "3A, 3C and 3D hold. 3B is not decided yet.");
+  const { parts, limits } = worded(checked([...runs, ...passing(b, 1, "real")]));
+  assert.equal(parts[1]?.text, "holds: 5 runs passed; 1 failed seed is excused");
+  assert.match(limits[0] ?? "", /passed it in real time/);
+});
+
+test("a part that breaks a rule does not pass while a test is too long to end, and the answer says what to do", () => {
+  const { sentence, parts, last } = worded(
+    checkOf([c, c2], [failing(c, unsaved, { isRefused: false })]),
+  );
+  assert.equal(sentence, "3C breaks a rule. One hidden bug.");
+  assert.equal(parts[0]?.text, "breaks a rule in 1 of 2 tests; 1 test has no result");
+  assert.equal(last, "TestFigure3C has no result yet. Run more seeds, or run it in real time.");
+  const [failed] = worded(checkOf([c, c2], [failing(c, unsaved)])).parts;
+  assert.equal(failed?.text, "fails 1 of 2 tests; 1 test has no result");
 });
 
 const old = checked([

@@ -1,6 +1,6 @@
 import type { Cause } from "../../../../src/rules/index.ts";
 import {
-  untriedTest,
+  emptyCheck,
   withRun,
   type EndedRun,
   type LabCheck,
@@ -12,9 +12,7 @@ export function checkOf(
   runs: readonly EndedRun[],
   more: Partial<LabCheck> = {},
 ): LabCheck {
-  const nothing = { failures: [], unwritten: [], before: null, notes: [] };
-  const first = { version: 1, digest: "a", tests: tests.map(untriedTest), ...nothing } as const;
-  return runs.reduce(withRun, { ...first, ...more });
+  return runs.reduce(withRun, { ...emptyCheck("a", tests), ...more });
 }
 
 export function passing(test: string, times: number, way: RunWay = "own"): readonly EndedRun[] {

@@ -1,4 +1,5 @@
 import { l10n, ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
+import { openTestsOf } from "../../../../rules/lab-check/index.ts";
 import {
   decodeAnswerRequest,
   type AnswerRequest,
@@ -109,12 +110,19 @@ function buttonsOf({ result, isOld, progress }: CheckedLab): AnswerUpdate["butto
   if (result === null) return [{ action: "own", label: l10n.t("Check My Lab"), isPrimary: true }];
   if (isOld) return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
   const labels = { race: l10n.t("Check with -race"), real: l10n.t("Run in Real Time") };
+  const more = { action: "own", label: l10n.t("Run More Seeds") } as const;
+  if (openTestsOf(result.answer).length > 0) {
+    return [
+      { ...more, isPrimary: true },
+      { action: "real", label: labels.real, isPrimary: false },
+    ];
+  }
   return [
     ...result.answer.lastSteps.map((action, at) => ({
       action,
       label: labels[action],
       isPrimary: at === 0,
     })),
-    { action: "own", label: l10n.t("Run More Seeds"), isPrimary: false },
+    { ...more, isPrimary: false },
   ];
 }

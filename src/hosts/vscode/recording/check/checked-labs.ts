@@ -2,8 +2,8 @@ import { EventEmitter, l10n, type Disposable, type ExtensionContext } from "vsco
 import { runInThread } from "../../../../platform/node/index.ts";
 import { withRun, type EndedRun } from "../../../../rules/lab-check/index.ts";
 import {
+  changeKeptCheck,
   digestOfLab,
-  keepCheck,
   keptCheck,
   type CheckEnd,
   type CheckNews,
@@ -75,16 +75,16 @@ export class CheckedLabs implements Disposable {
     digest: string,
     runs: readonly EndedRun[],
   ): Promise<LabResult | undefined> {
-    const kept = await keptCheck(lab.folder);
-    if (kept?.digest !== digest) return undefined;
-    if (this.isRunning(lab)) return resultOfCheck(kept);
-    // A seed that has failed before is no new run.
-    const isNew = ({ failure }: EndedRun) =>
-      !kept.failures.some(({ seed }) => seed !== null && seed === failure?.seed);
-    const check = runs.filter(isNew).reduce(withRun, kept);
-    await keepCheck(lab.folder, check);
+    const keeping = await changeKeptCheck(lab.folder, (kept) => {
+      if (kept?.digest !== digest) return undefined;
+      // A seed that has failed before is no new run.
+      const isNew = ({ failure }: EndedRun) =>
+        !kept.failures.some(({ seed }) => seed !== null && seed === failure?.seed);
+      return runs.filter(isNew).reduce(withRun, kept);
+    });
+    if (keeping.kind !== "kept") return undefined;
     await this.read([lab]);
-    return resultOfCheck(check);
+    return resultOfCheck(keeping.check);
   }
 
   async close(): Promise<void> {
@@ -139,6 +139,7 @@ function keyOf({ uri }: StudentLab): string {
 /** `millis` is the time limit, which real time does not have. */
 function progressText(passed: number, millis: number | null): string {
   if (millis === null) return l10n.t("Each test runs once in real time: {0}", clockText(passed));
+  if (passed >= millis) return l10n.t("Finishing the last runs: {0}", clockText(passed));
   return l10n.t("Checking: {0} of {1}", clockText(passed), clockText(millis));
 }
 

@@ -1,7 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
-import { labAnswerJson, labAnswerText } from "../../../../../src/hosts/cli/record/check-report.ts";
+import {
+  isCheckPassed,
+  labAnswerJson,
+  labAnswerText,
+} from "../../../../../src/hosts/cli/record/check-report.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
 import { labAnswerOf } from "../../../../../src/rules/lab-check/index.ts";
 import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
@@ -49,6 +53,15 @@ test("the JSON has the same sentence, and the numbers behind it", () => {
   });
   const { reach, shown, runs, seed, mayBeBug } = bugs[0];
   assert.deepEqual([reach, shown, runs, seed, mayBeBug], ["fails", 1, 2, "7-k3f9-B3B", null]);
+});
+
+test("an answer about code that has changed says so first, and does not pass", () => {
+  const sound = labAnswerOf(checkOf([a], passing(a, 1)));
+  const call = { isOld: true };
+  assert.deepEqual([isCheckPassed(sound, {}), isCheckPassed(sound, call)], [true, false]);
+  assert.match(labAnswerText(sound, "raft", call), /^Your code has changed during the check/);
+  assert.doesNotMatch(labAnswerText(sound, "raft", call), /hand in|No bug/);
+  assert.match(JSON.stringify(labAnswerJson(sound, call)), /"isSound":false,"isOld":true/);
 });
 
 test("a table of progress erases all its rows", () => {

@@ -1,0 +1,71 @@
+import { bugsToFollow, withNotes, type LabCheck } from "../../../rules/lab-check/index.ts";
+import { changeKeptCheck, keptCheck, type CheckKeeping } from "./kept-check.ts";
+
+type Change = (check: LabCheck) => LabCheck;
+
+/** A running check. Another one may run at the same time, so each adds only its own changes to the kept file. */
+export class SharedCheck {
+  readonly #folder: string;
+  #check: LabCheck;
+  readonly #unkept: Change[] = [];
+
+  /** Goes on with the kept check if that is of the same code. Otherwise `empty` replaces it, and follows its bugs. */
+  static async open(folder: string, empty: LabCheck): Promise<SharedCheck> {
+    const after = (kept: LabCheck | undefined): LabCheck => {
+      if (kept === undefined) return empty;
+      return kept.digest === empty.digest ? kept : { ...empty, before: bugsToFollow(kept) };
+    };
+    const keeping = await changeKeptCheck(folder, after);
+    const check = keeping.kind === "kept" ? keeping.check : after(await keptCheck(folder));
+    return new SharedCheck(folder, check);
+  }
+
+  constructor(folder: string, check: LabCheck) {
+    this.#folder = folder;
+    this.#check = check;
+  }
+
+  get check(): LabCheck {
+    return this.#check;
+  }
+
+  change(change: Change): void {
+    this.#check = change(this.#check);
+    this.#unkept.push(change);
+  }
+
+  /** Writes the changes, and takes those of other checks. Two calls must not overlap. */
+  async keep(): Promise<void> {
+    if (this.#unkept.length > 0) await this.#exchange();
+  }
+
+  /** Keeps the check for the last time. The result has a note if that has failed. */
+  async close(): Promise<LabCheck> {
+    const { kind } = await this.#exchange();
+    return kind === "kept" ? this.#check : withNotes(this.#check, [notKeptNotes[kind]]);
+  }
+
+  async #exchange(): Promise<CheckKeeping> {
+    const [own, changes] = [this.#check, [...this.#unkept]];
+    const keeping = await changeKeptCheck(this.#folder, (kept) => {
+      if (kept === undefined) return own;
+      return kept.digest === own.digest ? changed(kept, changes) : undefined;
+    });
+    if (keeping.kind === "kept") {
+      this.#unkept.splice(0, changes.length);
+      this.#check = changed(keeping.check, this.#unkept);
+    }
+    return keeping;
+  }
+}
+
+function changed(first: LabCheck, changes: readonly Change[]): LabCheck {
+  return changes.reduce((check, change) => change(check), first);
+}
+
+const notKeptNotes = {
+  declined: "This answer is not kept, because the kept one is about other code.",
+  newer:
+    "This answer is not kept, because it would replace that of a newer Raft Lab. Update this Raft Lab.",
+  unwritable: "This answer is not kept, because your cache folder cannot be written.",
+};

@@ -1,0 +1,137 @@
+import {
+  gradedCountOf,
+  passedRunsIn,
+  sumOfCounts,
+  type LabAnswer,
+  type TestAnswer,
+} from "../../../rules/lab-check/index.ts";
+import { joined } from "../joined.ts";
+import type { Say } from "../say.ts";
+
+/** What the runs of a check do and do not show. */
+export function wordedLimits(answer: LabAnswer, say: Say): readonly string[] {
+  const { parts, bugs, unread, unjudged, notes } = answer;
+  const tests = parts.flatMap((part) => part.tests);
+  return [
+    ...(bugs.length > 0 ? [say("One bug can hide the next, so check again after each fix.")] : []),
+    ...unread.map((each) => unreadText(each, say)),
+    ...tests.flatMap((test) => excuseTexts(test, say)),
+    ...reachTexts(tests, say),
+    ...judgedTexts(tests, unjudged.length === 0, say),
+    ...unjudgedTexts(unjudged, say),
+    ...notes,
+  ];
+}
+
+function unreadText({ seed, way }: LabAnswer["unread"][number], say: Say): string {
+  const fact = say("Seed {0} failed, but the check was stopped before it had read why.", seed);
+  const next =
+    way === "race"
+      ? say("The next check with -race begins with it.")
+      : say("The next check begins with it.");
+  return `${fact} ${next}`;
+}
+
+/** A part may hold in spite of these failures, so they must not hide in its fold. */
+function excuseTexts(test: TestAnswer, say: Say): readonly string[] {
+  const { name, state, hasResult, own, harsh, race, real } = test;
+  const { runs, doubtful } = sumOfCounts([own, harsh, race]);
+  if (doubtful === 0 || state === "fails") return [];
+  const excuse = say(
+    "Excused: the tester failed {0} of {1} seeds of {2}, but no rule was broken in them, and a seed's own delays can cause its complaint.",
+    doubtful,
+    runs,
+    name,
+  );
+  if (real.runs > 0) return [`${excuse} ${say("The tester passed it in real time.")}`];
+  const rest = hasResult
+    ? say("They had harsh faults, which the course does not grade.")
+    : say("A run in real time decides.");
+  return [`${excuse} ${rest}`];
+}
+
+/** With fewer seeds than this, even a bug that shows in every third run may be missed. */
+const fewSeeds = 9;
+
+function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
+  const seeds = tests
+    .filter(({ state }) => state === "passed")
+    .map((test) => gradedCountOf([test]).runs)
+    .toSorted((one, other) => one - other);
+  const [least, usual] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
+  if (least === undefined || usual === undefined) return [];
+  if (usual < fewSeeds) {
+    return [say("Most tests that passed had only a few runs, so even a frequent bug may be left.")];
+  }
+  // In n runs, a bug that shows in 3 of n runs is missed with a chance of 5 %.
+  return [
+    say(
+      "A test that passed had about {0} runs, and at least {1}. That most likely finds a bug that shows once in {2} runs, but may miss a rarer one.",
+      usual,
+      least,
+      Math.floor(usual / 3),
+    ),
+  ];
+}
+
+/** Each run is in exactly one of the numbers after the colon. */
+function judgedTexts(
+  tests: readonly TestAnswer[],
+  haveAllRulesJudged: boolean,
+  say: Say,
+): readonly string[] {
+  const graded = gradedCountOf(tests);
+  const harsh = sumOfCounts(tests.map((test) => test.harsh));
+  const { runs, judged } = sumOfCounts([graded, harsh]);
+  if (runs === 0) return [];
+  const { failed, broken, doubtful } = graded;
+  const passed = passedRunsIn(graded);
+  const shares = joined(
+    [
+      ...(passed > 0 ? [say("{0} passed", passed)] : []),
+      ...(failed > 0 ? [say("{0} failed", failed)] : []),
+      ...(broken > 0 ? [say("{0} only broke a rule", broken)] : []),
+      ...(doubtful > 0 ? [say("{0} failed with an excuse", doubtful)] : []),
+      ...(harsh.runs > 0
+        ? [say("{0} had harsh faults, where only safety counts", harsh.runs)]
+        : []),
+    ],
+    say,
+  );
+  const ofTester =
+    runs === 1
+      ? say("The tester judged 1 run: {0}.", shares)
+      : say("The tester judged {0} runs: {1}.", runs, shares);
+  const ofRules = haveAllRulesJudged
+    ? say("The rules of Raft judged {0} of the {1}.", judged, runs)
+    : say("The rules of Raft read {0} of the {1}, with these gaps:", judged, runs);
+  return [`${ofTester} ${ofRules}`];
+}
+
+/** The JSON has all reasons, and all rules. */
+const mostReasons = 3;
+const mostRules = 8;
+
+function unjudgedTexts(unjudged: LabAnswer["unjudged"], say: Say): readonly string[] {
+  const sorted = unjudged.toSorted((one, other) => other.runs - one.runs);
+  const texts = sorted.slice(0, mostReasons).map(({ rules, runs, text, advice }) => {
+    const where = runs === 1 ? say("1 run") : say("{0} runs", runs);
+    const head =
+      rules.length === 0
+        ? say("Perhaps not fully judged: {0}.", where)
+        : say("Not judged in {0}: {1}.", where, rulesText(rules, say));
+    return [head, text, ...(advice === undefined ? [] : [advice])].join(" ");
+  });
+  const others = [...new Set(sorted.slice(mostReasons).flatMap(({ rules }) => rules))];
+  if (others.length === 0) return texts;
+  return [
+    ...texts,
+    say("Not judged in some runs, for other reasons: {0}.", rulesText(others, say)),
+  ];
+}
+
+function rulesText(rules: readonly string[], say: Say): string {
+  if (rules.length <= mostRules) return joined(rules, say);
+  const named = rules.slice(0, mostRules - 1);
+  return joined([...named, say("{0} more rules", rules.length - named.length)], say);
+}

@@ -1,0 +1,62 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { labAnswerOf, type EndedRun } from "../../../../../src/rules/lab-check/index.ts";
+import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
+import { Dispatcher } from "../../../../../src/sources/go-tests/check/dispatcher.ts";
+import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
+import { checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
+
+const name = "TestB3B";
+const failed = { test: name, way: "own", seed: "7-k3f9-B3B" } as const;
+
+/** A check whose first lane has got its first order. */
+function running(check = checkOf([name], passing(name, 5))) {
+  const shared = new SharedCheck("", check);
+  const plan = new CheckPlan(check, [name], "own", {
+    number: 100,
+    hasHarshFaults: false,
+    isRealTime: false,
+  });
+  const dispatcher = new Dispatcher(shared, plan, { tests: [name], ways: ["own"] });
+  const lane = dispatcher.connect();
+  const order = lane.hear({ kind: "ready" });
+  const end = (run: EndedRun) => lane.hear({ kind: "ended", run, test: name, millis: 1 });
+  const state = () => labAnswerOf(shared.check).parts[0]?.state;
+  return { shared, dispatcher, lane, order, end, state };
+}
+
+test("when the time is over, only a lane with a failed seed goes on, and its failure counts", () => {
+  const { dispatcher, lane, end, state } = running();
+  const other = dispatcher.connect();
+  other.hear({ kind: "ready" });
+  lane.hear({ kind: "failed", failed });
+  dispatcher.endTime();
+  assert.deepEqual([lane.signal.aborted, other.signal.aborted], [false, true]);
+  assert.equal(end(failing(name, null)), null);
+  assert.equal(state(), "fails");
+});
+
+test("a failed seed of a stopped check keeps its part from holding, and the next check begins with it", () => {
+  const first = running();
+  first.lane.hear({ kind: "failed", failed });
+  first.lane.close();
+  assert.equal(first.state(), "notTried");
+  const { shared, lane, order, end, state } = running(first.shared.check);
+  assert.equal(order?.number, 7);
+  end(failing(name, null));
+  lane.close();
+  assert.deepEqual([state(), shared.check.unread], ["fails", []]);
+});
+
+test("an excused failure gets one run in real time, even after the time is over", () => {
+  const { dispatcher, lane, end, state } = running();
+  lane.hear({ kind: "failed", failed });
+  dispatcher.endTime();
+  const order = end(failing(name, null, { isDoubtful: true }));
+  assert.deepEqual([order?.way, order?.isRealTime, state()], ["real", true, "notTried"]);
+  assert.equal(dispatcher.connect().hear({ kind: "ready" }), null);
+  dispatcher.endTime();
+  assert(!lane.signal.aborted);
+  assert.equal(end({ test: name, way: "real", isJudged: true, failure: null }), null);
+  assert.equal(state(), "holds");
+});

@@ -1,0 +1,98 @@
+import assert from "node:assert/strict";
+import { mkdir, mkdtemp, readdir, readFile, rm, utimes, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import * as fc from "fast-check";
+import {
+  emptyCheck,
+  labAnswerOf,
+  withRun,
+  type EndedRun,
+} from "../../../../../src/rules/lab-check/index.ts";
+import { keptCheck } from "../../../../../src/sources/go-tests/check/kept-check.ts";
+import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
+import { checkOf, passing } from "../../../rules/lab-check/checks.ts";
+import { drawnTests, randomRuns } from "../../../rules/lab-check/random-runs.ts";
+
+/** A lab with a cache of its own, and the file of its answer. */
+async function labFor(context: TestContext) {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-kept-"));
+  const cache = process.env["XDG_CACHE_HOME"];
+  process.env["XDG_CACHE_HOME"] = folder;
+  context.after(async () => {
+    if (cache === undefined) delete process.env["XDG_CACHE_HOME"];
+    else process.env["XDG_CACHE_HOME"] = cache;
+    await rm(folder, { recursive: true });
+  });
+  const open = (digest = "a") => SharedCheck.open(folder, emptyCheck(digest, drawnTests));
+  await open();
+  const checks = join(folder, "raft-lab", "virtual-time", "checks");
+  const [name = ""] = await readdir(checks);
+  const kept = async () => (await keptCheck(folder)) ?? assert.fail("nothing is kept");
+  return { open, kept, file: join(checks, name) };
+}
+
+/** Each run ends while the one before it is being written. */
+async function finish(shared: SharedCheck, runs: readonly EndedRun[]) {
+  for (const run of runs) {
+    const keeping = shared.keep();
+    shared.change((check) => withRun(check, run));
+    await keeping;
+  }
+  return await shared.close();
+}
+
+const onePass = passing("TestA3A", 1);
+
+test("two checks at once lose no run, and count none twice", async (context) => {
+  const { open, kept, file } = await labFor(context);
+  const property = fc.asyncProperty(randomRuns, randomRuns, async (...both) => {
+    await rm(file);
+    await Promise.all(both.map(async (runs) => finish(await open(), runs)));
+    const alone = checkOf(drawnTests, both.flat());
+    assert.deepEqual(labAnswerOf(await kept()).parts, labAnswerOf(alone).parts);
+  });
+  await fc.assert(property, { seed: 72, numRuns: 4, endOnFailure: true });
+});
+
+test("a check of old code does not replace that of the new code", async (context) => {
+  const { open, kept } = await labFor(context);
+  const old = await open("old");
+  const newer = await finish(await open("new"), onePass);
+  assert.match((await finish(old, onePass)).notes.join(), /not kept/);
+  assert.deepEqual(await kept(), newer);
+});
+
+test("an answer of a newer version is not replaced, and the check says so", async (context) => {
+  const { open, file } = await labFor(context);
+  await writeFile(file, '{"version":3}');
+  const { tests, notes } = await finish(await open(), onePass);
+  assert.equal(tests[0]?.runs.own, 1);
+  assert.match(notes.join(), /newer Raft Lab/);
+  assert.equal(await readFile(file, "utf8"), '{"version":3}');
+});
+
+test("a damaged file and the lock of a killed check hold up no later one", async (context) => {
+  const { open, kept, file } = await labFor(context);
+  await writeFile(file, '{"vers');
+  await mkdir(`${file}.lock`);
+  await utimes(`${file}.lock`, 1, 1);
+  assert.deepEqual(await finish(await open(), onePass), await kept());
+});
+
+test("an answer of version 1 opens whole, but does not claim that all rules have judged", async (context) => {
+  const { open, kept, file } = await labFor(context);
+  const released = new URL(
+    "../../../../released/393e0ce/2-lab-answer/answer.json",
+    import.meta.url,
+  );
+  const text = await readFile(released, "utf8");
+  await writeFile(file, text);
+  const { unread, unjudged, ...rest } = await kept();
+  assert.deepEqual(rest, { ...JSON.parse(text), version: 2 });
+  assert.deepEqual([unread, unjudged.map(({ runs }) => runs)], [[], [91]]);
+  await finish(await open(rest.digest), passing("TestInitialElection2A", 1));
+  const { version, tests } = JSON.parse(await readFile(file, "utf8"));
+  assert.deepEqual([version, tests[0].runs.own], [2, 38]);
+});

@@ -263,6 +263,9 @@ function whyGranted(
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */
 function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | undefined)[] {
+  // All nodes run the same code. If a restart has changed one log, a restarted voter's may not be its saved one.
+  const areLogsLostAtRestart = cluster.audit.mistake?.rule === "log-survives-restart";
+  if (areLogsLostAtRestart && cluster.logs.historyOf(call.to).hasRestarted) return [];
   const states = cluster.statesDuring(call);
   // A placeholder alone may stand for a snapshot. If we have seen none, a bug may as well have emptied the log.
   const { snapshotIndex } = cluster.services.of(call.to);

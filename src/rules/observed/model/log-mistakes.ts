@@ -4,7 +4,7 @@ import type { PossibleCause } from "../../finding.ts";
 import type { Allegation } from "./allegation.ts";
 import type { AppendHistory, Handled } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
-import { callerClue, handlerClue, maybe } from "./clues.ts";
+import { callerClue, handlerClue, maybe, restartClues } from "./clues.ts";
 import type { Call, NodeNumber, PersistedState } from "./facts.ts";
 import { lastIndexOf } from "./placed-log.ts";
 import {
@@ -394,6 +394,12 @@ function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: st
       maybe("it does not read its log back", read),
     ];
     return { ...mistake, possibleCauses };
+  }
+  const snapshotIndex = placed?.start ?? 0;
+  const lacksOnlySnapshot = snapshotIndex > 0 && index - 1 === last - snapshotIndex;
+  if (lacksOnlySnapshot) {
+    const cause = `it has lost its snapshot's index ${snapshotIndex}, and counts only the entries after it`;
+    return { ...mistake, cause, clues: restartClues };
   }
   if (last >= index)
     return { ...mistake, cause: "it has saved the log, but not read it back", clues: [read] };

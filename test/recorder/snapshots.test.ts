@@ -31,6 +31,11 @@ const changes: readonly Change[] = [
     ],
     ["if rf.lastApplied < rf.start", '$& && broken != "RestartsAtZero"'],
     ["rf.log[rf.lastApplied-rf.start]", "rf.log[max(0, rf.lastApplied-rf.start)]"],
+    ["e.Encode(rf.start)", 'if broken != "SnapshotIndexIsNotSaved" {\n$&\n}'],
+    [
+      "rf.last() && rf.termAt(index) == term",
+      'rf.last() && (rf.termAt(index) == term || broken == "KeepsConflictingTail")',
+    ],
     ["if index <= rf.start", '$& || broken == "NeverTrims"'],
     [
       "return rf.last(), rf.currentTerm, true",
@@ -61,8 +66,12 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
     "snapshot-trims-log",
     /up to entry 20, but its saved log still begins with entry 1\./,
   ],
+  SnapshotIndexIsNotSaved: ["log-survives-restart", /has lost its snapshot's index 10/],
   StartReturnsNext: ["start-returns-index", /returns index 2 .* stores and applies it as entry 1$/],
 };
+
+/** No rule explains these failures. The first is the tester's own mistake. */
+const unexplained = ["LastRequestArrives", "LeaderTimesOut", "KeepsConflictingTail"];
 
 let [root, go] = ["", ""];
 let recorded: RecordedTests;
@@ -74,7 +83,7 @@ function record(names: readonly string[]) {
 before(async () => {
   go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   root = await changedLab(changes, ["script_test.go", "snapshots_test.go"]);
-  recorded = await record(Object.keys(bugs));
+  recorded = await record([...Object.keys(bugs), ...unexplained]);
 });
 
 after(() => rm(root, { recursive: true, force: true }));
@@ -87,6 +96,21 @@ for (const [bug, [code, text]] of Object.entries(bugs)) {
     assert.equal(cause.places[0]?.file, "raft.go");
   });
 }
+
+for (const name of unexplained) {
+  test(`the diagnosis of ${name} says that the cause is not known, and blames no line`, () => {
+    const diagnosis = recorded.diagnoses.find((each) => each.test === `Test${name}`);
+    assert.deepEqual([diagnosis?.cause, diagnosis?.earlier], [null, undefined]);
+  });
+}
+
+test("the last request of a crashed leader is recorded, so no handler has run without a request", () => {
+  assert.doesNotMatch(JSON.stringify(recorded.coverage.unjudged), /handlers have run/);
+});
+
+test("a vote between two logs that have both lost their snapshot's index is not blamed", () => {
+  assert(recorded.findings.every(({ rule }) => rule !== "vote-for-up-to-date-log"));
+});
 
 test("a node may restart from a snapshot, fall behind one and get an old one, without a finding", async () => {
   const { exitCode, findings } = await record(["NoBug"]);

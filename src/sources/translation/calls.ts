@@ -15,6 +15,8 @@ import { hasWord, type Meaning } from "./vocabulary.ts";
 
 /** A call of the lab's network, with its times and the fields of the student's structs. */
 export interface ObservedCall extends Call {
+  /** Its sender had already crashed, but was still running. */
+  isLeftOver?: true;
   readonly sent: Millis;
   /**
    * Why the call cannot arrive: its link is cut, or the receiver is down. Null if neither was true when

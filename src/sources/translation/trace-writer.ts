@@ -223,7 +223,7 @@ export class TraceWriter {
 
   #call(call: ObservedCall): void {
     const { from } = call;
-    this.#states.request(call, this.#needsMessages(from));
+    if (!call.isLeftOver) this.#states.request(call, this.#needsMessages(from));
     const id = this.#nextId;
     this.#nextId += 2;
     const message = requestMessage(call, this.#members);

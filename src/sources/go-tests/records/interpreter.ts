@@ -11,6 +11,7 @@ import {
   type RequestInForm,
 } from "../../translation/index.ts";
 import { GobDecoder } from "./gob.ts";
+import { HandlerCount, unrecordedRequest } from "./handler-count.ts";
 import type { Blob, RawRecord } from "./records.ts";
 import { undecoded } from "./undecoded.ts";
 import { numberIn, Wiring } from "./wiring.ts";
@@ -35,6 +36,7 @@ export class Interpreter {
   readonly #conventions: Conventions;
   #wiring = new Wiring();
   #calls = new Map<number, OpenCall>();
+  #handlers = new HandlerCount();
   /** The number of each node's life. It is negative while the node is down. */
   #lives = new Map<number, number>();
   /**
@@ -183,6 +185,7 @@ export class Interpreter {
     this.#conventions.beginTest();
     this.#wiring = new Wiring();
     this.#calls = new Map();
+    this.#handlers = new HandlerCount();
     this.#lives = new Map();
     return [{ kind: "testBegan", name }];
   }
@@ -236,10 +239,14 @@ export class Interpreter {
   }
 
   #call(record: Extract<RawRecord, { readonly kind: "call" }>): readonly ObservedHappened[] {
+    this.#handlers.send(record.id);
     const route = this.#wiring.route(record.end);
-    if (route === undefined || route.from === route.to) return [];
-    // A crashed node may still run for a moment, but no other node receives its calls.
-    if (this.#lifeOf(route.from) < 0) return [];
+    if (route === undefined) return [];
+    // A crashed node may still run. Its calls matter only if the tester has left their way open.
+    const isLeftOver = route.isOfEarlierLife || this.#lifeOf(route.from) < 0;
+    if (isLeftOver && route.barrier !== null && route.from !== route.to) return [];
+    this.#handlers.expect(record.id);
+    if (route.from === route.to) return [];
     const method = record.method.slice(record.method.lastIndexOf(".") + 1);
     this.#messages++;
     const decoded = this.#gob.values(record.data);
@@ -259,6 +266,7 @@ export class Interpreter {
       request,
       shown,
     };
+    if (isLeftOver) call.isLeftOver = true;
     const lives = { from: this.#lifeOf(call.from), to: this.#lifeOf(call.to) };
     this.#calls.set(record.id, { call, read, lives });
     return [{ kind: "called", call }];
@@ -274,6 +282,8 @@ export class Interpreter {
   #follow(
     record: Extract<RawRecord, { readonly kind: "arrived" | "answered" | "returned" }>,
   ): readonly ObservedHappened[] {
+    if (record.kind === "returned") this.#handlers.forget(record.id);
+    if (record.kind === "arrived" && !this.#handlers.handle(record.id)) return [unrecordedRequest];
     const open = this.#calls.get(record.id);
     if (open === undefined) return [];
     const { call, read, lives } = open;
@@ -281,7 +291,8 @@ export class Interpreter {
     const isGone = this.#lifeOf(call.to) !== lives.to;
     switch (record.kind) {
       case "arrived":
-        if (isGone) return [];
+        // If the receiver was down at the call, its next life has got the request, which we do not follow.
+        if (isGone) return lives.to > 0 ? [] : [unrecordedRequest];
         call.arrived = this.#time;
         break;
       case "answered": {
@@ -299,7 +310,7 @@ export class Interpreter {
         break;
       }
       case "returned": {
-        const isHeard = record.isOk && this.#lifeOf(call.from) === lives.from;
+        const isHeard = record.isOk && !call.isLeftOver && this.#lifeOf(call.from) === lives.from;
         call.returned = { time: this.#time, isOk: isHeard };
         this.#calls.delete(record.id);
       }

@@ -62,16 +62,13 @@ export class Wiring {
     this.#alive.delete(node);
   }
 
-  /**
-   * The two nodes that an end connects. Undefined if the end is not known, or belongs to an earlier life
-   * of its node.
-   */
+  /** The two nodes that an end connects; undefined if the end is not known. */
   route(name: string): Route | undefined {
     const end = this.#ends.get(name);
     if (end?.from === undefined || end.to === undefined) return undefined;
     const { from, to, isOn } = end;
-    if (!this.#isCurrent(name, from, to)) return undefined;
-    return { from, to, barrier: isOn ? (this.#alive.has(to) ? null : "down") : "cut" };
+    const barrier = isOn ? (this.#alive.has(to) ? null : "down") : "cut";
+    return { from, to, barrier, isOfEarlierLife: !this.#isCurrent(name, from, to) };
   }
 
   #isCurrent(name: string, from: NodeNumber, to: NodeNumber): boolean {
@@ -89,6 +86,8 @@ export interface Route {
   readonly from: NodeNumber;
   readonly to: NodeNumber;
   readonly barrier: "cut" | "down" | null;
+  /** The sender has restarted since, and has got other ends. */
+  readonly isOfEarlierLife: boolean;
 }
 
 /** The node's number in the name of a server. The name is this number or ends with it, as in `server-0-2`. */

@@ -117,6 +117,21 @@ test("what cannot be decoded is counted and quoted, and the rules that miss it a
   }
 });
 
+test("if a handler runs for a request that was left out, the rules that rebuild logs do not judge", () => {
+  const findings: Finding[] = [];
+  const onFinding = (finding: Finding) => findings.push(finding);
+  const reader = new RecordingReader({ onEvent() {}, onFinding, verdictOf: () => "" });
+  for (const record of new RecordDecoder().take(Buffer.from(recording))) {
+    const isLeftOut = record.kind === "call" && record.id === 2;
+    reader.takeRecord(isLeftOut ? { ...record, end: "unknown" } : record);
+  }
+  reader.end(null);
+  const [gap] = reader.coverage.unjudged;
+  assert.deepEqual(findings, []);
+  assert.match(gap?.text ?? "", /handlers have run more often/);
+  assert(gap?.rules.includes("entries-are-saved"));
+});
+
 test("a recording that is cut keeps what was read, and its last test does not get a later test's failure", () => {
   const events: TraceEvent[] = [];
   const onEvent = (event: TraceEvent) => events.push(event);

@@ -35,9 +35,12 @@ export function endedRunIn(
   return { ...run, failure };
 }
 
-/** That only safety is judged under harsh faults is no news about this lab. */
-export function unjudgedRulesIn({ unjudged }: Coverage): readonly UnjudgedRules[] {
-  return unjudged
+/**
+ * A rule that rests on a guess gives only hints, which a check does not report. That only safety is judged under
+ * harsh faults is no news about this lab.
+ */
+export function unjudgedRulesIn({ unjudged, guesses }: Coverage): readonly UnjudgedRules[] {
+  return [...unjudged, ...guesses.map((guess) => ({ ...guess, rules: [] }))]
     .filter(({ text }) => text !== harshFaults.text)
     .map(({ rules, text, advice }) => ({ rules, text, ...(advice !== undefined && { advice }) }));
 }

@@ -1,12 +1,19 @@
 /** Checks the stand-in lab while a student mends it. A check ends when it has shown what the test waits for. */
 import assert from "node:assert/strict";
 import { appendFileSync } from "node:fs";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { cp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
 import { labAnswerOf, type LabAnswer } from "../../src/rules/lab-check/index.ts";
-import { checkLab, findGo, keptCheck, type CheckTask } from "../../src/sources/go-tests/index.ts";
+import {
+  checkLab,
+  digestOfLab,
+  findGo,
+  findLab,
+  keptCheck,
+  type CheckTask,
+} from "../../src/sources/go-tests/index.ts";
 import { changedLab } from "./changed-lab.ts";
 
 let [go, root, lab, right] = ["", "", "", ""];
@@ -46,6 +53,14 @@ async function checkUntil(
   );
   assert(end.kind === "checked", JSON.stringify(end));
   return labAnswerOf(end.check);
+}
+
+async function command(path: string, ...flags: readonly string[]) {
+  let out = "";
+  const print = (text: string) => void (out += text);
+  const terminal = { out: print, err: print, version: () => Promise.resolve("") };
+  const code = await runCommandLine(["record", path, "--check", ...flags], terminal);
+  return { code, out };
 }
 
 function bugsOf({ bugs }: LabAnswer): readonly string[] {
@@ -100,16 +115,38 @@ test("a check names the rules that cannot read a vote, and ends as old when a fi
   assert.match(gap?.advice ?? JSON.stringify(end.check.unjudged), /raft-conventions\.jsonc/);
 });
 
+test("an answer is old after a change of the conventions, because the rules then read other values", async () => {
+  const found = (await findLab(lab)) ?? assert.fail("no lab");
+  const file = join(lab, "raft-conventions.jsonc");
+  const digests = new Set([await digestOfLab(found)]);
+  for (const is of ["PreVote", "other"]) {
+    await writeFile(file, JSON.stringify({ methods: { Ask: { is } } }));
+    digests.add(await digestOfLab(found));
+  }
+  await rm(file);
+  assert.equal(digests.size, 3);
+});
+
 test("code that Go cannot build gets the compiler's errors, and the last answer stays", async () => {
   const kept = await keptCheck(lab);
   await writeFile(join(lab, "raft.go"), `${right}\nfunc unfinished() { nowhere() }\n`);
-  let out = "";
-  const terminal = {
-    out: (text: string) => void (out += text),
-    err() {},
-    version: () => Promise.resolve(""),
-  };
-  assert.equal(await runCommandLine(["record", lab, "--check"], terminal), 1);
+  const { code, out } = await command(lab);
+  assert.equal(code, 1);
   assert.match(out, /raft\.go:\d+:\d+: undefined: nowhere[^]*Go cannot build the tests\.\n$/);
   assert.deepEqual(await keptCheck(lab), kept);
+});
+
+test("the lab is found from a folder above it and from a test file, and several labs are listed", async () => {
+  for (const path of [root, join(lab, "test_test.go")]) {
+    const { code, out } = await command(path, "--run", "9Z");
+    assert.match(
+      out,
+      /--run matches no test of this lab\. Its first test is TestInitialElection2A/,
+    );
+    assert.equal(code, 2);
+  }
+  await cp(lab, join(root, "raft2"), { recursive: true });
+  const { code, out } = await command(root);
+  assert.match(out, /holds 2 labs\. Name one of them: .*raft, .*raft2/);
+  assert.equal(code, 2);
 });

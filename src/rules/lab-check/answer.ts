@@ -88,6 +88,16 @@ export function isLabSound({ parts, bugs, unread }: LabAnswer): boolean {
   return isHolding && bugs.length === 0 && unread.length === 0;
 }
 
+/** The same for some of the tests. */
+export function areTestsSound(names: readonly string[], { parts, unread }: LabAnswer): boolean {
+  const chosen = parts.flatMap(({ tests }) => tests).filter(({ name }) => names.includes(name));
+  const isSound = ({ name, state, harsh }: TestAnswer) =>
+    state === "passed" &&
+    harsh.failed + harsh.broken === 0 &&
+    unread.every(({ test }) => test !== name);
+  return chosen.length > 0 && chosen.every(isSound);
+}
+
 /** The tests that could run, but have no result. */
 export function openTestsOf({ parts }: Pick<LabAnswer, "parts">): readonly TestAnswer[] {
   return parts

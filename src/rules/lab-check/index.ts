@@ -1,5 +1,6 @@
 export {
   labAnswerOf,
+  areTestsSound,
   isLabSound,
   gradedCountOf,
   openTestsOf,
@@ -15,6 +16,7 @@ export {
   emptyCheck,
   partOf,
   runsIn,
+  serviceOfBug,
   undecidedTests,
   unwrittenFor,
   withNotes,

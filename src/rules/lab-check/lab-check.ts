@@ -1,4 +1,4 @@
-import type { Diagnosis } from "../diagnosis.ts";
+import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
 export interface LabCheck {
@@ -80,6 +80,11 @@ export interface PastBug {
   /** It has shown in `shown` of `runs` runs of these tests. */
   readonly shown: number;
   readonly runs: number;
+}
+
+/** Only in a lab on top of Raft. It is about what has stopped the test, and not about an earlier mistake. */
+export function serviceOfBug({ failure, isEarlier }: PastBug): ServiceDiagnosis | undefined {
+  return isEarlier ? undefined : failure.diagnosis.service;
 }
 
 /** A run that has ended. `failure` lacks its diagnosis if an earlier run has the same symptom. */

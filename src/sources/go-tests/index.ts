@@ -38,6 +38,7 @@
 export {
   checkLab,
   checkMinutes,
+  testsInSource,
   type CheckEnd,
   type CheckNews,
   type CheckTask,
@@ -49,6 +50,7 @@ export { Builds } from "./running/builds.ts";
 export { closing, codeOnly, testHeads } from "./lab/go-source.ts";
 export { findGo, goFor, goIn, type Go, type GoForLab } from "./lab/go.ts";
 export { findLab, obstacleIn, type GoLab } from "./lab/lab.ts";
+export { labFoldersAt } from "./lab/lab-folders.ts";
 export { oneRunSource } from "./one-run-source.ts";
 export { recordTests } from "./recording/record-tests.ts";
 export { isWrong } from "./request/recording.ts";

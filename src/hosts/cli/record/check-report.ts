@@ -1,4 +1,11 @@
-import { isLabSound, openTestsOf, type LabAnswer } from "../../../rules/lab-check/index.ts";
+import { counted } from "../../../cluster/index.ts";
+import {
+  areTestsSound,
+  isLabSound,
+  openTestsOf,
+  serviceOfBug,
+  type LabAnswer,
+} from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { wordedAnswer, type WordedBug, type WordedPart } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
@@ -9,11 +16,14 @@ import { shellWord } from "./virtual-report.ts";
 export interface CheckCall {
   /** Whether the code has changed during the check. */
   readonly isOld?: boolean;
+  /** The value of `--run`, and the tests that it matches. */
+  readonly chosen?: { readonly pattern: string; readonly tests: readonly string[] } | undefined;
 }
 
 /** Whether the command exits with 0. */
-export function isCheckPassed(answer: LabAnswer, { isOld = false }: CheckCall): boolean {
-  return !isOld && isLabSound(answer);
+export function isCheckPassed(answer: LabAnswer, { isOld = false, chosen }: CheckCall): boolean {
+  if (isOld) return false;
+  return chosen === undefined ? isLabSound(answer) : areTestsSound(chosen.tests, answer);
 }
 
 const oldSentence = "Your code has changed during the check, so this answer is old. Check again.";
@@ -38,14 +48,28 @@ export function labAnswerText(answer: LabAnswer, folder: string, call: CheckCall
   const blocks =
     call.isOld === true
       ? [[oldSentence], ["Before the change:"], ...results]
-      : [[sentence], ...results, ...advice];
+      : [[sentence, ...chosenLines(answer, call)], ...results, ...advice];
   const texts = blocks.map((lines) => lines.map((line) => `${oneLine(line)}\n`).join(""));
   return texts.filter((text) => text !== "").join("\n");
 }
 
+function chosenLines(answer: LabAnswer, { chosen }: CheckCall): readonly string[] {
+  if (chosen === undefined) return [];
+  const { pattern, tests } = chosen;
+  const sound = tests.filter((test) => areTestsSound([test], answer)).length;
+  return [
+    `--run ${shellWord(pattern)}: ${sound} of ${counted(tests.length, "test")} passed without a bug.`,
+  ];
+}
+
 /** The flags of each check that the answer's last sentence asks for. */
 function nextFlags(answer: LabAnswer): readonly (readonly string[])[] {
-  if (openTestsOf(answer).length > 0) return [[]];
+  const [open, ...others] = openTestsOf(answer);
+  if (others.length > 0) return [[]];
+  if (open !== undefined) {
+    const run = ["--run", `^${open.name}$`];
+    return [run, [...run, "--real-time"]];
+  }
   return answer.lastSteps.map((way) => [way === "race" ? "--race" : "--real-time"]);
 }
 
@@ -62,12 +86,19 @@ function partLines({ name, text, tests }: WordedPart): readonly string[] {
   return [`${name}  ${text}`, ...rows.map((row) => `      ${row}`)];
 }
 
-function bugLines({ heading, age, fact, reasons, place, often, doubt }: WordedBug) {
+function bugLines(bug: WordedBug) {
+  const { heading, age, whose, fact, reasons, place, calls, often, doubt } = bug;
   const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
   const lines = [
+    ...(whose === "" ? [] : [whose]),
     fact,
     ...reasons,
     ...(place === null ? [] : [code === "" ? place.text : `${place.text}: ${code}`]),
+    ...(calls?.stories ?? []).flatMap(({ text, steps }) => [
+      text,
+      ...steps.map((step) => `- ${step.text}`),
+    ]),
+    ...(calls?.notes ?? []),
     often,
     ...(doubt === "" ? [] : [doubt]),
   ];
@@ -85,7 +116,8 @@ export function progressText(answer: LabAnswer, millis: number): string {
 }
 
 /** The same answer for other programs: the sentences, and the numbers behind them. */
-export function labAnswerJson(answer: LabAnswer, { isOld = false }: CheckCall = {}): object {
+export function labAnswerJson(answer: LabAnswer, call: CheckCall = {}): object {
+  const { isOld = false, chosen } = call;
   const { sentence, bugs, absent, limits } = wordedAnswer(answer, inEnglish);
   const numberOf = (key: string | null) => answer.bugs.findIndex((each) => each.key === key) + 1;
   return {
@@ -93,11 +125,23 @@ export function labAnswerJson(answer: LabAnswer, { isOld = false }: CheckCall = 
     isBuilt: true,
     isSound: !isOld && isLabSound(answer),
     isOld,
+    chosen:
+      chosen === undefined ? null : { tests: chosen.tests, isSound: isCheckPassed(answer, call) },
     parts: answer.parts,
-    bugs: answer.bugs.map(({ reach, cause, tests, shown, runs, failure, isNew, mayBe }, at) => {
+    bugs: answer.bugs.map((bug, at) => {
+      const { reach, cause, tests, shown, runs, failure, isNew, mayBe } = bug;
       const { seed, seconds } = failure;
       const about = { fact: bugs[at]?.fact, reach, isNew, mayBeBug: numberOf(mayBe) || null };
-      return { ...about, cause, tests, shown, runs, seed, seconds };
+      return {
+        ...about,
+        cause,
+        tests,
+        shown,
+        runs,
+        seed,
+        seconds,
+        service: serviceOfBug(bug) ?? null,
+      };
     }),
     absent: absent.map(({ fact, isGone }) => ({ fact, isGone })),
     unread: answer.unread,

@@ -24,6 +24,8 @@ export interface RecordAsked {
 export interface CheckAsked extends Pick<RecordAsked, "folder" | "isJson"> {
   readonly way: CheckTask["way"];
   readonly minutes: number;
+  /** Undefined if all tests run. */
+  readonly run: RegExp | undefined;
 }
 
 export const recordOptions = {
@@ -44,7 +46,7 @@ type RecordWords = ParsedWords<typeof recordOptions>;
 
 export function readCheckArguments(parsed: RecordWords): CheckAsked {
   const { values } = parsed;
-  const others = ["run", "until-failure", "seed", "group", "out"] as const;
+  const others = ["until-failure", "seed", "group", "out"] as const;
   const other = others.find((name) => values[name] !== undefined);
   if (other !== undefined) throw new UsageError(`--check cannot be used with --${other}`);
   const isReal = values["real-time"];
@@ -57,7 +59,18 @@ export function readCheckArguments(parsed: RecordWords): CheckAsked {
   }
   const way = values.race ? "race" : "own";
   const isJson = isJsonFormat(values.format);
-  return { folder: folderIn(parsed), way: isReal ? "real" : way, minutes, isJson };
+  const run = values.run === undefined ? undefined : testPatternIn(values.run);
+  return { folder: folderIn(parsed), way: isReal ? "real" : way, minutes, run, isJson };
+}
+
+function testPatternIn(run: string): RegExp {
+  // What follows a slash names subtests. A check always runs a whole test.
+  const [pattern = ""] = run.split("/", 1);
+  try {
+    return new RegExp(pattern);
+  } catch {
+    throw new UsageError(`--run needs a pattern such as 3B or 'Persist|Figure8', not ${run}`);
+  }
 }
 
 function folderIn({ positionals }: RecordWords): string {

@@ -1,7 +1,8 @@
 import { resolve } from "node:path";
 import { labAnswerOf } from "../../../rules/lab-check/index.ts";
-import { checkLab, type CheckNews } from "../../../sources/go-tests/index.ts";
+import { checkLab, testsInSource, type CheckNews } from "../../../sources/go-tests/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
+import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
 import {
   isCheckPassed,
@@ -14,14 +15,15 @@ import { ProgressLine } from "./progress-line.ts";
 import type { CheckAsked } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
 
-/** Runs `raft-lab record --check`, and prints the answer. True if all parts hold and no bug was found. */
+/** Runs `raft-lab record --check`, and prints the answer. True if the chosen tests hold and show no bug. */
 export async function recordCheck(
   asked: CheckAsked,
   go: string,
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { folder, way, minutes, isJson } = asked;
+  const { folder, way, minutes, run, isJson } = asked;
+  const chosen = run && { pattern: run.source, tests: await testsChosenBy(run, folder) };
   const progress = new ProgressLine(terminal);
   const show = (news: CheckNews): void => {
     if (news.kind === "building") return progress.show(buildingLine(news));
@@ -30,7 +32,14 @@ export async function recordCheck(
     progress.show(...table, progressText(answer, news.millis));
   };
   const millis = minutes * 60_000;
-  const task = { folder: resolve(folder), go, way, millis, thread: terminal.checkThread };
+  const task = {
+    folder: resolve(folder),
+    go,
+    way,
+    millis,
+    only: chosen?.tests,
+    thread: terminal.checkThread,
+  };
   const end = await checkLab(task, { signal, say: show }).finally(() => progress.clear());
   if (end.kind === "stopped") return false;
   if (end.kind === "notBuilt") {
@@ -42,9 +51,16 @@ export async function recordCheck(
     return false;
   }
   const answer = labAnswerOf(end.check);
-  const call = { isOld: end.isOld };
+  const call = { isOld: end.isOld, chosen };
   terminal.out(
     isJson ? shownJson(labAnswerJson(answer, call)) : labAnswerText(answer, folder, call),
   );
   return isCheckPassed(answer, call);
+}
+
+async function testsChosenBy(run: RegExp, folder: string): Promise<readonly string[]> {
+  const all = await testsInSource(folder);
+  const chosen = all.filter((test) => run.test(test));
+  if (chosen.length > 0) return chosen;
+  throw new UsageError(`--run matches no test of this lab. Its first test is ${all[0]}`);
 }

@@ -8,6 +8,7 @@ import {
   findLab,
   goFor,
   isWrong,
+  labFoldersAt,
   obstacleIn,
   oneRunSource,
 } from "../../../sources/go-tests/index.ts";
@@ -28,22 +29,24 @@ import type { Terminal } from "../terminal.ts";
 import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
-const help = `Usage: raft-lab record FOLDER --check [--minutes N] [--race | --real-time] [--format text|json]
+const help = `Usage: raft-lab record FOLDER --check [--run NAME] [--minutes N] [--race | --real-time]
+                       [--format text|json]
        raft-lab record FOLDER --run NAME [--race] [--until-failure N]
                        [--group NAME] [--out FILE.rafttrace] [--format text|json]
        raft-lab record FOLDER --virtual [--run NAME] [--until-failure N] [--seed SEED] ...
 
 record runs tests of the MIT 6.5840 Raft lab with go test, and reports which rules of Raft
 the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft, or that of
-a key/value lab on top of Raft. The command changes no file in FOLDER, and nothing leaves
-this machine.
+a key/value lab on top of Raft. You may also name a test file, or a folder above the lab.
+The command changes no file in FOLDER, and nothing leaves this machine.
 
   --check            say which parts of the lab hold, and list each bug once. All tests run
                      in virtual time, seed after seed. The answer is kept: another check adds
                      to it, and after an edit it says which bugs are gone
   --minutes N        with --check, how long the seeds run; 5 by default
   --real-time        with --check, run each test once in real time
-  --run NAME         the tests to run, as for go test -run
+  --run NAME         the tests to run, as for go test -run, such as 3B. With --check, the
+                     other tests keep their results
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
   --virtual          run in virtual time: nobody waits, and a seed gives the same run again.
@@ -62,7 +65,8 @@ this machine.
 The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
 With --virtual, it is also 1 if a rule is broken although the test passes. If a loop never
 waits, virtual time stands still: that test then runs once in real time, and that run counts.
-With --check, it is 0 if all parts hold and no bug was found, and otherwise 1.
+With --check, it is 0 if all parts hold and no bug was found, and otherwise 1. With --run,
+only the chosen tests count. It is also 1 if your code changes during the check.
 It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
 It is 130 if you stop the command; it then still reports and saves what it has recorded.
 `;
@@ -73,11 +77,22 @@ export const recordSubcommand = subcommand({
   name: "record",
   options: recordOptions,
   help,
-  run: (parsed, terminal) =>
+  run: async (parsed, terminal) =>
     parsed.values.check
-      ? check(readCheckArguments(parsed), terminal)
-      : record(readRecordArguments(parsed), terminal),
+      ? check(await withLabFolder(readCheckArguments(parsed)), terminal)
+      : record(await withLabFolder(readRecordArguments(parsed)), terminal),
 });
+
+/** Replaces the path that the user has named by the folder of its lab. If it has none, `goIn` says why. */
+async function withLabFolder<Asked extends CheckAsked | RecordAsked>(asked: Asked): Promise<Asked> {
+  const folders = await labFoldersAt(asked.folder);
+  if (folders.length > 1) {
+    throw new UsageError(
+      `${asked.folder} holds ${folders.length} labs. Name one of them: ${folders.join(", ")}`,
+    );
+  }
+  return { ...asked, folder: folders[0] ?? asked.folder };
+}
 
 async function check(asked: CheckAsked, terminal: Terminal): Promise<number> {
   const go = await goIn({ ...asked, group: undefined });

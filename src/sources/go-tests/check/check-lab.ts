@@ -16,7 +16,7 @@ import {
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly, testHeads } from "../lab/go-source.ts";
-import { isPlainInRealTime, labIn, type GoLab } from "../lab/lab.ts";
+import { isPlainInRealTime, labIn } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
@@ -92,7 +92,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     // If a file was saved during the build, it is not known which code Go has built.
     if ((await digestOfLab(lab)) !== digest) return await checkLab(task, link);
     if (output !== undefined) return { kind: "notBuilt", output };
-    const tests = listed ?? (await testsInSource(lab));
+    const tests = listed ?? (await testsInSource(lab.folder));
     const ofMemory = program === null ? [] : await memoryTestsAmong(tests, lab);
     const notes = [
       ...(ofMemory.length > 0 ? [memoryNotice(ofMemory).text] : []),
@@ -139,7 +139,8 @@ async function buildErrorsOf(options: RecordOptions): Promise<string | undefined
   return exitCode === 0 ? undefined : [output.trimEnd(), ...missing].join("\n");
 }
 
-async function testsInSource({ folder }: GoLab): Promise<readonly string[]> {
+/** The names of the tests in a folder, without a build. */
+export async function testsInSource(folder: string): Promise<readonly string[]> {
   const code = codeOnly((await readPackage(folder)).tests);
   return Array.from(code.matchAll(testHeads), ([, name = ""]) => name);
 }

@@ -88,12 +88,13 @@ function partView({ name, state, text, tests }: WordedPart) {
 }
 
 function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
-  const { key, heading, age, reach, fact, reasons, place, often, doubt, seed } = bug;
+  const { key, heading, age, reach, whose, fact, reasons, place, calls, often, doubt, seed } = bug;
   const link = (kind: "debug" | "open" | "show", label: string) =>
     html`<button class="link" @click=${() => send({ kind, bug: key })}>${label}</button>`;
   const code = place === null || place.precision === "function" ? "" : place.code;
   return html`<section class="bug reaches-${reach}">
     <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
+    ${whose === "" ? nothing : html`<p>${whose}</p>`}
     <p class="fact">${fact}</p>
     ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
     <p class="text">${often} ${doubt}</p>
@@ -105,12 +106,27 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
             ${reasons.map((text) => html`<p>${text}</p>`)}
           </details>`
     }
+    ${calls && callsView(calls)}
     ${
       seed === null || isOld
         ? nothing
         : html`<div class="links">${link("debug", labels.debug)}${link("show", labels.show)}</div>`
     }
   </section>`;
+}
+
+function callsView({ heading, stories, notes }: NonNullable<WordedBug["calls"]>) {
+  return html`<details>
+    <summary>${iconView("chevron-right")}${heading}</summary>
+    ${stories.map(
+      ({ text, steps }) =>
+        html`<p>${text}</p>
+          <ul class="tries">
+            ${steps.map((step) => html`<li>${step.text}</li>`)}
+          </ul>`,
+    )}
+    ${notes.map((text) => html`<p class="text">${text}</p>`)}
+  </details>`;
 }
 
 function iconView(name: string) {

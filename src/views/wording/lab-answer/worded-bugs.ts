@@ -4,10 +4,11 @@ import { partOf, type LabAnswer, type PastBug } from "../../../rules/lab-check/i
 import { causeTexts, diagnosisTexts, hasFact, placeText } from "../diagnosis-words.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
+import { wordedService, type WordedService } from "./worded-service.ts";
 
 type Bug = LabAnswer["bugs"][number];
 
-export interface WordedBug {
+export interface WordedBug extends WordedService {
   readonly key: string;
   /** Such as "Bug 1 fails 3C". */
   readonly heading: string;
@@ -50,6 +51,7 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
       doubt: doubts.join(" "),
       tests,
       seed: failure.seed,
+      ...wordedService(bug, say),
     };
   });
 }

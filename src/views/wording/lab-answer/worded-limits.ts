@@ -102,9 +102,10 @@ function judgedTexts(
     runs === 1
       ? say("The tester judged 1 run: {0}.", shares)
       : say("The tester judged {0} runs: {1}.", runs, shares);
+  const read = judged === runs ? say("every run") : say("{0} of {1}", judged, runs);
   const ofRules = haveAllRulesJudged
-    ? say("The rules of Raft judged {0} of the {1}.", judged, runs)
-    : say("The rules of Raft read {0} of the {1}, with these gaps:", judged, runs);
+    ? say("The rules of Raft judged {0}.", read)
+    : say("The rules of Raft read {0}, with these gaps:", read);
   return [`${ofTester} ${ofRules}`];
 }
 

@@ -1,4 +1,4 @@
-import type { Cause } from "../../../../src/rules/index.ts";
+import type { Cause, ServiceDiagnosis } from "../../../../src/rules/index.ts";
 import {
   emptyCheck,
   withRun,
@@ -42,6 +42,7 @@ export interface Failing {
   readonly isRefused?: boolean;
   readonly isDoubtful?: boolean;
   readonly earlier?: Cause;
+  readonly service?: ServiceDiagnosis;
   readonly seconds?: number;
   readonly seed?: string;
 }
@@ -54,6 +55,7 @@ export function failing(test: string, cause: Cause | null, how: Failing = {}): E
     seq: 1,
     complaint: "one(1) failed to reach agreement",
     lastEvents: [],
+    ...(how.service && { service: how.service }),
     ...(earlier && { earlier: { ...earlier, seq: 1 } }),
   };
   const seed = way === "real" ? null : (how.seed ?? `7-k3f9-${test.slice(4)}`);

@@ -64,6 +64,31 @@ test("an answer about code that has changed says so first, and does not pass", (
   assert.match(JSON.stringify(labAnswerJson(sound, call)), /"isSound":false,"isOld":true/);
 });
 
+test("with --run, only the chosen tests decide the exit code, and the table stays whole", () => {
+  const ofA = { chosen: { pattern: "3A", tests: [a] } };
+  const ofBoth = { chosen: { pattern: "3", tests: [a, b] } };
+  assert.deepEqual([isCheckPassed(answer, ofA), isCheckPassed(answer, ofBoth)], [true, false]);
+  assert.match(labAnswerText(answer, "raft", ofBoth), /3B fails.*\n--run 3: 1 of 2 tests passed/);
+  const unsafe = checkOf([a], [...passing(a, 1), failing(a, cause, { way: "harsh" })]);
+  assert(!isCheckPassed(labAnswerOf(unsafe), ofA));
+});
+
+test("a test without a result gets the commands that run it", () => {
+  const text = labAnswerText(labAnswerOf(checkOf([a, b], passing(a, 1))), "raft");
+  assert.match(text, /no result yet\..*\n.*--check --run .\^TestB3B\$.\n.* --real-time\n$/);
+});
+
+test("a bug in a key/value lab says whose it is and lists the tries, but an earlier mistake does not", () => {
+  const requests = [{ text: "clerk 1's Put", steps: [{ text: "try 1 was lost" }] }];
+  const service = { raft: "brokenToo", requests, notes: [] } as const;
+  const run = failing(b, cause, { service, earlier: causeIn("RequestVote", "vote-is-saved") });
+  const ofService = labAnswerOf(checkOf([b], [run]));
+  const [first = "", second = ""] = labAnswerText(ofService, "kvraft").split("Bug 2");
+  assert.match(first, /this is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
+  assert.doesNotMatch(second, /service|clerk/);
+  assert.deepEqual(JSON.parse(JSON.stringify(labAnswerJson(ofService))).bugs[0].service, service);
+});
+
 test("a table of progress erases all its rows", () => {
   const printed: string[] = [];
   const progress = new ProgressLine(terminalInto(printed));
@@ -73,7 +98,8 @@ test("a table of progress erases all its rows", () => {
 });
 
 for (const [words, message] of [
-  ["--check --run TestA", "--check cannot be used with --run"],
+  ["--check --seed 7", "--check cannot be used with --seed"],
+  ["--check --run 3B(", "--run needs a pattern"],
   ["--check --minutes soon", "--minutes needs a number above 0"],
   ["--check --real-time --race", "--real-time runs each test once"],
   ["--virtual --minutes 3", "--minutes needs --check"],

@@ -50,6 +50,20 @@ export function vaultLogOf(node: string): string {
   return vaultLines.flatMap((line) => (line.node === node ? `${line.text}\n` : [])).join("");
 }
 
+/** A new folder with these files, which lasts until the test ends. */
+export async function folderWith(
+  t: TestContext,
+  files: Readonly<Record<string, string | Buffer>>,
+): Promise<string> {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  for (const [name, content] of Object.entries(files)) {
+    await mkdir(dirname(join(folder, name)), { recursive: true });
+    await writeFile(join(folder, name), content);
+  }
+  return folder;
+}
+
 /** Writes files into a new folder, and runs a command on paths in it. The result does not name the folder. */
 export async function commandOn(
   t: TestContext,
@@ -57,12 +71,7 @@ export async function commandOn(
   command: string,
   ...paths: readonly string[]
 ): Promise<{ readonly code: number; readonly printed: string; readonly folder: string }> {
-  const folder = await mkdtemp(join(tmpdir(), "raft-lab-"));
-  t.after(() => rm(folder, { recursive: true, force: true }));
-  for (const [name, content] of Object.entries(files)) {
-    await mkdir(dirname(join(folder, name)), { recursive: true });
-    await writeFile(join(folder, name), content);
-  }
+  const folder = await folderWith(t, files);
   let printed = "";
   const print = (text: string) =>
     (printed += text.replaceAll(folder + sep, "").replaceAll(sep, "/"));

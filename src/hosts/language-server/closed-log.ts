@@ -79,7 +79,7 @@ export async function readClosedLog(
       piecesOf(file, smallPieceBytes, size),
       (length) => (soFar.bytes += length),
     );
-    const log = await readPieces(pieces, basename(path), forms, goesOn);
+    const log = await readPieces(pieces, basename(path), forms, { goesOn });
     const { bytes, end } = soFar;
     if (end !== null || log === null) return { kind: end ?? "notOfRaft", bytes };
     if (!isLogOfRaft(log.document)) {

@@ -6,12 +6,13 @@ import {
   findInFolders,
   findNamed,
   folderWithFiles,
+  LineBudget,
   standardInput,
   oneLine,
 } from "../../../sources/files/node/index.ts";
 import type { ClusterAccount } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
-import { fail, unreadText, UsageError } from "../failure.ts";
+import { fail, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
 import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
@@ -37,8 +38,9 @@ Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
   ${exampleNames.join(", ")}
 
 The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
-command is wrong, a path does not exist, or a folder cannot be read. It is 3 if
-there is no node file, and no log with a line of a node that check understands.
+command is wrong, a path does not exist, a folder cannot be read, or the logs do
+not fit into the memory. It is 3 if there is no node file, and no log with a
+line of a node that check understands.
 `;
 
 const checksHelp = `Usage: raft-lab checks FOLDER
@@ -134,9 +136,11 @@ async function checkNamed(
     });
   }
   if (failures.length > 0) return fail(terminal, ...failures);
-  const found = checkFound(await findNamed(paths), dirname(paths[0] ?? "."));
+  const budget = new LineBudget();
+  const found = checkFound(await findNamed(paths, { budget }), dirname(paths[0] ?? "."));
   const checked = { ...found, accounts: form === "json" ? [] : found.accountsIn("") };
   print(checked, "", form, terminal);
+  if (budget.isExceeded) return fail(terminal, tooManyLinesText);
   return exitCodeOf(checked, [], terminal);
 }
 
@@ -156,9 +160,10 @@ async function checkFolders(
     ? await foldersFrom(folder)
     : { folders: [""], unreadable: [] };
   const readable = folders.filter((below) => !unreadable.some((each) => each.folder === below));
+  const budget = new LineBudget();
   const all = recursive
-    ? findInFolders(folder, readable, failed)
-    : await findInFolder(folder).then(
+    ? findInFolders(folder, readable, failed, { budget })
+    : await findInFolder(folder, { budget }).then(
         (found) => [found],
         (error: unknown) => {
           failed("", errorName(error));
@@ -179,6 +184,7 @@ async function checkFolders(
     }
   }
   for (const each of unreadable) failed(each.folder, each.error);
+  if (budget.isExceeded) failures.push(tooManyLinesText);
   const judged = {
     ...logs,
     accounts: accounts.flat(),

@@ -14,6 +14,7 @@ import {
   findInArchives,
   findInFolders,
   findNamed,
+  LineBudget,
   standardInput,
   oneLine,
   type FoundFiles,
@@ -26,7 +27,7 @@ import { accountsText, type AccountsOfLogs } from "./accounts-text.ts";
 import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { fail, unreadText, UsageError } from "../failure.ts";
+import { fail, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all]
@@ -67,6 +68,7 @@ async function leaders(
     skipped: [],
     documents: [],
     archives: new Set(),
+    options: { onlyLogs: true, budget: new LineBudget() },
   };
   const named: LabLog[] = [];
   for (const path of paths) {
@@ -76,8 +78,12 @@ async function leaders(
       return fail(terminal, unreadText(path, errorName(error)));
     }
   }
-  for await (const found of findInArchives("", [...gathered.archives], { onlyLogs: true })) {
+  for await (const found of findInArchives("", [...gathered.archives], gathered.options)) {
     gathered.groups.push(taken(found, found.below, "", gathered));
+  }
+  if (gathered.options.budget.isExceeded) {
+    terminal.err([...gathered.remarks].join(""));
+    return fail(terminal, tooManyLinesText);
   }
   const groups = [named, ...gathered.groups].filter((logs) => logs.length > 0);
   let read: LogsRead = { read: noLinesRead, skipped: gathered.skipped };
@@ -118,6 +124,7 @@ interface Gathered {
   readonly documents: string[];
   /** The named archives are read together, because each may hold one node. */
   readonly archives: Set<string>;
+  readonly options: { readonly onlyLogs: true; readonly budget: LineBudget };
 }
 
 /** The search below a folder ends after this many folders. */
@@ -125,7 +132,7 @@ const mostFolders = 10_000;
 
 /** Reads a file, or a folder with all below it. Returns the log, or the logs in the folder itself. */
 async function gather(path: string, gathered: Gathered): Promise<readonly LabLog[]> {
-  const options = { onlyLogs: true };
+  const { options } = gathered;
   if (path === standardInput || !(await stat(path)).isDirectory()) {
     if (!isArchive(path))
       return taken(await findNamed([path], options), "", dirname(path), gathered);

@@ -7,7 +7,7 @@ import type { LineForm } from "../../logs/index.ts";
 import { beginsAsLog, isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
 import { openFlags, type LeftOut } from "./lab-files.ts";
 import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";
-import type { GoesOn } from "./lab-log-file.ts";
+import type { ReadLimits } from "./lab-log-file.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
 import { peeked } from "./peeked.ts";
 import { tarMembers } from "./tar-members.ts";
@@ -27,7 +27,7 @@ const [mostMembers, mostUnpackedBytes] = [20_000, 1_000_000_000];
 export async function archiveLogs(
   path: string,
   forms: readonly LineForm[],
-  goesOn?: GoesOn,
+  limits: ReadLimits = {},
   mostBytes = mostUnpackedBytes,
 ): Promise<ArchiveLogs> {
   const found: ArchiveLogs = { logs: new Map(), notices: [] };
@@ -41,6 +41,7 @@ export async function archiveLogs(
     if (isTooLarge()) throw new RangeError("The archive is too large.");
   };
   const read = async ({ path: name, obstacle, pieces }: ArchiveMember): Promise<void> => {
+    if (limits.budget?.isExceeded === true) return;
     if (name === undefined) return tell("", { kind: "archive", why: "leadsOut" });
     if (name.split("/").some(isPassedOver)) return;
     const base = posix.basename(name);
@@ -52,7 +53,7 @@ export async function archiveLogs(
     }
     const text = /\.gz$/i.test(base) ? unpacked(pieces(), count) : pieces();
     const { start, all, close } = await peeked(text);
-    if (beginsAsLog(base, start)) found.logs.set(name, await readPieces(all, name, forms, goesOn));
+    if (beginsAsLog(base, start)) found.logs.set(name, await readPieces(all, name, forms, limits));
     await close();
     count(0, 0);
   };

@@ -34,9 +34,15 @@ import {
   readLabFile,
   type LeftOut,
 } from "./lab-files.ts";
-import { readLabLog, readPieces, type GoesOn } from "./lab-log-file.ts";
+import {
+  readLabLog,
+  readPieces,
+  withBudget,
+  type Budgeted,
+  type ReadLimits,
+} from "./lab-log-file.ts";
 import type { FoundLines } from "./lines-file.ts";
-import type { ReadLog } from "./notice.ts";
+import type { FileNotice, ReadLog } from "./notice.ts";
 import { taughtLines } from "./taught-lines.ts";
 
 /** Files that are judged together, and all that the user must know about reading them. */
@@ -81,17 +87,17 @@ export interface SkippedFile {
   readonly missed: number;
 }
 
-export interface FindOptions {
+export interface FindOptions extends ReadLimits {
   /** True if only printed logs are wanted. The output of our own nodes is then read as one of them. */
   readonly onlyLogs?: boolean;
   /** The taught forms, if the caller knows them. The editor looks for them up to the top of its workspace. */
   readonly forms?: readonly LineForm[];
-  /** With this, each log on disk is read in small pieces. */
-  readonly goesOn?: GoesOn;
   readonly signal?: AbortSignal | undefined;
   /** Called with the share of the node files that are read, from 0 to 1. */
   readonly progress?: ((share: number) => void) | undefined;
 }
+
+type Search = Budgeted<FindOptions>;
 
 /**
  * Reads the files of a folder. If it has none about Raft, and the folders in it each hold one node of a
@@ -99,12 +105,19 @@ export interface FindOptions {
  *
  * @throws the system's error if the folder cannot be read
  */
-export async function findInFolder(folder: string, options: FindOptions = {}): Promise<FoundFiles> {
+export async function findInFolder(folder: string, given: FindOptions = {}): Promise<FoundFiles> {
+  const options = withBudget(given);
   const found = await readFolder(folder, "", options);
-  if (found.texts.size > 0) return found;
+  if (found.texts.size > 0 || options.budget.isExceeded) return found;
   if (found.logs.length === 0) await addNodeFolders(found, folder, options);
   if (found.logs.length === 0) await addArchives(found, folder, found.archives, options);
   else tellOf(found, found.archives, "beside");
+  return withinBudget(found, options);
+}
+
+/** A part of a cluster's logs would give false ends and gaps. So past the limit, none of them is judged. */
+function withinBudget(found: FoundFiles, { budget }: Search): FoundFiles {
+  if (budget.isExceeded) found.logs = [];
   return found;
 }
 
@@ -117,7 +130,7 @@ async function addArchives(
   found: FoundFiles,
   root: string,
   archives: readonly string[],
-  options: FindOptions,
+  options: Search,
 ): Promise<void> {
   const clusters: (readonly LabLog[])[] = [];
   for await (const each of findInArchives(root, archives, options)) {
@@ -146,16 +159,12 @@ export async function logsOfNodeFolders(
   forms: readonly LineForm[],
 ): Promise<readonly string[]> {
   const found = new FoundFiles("", null);
-  await addNodeFolders(found, folder, { forms });
+  await addNodeFolders(found, folder, withBudget<FindOptions>({ forms }));
   return found.logs.map(({ file }) => file);
 }
 
 /** Adds what `findInFolders` finds below a folder, if that is one cluster with a folder for each node. */
-async function addNodeFolders(
-  found: FoundFiles,
-  folder: string,
-  options: FindOptions,
-): Promise<void> {
+async function addNodeFolders(found: FoundFiles, folder: string, options: Search): Promise<void> {
   const nodes = await foldersIn(folder, "");
   let level = nodes;
   for (let depth = 1; depth <= deepestLogs && nodes.length > 1; depth++) {
@@ -163,8 +172,9 @@ async function addNodeFolders(
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
     const read = eachFolder(folder, level, () => (isReadable = false), options);
-    for await (const each of withNodesTogether(read)) {
+    for await (const each of withNodesTogether(read, options)) {
       options.signal?.throwIfAborted();
+      if (options.budget.isExceeded) return addRemarks(found, each);
       const isOwnCluster = each.below !== "" && each.logs.length + each.texts.size > 0;
       if (isOwnCluster) return;
       (each.below === "" ? clusters : below).push(each);
@@ -209,8 +219,9 @@ export function findInFolders(
   root: string,
   folders: readonly string[],
   failed: Failed,
-  options: FindOptions = {},
+  given: FindOptions = {},
 ): AsyncGenerator<FoundFiles> {
+  const options = withBudget(given);
   async function* all(): AsyncGenerator<FoundFiles> {
     const archives: string[] = [];
     const onDisk = new Map<string, string>();
@@ -221,28 +232,30 @@ export function findInFolders(
     }
     for (const archive of archives) yield* foldersOfArchive(root, archive, options, onDisk);
   }
-  return withNodesTogether(all());
+  return withNodesTogether(all(), options);
 }
 
 /** Reads archives as `findInFolders` reads folders. Their paths begin at `root`, or are absolute. */
 export function findInArchives(
   root: string,
   archives: readonly string[],
-  options: FindOptions = {},
+  given: FindOptions = {},
 ): AsyncGenerator<FoundFiles> {
+  const options = withBudget(given);
   async function* all(): AsyncGenerator<FoundFiles> {
     for (const archive of archives) yield* foldersOfArchive(root, archive, options, new Map());
   }
-  return withNodesTogether(all());
+  return withNodesTogether(all(), options);
 }
 
 async function* eachFolder(
   root: string,
   folders: readonly string[],
   failed: Failed,
-  options: FindOptions,
+  options: Search,
 ): AsyncGenerator<FoundFiles> {
   for (const path of folders) {
+    if (options.budget.isExceeded) return;
     const found = await readFolder(root, path, options).catch((error: unknown) => {
       failed(path, errorName(error));
       return null;
@@ -255,13 +268,14 @@ async function* eachFolder(
 async function* foldersOfArchive(
   root: string,
   archive: string,
-  { forms, goesOn, signal }: FindOptions,
+  options: Search,
   onDisk: ReadonlyMap<string, string>,
 ): AsyncGenerator<FoundFiles> {
+  if (options.budget.isExceeded) return;
   const path = await realpath(resolve(root, archive));
   const lines = await taughtLines(dirname(path));
-  const { logs, notices } = await archiveLogs(path, forms ?? lines?.forms ?? [], goesOn);
-  signal?.throwIfAborted();
+  const { logs, notices } = await archiveLogs(path, options.forms ?? lines?.forms ?? [], options);
+  options.signal?.throwIfAborted();
   const top = new FoundFiles(archive, null);
   top.notices.push(...notices);
   const folders = new Map([[".", top]]);
@@ -272,7 +286,7 @@ async function* foldersOfArchive(
     if (instead === undefined) take(found, file, read, false);
     else found.notices.push({ name: file, notice: { kind: "copy", instead } });
   }
-  for (const found of folders.values()) yield withoutEarlierRuns(found);
+  for (const found of folders.values()) yield withoutEarlierRuns(withinBudget(found, options));
 }
 
 /** The same for a log and its copy. */
@@ -280,7 +294,10 @@ function markOf({ file, statements }: LabLog): string {
   return JSON.stringify([basename(file), statements.length, statements[0], statements.at(-1)]);
 }
 
-async function* withNodesTogether(folders: AsyncIterable<FoundFiles>): AsyncGenerator<FoundFiles> {
+async function* withNodesTogether(
+  folders: AsyncIterable<FoundFiles>,
+  { budget }: Search,
+): AsyncGenerator<FoundFiles> {
   const held: { path: string; logs: readonly LabLog[] }[] = [];
   for await (const found of folders) {
     // On Windows, the user may have named the archive with backslashes.
@@ -293,6 +310,7 @@ async function* withNodesTogether(folders: AsyncIterable<FoundFiles>): AsyncGene
     }
     yield found;
   }
+  if (budget.isExceeded) return;
   for (const group of sideBySide(held)) {
     const found = new FoundFiles("", null);
     found.logs = group.flatMap(({ logs }) => logs);
@@ -320,18 +338,20 @@ export const standardInput = "-";
  */
 export async function findNamed(
   paths: readonly string[],
-  options: FindOptions = {},
+  given: FindOptions = {},
 ): Promise<FoundFiles> {
+  const options = withBudget(given);
   const found = new FoundFiles("", await taughtLines(dirname(paths[0] ?? ".")));
   const forms = options.forms ?? found.lines?.forms ?? [];
   for (const path of new Set(paths)) {
+    if (options.budget.isExceeded) break;
     const name = basename(path);
     if (isArchive(name)) found.archives.push(path);
     else if (path === standardInput) {
       const file = "standard input";
-      take(found, file, await readPieces(process.stdin, file, forms), true);
+      take(found, file, await readPieces(process.stdin, file, forms, options), true);
     } else if (!(await stat(path)).isFile()) {
-      take(found, path, await readPieces(createReadStream(path), path, forms), true);
+      take(found, path, await readPieces(createReadStream(path), path, forms, options), true);
     } else if (options.onlyLogs !== true && isOfLab(name) && !found.texts.has(name)) {
       // The name of a node's own file tells the node, and each node has one such file.
       await readNodeFile(found, name, await realpath(path), path, options);
@@ -340,7 +360,7 @@ export async function findNamed(
   }
   await addArchives(found, "", found.archives, options);
   await readMembersBeside(found);
-  return found;
+  return withinBudget(found, options);
 }
 
 /** Reads the `cluster.json` that names the nodes of the named files, if they all lie in one folder. */
@@ -354,7 +374,7 @@ async function readMembersBeside({ texts, paths }: FoundFiles): Promise<void> {
   paths.set(membersFileName, path);
 }
 
-async function readFolder(root: string, below: string, options: FindOptions): Promise<FoundFiles> {
+async function readFolder(root: string, below: string, options: Search): Promise<FoundFiles> {
   const { onlyLogs = false, signal, progress } = options;
   const folder = join(root, below);
   const found = new FoundFiles(below, await taughtLines(folder, root));
@@ -362,6 +382,7 @@ async function readFolder(root: string, below: string, options: FindOptions): Pr
   found.notices.push(...left);
   for (const [at, name] of names.entries()) {
     signal?.throwIfAborted();
+    if (options.budget.isExceeded) break;
     const path = join(folder, name);
     if (!onlyLogs) await readNodeFile(found, name, path, name, options);
     else if (isNamedAsLog(name)) await readLog(found, name, path, false, options);
@@ -370,13 +391,14 @@ async function readFolder(root: string, below: string, options: FindOptions): Pr
   const entries = await readdir(folder, { withFileTypes: true });
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     signal?.throwIfAborted();
+    if (options.budget.isExceeded) break;
     const { name } = entry;
     if (entry.isDirectory()) continue;
     if (isOtherLog(name)) await readLog(found, name, join(folder, name), false, options);
     else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
-  return withoutEarlierRuns(found);
+  return withoutEarlierRuns(withinBudget(found, options));
 }
 
 function withoutEarlierRuns(found: FoundFiles): FoundFiles {
@@ -393,7 +415,7 @@ async function readNodeFile(
   name: string,
   path: string,
   shown: string,
-  { forms, goesOn }: FindOptions,
+  options: Search,
 ): Promise<void> {
   const start = await startOf(path).catch(() => null);
   if (start !== null && reportFormOf(start) !== null) {
@@ -401,7 +423,8 @@ async function readNodeFile(
     return;
   }
   if (start !== null && mayBePrinted(name, textOfBytes(start))) {
-    const log = await readLabLog(path, forms ?? found.lines?.forms, goesOn);
+    const log = await readLabLog(path, options.forms ?? found.lines?.forms, options);
+    if (options.budget.isExceeded) return take(found, shown, log, true);
     const ofNodes = log?.document.statements.filter(({ statement }) => isOfNode(statement)) ?? [];
     if (ofNodes.length > (/\.log$/i.test(name) ? 0 : 1) || log?.document.unread != null)
       return take(found, shown, log, true);
@@ -418,7 +441,7 @@ async function readLog(
   file: string,
   path: string,
   isNamed: boolean,
-  { forms, goesOn }: FindOptions,
+  options: Search,
 ): Promise<void> {
   const name = basename(file);
   const matters = isNamed || isNamedAsLog(name);
@@ -433,13 +456,21 @@ async function readLog(
       if (matters && read.kind === "notice")
         found.notices.push({ name: file, notice: read.notice });
     } else if (isNamed || beginsAsLog(name, start)) {
-      take(found, file, await readLabLog(path, forms ?? found.lines?.forms, goesOn), isNamed);
+      take(
+        found,
+        file,
+        await readLabLog(path, options.forms ?? found.lines?.forms, options),
+        isNamed,
+      );
     }
   } catch (error) {
     const notice = { kind: "unreadable", error: errorName(error) } as const;
     if (matters) found.notices.push({ name: file, notice });
   }
 }
+
+/** A file with such a notice may have lines about Raft, so it is not listed among those that have none. */
+const refusals: ReadonlySet<FileNotice["kind"]> = new Set(["tooManyLines", "export"]);
 
 /** `isWanted` is true if one understood line is enough. */
 function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: boolean): void {
@@ -448,6 +479,10 @@ function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: b
   if (read?.notice?.kind === "empty") {
     if (isWanted || isNamedAsLog(basename(file)))
       found.notices.push({ name: file, notice: read.notice });
+    return;
+  }
+  if (read?.notice != null && !isLog && refusals.has(read.notice.kind)) {
+    found.notices.push({ name: file, notice: read.notice });
     return;
   }
   const isRemark = read?.notice?.kind === "utf16" || read?.notice?.kind === "longLines";

@@ -24,6 +24,7 @@ export {
   type SkippedFile,
 } from "./find-files.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
+export { LineBudget } from "./line-budget.ts";
 export { gunzipped } from "./gunzipped.ts";
 export { logsToPlay, mostBytesToPlay } from "./logs-to-play.ts";
 export { printsBelow } from "./go-files.ts";

@@ -21,6 +21,7 @@ import { withJoinedParts } from "../documents/joined-parts.ts";
 import { exportedLogs, piecesOfRows, placedInExport, wholeExport } from "./exported-logs.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
+import { LineBudget } from "./line-budget.ts";
 import { LogDecoder } from "./log-decoder.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
 import { peeked } from "./peeked.ts";
@@ -32,9 +33,6 @@ const pieceBytes = 256 * 1024;
 
 /** No line about Raft is longer. Longer ones are dropped, so that they do not fill the memory. */
 const longestLine = 1024 * 1024;
-
-/** At most this many statements are kept. Checking them takes up to about 1.5 GB. */
-export const mostStatements = 2_000_000;
 
 /** A hint quotes the line that it has guessed. The text of this many guesses is kept, unless it is too long. */
 const [mostQuotes, longestQuote] = [20_000, 500];
@@ -49,11 +47,25 @@ export const fewestStatements = 2;
 export async function readLabLog(
   path: string,
   forms: readonly LineForm[] = [],
-  goesOn?: GoesOn,
+  limits: ReadLimits = {},
 ): Promise<ReadLog | null> {
-  const size = goesOn === undefined ? pieceBytes : smallPieceBytes;
-  return withFile(path, (file) => readPieces(piecesOf(file, size), basename(path), forms, goesOn));
+  const size = limits.goesOn === undefined ? pieceBytes : smallPieceBytes;
+  return withFile(path, (file) => readPieces(piecesOf(file, size), basename(path), forms, limits));
 }
+
+export interface ReadLimits {
+  /** With this, each log on disk is read in small pieces. */
+  readonly goesOn?: GoesOn;
+  /** Calls that read parts of one input share a budget. Without it, a call has its own. */
+  readonly budget?: LineBudget;
+}
+
+/** The same options, with a new budget if they have none. */
+export function withBudget<Options extends ReadLimits>(options: Options): Budgeted<Options> {
+  return { ...options, budget: options.budget ?? new LineBudget() };
+}
+
+export type Budgeted<Options = ReadLimits> = Options & { readonly budget: LineBudget };
 
 /** Is asked after each piece of a log, which has this many bytes. If it says no, the rest is not read. */
 export type GoesOn = (found: ReadSoFar, bytes: number) => Promise<boolean>;
@@ -89,16 +101,32 @@ export async function readPieces(
   pieces: AsyncIterable<Uint8Array>,
   name: string,
   forms: readonly LineForm[],
-  goesOn?: GoesOn,
+  given: ReadLimits = {},
 ): Promise<ReadLog | null> {
+  const limits = withBudget(given);
   const { start, all, close } = await peeked(pieces);
   const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
   const readRows = exportReaderFor(name, text);
-  if (readRows !== null) return readExport(all, readRows, name, forms, goesOn);
+  if (readRows !== null) return readExport(all, readRows, name, forms, limits);
   const notice = whyNoLog(text);
-  if (notice !== null) return close().then(() => new Reading(forms).result(name, notice));
-  const read = await readText(all, name, forms, goesOn);
+  if (notice !== null) return close().then(() => unreadLog(name, forms, notice));
+  const read = await readText(all, name, forms, limits);
   return read && { ...read, document: withJoinedParts(read.document) };
+}
+
+/** A log without lines, and the reason for that. */
+function unreadLog(file: string, forms: readonly LineForm[], notice: FileNotice): ReadLog {
+  const document = {
+    kind: "labLog",
+    file,
+    statements: [],
+    troubles: [],
+    lines: null,
+    forms,
+    unread: null,
+    counts: noLineCounts(),
+  } as const;
+  return { document, notice };
 }
 
 function whyNoLog(start: string): FileNotice | null {
@@ -117,9 +145,10 @@ async function readExport(
   readRows: ReadExport,
   name: string,
   forms: readonly LineForm[],
-  goesOn?: GoesOn,
+  limits: Budgeted,
 ): Promise<ReadLog | null> {
-  const [decoder, unread] = [new LogDecoder(), new Reading(forms)];
+  const { goesOn, budget } = limits;
+  const [decoder, unread] = [new LogDecoder(), new Reading(forms, budget)];
   const held: Uint8Array[] = [];
   let size = 0;
   let notice: FileNotice | null = null;
@@ -128,7 +157,7 @@ async function readExport(
       held.push(Buffer.from(bytes));
       size += bytes.length;
       if (size > mostExportBytes) {
-        const read = await readText(followedBy(held, pieces), name, forms, goesOn);
+        const read = await readText(followedBy(held, pieces), name, forms, limits);
         return read && { ...read, notice: read.notice ?? { kind: "export", why: "large" } };
       }
       if ((await goesOn?.(unread, 0)) === false) return null;
@@ -145,7 +174,8 @@ async function readExport(
   if (!isWhole) notice ??= { kind: "export", why: "broken" };
   const parts: ReadLog[] = [];
   for (const log of logs) {
-    const read = await readText(piecesOfRows(log), name, forms, goesOn);
+    const read = await readText(piecesOfRows(log), name, forms, limits);
+    if (budget.isExceeded) return read;
     if (read !== null) parts.push(placedInExport(read, log));
   }
   return wholeExport(parts, notice) ?? unread.result(name, notice);
@@ -164,9 +194,9 @@ async function readText(
   pieces: AsyncIterable<Uint8Array>,
   name: string,
   forms: readonly LineForm[],
-  goesOn?: GoesOn,
+  { goesOn, budget }: Budgeted,
 ): Promise<ReadLog | null> {
-  const reading = new Reading(forms);
+  const reading = new Reading(forms, budget);
   let rest = "";
   /** This much of `rest` was read already. It is kept because it shows whether the text has columns. */
   let done = 0;
@@ -188,7 +218,7 @@ async function readText(
         longLines.add(reading.lineNumber);
         [rest, done] = ["", 0];
       }
-      if (reading.isFull || (await goesOn?.(reading, bytes.length)) === false) break;
+      if (budget.isExceeded || (await goesOn?.(reading, bytes.length)) === false) break;
     }
   } catch (error) {
     damage = damageOf(error);
@@ -197,6 +227,8 @@ async function readText(
   // The last line before a damage may be cut, as "term 1" of "term 12".
   const last = damage === null ? `${rest}\n` : rest.slice(0, rest.lastIndexOf("\n") + 1);
   reading.take(last, done, last.length);
+  if (budget.isExceeded)
+    return unreadLog(name, forms, { kind: "tooManyLines", limit: budget.limit });
   const read = reading.result(name, damage);
   if (read === null || read.notice !== null) return read;
   const [line] = longLines;
@@ -262,8 +294,10 @@ class Reading implements ReadSoFar {
   readonly #marks: readonly string[];
   #line = 0;
   readonly #counts = noLineCounts();
+  readonly #budget: LineBudget;
 
-  constructor(forms: readonly LineForm[]) {
+  constructor(forms: readonly LineForm[], budget: LineBudget) {
+    this.#budget = budget;
     this.#forms = forms;
     this.#marks = forms.map(({ template: { mark } }) => Buffer.from(mark).toString("latin1"));
   }
@@ -272,20 +306,21 @@ class Reading implements ReadSoFar {
     return this.#kept.soFar;
   }
 
-  /** The line that the reading has reached, counted from 1. If the log is full, it is the last one read. */
+  /** The line that the reading has reached, counted from 1. */
   get lineNumber(): number {
     return this.#line + 1;
   }
 
-  get isFull(): boolean {
-    return this.statements.length >= mostStatements;
+  get #keptLines(): number {
+    return this.statements.length + this.#kept.troubles.length + this.#counts.unread.forms.size;
   }
 
   /** Reads the text from `done` up to `end`. Both must be the end of a line. */
   take(text: string, done: number, end: number): void {
+    const keptBefore = this.#keptLines;
     let from = done;
     const next = placesIn(text, this.#marks);
-    for (let found = next(from); found !== -1 && found < end && !this.isFull;) {
+    for (let found = next(from); found !== -1 && found < end;) {
       const start = text.lastIndexOf("\n", found) + 1;
       const span = spanAround(text, start, text.indexOf("\n", found));
       this.#line += newlinesIn(text, from, span.main);
@@ -293,7 +328,7 @@ class Reading implements ReadSoFar {
       from = Math.max(from, span.main);
       found = next(span.to);
     }
-    if (this.isFull) return;
+    this.#budget.count(this.#keptLines - keptBefore);
     this.#line += newlinesIn(text, from, end);
     this.#before = this.#textUpTo(text, done, end);
   }
@@ -305,7 +340,7 @@ class Reading implements ReadSoFar {
 
   /** Returns null if there is nothing to judge. */
   result(file: string, damage: FileNotice | null): ReadLog | null {
-    const { unread, isFull } = this;
+    const { unread } = this;
     const statements = this.#kept.all();
     const isOfRaft =
       unread !== null ||
@@ -318,14 +353,14 @@ class Reading implements ReadSoFar {
       statements,
       troubles: this.#kept.troubles,
       // A log that was read in part does not end where the reading did.
-      holes: isFull || damage !== null ? [] : this.#holes.all(this.#before, this.#line),
+      holes: damage !== null ? [] : this.#holes.all(this.#before, this.#line),
       lines: null,
       quotes: this.#quotes,
       forms: this.#forms,
       unread,
       counts: this.#counts,
     } as const;
-    return { document, notice: isFull ? { kind: "cut", line: this.lineNumber } : damage };
+    return { document, notice: damage };
   }
 
   #read(text: string, { from, to, main }: LineSpan, done: number): void {

@@ -30,8 +30,8 @@ export type FileNotice =
   | { readonly kind: "report" }
   /** The file is an older part of a student's log, and no newer part goes on from it. */
   | { readonly kind: "earlierRun" }
-  /** The log has too many statements. The lines after this one were not read. */
-  | { readonly kind: "cut"; readonly line: number }
+  /** With this log, the input has more than `limit` lines about Raft. The reading has ended here. */
+  | { readonly kind: "tooManyLines"; readonly limit: number }
   /** `count` lines are too long to be read whole. `line` is the first of them, counted from 1. */
   | { readonly kind: "longLines"; readonly line: number; readonly count: number }
   /** These logs of the folder are too long for the editor. `unseen` files were not even looked at. */
@@ -59,7 +59,7 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   empty: "empty-log",
   report: "unreadable",
   earlierRun: "not-compared",
-  cut: "long-log",
+  tooManyLines: "long-log",
   longLines: "long-log",
   notCompared: "not-compared",
 };
@@ -100,8 +100,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return "This file is a lab report and not a log, so it was not read.";
     case "earlierRun":
       return 'This file seems to be from an earlier run, so it was left out. In a terminal, "raft-lab check FILE" checks it by itself.';
-    case "cut":
-      return `This log has too many lines about Raft. Only its lines up to ${notice.line} were read and checked.`;
+    case "tooManyLines":
+      return `With this file, the logs have more than ${notice.limit.toLocaleString("en-US")} lines about Raft. More do not fit into the memory, so its cluster was not judged, and no further log was read. Choose fewer logs, or a shorter time.`;
     case "longLines": {
       const { line, count } = notice;
       return count === 1

@@ -1,0 +1,73 @@
+import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { test } from "node:test";
+import { findInFolder, LineBudget } from "../../../src/sources/files/node/index.ts";
+import { longTest } from "../../support/long-test.ts";
+import { tarOf } from "../../support/tar-of.ts";
+import { folderWith, vaultLines, vaultLogOf } from "../../support/vault-logs.ts";
+import { zipOf } from "../../support/zip-of.ts";
+
+const main = join(import.meta.dirname, "../../../src/hosts/cli/main.ts");
+const nodes = ["n1", "n2", "n3"];
+const logs = nodes.map((node) => ({ name: `${node}.log`, content: vaultLogOf(node) }));
+const rows = vaultLines.map(({ node, time, text }) => ({
+  line: text,
+  time,
+  labels: { pod: node },
+}));
+
+const inputs = {
+  "a folder": Object.fromEntries(logs.map(({ name, content }) => [name, content])),
+  "a folder for each node": Object.fromEntries(
+    nodes.map((node) => [`${node}/vault.log`, vaultLogOf(node)]),
+  ),
+  "a tar": { "b.tar": tarOf(logs) },
+  "a zip for each node": Object.fromEntries(
+    nodes.map((node) => [`${node}.zip`, zipOf([{ name: "vault.log", content: vaultLogOf(node) }])]),
+  ),
+  "an export": { "e.json": JSON.stringify(rows) },
+};
+
+for (const [name, files] of Object.entries(inputs)) {
+  test(`the lines of all nodes in ${name} count together, and past the limit none is judged`, async (t) => {
+    const folder = await folderWith(t, files);
+    const within = await findInFolder(folder, { budget: new LineBudget(vaultLines.length) });
+    assert.notDeepEqual(within.logs, []);
+    assert.deepEqual(within.notices, []);
+    for (const limit of [1, vaultLines.length - 1]) {
+      const past = await findInFolder(folder, { budget: new LineBudget(limit) });
+      assert.deepEqual([past.logs, past.skipped], [[], []]);
+      assert.deepEqual(
+        past.notices.map(({ notice }) => notice),
+        [{ kind: "tooManyLines", limit }],
+      );
+    }
+  });
+}
+
+longTest(
+  "logs that would fill the heap together are refused, and the limit is named",
+  async (t) => {
+    const wins = Array.from(
+      { length: 10_000 },
+      (_, at) => `raft2025/03/02 10:00:00 INFO: a1a1a1a1a1a1a1a1 became leader at term ${at + 2}\n`,
+    ).join("");
+    const names = Array.from({ length: 20 }, (_, at) => `n${at}.log`);
+    const cwd = await folderWith(t, Object.fromEntries(names.map((name) => [name, wins])));
+    for (const words of [
+      ["leaders", ...names],
+      ["check", ...names],
+      ["check", "--recursive", "."],
+    ]) {
+      const command = ["--max-old-space-size=96", main, ...words];
+      const { status, stdout, stderr } = spawnSync(process.execPath, command, {
+        cwd,
+        encoding: "utf8",
+      });
+      assert.match(stdout + stderr, /\.log .*more than \d+,000 lines about Raft/);
+      assert.doesNotMatch(stdout, /leadership/);
+      assert.equal(status, 2, stderr);
+    }
+  },
+);

@@ -6,11 +6,13 @@ export interface Tarred {
   readonly type?: string;
   /** A false size, if the archive must lie about it. */
   readonly saidBytes?: number;
+  /** Bytes that are written over the header, by their position. */
+  readonly patches?: Readonly<Record<number, string>>;
 }
 
 /** The bytes of a tar archive in the form of POSIX. */
 export function tarOf(entries: readonly Tarred[]): Buffer {
-  const blocks = entries.flatMap(({ name, content, type = "0", saidBytes }) => {
+  const blocks = entries.flatMap(({ name, content, type = "0", saidBytes, patches = {} }) => {
     const [header, bytes] = [Buffer.alloc(512), Buffer.from(content)];
     const folderEnd = Buffer.byteLength(name) > 100 ? name.lastIndexOf("/") : -1;
     header.write(name.slice(folderEnd + 1), 0, 100);
@@ -18,6 +20,7 @@ export function tarOf(entries: readonly Tarred[]): Buffer {
     header.write(`        ${type}`, 148);
     header.write("ustar\u000000", 257);
     header.write(name.slice(0, Math.max(0, folderEnd)), 345, 155);
+    for (const [at, patch] of Object.entries(patches)) header.write(patch, Number(at), "latin1");
     const sum = header.reduce((all, byte) => all + byte, 0);
     header.write(`${sum.toString(8).padStart(6, "0")}\0`, 148);
     return [header, bytes, Buffer.alloc(-bytes.length & 511)];

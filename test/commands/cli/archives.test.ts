@@ -6,7 +6,7 @@ import { gzipSync } from "node:zlib";
 import { archiveLogs } from "../../../src/sources/files/node/archive-logs.ts";
 import { longTest } from "../../support/long-test.ts";
 import { tarOf, type Tarred } from "../../support/tar-of.ts";
-import { commandOn, vaultLogOf } from "../../support/vault-logs.ts";
+import { commandOn, folderWith, vaultLogOf } from "../../support/vault-logs.ts";
 import { zipOf } from "../../support/zip-of.ts";
 
 const nodes = ["n1", "n2", "n3"];
@@ -44,7 +44,9 @@ for (const [name, pack] of Object.entries(packers)) {
     ];
     const { printed } = await commandOn(t, { [name]: pack(files) }, "leaders", name);
     assert.match(printed, /Read 4 logs: 1 run with lines of 3 nodes, 2 leaderships/);
-    assert.doesNotMatch(printed, /information/);
+    assert.deepEqual(printed.match(/information.*/g), [
+      "information unreadable Files that are hidden or do not seem to be logs were not read: core.gz.",
+    ]);
   });
 
   test(`what ${name} holds and is not read is named`, async (t) => {
@@ -53,12 +55,15 @@ for (const [name, pack] of Object.entries(packers)) {
       { name: "../n4.log", content: vaultLogOf("n1") },
       { name: "n5.log", content: "" },
       { name: "__MACOSX/n1.log", content: vaultLogOf("n1") },
+      { name: "._n1.log", content: "attributes" },
+      { name: "raft.db", content: "data" },
       { name: "odd\n\u001B[31m.log.1.gz", content: "no gzip" },
     ];
     const { printed } = await commandOn(t, { [name]: pack([...others, ...logs]) }, "leaders", name);
     assert.match(printed, wholeCluster);
     assert.match(printed, /old\.zip .*lies in another one/);
-    assert.match(printed, /its path leads out of the archive/);
+    assert.match(printed, /\.\.\/n4\.log was not read, because its path leads out of the archive/);
+    assert.match(printed, /were not read: __MACOSX\/n1\.log and raft\.db\./);
     assert.match(printed, /n5\.log .*is empty/);
     assert.match(printed, /odd.*\.log\.1\.gz .*is damaged/);
     assert.ok(!printed.includes("\u001B"));
@@ -97,7 +102,7 @@ test("long names are read in each form of tar, and a link is not followed", asyn
   const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
   assert.match(printed, wholeCluster);
   assert.ok(printed.includes(`b.tar/${folder}/n2.log:3`));
-  assert.doesNotMatch(printed, /n4/);
+  assert.match(printed, /n4\.log .*is a link/);
 });
 
 test("an archive for each node is one cluster", async (t) => {
@@ -111,6 +116,59 @@ test("an archive for each node is one cluster", async (t) => {
     }
   }
 });
+
+test("a node is called by its archive, without the ending", async (t) => {
+  for (const [name, pack] of Object.entries(packers)) {
+    const files = nodes.map((node) => ({
+      name: name.replace("b", node),
+      content: pack([{ name: "vault.log", content: vaultLogOf(node) }]),
+    }));
+    const { printed } = await commandOn(t, asFiles(files), "leaders", ".");
+    assert.match(printed, /2 leaderships \(n1 and n2\)/);
+  }
+});
+
+const ofN2 = vaultLogOf("n2");
+const rareForms: Readonly<Record<string, readonly Tarred[]>> = {
+  "a sparse file of GNU tar": [{ name: "n2.log", type: "S", content: ofN2 }],
+  "a sparse file of GNU tar with many holes": [
+    {
+      name: "n2.log",
+      type: "S",
+      patches: { 482: "\u0001" },
+      saidBytes: ofN2.length,
+      content: "00000200000".padEnd(512, "\0") + ofN2,
+    },
+  ],
+  "a sparse file of bsdtar": [
+    { name: "PaxHeader", type: "x", content: "22 GNU.sparse.major=1\n26 GNU.sparse.name=n2.log\n" },
+    {
+      name: "GNUSparseFile.0/n2.log",
+      content: `80\n${"65536\n10\n".repeat(80)}`.padEnd(1024, "\0") + ofN2,
+    },
+  ],
+  "a size as GNU tar writes it from 8 GB on": [
+    {
+      name: "n2.log",
+      content: ofN2.padEnd(1024, "\n"),
+      patches: { 124: `\u0080${"\0".repeat(9)}\u0004\0` },
+    },
+  ],
+  "a size as bsdtar writes it from 8 GB on": [
+    { name: "PaxHeader", type: "x", content: `12 size=${ofN2.length}\n` },
+    { name: "n2.log", content: ofN2, saidBytes: 0 },
+  ],
+};
+
+for (const [form, entries] of Object.entries(rareForms)) {
+  test(`${form} is read, and so are the files after it`, async (t) => {
+    const tar = tarOf([...entries, ...logs.filter(({ name }) => name !== "n2.log")]);
+    const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
+    assert.match(printed, wholeCluster);
+    assert.match(printed, /b\.tar\/n2\.log:3\b/);
+    assert.doesNotMatch(printed, /information/);
+  });
+}
 
 test("two clusters in one archive are never judged together", async (t) => {
   const files = { "b.zip": zipOf([...inFolder("monday"), ...inFolder("tuesday")]) };
@@ -141,17 +199,26 @@ test("an archive under another name is not read as one log, and a password is na
 });
 
 const refusal =
-  /^\S+ information unreadable This archive holds more than 1 GB or more than 20,000 files/;
+  /^\S+ information unreadable This archive holds more than 10 GB of logs or more than 20,000 files/;
 
-test("an archive that says it is too large is refused before it is unpacked", async (t) => {
+test("a file that says it is too large is named, and not unpacked", async (t) => {
   const files = {
-    "b.zip": zipOf(logs, { saidBytes: 400_000_000 }),
+    "b.zip": zipOf([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
     "b.tgz": tgzOf([...logs, { name: "huge.log", content: "", saidBytes: 2_000_000_000 }]),
   };
   for (const name of Object.keys(files)) {
-    const { code, printed } = await commandOn(t, files, "leaders", name);
-    assert.match(printed, refusal);
-    assert.equal(code, 3);
+    const { printed } = await commandOn(t, files, "leaders", name);
+    assert.match(printed, /huge\.log .*This file has more than 1 GB/);
+  }
+  assert.match((await commandOn(t, files, "leaders", "b.tgz")).printed, wholeCluster);
+});
+
+test("a file that is no log does not count towards the limit", async (t) => {
+  const others = ["raft.db", "core"].map((name) => ({ name, content: Buffer.alloc(200_000) }));
+  for (const [name, pack] of Object.entries(packers)) {
+    const folder = await folderWith(t, { [name]: pack([...others, ...logs]) });
+    const found = await archiveLogs(join(folder, name), [], {}, 100_000);
+    assert.deepEqual([...found.logs.keys()], ["n1.log", "n2.log", "n3.log"]);
   }
 });
 

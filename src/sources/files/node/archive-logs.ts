@@ -20,95 +20,151 @@ export interface ArchiveLogs {
   readonly notices: LeftOut[];
 }
 
-/** These limits keep a small archive from taking for ever. The notice and docs/logs.md name them, too. */
-const [mostMembers, mostUnpackedBytes] = [20_000, 1_000_000_000];
+// These limits keep a small archive from taking for ever. The notices and docs/logs.md name them, too.
+const mostMembers = 20_000;
+const mostBytesOfMember = 1_000_000_000;
+/** Only the files that are read as logs count. */
+const mostBytesRead = 10_000_000_000;
 
-/** Reads the logs in a zip or a tar archive, without writing to the disk. Past a limit, it returns none of them. */
+interface ArchiveOptions extends ReadLimits {
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Reads the logs in a zip or a tar archive, without writing to the disk. If it is too large, none is returned. */
 export async function archiveLogs(
   path: string,
   forms: readonly LineForm[],
-  limits: ReadLimits = {},
-  mostBytes = mostUnpackedBytes,
+  options: ArchiveOptions = {},
+  mostBytes = mostBytesRead,
 ): Promise<ArchiveLogs> {
-  const found: ArchiveLogs = { logs: new Map(), notices: [] };
-  const tell = (name: string, notice: FileNotice): void => {
-    found.notices.push({ name, notice });
-  };
-  let [members, bytes] = [0, 0];
-  const isTooLarge = () => members > mostMembers || bytes > mostBytes;
-  const count = (moreBytes: number, moreMembers = 1) => {
-    [members, bytes] = [members + moreMembers, bytes + moreBytes];
-    if (isTooLarge()) throw new RangeError("The archive is too large.");
-  };
-  const read = async ({ path: name, obstacle, pieces }: ArchiveMember): Promise<void> => {
-    if (limits.budget?.isExceeded === true) return;
-    if (name === undefined) return tell("", { kind: "archive", why: "leadsOut" });
-    if (name.split("/").some(isPassedOver)) return;
-    const base = posix.basename(name);
-    if (isArchive(base)) return tell(name, { kind: "archive", why: "nested" });
-    if (!mayBeLog(base)) return;
-    if (obstacle !== null) return tell(name, { kind: "archive", why: obstacle });
-    if (/\.(?:bz2|xz|zst)$/i.test(base)) {
-      return isNamedAsLog(base) ? tell(name, { kind: "packed" }) : undefined;
-    }
-    const text = /\.gz$/i.test(base) ? unpacked(pieces(), count) : pieces();
-    const { start, all, close } = await peeked(text);
-    if (beginsAsLog(base, start)) found.logs.set(name, await readPieces(all, name, forms, limits));
-    await close();
-    count(0, 0);
-  };
+  const reading = new ArchiveReading(forms, options, mostBytes);
+  const count = (members = 1) => reading.countMembers(members);
+  const members = /\.zip$/i.test(path) ? eachInZip(path, count) : eachInTar(path, count, options);
   try {
-    await (/\.zip$/i.test(path) ? eachInZip(path, count, read) : eachInTar(path, count, read));
-  } catch (error) {
-    if (isTooLarge()) {
-      return {
-        logs: new Map(),
-        notices: [{ name: "", notice: { kind: "archive", why: "large" } }],
-      };
+    for await (const member of members) {
+      await reading.take(member);
+      if (reading.isTooLarge || options.budget?.isExceeded === true) break;
     }
+  } catch (error) {
     const isOfSystem = error instanceof Error && "syscall" in error;
-    tell(
+    reading.tell(
       "",
       isOfSystem
         ? { kind: "unreadable", error: errorName(error) }
         : { kind: "archive", why: "damaged" },
     );
   }
-  return found;
+  return reading.result();
 }
 
-type Count = (bytes: number, members?: number) => void;
-type ReadMember = (member: ArchiveMember) => Promise<void>;
+/** Reads each member of one archive, or notes why it does not. */
+class ArchiveReading {
+  readonly #logs = new Map<string, ReadLog | null>();
+  readonly #notices: LeftOut[] = [];
+  readonly #otherFiles: string[] = [];
+  readonly #forms: readonly LineForm[];
+  readonly #limits: ReadLimits;
+  #bytesLeft: number;
+  #membersLeft = mostMembers;
 
-/** A zip lists its sizes, so it is refused before anything is unpacked. Only what may be a log counts. */
-async function eachInZip(path: string, count: Count, read: ReadMember): Promise<void> {
+  constructor(forms: readonly LineForm[], limits: ReadLimits, mostBytes: number) {
+    this.#forms = forms;
+    this.#limits = limits;
+    this.#bytesLeft = mostBytes;
+  }
+
+  get isTooLarge(): boolean {
+    return this.#bytesLeft < 0 || this.#membersLeft < 0;
+  }
+
+  countMembers(members: number): void {
+    this.#membersLeft -= members;
+    if (this.isTooLarge) throw new RangeError("The archive has too many files.");
+  }
+
+  tell(name: string, notice: FileNotice): void {
+    this.#notices.push({ name, notice });
+  }
+
+  async take({ name, path, bytes, obstacle, pieces }: ArchiveMember): Promise<void> {
+    if (path === undefined) return this.tell("", { kind: "leadsOut", member: name });
+    const base = posix.basename(path);
+    // macOS stores the attributes of each file under such a name.
+    if (base.startsWith("._")) return;
+    if (path.split("/").some(isPassedOver)) return this.#passOver(path);
+    if (isArchive(base)) return this.tell(path, { kind: "archive", why: "nested" });
+    if (!mayBeLog(base) || (obstacle === "link" && !isNamedAsLog(base)))
+      return this.#passOver(path);
+    if (obstacle !== null) return this.tell(path, { kind: "archive", why: obstacle });
+    if (/\.(?:bz2|xz|zst)$/i.test(base)) return this.tell(path, { kind: "packed" });
+    if (bytes > mostBytesOfMember) return this.tell(path, { kind: "archive", why: "largeMember" });
+    const { start, all, close } = await peeked(/\.gz$/i.test(base) ? unpacked(pieces()) : pieces());
+    if (beginsAsLog(base, start)) {
+      this.#logs.set(path, await readPieces(this.#counted(all), path, this.#forms, this.#limits));
+    } else this.#passOver(path);
+    await close();
+  }
+
+  result(): ArchiveLogs {
+    if (this.isTooLarge) {
+      return {
+        logs: new Map(),
+        notices: [{ name: "", notice: { kind: "archive", why: "large" } }],
+      };
+    }
+    if (this.#otherFiles.length > 0)
+      this.tell("", { kind: "otherFiles", members: this.#otherFiles });
+    return { logs: this.#logs, notices: this.#notices };
+  }
+
+  #passOver(path: string): void {
+    this.#otherFiles.push(path);
+  }
+
+  async *#counted(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    for await (const piece of pieces) {
+      this.#bytesLeft -= piece.length;
+      if (this.isTooLarge) return;
+      yield piece;
+    }
+  }
+}
+
+async function* eachInZip(
+  path: string,
+  count: (members: number) => void,
+): AsyncGenerator<ArchiveMember> {
   const zip = await zipMembers(path);
   try {
-    count(0, zip.count);
-    const members = await zip.list();
-    for (const each of members) if (mayBeLog(posix.basename(each.path ?? ""))) count(each.bytes, 0);
-    for (const each of members) await read(each);
+    count(zip.count);
+    yield* await zip.list();
   } finally {
     zip.close();
   }
 }
 
-async function eachInTar(path: string, count: Count, read: ReadMember): Promise<void> {
+async function* eachInTar(
+  path: string,
+  count: () => void,
+  { signal }: ArchiveOptions,
+): AsyncGenerator<ArchiveMember> {
   const file = await open(path, openFlags);
   const pieces = piecesOf(file, smallPieceBytes);
+  // It takes long to get past a large file, even if that file is not read.
+  const next = () => {
+    signal?.throwIfAborted();
+    return pieces.next();
+  };
   try {
-    for await (const member of tarMembers(pieces, count)) await read(member);
+    yield* tarMembers({ next }, count);
   } finally {
     await pieces.return(undefined);
     await file.close();
   }
 }
 
-/** A rotated log in an archive is compressed once more. Its size shows only while it is unpacked. */
-async function* unpacked(
-  packed: AsyncIterable<Uint8Array>,
-  count: Count,
-): AsyncGenerator<Uint8Array> {
+/** A rotated log in an archive is compressed once more. */
+async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
   async function* copies() {
     for await (const piece of packed) yield Buffer.from(piece);
   }
@@ -116,9 +172,7 @@ async function* unpacked(
   const end = new Promise<void>((resolve) => (ended = resolve));
   try {
     for await (const piece of pipeline(copies(), createGunzip(), () => ended())) {
-      if (!(piece instanceof Uint8Array)) continue;
-      count(piece.length, 0);
-      yield piece;
+      if (piece instanceof Uint8Array) yield piece;
     }
   } finally {
     // The pipeline reads ahead. It must have stopped before the archive's next file is read.

@@ -3,7 +3,7 @@
  * ordinary program writes such a path.
  */
 export function pathInArchive(bytes: Uint8Array, isUtf8: boolean): string | undefined {
-  const path = decoded(bytes, isUtf8)
+  const path = decodedName(bytes, isUtf8)
     // Programs on Windows may write backslashes.
     .replaceAll("\\", "/")
     .replace(/^(?:\.\/)+/, "")
@@ -17,7 +17,7 @@ export function pathInArchive(bytes: Uint8Array, isUtf8: boolean): string | unde
  * zip, usually 437 or 850. We use 850 for both: it has all letters of 437 at the same places, and more
  * letters where 437 has characters for drawing lines.
  */
-function decoded(bytes: Uint8Array, isUtf8: boolean): string {
+export function decodedName(bytes: Uint8Array, isUtf8: boolean): string {
   try {
     return new TextDecoder("utf-8", { fatal: !isUtf8, ignoreBOM: true }).decode(bytes);
   } catch {

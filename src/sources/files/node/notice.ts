@@ -23,6 +23,10 @@ export type FileNotice =
   | { readonly kind: "packed" }
   /** The file is an archive or lies in one, and was not read, or only in part. */
   | { readonly kind: "archive"; readonly why: keyof typeof aboutArchives }
+  /** This member of the archive has an absolute path, or one with `..`. */
+  | { readonly kind: "leadsOut"; readonly member: string }
+  /** By their names or their first bytes, these members of the archive are no logs. */
+  | { readonly kind: "otherFiles"; readonly members: readonly string[] }
   /** The file is an export from a store of logs, and was not read, or only in part. */
   | { readonly kind: "export"; readonly why: keyof typeof aboutExports }
   | { readonly kind: "empty" }
@@ -55,6 +59,8 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   damaged: "torn-file",
   packed: "unreadable",
   archive: "unreadable",
+  leadsOut: "unreadable",
+  otherFiles: "unreadable",
   export: "unreadable",
   empty: "empty-log",
   report: "unreadable",
@@ -92,6 +98,12 @@ export function fileNoticeText(notice: FileNotice): string {
       return "Raft Lab unpacks only gzip, so this file was not read. Unpack it first.";
     case "archive":
       return aboutArchives[notice.why];
+    case "leadsOut":
+      return `${oneLine(notice.member)} was not read, because its path leads out of the archive.`;
+    case "otherFiles": {
+      const names = notice.members.map((each) => oneLine(each));
+      return `Files that are hidden or do not seem to be logs were not read: ${listed(names, 20)}.`;
+    }
     case "export":
       return aboutExports[notice.why];
     case "empty":
@@ -126,13 +138,15 @@ const whats: Readonly<Record<"folder" | "special", string>> = {
 
 const aboutArchives = {
   large:
-    "This archive holds more than 1 GB or more than 20,000 files, so it was not read. Unpack the logs that you need.",
+    "This archive holds more than 10 GB of logs or more than 20,000 files, so it was not read. Unpack the logs that you need.",
   damaged:
     "This archive is damaged or incomplete. It was read as far as possible, so logs or lines may be missing.",
   nested: "This archive lies in another one, so it was not read. Unpack the outer one first.",
   password: "This file is encrypted with a password, so it was not read. Unpack it first.",
   method: "Raft Lab cannot read the compression method of this file. Unpack it first.",
-  leadsOut: "A file in this archive was not read, because its path leads out of the archive.",
+  link: 'This is a link or a device, so it was not read. "tar -h --hard-dereference" packs the file that a link points to.',
+  largeMember:
+    "This file has more than 1 GB, so it was not read. If it is a log, unpack the archive first.",
   unnamed:
     "This is an archive, so it was not read as a log. Save it with the ending .tar.gz, .tar or .zip, and name that file.",
   beside:

@@ -1,4 +1,4 @@
-import { pathInArchive } from "./archive-names.ts";
+import { decodedName, pathInArchive } from "./archive-names.ts";
 import type { ArchiveMember } from "./zip-members.ts";
 
 const block = 512;
@@ -6,63 +6,134 @@ const longestName = 64 * 1024;
 
 /**
  * The files in a tar archive, in the forms of POSIX and of GNU. A file can be read only until the next one is asked
- * for. `count` is called with the size of each entry before it is read, also of links and folders.
+ * for. A sparse file comes without its holes, which hold no lines. `count` is called for each entry, also for a folder.
  *
  * @throws if the archive is damaged or breaks off
  */
 export async function* tarMembers(
   pieces: AsyncIterator<Uint8Array>,
-  count: (bytes: number) => void,
+  count: () => void,
 ): AsyncGenerator<ArchiveMember> {
-  let rest: Uint8Array = new Uint8Array();
-  let position = 0;
-  async function* upTo(end: number): AsyncGenerator<Uint8Array> {
-    while (position < end) {
-      if (rest.length === 0) {
-        const next = await pieces.next();
-        if (next.done === true) throw new Error("The archive breaks off.");
-        rest = next.value;
-      }
-      const piece = rest.subarray(0, end - position);
-      [rest, position] = [rest.subarray(piece.length), position + piece.length];
-      yield piece;
-    }
-  }
-  const read = async (length: number) => {
-    const parts: Buffer[] = [];
-    for await (const piece of upTo(position + length)) parts.push(Buffer.from(piece));
-    return Buffer.concat(parts).toString("latin1");
-  };
-  /** A long name is the content of an entry before that of the file. */
-  let longName: string | undefined;
-  for (let header = await read(block); /[^\0]/.test(header); header = await read(block)) {
-    const field = (at: number, length: number) =>
-      header.slice(at, at + length).split("\0")[0] ?? "";
-    const [bytes, type] = [Number.parseInt(field(124, 12), 8), field(156, 1)];
-    if (!(bytes >= 0) || Number.parseInt(field(148, 8), 8) !== checksumOf(header)) {
+  const tape = new Tape(pieces);
+  /** A long name or a large size stands in an entry before that of the file. */
+  let extended = new Map<string, string>();
+  for (let header = await tape.read(block); /[^\0]/.test(header); header = await tape.read(block)) {
+    const type = fieldIn(header, 156, 1);
+    const bytes = Number(extended.get("size") ?? sizeIn(header));
+    const checksum = Number.parseInt(fieldIn(header, 148, 8), 8);
+    if (!Number.isSafeInteger(bytes) || bytes < 0 || checksum !== checksumOf(header)) {
       throw new Error("The archive is damaged.");
     }
-    count(bytes);
-    const [end, next] = [position + bytes, position + Math.ceil(bytes / block) * block];
+    count();
+    if (type === "S") await skipGnuHoles(tape, header);
+    const end = tape.position + bytes;
     if (type === "L" || type === "x") {
-      const text = await read(Math.min(bytes, longestName));
-      longName =
-        type === "L"
-          ? text.split("\0")[0]
-          : /(?:^|\n)\d{1,9} path=([^\n]{1,65536})/.exec(text)?.[1];
+      const text = await tape.read(Math.min(bytes, longestName));
+      extended = type === "L" ? new Map([["path", fieldIn(text, 0, bytes)]]) : paxFieldsIn(text);
     } else if (type !== "K") {
-      const folder = field(257, 6) === "ustar" ? field(345, 155) : "";
-      const name = longName ?? (folder === "" ? field(0, 100) : `${folder}/${field(0, 100)}`);
-      longName = undefined;
-      // `tar -P` keeps the slash in front of /var/log.
-      const path = pathInArchive(Buffer.from(name.replace(/^\//, ""), "latin1"), false);
-      if (type === "0" || type === "")
-        yield { path, bytes, obstacle: null, pieces: () => upTo(end) };
+      if (extended.get("GNU.sparse.major") === "1") await skipPaxHoles(tape, end);
+      const name = nameOf(header, extended);
+      extended = new Map();
+      if (!typesWithoutFile.has(type)) {
+        yield {
+          name: decodedName(name, false),
+          path: pathInArchive(name, false),
+          bytes,
+          obstacle: typesOfFiles.has(type) ? null : "link",
+          pieces: () => tape.upTo(end),
+        };
+      }
     }
-    for await (const skipped of upTo(next)) void skipped;
+    for await (const skipped of tape.upTo(Math.ceil(end / block) * block)) void skipped;
   }
   // The checksum of gzip comes after the blocks of zeros. They are some kilobytes, so more is not unpacked.
   for (let more = 0; more < 8 && (await pieces.next()).done !== true;) more++;
+}
+
+/** Regular, contiguous and sparse files. */
+const typesOfFiles: ReadonlySet<string> = new Set(["", "0", "7", "S"]);
+/** Folders, and remarks about the whole archive. */
+const typesWithoutFile: ReadonlySet<string> = new Set(["5", "D", "g", "V"]);
+
+/** The bytes of an archive, which can be read only forwards. */
+class Tape {
+  position = 0;
+  readonly #pieces: AsyncIterator<Uint8Array>;
+  #rest: Uint8Array = new Uint8Array();
+
+  constructor(pieces: AsyncIterator<Uint8Array>) {
+    this.#pieces = pieces;
+  }
+
+  async *upTo(end: number): AsyncGenerator<Uint8Array> {
+    while (this.position < end) {
+      if (this.#rest.length === 0) {
+        const next = await this.#pieces.next();
+        if (next.done === true) throw new Error("The archive breaks off.");
+        this.#rest = next.value;
+      }
+      const piece = this.#rest.subarray(0, end - this.position);
+      this.#rest = this.#rest.subarray(piece.length);
+      this.position += piece.length;
+      yield piece;
+    }
+  }
+
+  /** The text has one character for each byte. */
+  async read(length: number): Promise<string> {
+    const parts: Buffer[] = [];
+    for await (const piece of this.upTo(this.position + length)) parts.push(Buffer.from(piece));
+    return Buffer.concat(parts).toString("latin1");
+  }
+}
+
+function fieldIn(header: string, at: number, length: number): string {
+  return header.slice(at, at + length).split("\0")[0] ?? "";
+}
+
+/** From 8 GB on, GNU writes the size as a binary number. */
+function sizeIn(header: string): number {
+  return header[124] === "\u0080"
+    ? Buffer.from(header, "latin1").readUIntBE(130, 6)
+    : Number.parseInt(fieldIn(header, 124, 12), 8);
+}
+
+function nameOf(header: string, extended: ReadonlyMap<string, string>): Buffer {
+  const folder = fieldIn(header, 257, 6) === "ustar" ? fieldIn(header, 345, 155) : "";
+  const file = fieldIn(header, 0, 100);
+  const name =
+    extended.get("GNU.sparse.name") ??
+    extended.get("path") ??
+    (folder === "" ? file : `${folder}/${file}`);
+  // `tar -P` keeps the slash in front of /var/log.
+  return Buffer.from(name.replace(/^\//, ""), "latin1");
+}
+
+/** Each line is `LENGTH NAME=VALUE`. */
+function paxFieldsIn(text: string): Map<string, string> {
+  return new Map(
+    text.split("\n").map((line) => {
+      const equals = line.indexOf("=");
+      return [line.slice(line.indexOf(" ") + 1, equals), line.slice(equals + 1)];
+    }),
+  );
+}
+
+/** GNU lists the holes in the header. A flag at the end of the list says that it goes on in another block. */
+async function skipGnuHoles(tape: Tape, header: string): Promise<void> {
+  let goesOn = header[482] !== "\0";
+  while (goesOn) goesOn = (await tape.read(block))[504] !== "\0";
+}
+
+/** POSIX lists the holes in the file's first blocks: a line with their number, and then two lines for each. */
+async function skipPaxHoles(tape: Tape, end: number): Promise<void> {
+  const first = await tape.read(block);
+  let linesLeft = 1 + 2 * Number.parseInt(first, 10) - lineEndsIn(first);
+  while (linesLeft > 0 && tape.position < end) linesLeft -= lineEndsIn(await tape.read(block));
+}
+
+function lineEndsIn(text: string): number {
+  return text.split("\n").length - 1;
 }
 
 /** The field of the checksum itself counts as spaces. */

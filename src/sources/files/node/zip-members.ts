@@ -1,13 +1,15 @@
-import { pathInArchive } from "./archive-names.ts";
+import { decodedName, pathInArchive } from "./archive-names.ts";
 
 /** A file in a zip or in a tar archive. */
 export interface ArchiveMember {
+  /** As the archive spells it. It is only shown, and never used as a path. */
+  readonly name: string;
   /** With slashes. Undefined for a path that leads out of the archive. */
   readonly path: string | undefined;
   /** The size after unpacking. `pieces` fails as soon as the file turns out to be larger. */
   readonly bytes: number;
   /** Why the file cannot be unpacked; null if it can. */
-  readonly obstacle: "password" | "method" | null;
+  readonly obstacle: "password" | "method" | "link" | null;
   readonly pieces: () => AsyncIterable<Uint8Array>;
 }
 
@@ -34,9 +36,11 @@ export async function zipMembers(source: string | Buffer): Promise<ZipMembers> {
   const list = async () => {
     const members: ArchiveMember[] = [];
     for await (const entry of zip.eachEntry()) {
-      const path = pathInArchive(entry.fileName, (entry.generalPurposeBitFlag & utf8Flag) !== 0);
+      const isUtf8 = (entry.generalPurposeBitFlag & utf8Flag) !== 0;
+      const path = pathInArchive(entry.fileName, isUtf8);
       if (path?.endsWith("/") === true) continue;
       members.push({
+        name: decodedName(entry.fileName, isUtf8),
         path,
         bytes: entry.uncompressedSize,
         obstacle: entry.isEncrypted() ? "password" : entry.canDecodeFileData() ? null : "method",

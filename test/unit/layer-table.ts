@@ -96,7 +96,7 @@ export const layerTable: readonly Layer[] = [
       "sources/go-tests",
       "sources/settings",
     ],
-    packages: ["yauzl", "valibot"],
+    packages: ["@streamparser/json", "csv-parse", "yauzl", "valibot"],
   },
   {
     folder: "sources/own-nodes",

@@ -1,8 +1,9 @@
 import type { FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
-import { beginsAsLog, bytesLookedAt } from "../../sources/text/index.ts";
+import { bytesLookedAt } from "../../sources/text/index.ts";
 import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
+  mayHoldLogs,
   mostBytes,
   fewestStatements,
   piecesOf,
@@ -60,7 +61,7 @@ export async function readClosedLog(
   const read = await withFile(path, async (file): Promise<ClosedLog> => {
     const { size, mtimeMs } = await file.stat();
     const { buffer, bytesRead } = await file.read(Buffer.alloc(bytesLookedAt), 0, bytesLookedAt, 0);
-    if (!beginsAsLog(basename(path), buffer.subarray(0, bytesRead)))
+    if (!(await mayHoldLogs(basename(path), buffer.subarray(0, bytesRead))))
       return { kind: "notOfRaft", bytes: 0 };
     if (Date.now() - mtimeMs < patience && !(await isFinished(file, size))) {
       return { kind: "unfinished" };

@@ -29,6 +29,7 @@ export type { UnreadForm } from "./lines/unread-forms.ts";
 export type { Leadership, AfterReplacement } from "./leaders/leaderships.ts";
 export { learnedLines, resultWith, type LearnedLine } from "./learning/learned-lines.ts";
 export { LogSample } from "./learning/log-sample.ts";
+export { objectIn } from "./lines/line-record.ts";
 export { clockAt, moment, timeInLine } from "./lines/times.ts";
 export { isAddress } from "./runs/member-names.ts";
 export { writerOf } from "./runs/document.ts";

@@ -11,7 +11,6 @@ export {
   taskOfNote,
   type FileKind,
 } from "./file-kind.ts";
-export { exportReaderFor, type ExportRow, type ReadExport } from "./export-rows.ts";
 export { Findings, type Details, type ProblemKind } from "./findings.ts";
 export { boundsOf, firstColumn, noLines, readLines, type Lines } from "./lines.ts";
 export {

@@ -1,5 +1,4 @@
 import { encodingOf } from "../../cluster/index.ts";
-import { exportReaderFor } from "./export-rows.ts";
 import { isHidden } from "./original-name.ts";
 import { bytesLookedAt, reportFormOf } from "./report-form.ts";
 
@@ -37,7 +36,7 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
   if (bytes.includes(0)) return false;
   const text = new TextDecoder().decode(bytes);
   // A log in JSON has a whole object on each line.
-  if (/\.json$/i.test(name)) return /^\{ ?"/.test(text) || exportReaderFor(name, text) !== null;
+  if (/\.json$/i.test(name)) return /^\{ ?"/.test(text);
   return !/^(?:#!|<[?!]|package \w|diff --git )/.test(text);
 }
 

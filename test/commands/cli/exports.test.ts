@@ -1,7 +1,20 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { commandOn, vaultLines, vaultLogOf, type VaultLine } from "../../support/vault-logs.ts";
+import {
+  exportFormOf,
+  fileNoticeText,
+  findInFolder,
+  LineBudget,
+} from "../../../src/sources/files/node/index.ts";
+import { longTest } from "../../support/long-test.ts";
+import {
+  commandOn,
+  folderWith,
+  vaultLines,
+  vaultLogOf,
+  type VaultLine,
+} from "../../support/vault-logs.ts";
 
 type Write = (lines: readonly VaultLine[]) => string;
 
@@ -19,6 +32,14 @@ function rows(header: readonly string[], row: (line: VaultLine) => string): Writ
 const inspector = rows(["labels,Time,Line"], (line) =>
   [JSON.stringify(labels(line)), plain(line), line.text].map(quoted).join(","),
 );
+
+const eksStream = ({ node }: VaultLine) =>
+  `ip-10-0-0-3.ec2.internal-application.var.log.containers.${node}_default_vault-${"2".repeat(64)}.log`;
+const eksMessage = ({ node, text }: VaultLine) => ({
+  stream: "stderr",
+  log: text,
+  kubernetes: { pod_name: node },
+});
 
 /** In these forms, each row is a line of the file, or has its message in a line of its own. */
 const forms: Readonly<Record<string, Write>> = {
@@ -50,6 +71,48 @@ const forms: Readonly<Record<string, Write>> = {
     ["@timestamp,@message,@logStream"],
     (line) => `${plain(line)},${quoted(line.text)},${line.node}`,
   ),
+  "insights-chosen-fields.csv": rows(
+    ["@timestamp,kubernetes.pod_name,log,@log"],
+    (line) => `${plain(line)},${line.node},${quoted(line.text)},1:group`,
+  ),
+  "insights-eks.csv": rows(
+    ["@timestamp,@message"],
+    (line) => `${plain(line)},${quoted(JSON.stringify(eksMessage(line)))}`,
+  ),
+  "insights-eks-streams.csv": rows(
+    ["@logStream,log"],
+    (line) => `${eksStream(line)},${quoted(line.text)}`,
+  ),
+  "insights-table.txt": rows(
+    [
+      "**CloudWatch Logs Insights**",
+      "fields @timestamp, @message, @logStream",
+      "| sort @timestamp desc",
+      "---",
+      "| @timestamp | @message | @logStream |",
+      "| --- | --- | --- |",
+    ],
+    (line) => `| ${plain(line)} | ${line.text} tag=a|b | ${line.node} |`,
+  ),
+  "grafana-body.tsv": rows(
+    ["body\tid\tlabels\ttimestamp"],
+    (line) => `${line.text}\t\t{pod="${line.node}"}\t${iso(line)}`,
+  ),
+  "own-names.csv": rows(["Node,Time,Message"], (line) => `${line.node},${iso(line)},${line.text}`),
+  "cells-with-lines.csv": rows(
+    ["Time,Line,Pod Name"],
+    (line) => `${iso(line)},${quoted(`${line.text}\r\n`)},${line.node}\r`,
+  ),
+  "insights-pod-first.json": (lines) =>
+    JSON.stringify(
+      lines.map((line) => ({
+        "kubernetes.pod_name": line.node,
+        "@timestamp": plain(line),
+        "@message": line.text,
+      })),
+      null,
+      4,
+    ),
   "insights.json": (lines) =>
     JSON.stringify(
       lines.map((line) => ({
@@ -83,6 +146,19 @@ const denseForms: Readonly<Record<string, Write>> = {
   "grafana.json": (lines) =>
     JSON.stringify(
       lines.map((line) => ({ line: line.text, timestamp: nanos(line), fields: labels(line) })),
+    ),
+  "bare-events.json": (lines) =>
+    JSON.stringify(
+      lines.map(({ node, time, text }) => ({
+        eventId: "1",
+        logStreamName: node,
+        message: text,
+        timestamp: time.getTime(),
+      })),
+    ),
+  "insights-eks.json": (lines) =>
+    JSON.stringify(
+      lines.map((line) => ({ "@timestamp": plain(line), "@message": eksMessage(line) })),
     ),
   "get-query-results.json": (lines) => {
     const results = lines.map((line) =>
@@ -204,12 +280,85 @@ test("an export that breaks off is read up to there, and the user is told", asyn
   }
 });
 
-test("an export that is too large to sort is still read to its end, and the user is told", async (t) => {
-  const [first] = vaultLines;
-  assert(first !== undefined);
-  const filler = Array.from({ length: 201 }, () => ({ ...first, text: "x".repeat(500_000) }));
-  const answer = await answerOn(t, { e: forms["logcli.txt"]?.([...filler, ...vaultLines]) ?? "" });
-  assert.match(answer, /leads term 3[\s\S]*This export has more than 100 MB/);
+function withKeysReversed(_key: string, value: unknown): unknown {
+  const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
+  return isObject ? Object.fromEntries(Object.entries(value).toReversed()) : value;
+}
+
+test("the fields of JSON may be in any order, and have any spacing", async (t) => {
+  const expected = await answerOn(t, separate);
+  for (const [name, write] of Object.entries({ ...forms, ...denseForms })) {
+    if (!name.endsWith(".json")) continue;
+    const reversed = JSON.stringify(JSON.parse(write(vaultLines)), withKeysReversed, "\t");
+    const spaced = " ".repeat(30) + reversed.replaceAll('": ', '"  :\r\n');
+    assert.equal(await answerOn(t, { [name]: spaced }), expected, name);
+  }
+});
+
+const fillerOf = (length: number): VaultLine => ({
+  node: "web",
+  time: new Date("2025-05-06"),
+  text: "x".repeat(length),
+});
+
+test("the first row may be longer than the part by which an export is recognised", async (t) => {
+  const expected = await answerOn(t, separate);
+  for (const name of ["insights.csv", "insights.json", "filter-log-events.json"]) {
+    const text = forms[name]?.([fillerOf(300_000), ...vaultLines]) ?? "";
+    assert.equal(await answerOn(t, { [name]: text }), expected, name);
+  }
+});
+
+longTest("an export of more than 100 MB is sorted like any other", async (t) => {
+  const filler = Array.from({ length: 201 }, () => fillerOf(500_000));
+  const text = forms["logcli.txt"]?.([...filler, ...vaultLines.toReversed()]) ?? "";
+  assert.equal(await answerOn(t, { e: text }), await answerOn(t, separate));
+});
+
+longTest("a row that is too long ends the reading, and the limit is named", async (t) => {
+  for (const name of ["insights.csv", "insights.json", "logcli.txt"]) {
+    const text = forms[name]?.([...vaultLines, fillerOf(11_000_000)]) ?? "";
+    assert.match(await answerOn(t, { [name]: text }), /n2 leads[\s\S]*more than 10 MB/, name);
+  }
+});
+
+test("an export with too many rows is refused, and the limit is named", async (t) => {
+  const folder = await folderWith(t, { "e.csv": inspector(vaultLines) });
+  const { logs, notices } = await findInFolder(folder, { budget: new LineBudget(1) });
+  assert.deepEqual(logs, []);
+  assert.match(notices.map(({ notice }) => fileNoticeText(notice)).join(), /more than 10 rows/);
+});
+
+test("a table whose columns are unknown is not read, and says so", async (t) => {
+  const row = (line: VaultLine) => `${plain(line)},${line.node},${quoted(line.text)}`;
+  const files = {
+    "named.txt": rows(["when,who,what"], row)(vaultLines),
+    "without-header.csv": rows([], row)(vaultLines),
+    "list.json": JSON.stringify(vaultLines.map(({ node, text }) => ({ who: node, what: text }))),
+  };
+  for (const [name, text] of Object.entries(files)) {
+    const { code, printed } = await commandOn(t, { [name]: text }, "leaders", ".");
+    assert.match(printed, /its columns are unknown: .*"(?:who|n1)"/, name);
+    assert.equal(code, 3);
+  }
+});
+
+test("a row that does not fit the header is left out, and its line is named", async (t) => {
+  const answer = await answerOn(t, { "e.csv": `${inspector(vaultLines)}\nTotal,16\n` });
+  assert.match(answer, /n2 leads[\s\S]*left out 1 row .* in line 19\./);
+});
+
+test("the rows that a program prints itself are no export, because their other fields matter", async () => {
+  const time = "2025-05-06T09:00:00Z";
+  const own = [
+    JSON.stringify({ "@level": "info", "@message": "election won", "@timestamp": time, term: 2 }),
+    JSON.stringify({ time, node: 1, line: "raft.go:12", message: "became leader", term: 2 }),
+    `time,node,term,message\n${time},1,2,became leader`,
+    `starting, please wait\n${time} S1 became leader, term 2`,
+    JSON.stringify({ votedFor: 1, log: [{ term: 1, message: "set x" }] }, null, 2),
+  ];
+  for (const text of own)
+    assert.equal(await exportFormOf("out.log", Buffer.from(`${text}\n`)), null, text);
 });
 
 test("the lines of syslog are no export, although they begin as those of aws logs tail", async (t) => {

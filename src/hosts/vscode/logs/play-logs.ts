@@ -11,15 +11,15 @@ import {
 import { textOfBytes } from "../../../cluster/index.ts";
 import { momentWorthSeeing } from "../../../run/history/index.ts";
 import { Run } from "../../../run/index.ts";
-import {
-  bytesLookedAt,
-  exportReaderFor,
-  isArchive,
-  isNamedAsLog,
-} from "../../../sources/text/index.ts";
+import { bytesLookedAt, isArchive, isNamedAsLog } from "../../../sources/text/index.ts";
 import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
-import { logsToPlay, fileNoticeText, mostBytesToPlay } from "../../../sources/files/node/index.ts";
+import {
+  exportFormOf,
+  logsToPlay,
+  fileNoticeText,
+  mostBytesToPlay,
+} from "../../../sources/files/node/index.ts";
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
@@ -113,8 +113,10 @@ async function logsAt(
   const isFolder =
     open === undefined && ((await workspace.fs.stat(uri)).type & FileType.Directory) !== 0;
   // The rows of an export must be sorted by node and time, which only the reader of files does.
-  const start = open?.getText(new Range(0, 0, 100, 0)).slice(0, bytesLookedAt) ?? "";
-  const isPlain = !isArchive(uri.path) && exportReaderFor(uri.path, start) === null;
+  const start = open?.getText(new Range(0, 0, bytesLookedAt, 0)).slice(0, bytesLookedAt) ?? "";
+  const isPlain =
+    !isArchive(uri.path) &&
+    (await exportFormOf(uri.path, new TextEncoder().encode(start))) === null;
   if ((open !== undefined && isPlain) || uri.scheme !== "file") {
     return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }

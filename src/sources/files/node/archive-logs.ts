@@ -4,7 +4,8 @@ import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
 import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
-import { beginsAsLog, isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
+import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
+import { mayHoldLogs } from "./exports/export-form.ts";
 import { openFlags, type LeftOut } from "./lab-files.ts";
 import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
@@ -99,7 +100,7 @@ class ArchiveReading {
     if (/\.(?:bz2|xz|zst)$/i.test(base)) return this.tell(path, { kind: "packed" });
     if (bytes > mostBytesOfMember) return this.tell(path, { kind: "archive", why: "largeMember" });
     const { start, all, close } = await peeked(/\.gz$/i.test(base) ? unpacked(pieces()) : pieces());
-    if (beginsAsLog(base, start)) {
+    if (await mayHoldLogs(base, start)) {
       this.#logs.set(path, await readPieces(this.#counted(all), path, this.#forms, this.#limits));
     } else this.#passOver(path);
     await close();

@@ -16,7 +16,6 @@ import {
 } from "../../logs/index.ts";
 import {
   mayBePrinted,
-  beginsAsLog,
   bytesLookedAt,
   isArchive,
   isNamedAsLog,
@@ -24,6 +23,7 @@ import {
   reportFormOf,
 } from "../../text/index.ts";
 import { archiveLogs } from "./archive-logs.ts";
+import { mayHoldLogs } from "./exports/export-form.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
@@ -455,7 +455,7 @@ async function readLog(
       const read = await readLabFile(path);
       if (matters && read.kind === "notice")
         found.notices.push({ name: file, notice: read.notice });
-    } else if (isNamed || beginsAsLog(name, start)) {
+    } else if (isNamed || (await mayHoldLogs(name, start))) {
       take(
         found,
         file,
@@ -470,7 +470,12 @@ async function readLog(
 }
 
 /** A file with such a notice may have lines about Raft, so it is not listed among those that have none. */
-const refusals: ReadonlySet<FileNotice["kind"]> = new Set(["tooManyLines", "export"]);
+const refusals: ReadonlySet<FileNotice["kind"]> = new Set([
+  "tooManyLines",
+  "export",
+  "largeExport",
+  "unknownColumns",
+]);
 
 /** `isWanted` is true if one understood line is enough. */
 function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: boolean): void {

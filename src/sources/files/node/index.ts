@@ -25,6 +25,7 @@ export {
 } from "./find-files.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
+export { exportFormOf, mayHoldLogs } from "./exports/export-form.ts";
 export { gunzipped } from "./gunzipped.ts";
 export { logsToPlay, mostBytesToPlay } from "./logs-to-play.ts";
 export { printsBelow } from "./go-files.ts";

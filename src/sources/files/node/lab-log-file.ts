@@ -16,9 +16,12 @@ import {
   noLineCounts,
   type PlacedStatement,
 } from "../../logs/index.ts";
-import { bytesLookedAt, exportReaderFor, reportFormOf, type ReadExport } from "../../text/index.ts";
+import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
 import { withJoinedParts } from "../documents/joined-parts.ts";
-import { exportedLogs, piecesOfRows, placedInExport, wholeExport } from "./exported-logs.ts";
+import { placedInExport, wholeExport } from "./exported-logs.ts";
+import { exportFormOf } from "./exports/export-form.ts";
+import type { ReadRows } from "./exports/export-row.ts";
+import { HeldRows } from "./exports/held-rows.ts";
 import { gunzipped } from "./gunzipped.ts";
 import { openFlags } from "./lab-files.ts";
 import { LineBudget } from "./line-budget.ts";
@@ -106,10 +109,9 @@ export async function readPieces(
   const limits = withBudget(given);
   const { start, all, close } = await peeked(pieces);
   const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
-  const readRows = exportReaderFor(name, text);
-  if (readRows !== null) return readExport(all, readRows, name, forms, limits);
-  const notice = whyNoLog(text);
-  if (notice !== null) return close().then(() => unreadLog(name, forms, notice));
+  const form = whyNoLog(text) ?? (await exportFormOf(name, start));
+  if (form?.kind === "rows") return readExport(all, form.read, name, forms, limits);
+  if (form !== null) return close().then(() => unreadLog(name, forms, form));
   const read = await readText(all, name, forms, limits);
   return read && { ...read, document: withJoinedParts(read.document) };
 }
@@ -136,58 +138,37 @@ function whyNoLog(start: string): FileNotice | null {
   return isArchive ? { kind: "archive", why: "unnamed" } : null;
 }
 
-/** An export is held in memory, because its rows must be sorted. The notice names this limit, too. */
-const mostExportBytes = 100_000_000;
+/** A row that waits to be sorted takes less than a tenth of the heap that a line about Raft takes. */
+const rowsForLine = 10;
+const nothingYet: ReadSoFar = { statements: [], unread: null };
 
-/** Reads the lines of each node in an export as if they were a file of their own. A larger one is read as text. */
+/** Reads the lines of each node in an export as if they were a file of their own. */
 async function readExport(
   pieces: AsyncIterable<Uint8Array>,
-  readRows: ReadExport,
+  readRows: ReadRows,
   name: string,
   forms: readonly LineForm[],
   limits: Budgeted,
 ): Promise<ReadLog | null> {
-  const { goesOn, budget } = limits;
-  const [decoder, unread] = [new LogDecoder(), new Reading(forms, budget)];
-  const held: Uint8Array[] = [];
-  let size = 0;
-  let notice: FileNotice | null = null;
-  try {
+  const held = new HeldRows(rowsForLine * limits.budget.limit);
+  const isStopped = async () => (await limits.goesOn?.(nothingYet, 0)) === false;
+  async function* texts(): AsyncGenerator<string> {
+    const decoder = new LogDecoder();
     for await (const bytes of pieces) {
-      held.push(Buffer.from(bytes));
-      size += bytes.length;
-      if (size > mostExportBytes) {
-        const read = await readText(followedBy(held, pieces), name, forms, limits);
-        return read && { ...read, notice: read.notice ?? { kind: "export", why: "large" } };
-      }
-      if ((await goesOn?.(unread, 0)) === false) return null;
+      yield decoder.decodeText(bytes);
+      if (held.excess !== null || (await isStopped())) return;
     }
-  } catch (error) {
-    notice = damageOf(error);
   }
-  let text = "";
-  for (const bytes of held.splice(0)) {
-    text += decoder.decode(bytes);
-    if ((await goesOn?.(unread, 0)) === false) return null;
-  }
-  const { logs, isWhole } = await exportedLogs(readRows(Buffer.from(text, "latin1").toString()));
-  if (!isWhole) notice ??= { kind: "export", why: "broken" };
+  const notice = await readRows(texts(), (row) => held.add(row)).catch(damageOf);
+  if (held.excess !== null) return unreadLog(name, forms, held.excess);
+  if (await isStopped()) return null;
   const parts: ReadLog[] = [];
-  for (const log of logs) {
-    const read = await readText(piecesOfRows(log), name, forms, limits);
-    if (budget.isExceeded) return read;
+  for await (const log of held.logs()) {
+    const read = await readText(log.pieces, name, forms, limits);
+    if (limits.budget.isExceeded) return read;
     if (read !== null) parts.push(placedInExport(read, log));
   }
-  return wholeExport(parts, notice) ?? unread.result(name, notice);
-}
-
-/** `rest` is a generator, so it goes on behind the pieces that were taken from it. */
-async function* followedBy(
-  first: Uint8Array[],
-  rest: AsyncIterable<Uint8Array>,
-): AsyncGenerator<Uint8Array> {
-  yield* first.splice(0);
-  yield* rest;
+  return wholeExport(parts, notice) ?? (notice && unreadLog(name, forms, notice));
 }
 
 async function readText(

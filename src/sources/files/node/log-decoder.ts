@@ -1,4 +1,5 @@
 import { isAscii, isUtf8 } from "node:buffer";
+import { StringDecoder } from "node:string_decoder";
 import { encodingOf } from "../../../cluster/index.ts";
 
 /**
@@ -13,6 +14,7 @@ export class LogDecoder {
   #isKnown = false;
   /** The character that ends the lines; null until a line has ended. */
   #lineEnd: "\n" | "\r" | null = null;
+  readonly #utf8 = new StringDecoder();
 
   get isUtf16(): boolean {
     return this.#decoder?.encoding.startsWith("utf-16") ?? false;
@@ -29,6 +31,11 @@ export class LogDecoder {
     const text = bytes.toString("latin1", isMarked ? 3 : 0);
     this.#lineEnd ??= text.includes("\n") ? "\n" : /\r[^\r]/.test(text) ? "\r" : null;
     return this.#lineEnd === "\r" ? text.replaceAll(/\r\n?/g, "\n") : text;
+  }
+
+  /** As `decode`, but the result has the real characters. */
+  decodeText(piece: Uint8Array): string {
+    return this.#utf8.write(Buffer.from(this.decode(piece), "latin1"));
   }
 
   #findEncoding(piece: Uint8Array): void {

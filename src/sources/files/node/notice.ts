@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabLog } from "../../logs/index.ts";
-import { listed } from "../../text/index.ts";
+import { listed, shownText } from "../../text/index.ts";
 import { oneLine } from "./texts.ts";
 
 /** The reason why a file of a lab is not read, or a remark about how it is stored. */
@@ -29,6 +29,15 @@ export type FileNotice =
   | { readonly kind: "otherFiles"; readonly members: readonly string[] }
   /** The file is an export from a store of logs, and was not read, or only in part. */
   | { readonly kind: "export"; readonly why: keyof typeof aboutExports }
+  | {
+      readonly kind: "largeExport";
+      readonly limit: number;
+      readonly of: "rows" | "streams" | "GB of text";
+    }
+  /** The file is a table with lines of a log, and none of these names says which column has them. */
+  | { readonly kind: "unknownColumns"; readonly names: readonly string[] }
+  /** `count` rows of a table have too few or too many cells. `line` is the first of them, counted from 1. */
+  | { readonly kind: "unfitRows"; readonly line: number; readonly count: number }
   | { readonly kind: "empty" }
   /** The file is a lab report, whatever its name says. */
   | { readonly kind: "report" }
@@ -62,6 +71,9 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   leadsOut: "unreadable",
   otherFiles: "unreadable",
   export: "unreadable",
+  largeExport: "unreadable",
+  unknownColumns: "unreadable",
+  unfitRows: "unreadable",
   empty: "empty-log",
   report: "unreadable",
   earlierRun: "not-compared",
@@ -106,6 +118,14 @@ export function fileNoticeText(notice: FileNotice): string {
     }
     case "export":
       return aboutExports[notice.why];
+    case "largeExport":
+      return `This export has more than ${notice.limit.toLocaleString("en-US")} ${notice.of}. More cannot be sorted in the memory, so it was not read. Export a shorter time, or the plain lines of each node.`;
+    case "unknownColumns": {
+      const names = listed(notice.names.map((name) => `"${oneLine(shownText(name, 30))}"`));
+      return `This export was not read, because its columns are unknown: ${names}. Call the column with the lines "message", that with the node "host", and that with the time "time".`;
+    }
+    case "unfitRows":
+      return `The reading left out ${counted(notice.count, "row")} with more or fewer cells than the header, first in line ${notice.line}.`;
     case "empty":
       return "This file is empty.";
     case "report":
@@ -156,9 +176,10 @@ const aboutArchives = {
 } as const;
 
 const aboutExports = {
-  large:
-    "This export has more than 100 MB, so its rows were not sorted by node and time, and the answer may be wrong. Export a shorter time, or the plain lines of each node.",
+  longRow: "A row of this export has more than 10 MB. The export was read only up to that row.",
+  tornRow:
+    "This export is damaged or incomplete. It ends in the middle of a row, which was not read.",
   broken: "This export is damaged or incomplete. It was read up to the point where it breaks off.",
   unlabelled:
-    "This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with the pod, host or stream of each line.",
+    'This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with a column "pod", "host" or "@logStream".',
 } as const;

@@ -1,0 +1,151 @@
+import { clockAt, timeInLine } from "../../../logs/index.ts";
+import { beginsAsLog, bytesLookedAt } from "../../../text/index.ts";
+import { LogDecoder } from "../log-decoder.ts";
+import { hasFields, type ExportRow, type ReadRows } from "./export-row.ts";
+import { isTextField, isTimeField, nodeLabels, plainFieldName } from "./field-names.ts";
+import { readJsonRows } from "./json-rows.ts";
+import { lineRowsReaderFor } from "./line-rows.ts";
+import { rowContentOf } from "./row-content.ts";
+import { readTableRows, type TableLayout } from "./table-rows.ts";
+
+export type ExportForm =
+  | { readonly kind: "rows"; readonly read: ReadRows }
+  /** The rows hold lines of a log, but no name says in which field. */
+  | { readonly kind: "unknownColumns"; readonly names: readonly string[] };
+
+/** A title, or the query, may fill this many lines above a table. */
+const linesLookedAt = 40;
+
+/** Parses the first bytes of a file, and says how its rows are read. Null if it is no export from a store of logs. */
+export async function exportFormOf(name: string, start: Uint8Array): Promise<ExportForm | null> {
+  const sample = new LogDecoder().decodeText(start.subarray(0, 4 * bytesLookedAt));
+  if (/^[[{]/.test(sample.trimStart())) return formOfJson(sample);
+  const lines = sample.split("\n");
+  // The last line may be cut.
+  if (lines.length > 1) lines.pop();
+  const table = await formOfTable(name, lines);
+  if (table?.kind === "rows") return table;
+  const read = lineRowsReaderFor(name, lines.slice(0, linesLookedAt));
+  return read === null ? table : { kind: "rows", read };
+}
+
+/** True if a file that begins with these bytes may be a log, or an export of logs. */
+export async function mayHoldLogs(name: string, start: Uint8Array): Promise<boolean> {
+  return (
+    beginsAsLog(name, start) ||
+    (/\.json$/i.test(name) && (await exportFormOf(name, start)) !== null)
+  );
+}
+
+async function formOfJson(sample: string): Promise<ExportForm | null> {
+  const rows: ExportRow[] = [];
+  const end = await readJsonRows([sample], (row) => rows.push(row));
+  const isOneLongRow = rows.length === 0 && end?.kind === "export" && end.why === "tornRow";
+  if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read: readJsonRows };
+  // The reader of plain lines knows more kinds of single objects, such as those of the journal.
+  return rows.some(({ isAlone }) => isAlone === true) ? null : unknownColumnsIn(rows);
+}
+
+async function formOfTable(name: string, lines: readonly string[]): Promise<ExportForm | null> {
+  const isNamedAsTable = /\.[ct]sv(?:\.gz)?$/i.test(name);
+  let unknown: ExportForm | null = null;
+  for (const layout of possibleLayouts(lines, isNamedAsTable)) {
+    const read: ReadRows = (pieces, take) => readTableRows(layout, pieces, take);
+    const rows: ExportRow[] = [];
+    const end = await read([lines.join("\n")], (row) => rows.push(row));
+    if (end?.kind === "unfitRows" && end.count > rows.length) continue;
+    const isOneLongRow =
+      rows.length === 0 &&
+      isNamedAsTable &&
+      namesIn(lines[layout.titleLines] ?? "", layout.delimiter).some(isTextField);
+    if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read };
+    // The lines of a plain log may each have a comma, too.
+    if (isNamedAsTable || mostly(rows, ({ fields }) => Object.values(fields).some(isTime)))
+      unknown ??= unknownColumnsIn(rows);
+  }
+  return unknown;
+}
+
+/** Markdown is first, because the query above such a table lists the same names, with commas. */
+const delimiters = ["|", ",", ";", "\t"];
+/** Each try parses the sample again. */
+const mostLayouts = 8;
+
+function possibleLayouts(
+  lines: readonly string[],
+  isNamedAsTable: boolean,
+): readonly TableLayout[] {
+  const layouts = delimiters.flatMap((delimiter) =>
+    lines.slice(0, linesLookedAt).flatMap((line, titleLines) => {
+      const names = namesIn(line, delimiter);
+      const isOnlyText = delimiter === "," && names[0] === "@message";
+      if (names.length < 2 && !isOnlyText) return [];
+      const isFirstOfTable = isNamedAsTable && titleLines === 0;
+      const areNames = names.every((name) => /^\D{0,60}$/.test(name));
+      return isFirstOfTable || areNames || names.some(isTextField)
+        ? [{ delimiter, titleLines }]
+        : [];
+    }),
+  );
+  return layouts.slice(0, mostLayouts);
+}
+
+function namesIn(line: string, delimiter: string): readonly string[] {
+  return line.split(delimiter).map((name) => name.replaceAll('"', "").trim());
+}
+
+/** A store leaves out the text of some rows. Single objects without a text are the lines of a program. */
+function areOfStore(rows: readonly ExportRow[]): boolean {
+  return mostly(
+    rows.filter(({ fields, isAlone }) => isAlone === true || rowContentOf(fields) !== null),
+    isOfStore,
+  );
+}
+
+/**
+ * A program may print rows, too, with its term or its node in other fields than the message. Those fields would be
+ * lost, so a row counts only if it shows that its text is all that the program has printed.
+ */
+function isOfStore({ fields, isAlone = false }: ExportRow): boolean {
+  const content = rowContentOf(fields);
+  if (content === null) return false;
+  const names = Object.keys(fields).map(plainFieldName);
+  const hasTime = names.some(isTimeField);
+  const isOfDocker = names.includes("log") && Object.keys(content.labels).length === 0;
+  if (isAlone && (!hasTime || isOfDocker)) return false;
+  const isOfCloudWatch = names.includes("logstream") || names.includes("ingestiontime");
+  const isOfLoki = names.includes("tsns") || (names.includes("labels") && names.includes("line"));
+  const isOfCollector = names.includes("log") && "pod" in content.labels;
+  if (isOfCloudWatch || isOfLoki || isOfCollector || isWholeLine(content.text)) return true;
+  if (isAlone) return false;
+  const isOfGrafana =
+    hasTime && names.includes("line") && !names.includes("message") && !names.includes("msg");
+  const isOfInsights = "@message" in fields && !("@level" in fields);
+  const isStoreLabel = (name: string) => name !== "node" && nodeLabels.includes(name);
+  const hasNothingElse =
+    hasTime && names.every((name) => isTextField(name) || isTimeField(name) || isStoreLabel(name));
+  return isOfGrafana || isOfInsights || hasNothingElse;
+}
+
+function unknownColumnsIn(rows: readonly ExportRow[]): ExportForm | null {
+  if (!mostly(rows, ({ fields }) => holdsWholeLine(fields))) return null;
+  return { kind: "unknownColumns", names: Object.keys(rows[0]?.fields ?? {}) };
+}
+
+function holdsWholeLine(value: unknown): boolean {
+  if (hasFields(value)) return Object.values(value).some(holdsWholeLine);
+  return typeof value === "string" && isWholeLine(value);
+}
+
+/** True if a text has a time of its own, and words. */
+function isWholeLine(text: string): boolean {
+  return (timeInLine(text) ?? clockAt(text, 0)) !== null && /[a-z]{2} [a-z]{2}/.test(text);
+}
+
+function isTime(value: unknown): boolean {
+  return typeof value === "string" && clockAt(value, 0)?.end === value.length;
+}
+
+function mostly(rows: readonly ExportRow[], holds: (row: ExportRow) => boolean): boolean {
+  return rows.filter(holds).length * 2 > rows.length;
+}

@@ -1,0 +1,30 @@
+import type { FileNotice } from "../notice.ts";
+
+export type RowFields = Readonly<Record<string, unknown>>;
+
+/** One line of a program, as a store of logs exports it. */
+export interface ExportRow {
+  /** The line of the file, counted from 0. */
+  readonly line: number;
+  /** The program's line, the store's time and the labels, under the names that the store gives them. */
+  readonly fields: RowFields;
+  /** The object with the labels of many rows. They may follow the rows, so it is complete only at the end. */
+  readonly stream?: RowFields;
+  /** True for a JSON object that is in no list. A program may print its own lines in this form. */
+  readonly isAlone?: boolean;
+}
+
+export type TextPieces = AsyncIterable<string> | readonly string[];
+
+/** Parses an export while it is read, and gives each row to `take`. The notice says which rows were not read. */
+export type ReadRows = (
+  pieces: TextPieces,
+  take: (row: ExportRow) => void,
+) => Promise<FileNotice | null>;
+
+/** A parser holds a row until it ends, so a lost quote could fill the memory. The notice names this limit. */
+export const mostRowBytes = 10_000_000;
+
+export function hasFields(value: unknown): value is RowFields {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}

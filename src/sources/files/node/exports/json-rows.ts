@@ -1,0 +1,126 @@
+import {
+  JSONParser,
+  TokenType,
+  type ParsedElementInfo,
+  type ParsedTokenInfo,
+} from "@streamparser/json";
+import type { FileNotice } from "../notice.ts";
+import {
+  hasFields,
+  mostRowBytes,
+  type ExportRow,
+  type RowFields,
+  type TextPieces,
+} from "./export-row.ts";
+import { isTextField, isTimeField } from "./field-names.ts";
+
+/** Reads the rows of one JSON value or of several, wherever their lists are. */
+export async function readJsonRows(
+  pieces: TextPieces,
+  take: (row: ExportRow) => void,
+): Promise<FileNotice | null> {
+  const rows = new JsonRows(take);
+  for await (const piece of pieces) {
+    const problem = rows.write(Buffer.from(piece));
+    if (problem !== null) return problem;
+  }
+  return rows.end();
+}
+
+/** No export is nested so deeply, and each level takes memory. */
+const deepest = 200;
+
+class JsonRows {
+  readonly #parser = new JSONParser({ separator: "" });
+  readonly #take: (row: ExportRow) => void;
+  #isBroken = false;
+  #line = 0;
+  /** The line in which the current row names its text; null before that. */
+  #textLine: number | null = null;
+  #openLists = 0;
+  #openObjects = 0;
+  #bytesSinceRow = 0;
+  /** A value that ends above this depth has held rows. */
+  #rowDepth = 0;
+
+  constructor(take: (row: ExportRow) => void) {
+    this.#take = take;
+    this.#parser.onToken = (token) => this.#handleToken(token);
+    this.#parser.onValue = (value) => this.#handleValue(value);
+    this.#parser.onError = () => {
+      this.#isBroken = true;
+    };
+  }
+
+  /** The parser does not count lines, so it gets one line at a time. */
+  write(bytes: Buffer): FileNotice | null {
+    for (let from = 0; from < bytes.length;) {
+      const newline = bytes.indexOf(0x0a, from);
+      const to = newline === -1 ? bytes.length : newline + 1;
+      this.#bytesSinceRow += to - from;
+      this.#parser.write(bytes.subarray(from, to));
+      if (this.#isBroken) return { kind: "export", why: "broken" };
+      if (this.#bytesSinceRow > mostRowBytes) return { kind: "export", why: "longRow" };
+      if (newline !== -1) this.#line++;
+      from = to;
+    }
+    return null;
+  }
+
+  end(): FileNotice | null {
+    if (this.#openLists + this.#openObjects === 0) return null;
+    const isInRow = this.#openLists > 0 && this.#textLine !== null;
+    return { kind: "export", why: isInRow ? "tornRow" : "broken" };
+  }
+
+  #handleToken({ token, value }: ParsedTokenInfo): void {
+    if (token === TokenType.LEFT_BRACKET) this.#openLists++;
+    else if (token === TokenType.RIGHT_BRACKET) this.#openLists--;
+    else if (token === TokenType.LEFT_BRACE) this.#openObjects++;
+    else if (token === TokenType.RIGHT_BRACE) this.#openObjects--;
+    else if (token === TokenType.STRING && isTextField(value)) this.#textLine ??= this.#line;
+    if (this.#openLists + this.#openObjects > deepest) this.#isBroken = true;
+  }
+
+  #handleValue(element: ParsedElementInfo): void {
+    const { value, parent, stack } = element;
+    if (typeof value !== "object" || this.#isBroken) return;
+    const hasHeldRows = stack.length < this.#rowDepth;
+    if (hasHeldRows) this.#rowDepth = stack.length;
+    const row = this.#rowOf(element);
+    if (row === null || (hasHeldRows && !Object.keys(row.fields).some(isTextField))) return;
+    // Otherwise the parser would collect all rows in their list.
+    if (Array.isArray(parent)) parent.pop();
+    this.#take(row);
+    this.#textLine = null;
+    this.#bytesSinceRow = 0;
+    this.#rowDepth = stack.length;
+  }
+
+  #rowOf({ value, parent, stack }: ParsedElementInfo): ExportRow | null {
+    const line = this.#textLine ?? this.#line;
+    if (parent === undefined)
+      return hasFields(value) ? { line, fields: value, isAlone: true } : null;
+    // A line in JSON may have lists of its own.
+    if (!Array.isArray(parent) || stack.some(({ key }) => isTextField(key))) return null;
+    const owner = stack.at(-1);
+    // Loki's API lists pairs of time and line, beside the labels of their stream.
+    if (Array.isArray(value) && owner?.key === "values" && hasFields(owner.value)) {
+      const [timestamp, text] = value;
+      if (typeof timestamp !== "string") return null;
+      return { line: this.#line, fields: { timestamp, line: text }, stream: owner.value };
+    }
+    const fields = Array.isArray(value) ? fieldsOfPairs(value) : value;
+    if (!hasFields(fields)) return null;
+    if (this.#openLists === 1) return { line, fields };
+    // A list in a list may be a page of rows, or a part of one row.
+    const names = Object.keys(fields);
+    return names.some(isTextField) && names.some(isTimeField) ? { line, fields } : null;
+  }
+}
+
+/** `aws logs get-query-results` writes a row as a list of `{ field, value }`. */
+function fieldsOfPairs(pairs: readonly unknown[]): RowFields | null {
+  if (!pairs.every(hasFields)) return null;
+  return Object.fromEntries(pairs.map(({ field, value }) => [field, value]));
+}

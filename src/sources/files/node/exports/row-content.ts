@@ -1,0 +1,91 @@
+import type { Millis } from "../../../../raft/index.ts";
+import { clockAt, objectIn, timeInLine } from "../../../logs/index.ts";
+import { hasFields, type RowFields } from "./export-row.ts";
+import { labelGroups, nodeLabels, plainFieldName, textFields, timeFields } from "./field-names.ts";
+
+/** The values of those `nodeLabels` that a row has. */
+export type RowLabels = Readonly<Record<string, string>>;
+
+export interface RowContent {
+  /** The line that the program has printed. */
+  readonly text: string;
+  readonly time: Millis | null;
+  readonly labels: RowLabels;
+}
+
+/** Finds the text, the time and the labels by the names of the fields. Null if the row has no text. */
+export function rowContentOf(fields: RowFields): RowContent | null {
+  const byName = new Map<string, unknown>();
+  for (const name of Object.keys(fields)) byName.set(plainFieldName(name), fields[name]);
+  const messages = textFields
+    .map((name) => messageIn(byName.get(name)))
+    .filter((each) => each !== "");
+  // `line` may also be a place in the source code, which has no space.
+  const message = messages.find((each) => each.includes(" ")) ?? messages[0];
+  if (message === undefined) return null;
+  // On EKS, the collector wraps each line in JSON, together with its pod.
+  const { kubernetes, log } = objectIn(message.includes('"kubernetes"') ? message : "");
+  const isWrapped = hasFields(kubernetes);
+  // An entry with several lines is read as one.
+  const text = (isWrapped && typeof log === "string" ? log : message)
+    .trim()
+    .replaceAll(/\r?\n/g, " ");
+  return {
+    text,
+    time: timeOf(byName, text),
+    labels: rowLabelsOf(isWrapped ? { ...fields, kubernetes } : fields),
+  };
+}
+
+/** Logs Insights turns a line in JSON into an object. */
+function messageIn(value: unknown): string {
+  if (typeof value === "string") return value;
+  return hasFields(value) ? JSON.stringify(value) : "";
+}
+
+/** `clockAt` puts a time without a certain date before this moment. */
+const earliestDate: Millis = Date.UTC(2001, 0);
+
+/** A spreadsheet may have rewritten the store's date as 5/6/2025. Then the line's own time is the better one. */
+function timeOf(byName: ReadonlyMap<string, unknown>, text: string): Millis | null {
+  let undated: Millis | null = null;
+  for (const name of timeFields) {
+    const time = clockAt(scalarIn(byName.get(name)), 0)?.time ?? null;
+    if (time !== null && time >= earliestDate) return time;
+    undated ??= time;
+  }
+  return timeInLine(text)?.time ?? undated;
+}
+
+/** The labels may be fields of the row, or stand together in one field. */
+export function rowLabelsOf(fields: RowFields): RowLabels {
+  const labels = ownLabelsOf(fields);
+  for (const name of Object.keys(fields)) {
+    if (labelGroups.includes(plainFieldName(name)))
+      Object.assign(labels, ownLabelsOf(groupIn(fields[name])));
+  }
+  return labels;
+}
+
+function ownLabelsOf(fields: RowFields): Record<string, string> {
+  const labels: Record<string, string> = {};
+  for (const name of Object.keys(fields)) {
+    const label = plainFieldName(name);
+    const value = nodeLabels.includes(label) ? scalarIn(fields[name]) : "";
+    if (value !== "") labels[label] = value;
+  }
+  return labels;
+}
+
+/** In a table, the labels are JSON, or in Loki's own form: `{pod="n1", job="etcd"}`. */
+function groupIn(value: unknown): RowFields {
+  if (hasFields(value)) return value;
+  if (typeof value !== "string") return {};
+  if (/^\{\s{0,9}"/.test(value)) return objectIn(value);
+  const pairs = value.matchAll(/[{," ]([\w.@]{1,80})"?[=:] ?"([^"\\]{1,255})"/g);
+  return Object.fromEntries([...pairs].map(([, name, each]) => [name, each]));
+}
+
+function scalarIn(value: unknown): string {
+  return typeof value === "string" || typeof value === "number" ? String(value) : "";
+}

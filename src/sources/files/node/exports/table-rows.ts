@@ -1,0 +1,96 @@
+import { finished } from "node:stream/promises";
+import { CsvError, parse } from "csv-parse";
+import type { FileNotice } from "../notice.ts";
+import { mostRowBytes, type ExportRow, type TextPieces } from "./export-row.ts";
+import { isTextField } from "./field-names.ts";
+
+export interface TableLayout {
+  /** A bar means a table in Markdown, which has no quotes. */
+  readonly delimiter: string;
+  /** The number of lines above the header. */
+  readonly titleLines: number;
+}
+
+/** Reads a table in CSV or Markdown. Its header names the fields. */
+export async function readTableRows(
+  { delimiter, titleLines }: TableLayout,
+  pieces: TextPieces,
+  take: (row: ExportRow) => void,
+): Promise<FileNotice | null> {
+  let header: readonly string[] | undefined;
+  let line = titleLines;
+  const unfit = { count: 0, line: 0 };
+  const handleCells = (cells: string[]): null => {
+    header ??= cells.map((name) => name.trim());
+    if (!isDecoration(cells, header)) {
+      const fields = fieldsOf(cells, header, delimiter);
+      if (fields !== null) take({ line, fields });
+      else if (unfit.count++ === 0) unfit.line = line + 1;
+    }
+    // The parser's own count takes CRLF in a cell for two lines.
+    for (const cell of cells) if (cell.includes("\n")) line += cell.split("\n").length - 1;
+    line++;
+    return null;
+  };
+  const parser = parse({
+    delimiter,
+    record_delimiter: ["\n", "\r\n"],
+    quote: delimiter === "|" ? false : '"',
+    ltrim: true,
+    relax_quotes: true,
+    relax_column_count: true,
+    max_record_size: mostRowBytes,
+    on_record: handleCells,
+  });
+  const failure = finished(parser.resume()).catch((error: unknown) => error);
+  // A pipeline would still read ahead after an error, when an archive has gone on to its next file.
+  for await (const piece of withoutTitle(pieces, titleLines)) {
+    await new Promise((resolve) => parser.write(piece, resolve));
+    if (parser.errored !== null) break;
+  }
+  parser.end();
+  const error = await failure;
+  if (error !== undefined) {
+    const isLong = error instanceof CsvError && error.code === "CSV_MAX_RECORD_SIZE";
+    return { kind: "export", why: isLong ? "longRow" : "broken" };
+  }
+  return unfit.count === 0 ? null : { kind: "unfitRows", ...unfit };
+}
+
+/** A title is no CSV: it may open a quote that never closes. */
+async function* withoutTitle(pieces: TextPieces, titleLines: number): AsyncGenerator<string> {
+  let left = titleLines;
+  for await (let piece of pieces) {
+    for (; left > 0 && piece.includes("\n"); left--) piece = piece.slice(piece.indexOf("\n") + 1);
+    if (left === 0) yield piece;
+  }
+}
+
+/** An empty row, a rule, or the header, which comes again in files that were joined. */
+function isDecoration(cells: readonly string[], header: readonly string[]): boolean {
+  return (
+    !cells.some((cell) => /[^\s:-]/.test(cell)) ||
+    cells.every((cell, at) => cell.trim() === header[at])
+  );
+}
+
+/** Null if it is not clear which cell is in which column. */
+function fieldsOf(
+  cells: readonly string[],
+  header: readonly string[],
+  delimiter: string,
+): ExportRow["fields"] | null {
+  const surplus = cells.length - header.length;
+  if (surplus < 0) return null;
+  let fitting = cells;
+  if (surplus > 0 && (delimiter === "|" || cells.slice(-surplus).join("") !== "")) {
+    // A text without quotes falls apart at each delimiter in it.
+    const text = header.findIndex(isTextField);
+    if (text === -1 || (delimiter !== "|" && text !== header.length - 1)) return null;
+    const whole = cells.slice(text, text + surplus + 1).join(`${delimiter} `);
+    fitting = cells.toSpliced(text, surplus + 1, whole);
+  }
+  const fields: Record<string, unknown> = {};
+  for (const [at, name] of header.entries()) if (name !== "") fields[name] = fitting[at]?.trim();
+  return fields;
+}

@@ -44,8 +44,8 @@ standard input:
 
   --all   print every row; without it, long series of rows, runs and groups are folded
 
-The exit code is 0 on success, 2 if the command is wrong or nothing can be read, and 3 if no
-log mentions an election.
+The exit code is 0 on success, 2 if the command is wrong, nothing can be read or the logs do
+not fit into the memory, and 3 if no log mentions an election.
 `;
 
 export const leadersSubcommand = subcommand({

@@ -295,6 +295,29 @@ test("the fields of JSON may be in any order, and have any spacing", async (t) =
   }
 });
 
+test("an export may have been copied from a web page or a terminal, or saved by a spreadsheet", async (t) => {
+  const textOf = (name: string) => forms[name]?.(vaultLines) ?? "";
+  const files = {
+    "comment.json": `// incident 42\n${textOf("insights.json")}`,
+    "no-break-spaces.txt": textOf("logcli.txt").replaceAll(" ", "\u00A0"),
+    "colours.log": textOf("aws-logs-tail.log").replaceAll(/^\S+/gm, "\u001B[32m$&\u001B[0m"),
+    "capitals.csv": textOf("insights-chosen-fields.csv").replace("log,@log", "LOG,@LOG"),
+    "empty-column.csv": textOf("own-names.csv").replace("Message", "Message,"),
+  };
+  const expected = await answerOn(t, separate);
+  for (const [name, text] of Object.entries(files)) {
+    assert.equal(await answerOn(t, { [name]: text }), expected, name);
+  }
+});
+
+test("a row that lacks the label of the others is no further node", async (t) => {
+  const lines = vaultLines.map((line) =>
+    line.text.includes("won: term=3") ? { ...line, node: "" } : line,
+  );
+  const answer = await answerOn(t, { "e.csv": inspector(lines) });
+  assert.match(answer, /does not say which one printed[\s\S]*lines of 3 nodes, 2 leaderships/);
+});
+
 const fillerOf = (length: number): VaultLine => ({
   node: "web",
   time: new Date("2025-05-06"),

@@ -6,7 +6,7 @@ import type { FileNotice, ReadLog } from "./notice.ts";
 /** Gives the lines of a node's log the numbers that they have in the export. */
 export function placedInExport(
   { document, notice }: ReadLog,
-  { writer, rows }: ExportedLog,
+  { writer, lacksLabel, rows }: ExportedLog,
 ): ReadLog {
   const lineOf = (line: number) => rows[line]?.line ?? line;
   const moved = <Placed extends { readonly line: number }>(each: Placed) => ({
@@ -20,11 +20,12 @@ export function placedInExport(
   const ofPrograms = statements.filter(
     ({ statement }) => !statement.isOfStudent && statement.node !== null,
   );
-  const areMixed =
+  const nameSeveralNodes =
     writer === null &&
     [...grouped(ofPrograms, ({ statement }) => statement.group).values()].some((own) =>
       own.some(({ statement }) => statement.node !== own[0]?.statement.node),
     );
+  const areMixed = lacksLabel || nameSeveralNodes;
   const isPlaced = ({ statement }: PlacedStatement) => !areMixed || statement.node !== null;
   const kept = statements.filter(isPlaced);
   const lost = statements.length - kept.length;

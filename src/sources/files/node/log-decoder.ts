@@ -33,9 +33,9 @@ export class LogDecoder {
     return this.#lineEnd === "\r" ? text.replaceAll(/\r\n?/g, "\n") : text;
   }
 
-  /** As `decode`, but the result has the real characters. */
+  /** As `decode`, but the result has the real characters. A copy from a web page gets its plain spaces back. */
   decodeText(piece: Uint8Array): string {
-    return this.#utf8.write(Buffer.from(this.decode(piece), "latin1"));
+    return this.#utf8.write(Buffer.from(this.decode(piece), "latin1")).replaceAll("\u00A0", " ");
   }
 
   #findEncoding(piece: Uint8Array): void {

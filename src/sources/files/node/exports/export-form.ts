@@ -19,8 +19,10 @@ const linesLookedAt = 40;
 /** Parses the first bytes of a file, and says how its rows are read. Null if it is no export from a store of logs. */
 export async function exportFormOf(name: string, start: Uint8Array): Promise<ExportForm | null> {
   const sample = new LogDecoder().decodeText(start.subarray(0, 4 * bytesLookedAt));
-  if (/^[[{]/.test(sample.trimStart())) return formOfJson(sample);
   const lines = sample.split("\n");
+  // JSON that was copied from a ticket may have a comment or a fence above it.
+  const titleLines = lines.findIndex((line) => !/^(?:$|\/\/|#|```)/.test(line.trim()));
+  if (/^[[{]/.test(lines[titleLines]?.trim() ?? "")) return formOfJson(sample, titleLines);
   // The last line may be cut.
   if (lines.length > 1) lines.pop();
   const table = await formOfTable(name, lines);
@@ -37,11 +39,12 @@ export async function mayHoldLogs(name: string, start: Uint8Array): Promise<bool
   );
 }
 
-async function formOfJson(sample: string): Promise<ExportForm | null> {
+async function formOfJson(sample: string, titleLines: number): Promise<ExportForm | null> {
   const rows: ExportRow[] = [];
-  const end = await readJsonRows([sample], (row) => rows.push(row));
+  const read: ReadRows = (pieces, take) => readJsonRows(titleLines, pieces, take);
+  const end = await read([sample], (row) => rows.push(row));
   const isOneLongRow = rows.length === 0 && end?.kind === "export" && end.why === "tornRow";
-  if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read: readJsonRows };
+  if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read };
   // The reader of plain lines knows more kinds of single objects, such as those of the journal.
   return rows.some(({ isAlone }) => isAlone === true) ? null : unknownColumnsIn(rows);
 }

@@ -28,3 +28,15 @@ export const mostRowBytes = 10_000_000;
 export function hasFields(value: unknown): value is RowFields {
   return typeof value === "object" && value !== null && !Array.isArray(value);
 }
+
+/** Leaves out the lines above the rows, which no parser could read. */
+export async function* withoutTitle(
+  pieces: TextPieces,
+  titleLines: number,
+): AsyncGenerator<string> {
+  let left = titleLines;
+  for await (let piece of pieces) {
+    for (; left > 0 && piece.includes("\n"); left--) piece = piece.slice(piece.indexOf("\n") + 1);
+    if (left === 0) yield piece;
+  }
+}

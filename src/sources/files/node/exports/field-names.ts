@@ -43,7 +43,7 @@ export function plainFieldName(name: string): string {
   const known = plainNames.get(name);
   if (known !== undefined) return known;
   // In Logs Insights, `log` is a container's line, but `@log` is the name of the log group.
-  if (name === "@log") return "loggroup";
+  if (name.toLowerCase() === "@log") return "loggroup";
   const letters = name
     .toLowerCase()
     .replaceAll(/[^a-z\d]/g, "")

@@ -11,6 +11,8 @@ import { streamWriters } from "./stream-writers.ts";
 export interface ExportedLog {
   /** Null if the export does not say which node has printed them. */
   readonly writer: string | null;
+  /** True if these rows lack the label that the other rows have. */
+  readonly lacksLabel: boolean;
   /** The place of each line in the export. */
   readonly rows: readonly { readonly line: number }[];
   readonly pieces: AsyncIterable<Uint8Array>;
@@ -97,7 +99,8 @@ export class HeldRows {
       // Rows with the same time keep their order, so it matters in which direction they run.
       if ((directionOf(rows) || direction) < 0) rows.reverse();
       rows.sort((one, other) => one.time - other.time);
-      yield { writer, rows, pieces: piecesOfRows(rows) };
+      const lacksLabel = writer === null && byWriter.size > 1;
+      yield { writer, lacksLabel, rows, pieces: piecesOfRows(rows) };
     }
   }
 

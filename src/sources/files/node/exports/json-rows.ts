@@ -8,6 +8,7 @@ import type { FileNotice } from "../notice.ts";
 import {
   hasFields,
   mostRowBytes,
+  withoutTitle,
   type ExportRow,
   type RowFields,
   type TextPieces,
@@ -16,11 +17,12 @@ import { isTextField, isTimeField } from "./field-names.ts";
 
 /** Reads the rows of one JSON value or of several, wherever their lists are. */
 export async function readJsonRows(
+  titleLines: number,
   pieces: TextPieces,
   take: (row: ExportRow) => void,
 ): Promise<FileNotice | null> {
-  const rows = new JsonRows(take);
-  for await (const piece of pieces) {
+  const rows = new JsonRows(titleLines, take);
+  for await (const piece of withoutTitle(pieces, titleLines)) {
     const problem = rows.write(Buffer.from(piece));
     if (problem !== null) return problem;
   }
@@ -34,7 +36,7 @@ class JsonRows {
   readonly #parser = new JSONParser({ separator: "" });
   readonly #take: (row: ExportRow) => void;
   #isBroken = false;
-  #line = 0;
+  #line: number;
   /** The line in which the current row names its text; null before that. */
   #textLine: number | null = null;
   #openLists = 0;
@@ -43,7 +45,8 @@ class JsonRows {
   /** A value that ends above this depth has held rows. */
   #rowDepth = 0;
 
-  constructor(take: (row: ExportRow) => void) {
+  constructor(firstLine: number, take: (row: ExportRow) => void) {
+    this.#line = firstLine;
     this.#take = take;
     this.#parser.onToken = (token) => this.#handleToken(token);
     this.#parser.onValue = (value) => this.#handleValue(value);

@@ -1,9 +1,10 @@
+import { withoutColours } from "../../../logs/index.ts";
 import type { FileNotice } from "../notice.ts";
 import { mostRowBytes, type ExportRow, type ReadRows, type TextPieces } from "./export-row.ts";
 
 /** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
 export function lineRowsReaderFor(name: string, lines: readonly string[]): ReadRows | null {
-  const rows = lines.filter((line) => !besideRows.test(line));
+  const rows = lines.map(withoutColours).filter((line) => !besideRows.test(line));
   // An export to S3 has a folder for each stream, with files such as 000000.gz. Their lines are not sorted.
   const form = (/\b\d{6}(?:\.gz)?$/.test(name) ? [ofS3, ...lineForms] : lineForms).find((each) => {
     const found = rows.flatMap((line) => each.exec(line)?.groups?.["message"] ?? []);
@@ -37,7 +38,7 @@ async function readLineRows(
 ): Promise<FileNotice | null> {
   let line = 0;
   const handleLine = (text: string) => {
-    const fields = form.exec(text)?.groups;
+    const fields = form.exec(withoutColours(text))?.groups;
     if (fields !== undefined) take({ line, fields });
     line++;
   };

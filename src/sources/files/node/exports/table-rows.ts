@@ -1,7 +1,7 @@
 import { finished } from "node:stream/promises";
 import { CsvError, parse } from "csv-parse";
 import type { FileNotice } from "../notice.ts";
-import { mostRowBytes, type ExportRow, type TextPieces } from "./export-row.ts";
+import { mostRowBytes, withoutTitle, type ExportRow, type TextPieces } from "./export-row.ts";
 import { isTextField } from "./field-names.ts";
 
 export interface TableLayout {
@@ -21,7 +21,7 @@ export async function readTableRows(
   let line = titleLines;
   const unfit = { count: 0, line: 0 };
   const handleCells = (cells: string[]): null => {
-    header ??= cells.map((name) => name.trim());
+    header ??= headerOf(cells, delimiter);
     if (!isDecoration(cells, header)) {
       const fields = fieldsOf(cells, header, delimiter);
       if (fields !== null) take({ line, fields });
@@ -34,7 +34,7 @@ export async function readTableRows(
   };
   const parser = parse({
     delimiter,
-    record_delimiter: ["\n", "\r\n"],
+    record_delimiter: ["\n", "\r\n", "\r"],
     quote: delimiter === "|" ? false : '"',
     ltrim: true,
     relax_quotes: true,
@@ -57,20 +57,17 @@ export async function readTableRows(
   return unfit.count === 0 ? null : { kind: "unfitRows", ...unfit };
 }
 
-/** A title is no CSV: it may open a quote that never closes. */
-async function* withoutTitle(pieces: TextPieces, titleLines: number): AsyncGenerator<string> {
-  let left = titleLines;
-  for await (let piece of pieces) {
-    for (; left > 0 && piece.includes("\n"); left--) piece = piece.slice(piece.indexOf("\n") + 1);
-    if (left === 0) yield piece;
-  }
+/** Each row of CSV may end with a delimiter, which begins no column. */
+function headerOf(cells: readonly string[], delimiter: string): readonly string[] {
+  const names = cells.map((name) => name.trim());
+  return delimiter === "|" ? names : names.slice(0, names.findLastIndex((name) => name !== "") + 1);
 }
 
 /** An empty row, a rule, or the header, which comes again in files that were joined. */
 function isDecoration(cells: readonly string[], header: readonly string[]): boolean {
   return (
     !cells.some((cell) => /[^\s:-]/.test(cell)) ||
-    cells.every((cell, at) => cell.trim() === header[at])
+    cells.every((cell, at) => cell.trim() === (header[at] ?? ""))
   );
 }
 

@@ -6,15 +6,24 @@
  *
  * The programs run three times, in turn, and the medians of their processor times count. Only the ratios say
  * something. GNU time (Debian: apt install time) measures them.
+ *
+ * With `--exports`, it measures exports of both sizes instead, as CSV and as JSON. Each program runs once, without
+ * lnav. `right` is 1 if the program has found all leaderships, under the names of their pods.
  */
 import { spawnSync } from "node:child_process";
 import { mkdtemp, open, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
 import { figuresLine } from "../tools/hunt/figures.ts";
+import { exportLayouts, writeExport } from "./large-export.ts";
 import { median } from "./median.ts";
 
-const megabytes = Number(process.argv[2] ?? 100);
+const { values, positionals } = parseArgs({
+  options: { exports: { type: "boolean", default: false } },
+  allowPositionals: true,
+});
+const megabytes = Number(positionals[0] ?? 100);
 const ids = ["a1a1a1a1a1a1a1a1", "b2b2b2b2b2b2b2b2", "c3c3c3c3c3c3c3c3"] as const;
 /** `quietLines` is the number of other lines for each election. */
 const logs = [
@@ -26,24 +35,32 @@ const logs = [
 interface Cost {
   readonly seconds: number;
   readonly megabytes: number;
+  readonly printed: string;
 }
 
 const folder = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const path = join(folder, "etcd.log");
-const older = process.argv[3];
+const older = positionals[1];
 const programs: Readonly<Record<string, () => Cost>> = {
-  lnav: lnavRun,
+  ...(values.exports ? {} : { lnav: lnavRun }),
   now: () => ownRun(join(import.meta.dirname, "../dist/raft-lab.cjs")),
   ...(older === undefined ? {} : { older: () => ownRun(resolve(older)) }),
 };
 const figures: Record<string, number> = {};
 try {
+  await (values.exports ? measureExports() : measurePlainLogs());
+} finally {
+  await rm(folder, { recursive: true, force: true });
+}
+console.log(figuresLine(figures));
+
+async function measurePlainLogs(): Promise<void> {
   for (const { name, bytes, quietLines } of logs) {
     await writeLog(bytes, quietLines);
     const costs = [0, 1, 2].flatMap(() =>
       Object.entries(programs).map(([program, run]) => ({ program, cost: run() })),
     );
-    const middle = (program: string, of: keyof Cost) =>
+    const middle = (program: string, of: "seconds" | "megabytes") =>
       median(costs.filter((each) => each.program === program).map(({ cost }) => cost[of]));
     for (const program of Object.keys(programs)) {
       const seconds = middle(program, "seconds");
@@ -53,10 +70,24 @@ try {
       figures[`${program}_ratio_${name}`] = rounded(seconds / middle("lnav", "seconds"));
     }
   }
-} finally {
-  await rm(folder, { recursive: true, force: true });
 }
-console.log(figuresLine(figures));
+
+async function measureExports(): Promise<void> {
+  for (const size of [megabytes, megabytes * 10]) {
+    for (const [form, layout] of Object.entries(exportLayouts)) {
+      const leaderships = await writeExport(path, layout, size * 1e6);
+      for (const [program, run] of Object.entries(programs)) {
+        const cost = run();
+        const name = `${form}_${size}mb`;
+        figures[`${program}_seconds_${name}`] = rounded(cost.seconds);
+        figures[`${program}_memory_mb_${name}`] = Math.round(cost.megabytes);
+        figures[`${program}_right_${name}`] = Number(
+          cost.printed.includes(`Leaders: ${leaderships} leaderships (etcd-`),
+        );
+      }
+    }
+  }
+}
 
 function rounded(value: number): number {
   return Math.round(value * 100) / 100;
@@ -74,15 +105,22 @@ function lnavRun(): Cost {
 
 /** The command runs in the folder of the log, because lnav writes its samples where it runs. */
 function costOf(command: readonly string[], env: NodeJS.ProcessEnv): Cost {
-  const { stderr, status, error } = spawnSync("time", ["-f", "cost %U %S %M", ...command], {
+  const { stdout, stderr, status, error } = spawnSync("time", ["-f", "cost %U %S %M", ...command], {
     cwd: folder,
     env,
     encoding: "utf8",
-    stdio: ["ignore", "ignore", "pipe"],
+    stdio: ["ignore", values.exports ? "pipe" : "ignore", "pipe"],
   });
-  if (status !== 0) throw new Error(`${command.join(" ")} failed: ${error?.message ?? stderr}`);
+  // An older command may misread an export, or find nothing in it.
+  const isMisread = values.exports && (status === 1 || status === 3);
+  if (status !== 0 && !isMisread)
+    throw new Error(`${command.join(" ")} failed: ${error?.message ?? stderr}`);
   const [, user, system, kilobytes] = /^cost (\S+) (\S+) (\d+)$/m.exec(stderr) ?? [];
-  return { seconds: Number(user) + Number(system), megabytes: Number(kilobytes) / 1000 };
+  return {
+    seconds: Number(user) + Number(system),
+    megabytes: Number(kilobytes) / 1000,
+    printed: values.exports ? stdout : "",
+  };
 }
 
 async function writeLog(bytes: number, quietLines: number): Promise<void> {

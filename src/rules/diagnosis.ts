@@ -1,4 +1,4 @@
-import type { ExportedFinding, SourcePlace } from "./finding.ts";
+import type { ExportedFinding, FindingParts, SourcePlace } from "./finding.ts";
 
 /** Why a test of an observed program has failed. It is plain data, and every view shows the same one. */
 export interface Diagnosis {
@@ -52,6 +52,8 @@ export interface EndFact {
 export interface Cause extends ExportedFinding {
   /** The beginning of `text`: what was seen, without causes, advice and guesses. Older saved runs lack it. */
   readonly fact?: string | undefined;
+  /** What `text` is made of. Without it, the whole text is the fact. */
+  readonly parts?: CauseParts | undefined;
   /** The node that made the mistake; null if no single node did, or if it is not known. */
   readonly node: number | null;
   /** The time since the test began. */
@@ -59,4 +61,10 @@ export interface Cause extends ExportedFinding {
   /** How many more findings of the test show the same mistake. It may have happened more often. */
   readonly repeats: number;
   readonly places: readonly SourcePlace[];
+}
+
+export interface CauseParts extends Omit<FindingParts, "fact" | "possibleCauses"> {
+  /** Null if the recording shows nothing, so that there is only a guess. */
+  readonly fact: string | null;
+  readonly possibleCauses?: readonly string[] | undefined;
 }

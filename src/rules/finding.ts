@@ -25,22 +25,30 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly method?: string;
   /** The node of an observed program that made the mistake, counted from 0. */
   readonly node?: number;
+  /** The words with which the observed program has panicked, or has ended itself. */
+  readonly panic?: string;
   /** Where to look in the source of the observed program. The most important place comes first. */
   readonly clues?: readonly Clue[];
   /** The places in that source to which the clues have led. */
   readonly places?: readonly SourcePlace[];
 }
 
-/** The parts of a finding's text, from the surest to the least sure. None ends with a full stop. */
+/** The parts of a finding's text, in their order. None ends with a full stop. */
 export interface FindingParts {
   /** What was seen, with the values as the program has sent them. It can be shown alone. */
   readonly fact: string;
+  /** What else was seen. Each is a clause that begins with a word of ours, so a view may give it a capital. */
+  readonly details?: readonly string[] | undefined;
   /** Why it happened. It is given only if the evidence excludes the other usual causes. */
   readonly cause?: string | undefined;
   /** The usual causes that the evidence leaves open, the likeliest first. */
   readonly possibleCauses?: readonly PossibleCause[] | undefined;
   /** What Raft asks for here, as a sentence with a capital. It must be true whatever the cause is. */
   readonly advice?: string | undefined;
+  /** A well-known mistake that the source seems to have. */
+  readonly guess?: string | undefined;
+  /** Further sentences, such as the values of variables, or a reading on which the finding rests. */
+  readonly remarks?: readonly string[] | undefined;
 }
 
 export interface PossibleCause {
@@ -199,7 +207,10 @@ export function importedFinding<Place>(
 ): Finding<Place> {
   const rule = ruleOf(code, section);
   const certainty = isHint ? "likely" : "proved";
-  return { rule, code, section, certainty, text, at, because, ...(method !== null && { method }) };
+  // A saved finding has its node only in its sentence.
+  const hanging = /^node (\d{1,3}) hangs:/.exec(text)?.[1];
+  const blame = { ...(method !== null && { method }), ...(hanging && { node: Number(hanging) }) };
+  return { rule, code, section, certainty, text, at, because, ...blame };
 }
 
 /** Some codes are printed for two rules. Their sections tell the two apart. */

@@ -20,5 +20,12 @@ export {
   type SupportingLine,
   type SourcePlace,
 } from "./finding.ts";
-export type { Cause, Diagnosis, EndFact, RequestStory, ServiceDiagnosis } from "./diagnosis.ts";
+export type {
+  Cause,
+  CauseParts,
+  Diagnosis,
+  EndFact,
+  RequestStory,
+  ServiceDiagnosis,
+} from "./diagnosis.ts";
 export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";

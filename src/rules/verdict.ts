@@ -8,6 +8,8 @@ export interface StatedReading<Name extends string = string> {
   readonly text: string;
   /** What the user can write into their file to settle it, as a whole sentence that has the line. */
   readonly advice?: string;
+  /** The program's name for the message or the node that `text` is about. */
+  readonly about?: string;
 }
 
 /**
@@ -17,7 +19,7 @@ export interface StatedReading<Name extends string = string> {
 export type ReadingStrength = "given" | "confirmed" | "guessed" | "missing";
 
 /** Why a rule has not judged. */
-export type Hindrance = Pick<StatedReading, "text" | "advice"> & {
+export type Hindrance = Pick<StatedReading, "text" | "advice" | "about"> & {
   /** Set if it holds only from a restart on. */
   readonly since?: "restart";
 };
@@ -41,7 +43,11 @@ export function decide(readings: readonly StatedReading[], unread: readonly Hind
 
 /** The text of a finding, followed by the guesses on which it rests. */
 export function withGuesses(text: string, guesses: readonly StatedReading[]): string {
+  return `${text}. ${guessesRemark(guesses)}`;
+}
+
+export function guessesRemark(guesses: readonly StatedReading[]): string {
   const shown = guesses.flatMap((guess) => [guess.text, guess.advice ?? []].flat()).join(" ");
   // A finding's text has no full stop at its end.
-  return `${text}. This rests on a guess: ${shown.replace(/\.$/, "")}`;
+  return `This rests on a guess: ${shown.replace(/\.$/, "")}`;
 }

@@ -1,4 +1,5 @@
 import * as v from "valibot";
+import { oldCauseParts } from "./old-cause-parts.ts";
 import { countSchema } from "./schema-values.ts";
 
 // These objects are not strict, so that a later version can add fields to a saved diagnosis.
@@ -20,10 +21,21 @@ const sourcePlaceSchema = v.object({
   related: v.exactOptional(list(v.object({ ...sourceLine, role: roleSchema }))),
 });
 
+const partsSchema = v.object({
+  fact: v.nullable(v.string()),
+  details: v.optional(list(v.string())),
+  cause: v.optional(v.string()),
+  possibleCauses: v.optional(list(v.string())),
+  advice: v.optional(v.string()),
+  guess: v.optional(v.string()),
+  remarks: v.optional(list(v.string())),
+});
+
 const causeSchema = v.object({
   check: v.string(),
   text: v.string(),
   fact: v.optional(v.string()),
+  parts: v.optional(partsSchema),
   isHint: v.boolean(),
   section: v.string(),
   method: v.nullable(v.string()),
@@ -32,6 +44,12 @@ const causeSchema = v.object({
   repeats: countSchema,
   places: list(sourcePlaceSchema),
 });
+
+const earlierSchema = v.object({ ...causeSchema.entries, seq: countSchema });
+
+function asToday<Saved extends v.InferOutput<typeof causeSchema>>(cause: Saved): Saved {
+  return { ...cause, parts: cause.parts ?? oldCauseParts(cause.text, cause.fact) };
+}
 
 const stepSchema = v.object({ text: v.string(), seq: v.optional(countSchema) });
 
@@ -46,8 +64,8 @@ const serviceSchema = v.object({
 /** A `Diagnosis`, as a saved run stores it. */
 export const diagnosisSchema = v.object({
   test: v.string(),
-  cause: v.nullable(causeSchema),
-  earlier: v.optional(v.object({ ...causeSchema.entries, seq: countSchema })),
+  cause: v.nullable(v.pipe(causeSchema, v.transform(asToday))),
+  earlier: v.optional(v.pipe(earlierSchema, v.transform(asToday))),
   seq: countSchema,
   complaint: v.string(),
   lastEvents: list(v.string()),

@@ -5,6 +5,7 @@ export const diagnosis: Diagnosis = {
   cause: {
     check: "one-vote-per-term",
     text: "node 2 votes twice",
+    parts: { fact: "node 2 votes twice" },
     isHint: false,
     section: "§5.2",
     method: "RequestVote",

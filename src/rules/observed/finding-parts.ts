@@ -1,22 +1,45 @@
+import type { Cause } from "../diagnosis.ts";
 import type { Finding, FindingParts, Premise } from "../finding.ts";
 import type { ObservedFinding } from "./model/detector.ts";
 
 /** The text of a finding, its parts, and the clues of the fact and of each possible cause. */
 export function wordedFinding(found: ObservedFinding): Pick<Finding, "text" | "parts" | "clues"> {
-  const { text: fact, cause, possibleCauses, advice } = found;
-  const parts = { fact, cause, possibleCauses, advice };
+  const { text: fact, details, cause, possibleCauses, advice, remarks } = found;
+  const parts = { fact, details, cause, possibleCauses, advice, remarks };
   const hasClues = found.clues !== undefined || possibleCauses !== undefined;
   const clues = [...(found.clues ?? []), ...(possibleCauses ?? []).flatMap((each) => each.clues)];
   return { text: wholeText(parts), parts, ...(hasClues && { clues }) };
 }
 
-export function wholeText({ fact, cause, possibleCauses = [], advice }: FindingParts): string {
+function wholeText(parts: FindingParts): string {
+  const { fact, details = [], cause, possibleCauses = [], advice, guess, remarks = [] } = parts;
+  const seen = [fact, ...details].join("; ");
   const open = possibleCauses.map(({ text }) => text).join(", or ");
   return [
-    cause === undefined ? fact : `${fact}: ${cause}`,
+    cause === undefined ? seen : `${seen}: ${cause}`,
     ...(open === "" ? [] : [`Perhaps ${open}`]),
     ...(advice === undefined ? [] : [advice]),
+    ...(guess === undefined ? [] : [`A guess from the source: ${guess}`]),
+    ...remarks,
   ].join(". ");
+}
+
+/** Changes some parts of a finding, and its text with them. */
+export function withParts(finding: Finding, changed: Partial<FindingParts>): Finding {
+  const parts = { fact: finding.text, ...finding.parts, ...changed };
+  return { ...finding, text: wholeText(parts), parts };
+}
+
+export function withRemark(finding: Finding, remark: string): Finding {
+  return withParts(finding, { remarks: [...(finding.parts?.remarks ?? []), remark] });
+}
+
+/** The words of a finding, as a diagnosis keeps them: without clues, and without the parts that it lacks. */
+export function wordedCause(parts: FindingParts): Pick<Cause, "text" | "fact" | "parts"> {
+  const { fact, details = [], cause, possibleCauses = [], advice, guess, remarks = [] } = parts;
+  const lists = { details, possibleCauses: possibleCauses.map(({ text }) => text), remarks };
+  const sentences = { ...(cause && { cause }), ...(advice && { advice }), ...(guess && { guess }) };
+  return { text: wholeText(parts), fact, parts: { fact, ...sentences, ...lists } };
 }
 
 /**
@@ -27,7 +50,7 @@ export function withoutExcludedCauses(
   finding: Finding,
   isContradicted: (premise: Premise) => boolean,
 ): Finding {
-  const { text, parts: before, clues = [] } = finding;
+  const { parts: before, clues = [] } = finding;
   const all = before?.possibleCauses ?? [];
   const excluded = all.filter(({ premises = [] }) => premises.some(isContradicted));
   if (before === undefined || excluded.length === 0) return finding;
@@ -39,7 +62,7 @@ export function withoutExcludedCauses(
   const dropped = left.length === 0 ? [] : excluded.flatMap((each) => each.clues);
   return {
     ...finding,
-    text: text.replace(wholeText(before), () => wholeText(parts)),
+    text: wholeText(parts),
     parts,
     clues: clues.filter((clue) => !dropped.includes(clue)),
   };
@@ -49,12 +72,15 @@ export function withoutExcludedCauses(
 export function rewordedFinding(finding: Finding, reword: (text: string) => string): Finding {
   const text = reword(finding.text);
   if (finding.parts === undefined) return { ...finding, text };
-  const { fact, cause, possibleCauses, advice } = finding.parts;
+  const { fact, details, cause, possibleCauses, advice, remarks } = finding.parts;
   const parts = {
+    ...finding.parts,
     fact: reword(fact),
+    details: details?.map(reword),
     cause: cause && reword(cause),
     possibleCauses: possibleCauses?.map((each) => ({ ...each, text: reword(each.text) })),
     advice: advice && reword(advice),
+    remarks: remarks?.map(reword),
   };
   return { ...finding, text, parts };
 }

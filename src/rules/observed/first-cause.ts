@@ -61,7 +61,6 @@ const leadingToPanic: Rules = [
 
 /** These make a log too short. All nodes run the same code, so the mistake may be noticed at another node. */
 const shorteningLog: Rules = ["late-request-keeps-log", "log-is-what-was-accepted"];
-const panics: Rules = ["no-panic", "snapshot-entries-are-not-read"];
 
 /** A mistake that is longer before a panic than this is taken for another mistake. */
 const beforePanic: Millis = 1000;
@@ -166,15 +165,14 @@ function isCause({ rule }: Finding): boolean {
   return !symptoms.includes(rule);
 }
 
-export function isPanicOnIndex({ rule, text }: Finding): boolean {
-  const [facts = ""] = text.split("; before that,", 1);
-  return panics.includes(rule) && /index|out of range/i.test(facts);
+export function isPanicOnIndex({ panic = "" }: Finding): boolean {
+  return /index|out of range/i.test(panic);
 }
 
 /** The stack of a panic does not always show its node. */
 function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
   if (!isPanicOnIndex(ending) || !leadingToPanic.includes(rule)) return false;
-  const isTooShort = shorteningLog.includes(rule) && ending.text.includes("with length");
+  const isTooShort = shorteningLog.includes(rule) && ending.panic?.includes("with length") === true;
   const mayBeSameNode = (ending.node ?? node) === node;
   const isShortlyBefore = ending.at.time - at.time <= beforePanic;
   return (isTooShort || mayBeSameNode) && isShortlyBefore;

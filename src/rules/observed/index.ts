@@ -23,7 +23,13 @@ export type {
   UnreadMessage,
 } from "./model/readings.ts";
 export { joinCoverage, noCoverage } from "./coverage.ts";
-export { rewordedFinding, wholeText, withoutExcludedCauses } from "./finding-parts.ts";
+export {
+  rewordedFinding,
+  withoutExcludedCauses,
+  withParts,
+  withRemark,
+  wordedCause,
+} from "./finding-parts.ts";
 export { endingFault, firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
 export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";

@@ -2,7 +2,7 @@ import type { Millis } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { BookRuleId } from "../book.ts";
 import { cite, type Finding } from "../finding.ts";
-import { withGuesses, type Hindrance } from "../verdict.ts";
+import { guessesRemark, type Hindrance } from "../verdict.ts";
 import { joinCoverage, noCoverage } from "./coverage.ts";
 import {
   observedElectionSafety,
@@ -18,7 +18,7 @@ import {
   voteForUpToDateLog,
   voteIsSaved,
 } from "./elections/votes.ts";
-import { wordedFinding } from "./finding-parts.ts";
+import { withRemark, wordedFinding } from "./finding-parts.ts";
 import type { ObservedDetector, ObservedFinding } from "./model/detector.ts";
 import { ExerciseCounter } from "./model/exercise-counter.ts";
 import type { ClusterFact } from "./model/facts.ts";
@@ -311,8 +311,8 @@ export class ObservedChecker {
       } else if (ruling.kind === "notJudged") this.#withheld.set(rule, ruling.hindrance);
       else if (now < until) this.#waiting = [...this.#waiting, suspicion];
       else {
-        const text = withGuesses(finding.text, ruling.guesses);
-        this.#onFinding({ ...finding, text, certainty: "likely" });
+        const hint = withRemark(finding, guessesRemark(ruling.guesses));
+        this.#onFinding({ ...hint, certainty: "likely" });
       }
     }
   }
@@ -339,10 +339,9 @@ export class ObservedChecker {
     if (hindrance === undefined) {
       return isSurelyIdle || lacking.length > 0 ? { idle: [id] } : { judged: [id] };
     }
-    const { text, advice, since } = hindrance;
-    return {
-      unjudged: [{ text, ...(advice && { advice }), ...(since && { since }), rules: [id] }],
-    };
+    const { text, advice, since, about } = hindrance;
+    const more = { ...(advice && { advice }), ...(since && { since }), ...(about && { about }) };
+    return { unjudged: [{ text, ...more, rules: [id] }] };
   }
 
   #hindranceOf({ id, needs }: ObservedDetector): Hindrance | undefined {
@@ -364,9 +363,10 @@ function isReadingFact(fact: ClusterFact): fact is ClusterFact & ReadingFact {
 }
 
 function findingOf({ id }: ObservedDetector, seen: ObservedFinding, at: TraceEvent): Finding {
-  const { call, because = [], certainty = "proved", node } = seen;
+  const { call, because = [], certainty = "proved", node, panic } = seen;
   const proof = because.filter((event) => event !== undefined).filter((event) => event !== at);
   const method = call === null ? {} : { method: call.method };
   const blame = { because: proof, ...method, ...(node !== undefined && { node }) };
-  return { ...cite("observed", id), certainty, ...wordedFinding(seen), at, ...blame };
+  const words = { ...wordedFinding(seen), ...(panic !== undefined && { panic }) };
+  return { ...cite("observed", id), certainty, ...words, at, ...blame };
 }

@@ -1,6 +1,11 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Cause, Diagnosis, SupportingLine, SourcePlace } from "../../rules/index.ts";
-import { causePartsOf } from "./cause-parts.ts";
+import type {
+  Cause,
+  CauseParts,
+  Diagnosis,
+  SupportingLine,
+  SourcePlace,
+} from "../../rules/index.ts";
 import { withFullStop } from "./full-stop.ts";
 import type { Say } from "./say.ts";
 
@@ -71,31 +76,47 @@ export function earlierLabel({ isHint }: Cause, say: Say): string {
   return isHint ? say("Probably an earlier mistake:") : say("An earlier mistake:");
 }
 
+function causePartsOf({ text, parts }: Cause): CauseParts {
+  return parts ?? { fact: text };
+}
+
+function guessTexts({ parts }: Cause, say: Say): readonly string[] {
+  return parts?.guess === undefined ? [] : [say("A guess from the source: {0}", parts.guess)];
+}
+
 /** A cause for a text of one line: its fact, or else its guess. */
 export function causeText(cause: Cause, say: Say): string {
-  const { fact, remarks } = causePartsOf(cause);
-  const text = fact ?? remarks.join(". ");
+  const text = causePartsOf(cause).fact ?? guessTexts(cause, say).join("");
   return cause.repeats === 0 ? text : `${text} (${repeatsText(cause.repeats, say)})`;
 }
 
 /** The first line of a diagnosis: what was seen, or the tester's complaint if the cause is not known. */
 export function headlineOf(diagnosis: Diagnosis, say: Say): string {
-  const fact = diagnosis.cause === null ? undefined : causePartsOf(diagnosis.cause).fact;
-  if (fact !== undefined) return withFullStop(fact);
+  const fact = diagnosis.cause === null ? null : causePartsOf(diagnosis.cause).fact;
+  if (fact !== null) return withFullStop(fact);
   return endingText(diagnosis, say) ?? say("The tester gave no reason.");
 }
 
 /** The lines below the fact: its details, why it happened, the advice, a guess, and how often it happened. */
 export function reasonsTexts(cause: Cause, say: Say): readonly string[] {
-  const { details, why, remarks } = causePartsOf(cause);
+  const {
+    details = [],
+    cause: why,
+    possibleCauses = [],
+    advice,
+    remarks = [],
+  } = causePartsOf(cause);
   const { repeats } = cause;
   const again =
     repeats === 1
       ? say("It happened at least 1 more time.")
       : say("It happened at least {0} more times.", repeats);
   return [
-    ...details,
+    ...details.map((text) => text.charAt(0).toUpperCase() + text.slice(1)),
     ...(why === undefined ? [] : [say("The cause: {0}", why)]),
+    ...(possibleCauses.length === 0 ? [] : [say("Perhaps {0}", possibleCauses.join(", or "))]),
+    ...(advice === undefined ? [] : [advice]),
+    ...guessTexts(cause, say),
     ...remarks,
     ...(repeats === 0 ? [] : [again]),
   ].map((text) => withFullStop(text));
@@ -110,12 +131,12 @@ export function diagnosisTexts(diagnosis: Diagnosis, say: Say): readonly string[
 /** The same lines for a cause alone, such as an earlier mistake. */
 export function causeTexts(cause: Cause, say: Say): readonly string[] {
   const { fact } = causePartsOf(cause);
-  return [...(fact === undefined ? [] : [withFullStop(fact)]), ...reasonsTexts(cause, say)];
+  return [...(fact === null ? [] : [withFullStop(fact)]), ...reasonsTexts(cause, say)];
 }
 
 /** Whether the recording shows anything. Otherwise there is no cause, or only a guess from the source. */
 export function hasFact(cause: Cause | null): boolean {
-  return cause !== null && causePartsOf(cause).fact !== undefined;
+  return cause !== null && causePartsOf(cause).fact !== null;
 }
 
 export function repeatsText(repeats: number, say: Say): string {

@@ -87,7 +87,7 @@ function guessLines(ended: EndedNodes): readonly string[] {
     isUnjudged(ended) ||
     coverage.unread.some((each) => each.name === name) ||
     coverage.guesses.some((each) => each.name === "message" && each.subject?.startsWith(name)) ||
-    coverage.unjudged.some(({ text }) => text.split(/[.,]? /).includes(name));
+    coverage.unjudged.some(({ about }) => about === name);
   const rows = guesses
     .filter(({ name, isCorrected }) => !isCorrected && isInDoubt(name))
     .map(({ name, kind, count }) => [oneLine(name, 60), kind, counted(count, "message")]);

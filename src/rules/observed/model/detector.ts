@@ -33,6 +33,8 @@ export interface ObservedFinding extends Allegation {
   /** The event that shows the finding, if it came before the fact that revealed it. */
   readonly at?: TraceEvent | undefined;
   readonly because?: readonly (TraceEvent | undefined)[];
+  /** The words with which the program has panicked, or has ended itself. */
+  readonly panic?: string | undefined;
   /** `proved` by default. */
   readonly certainty?: Certainty;
   /** The node that made the mistake. */

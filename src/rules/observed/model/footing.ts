@@ -115,7 +115,7 @@ function unreadVoteIn(fact: ClusterFact): EvidenceGap | undefined {
   const call = callIn(fact, "returned", "RequestVote");
   if (call?.returned?.isOk !== true || !hasUnreadAnswer(call)) return undefined;
   const text = `Raft Lab could not read whether some replies to ${call.method} grant the vote.`;
-  return { text, mayBe: ["votes"], readings: ["voteGranted"] };
+  return { text, about: call.method, mayBe: ["votes"], readings: ["voteGranted"] };
 }
 
 /** A node may have accepted entries, and we cannot tell which ones. */
@@ -124,11 +124,11 @@ function hiddenEntriesIn(fact: ClusterFact): EvidenceGap | undefined {
   if (call === undefined || isHeartbeat(call)) return undefined;
   if (hasUnreadAnswer(call)) {
     const text = `Raft Lab could not read whether some replies to ${call.method} accept the entries.`;
-    return { text, mayBe: ["successes"], readings: ["success"] };
+    return { text, about: call.method, mayBe: ["successes"], readings: ["success"] };
   }
   if (call.reply?.isGranted === false || call.request.prevLogIndex !== undefined) return undefined;
   const text = `Raft Lab could not tell at which index some entries of ${call.method} belong.`;
-  return { text, mayBe: ["successes"], readings: ["entries"] };
+  return { text, about: call.method, mayBe: ["successes"], readings: ["entries"] };
 }
 
 /** The term and the vote are two numbers, unless the vote is saved in a form that we do not know. */

@@ -83,7 +83,8 @@ function explained(
   const lost = `as ${role}, the node has called ${observedNodesText(awaited)}, which the tester has cut off`;
   return {
     about: "",
-    text: `node ${node} sends no request for ${durationText(duration)}; ${lost}, and when the test fails, ${functionText(at)} ${waitText(wait)}`,
+    text: `node ${node} sends no request for ${durationText(duration)}`,
+    details: [`${lost}, and when the test fails, ${functionText(at)} ${waitText(wait)}`],
     advice,
     certainty: "likely",
     at: last.call.requestEvent,

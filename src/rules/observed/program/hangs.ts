@@ -22,10 +22,11 @@ export const noDeadlock: ObservedDetector = {
       past.take(fact);
       for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
         if (!isCertain && !isFailedTest(fact)) continue;
-        const { text, lines } = explained(blockage, past.lastAnswerOf(node));
+        const { text, details, lines } = explained(blockage, past.lastAnswerOf(node));
         found({
           about: "hang",
           text: `${faultyNodeText(node)} ${isCertain ? "hangs" : "does not answer for seconds"}: ${text}`,
+          details,
           certainty: isCertain ? "proved" : "likely",
           because: past.eventsOf(node),
           ...blameOnLines(node, lines),
@@ -47,6 +48,7 @@ export const noDeadlock: ObservedDetector = {
 
 interface Explained {
   readonly text: string;
+  readonly details?: readonly string[];
   /** The line that must change comes first. */
   readonly lines: readonly BlamedLine[];
 }
@@ -68,7 +70,8 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
           ? "has made this call"
           : `waits for the lock that ${functionText(caller)} holds during this call`;
       return {
-        text: `${text}; the service cannot read applyCh, because ${functionText(reader)} ${why}`,
+        text,
+        details: [`the service cannot read applyCh, because ${functionText(reader)} ${why}`],
         lines: [...lines, ...(caller === undefined ? [] : [caller]), reader],
       };
     }
@@ -89,9 +92,12 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
       const { taken, leaks, heldFor, waiter } = blockage;
       const ways = leaks.slice(0, mostLeaks);
       const more = leaks.length > mostLeaks ? " or elsewhere" : "";
-      const text = `${functionText(taken)} takes the lock and ${ways.map(leavingText).join(" or ")}${more} without Unlock; ${durationText(heldFor)} later the lock is still held, and ${functionText(waiter)} waits for it`;
+      const text = `${functionText(taken)} takes the lock and ${ways.map(leavingText).join(" or ")}${more} without Unlock`;
+      const details = [
+        `${durationText(heldFor)} later the lock is still held, and ${functionText(waiter)} waits for it`,
+      ];
       const exits = ways.map(({ left }) => ({ ...left, isGuess: leaks.length > 1 }));
-      return { text, lines: leaks.length > 1 ? [taken, ...exits] : [...exits, taken] };
+      return { text, details, lines: leaks.length > 1 ? [taken, ...exits] : [...exits, taken] };
     }
     case "unread": {
       const { sender, call } = blockage;
@@ -123,10 +129,11 @@ function abandoned(
   lastAnswer: string | undefined,
 ): Explained {
   if (leaks.length === 0) {
-    const last =
-      lastAnswer === undefined ? "" : `; the last handler that returned was ${lastAnswer}`;
+    const details =
+      lastAnswer === undefined ? [] : [`the last handler that returned was ${lastAnswer}`];
     return {
-      text: `${functionText(waiter)} waits for the lock, and Raft Lab cannot tell which function has taken it${last}`,
+      text: `${functionText(waiter)} waits for the lock, and Raft Lab cannot tell which function has taken it`,
+      details,
       lines: [waiter],
     };
   }

@@ -39,10 +39,10 @@ export class LastActions {
     });
   }
 
-  /** The end of a sentence about the node; empty if it has done nothing. */
-  textOf(node: NodeNumber | undefined): string {
+  /** The details of a finding about the node; none if it has done nothing. */
+  detailsOf(node: NodeNumber | undefined): readonly string[] {
     const events = this.#of(node).map((fact) => eventText(fact));
-    return events.length === 0 ? "" : `; before that, it ${events.join(", then ")}`;
+    return events.length === 0 ? [] : [`before that, it ${events.join(", then ")}`];
   }
 
   #of(node: NodeNumber | undefined): readonly ClusterFact[] {

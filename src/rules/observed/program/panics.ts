@@ -18,8 +18,8 @@ export const snapshotEntriesAreNotRead: ObservedDetector = {
         // An index below 0 is no entry: the code may have subtracted the snapshot's index twice.
         const entry = missed < 0 ? "before the beginning of its log" : `entry ${missed}`;
         const replaced = snapshot === 0 ? "the first entries" : `the entries up to ${snapshot}`;
-        const text = `${faultyNodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}; it panics with "${message}"`;
-        found(panicFound(panic, text, past));
+        const text = `${faultyNodeText(node)} reads ${entry} in ${placeOf(panic)}, but its snapshot has replaced ${replaced}`;
+        found(panicFound(panic, text, [`it panics with "${message}"`], past));
       }
     };
   },
@@ -36,29 +36,38 @@ export const noPanic: ObservedDetector = {
         const { node, message, isBeforeLog } = panic;
         if (isBeforeLog) continue;
         const snapshot =
-          panic.snapshot === 0 ? "" : `; its snapshot ends with entry ${panic.snapshot}`;
-        const text = `${faultyNodeText(node)} panics in ${placeOf(panic)} with "${message}"${snapshot}`;
-        found(panicFound(panic, text, past));
+          panic.snapshot === 0 ? [] : [`its snapshot ends with entry ${panic.snapshot}`];
+        const text = `${faultyNodeText(node)} panics in ${placeOf(panic)} with "${message}"`;
+        found(panicFound(panic, text, snapshot, past));
       }
       for (const { node, at, callers = [], message, request } of faultsIn(fact, "exit")) {
         const who = placeOf({ at, callers }) + (callers.length === 0 ? "" : ",");
         const words = message === undefined ? "" : `: "${message}"`;
-        const when = request === undefined ? "" : `; ${request}`;
-        const text = `${who} ends the program with log.Fatal${words}${when}`;
+        const details = request === undefined ? [] : [request];
+        const text = `${who} ends the program with log.Fatal${words}`;
         const because = past.eventsOf(node);
-        found({ about: functionText(at), text, because, ...blameOnLines(node, [at, ...callers]) });
+        const blame = blameOnLines(node, [at, ...callers]);
+        found({ about: functionText(at), text, details, panic: message, because, ...blame });
       }
     };
   },
 };
 
 /** Adds to the facts of a panic its cause if the source shows one, and otherwise the node's last events. */
-function panicFound(panic: Panic, facts: string, past: LastActions): ObservedFinding {
+function panicFound(
+  panic: Panic,
+  text: string,
+  details: readonly string[],
+  past: LastActions,
+): ObservedFinding {
   const { node, snapshot, restartFlaw } = panic;
   const flaw = snapshot > 0 && past.hasJustRestarted(node) ? restartFlaw : undefined;
   return {
     about: functionText(panic.at),
-    text: facts + (flaw === undefined ? past.textOf(node) : flawText(flaw)),
+    text,
+    details: flaw === undefined ? [...details, ...past.detailsOf(node)] : details,
+    remarks: flaw && [flawText(flaw)],
+    panic: panic.message,
     because: past.eventsOf(node),
     ...blameOnLines(node, [...(flaw === undefined ? [] : [flaw.at]), ...linesOf(panic)]),
   };
@@ -70,7 +79,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
     kind === "unsaved"
       ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
       : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
-  return `. The node has just restarted, and ${functionText(at)} ${mistake}`;
+  return `The node has just restarted, and ${functionText(at)} ${mistake}`;
 }
 
 function placeOf({ at, callers }: Pick<Panic, "at" | "callers">): string {

@@ -33,45 +33,44 @@ export const commandIsAgreedOn: ObservedDetector = {
       // Requests without a term show neither who leads nor what the logs hold.
       if (command === null || (last !== undefined && cluster.lacksTerm(last))) return;
       const appliers = [...(applied.get(command) ?? [])].toSorted((one, other) => one - other);
-      const text = whereItStopped(command, cluster, appliers, last);
+      const text = whereItStopped(command, cluster, appliers);
+      const details = [lastLeaderText(last)];
       // The mistake may be anywhere, so we point at no code.
       const blame = last && { node: last.from, clues: [] };
-      found({ about: command, text, call: last ?? null, certainty: "likely", ...blame });
+      found({ about: command, text, details, call: last ?? null, certainty: "likely", ...blame });
     };
   },
 };
+
+function lastLeaderText(last: Call | undefined): string {
+  if (last === undefined) return "no node has led";
+  return `the last leader was node ${last.from}, in term ${last.request.term}`;
+}
 
 function whereItStopped(
   command: string,
   cluster: ObservedCluster,
   applied: readonly NodeNumber[],
-  last: Call | undefined,
 ): string {
   const { index, holders = [] } = widestPlaceOf(command, cluster) ?? {};
-  const leader =
-    last === undefined
-      ? "no node has led"
-      : `the last leader was node ${last.from}, in term ${last.request.term}`;
   // Once the nodes save their logs, we know only the saved ones. Those in memory may be longer.
   const isSaved = Array.from({ length: cluster.members }).some(
     (_, node) => cluster.savedBy(node)?.placed !== undefined,
   );
   if (index === undefined) {
-    if (applied.length > 0)
-      return `${observedNodesText(applied)} applied the command ${command}; ${leader}`;
-    return `${isSaved ? "no saved log" : "as far as the messages show, no log"} holds the command ${command}; ${leader}`;
+    if (applied.length > 0) return `${observedNodesText(applied)} applied the command ${command}`;
+    return `${isSaved ? "no saved log" : "as far as the messages show, no log"} holds the command ${command}`;
   }
   const place = `the command ${command} is ${isSaved ? "saved as " : ""}entry ${index} on ${observedNodesText(holders)}`;
   const needed = majorityOf(cluster.members);
-  if (applied.length === cluster.members) return `${place}, and all nodes applied it; ${leader}`;
+  if (applied.length === cluster.members) return `${place}, and all nodes applied it`;
   if (applied.length > 0) {
     const all = Array.from({ length: cluster.members }, (_, node) => node);
     const others = observedNodesText(all.filter((node) => !applied.includes(node)));
-    return `${place}, and ${observedNodesText(applied)} applied it, but ${others} did not; ${leader}`;
+    return `${place}, and ${observedNodesText(applied)} applied it, but ${others} did not`;
   }
-  if (holders.length >= needed)
-    return `${place}, which are a majority, but no node applied it; ${leader}`;
-  return `${place} only, but ${needed} of ${cluster.members} nodes must hold it; ${leader}`;
+  if (holders.length >= needed) return `${place}, which are a majority, but no node applied it`;
+  return `${place} only, but ${needed} of ${cluster.members} nodes must hold it`;
 }
 
 /**

@@ -73,9 +73,9 @@ export const leaderSendsHeartbeats = stallDetector(
       };
     }
     const advice = "A leader must repeat its heartbeat several times within an election timeout";
-    const usual =
-      interval === undefined ? "" : `; heartbeats usually come every ${durationText(interval)}`;
-    return { ...blame, text: `${gap}${usual}`, advice, clues: [sleeps] };
+    const details =
+      interval === undefined ? [] : [`heartbeats usually come every ${durationText(interval)}`];
+    return { ...blame, text: gap, details, advice, clues: [sleeps] };
   },
 );
 

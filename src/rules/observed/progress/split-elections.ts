@@ -54,8 +54,8 @@ export const electionsAreApart: ObservedDetector = {
       if (split < leastSplit || !areMostSplit) return;
       // A voter that refuses because of a split vote is in that term already.
       const areVotersBehind = refusedEarly.size > split / 2;
-      const behind = `. In ${refusedEarly.size} terms, a voter refused while it was still in an older term`;
-      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat${areVotersBehind ? behind : ""}`;
+      const behind = `in ${refusedEarly.size} terms, a voter refused while it was still in an older term`;
+      const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
       const keepsVote = maybe(
         "a voter does not take over the newer term of a request, and so keeps its old vote",
         handlerClue(last, ["term", "voted"]),
@@ -68,6 +68,7 @@ export const electionsAreApart: ObservedDetector = {
       found({
         about: "",
         text,
+        details: areVotersBehind ? [behind] : [],
         possibleCauses,
         call: last,
         at,

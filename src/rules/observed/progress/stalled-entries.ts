@@ -69,8 +69,8 @@ function unsent(
   // The follower may have got the entry before the calm time.
   const mayHold = time < calm.from && (call.request.prevLogIndex ?? index) >= index;
   if (mayHold || duration < longestStep) return undefined;
-  const { text: instead, ...why } = whatIsSent(answered);
-  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry${instead}`;
+  const why = whatIsSent(answered);
+  const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry`;
   const sends = callerClue(call, ["Entries", "nextIndex"]);
   const isAppended = hasCommand(cluster.logOf(node)?.entryAt(index), command);
   const clues = isAppended ? [sends] : [sends, { kind: "start", mentions: ["append"] } as const];
@@ -84,20 +84,22 @@ function mayCarry({ call: { request } }: ObservedExchange, index: LogIndex): boo
 }
 
 /** What the follower has accepted in place of the entry. */
-function whatIsSent(appends: readonly Append[]): Allegation {
+function whatIsSent(appends: readonly Append[]): Pick<Allegation, "details" | "advice"> {
   const last = appends.at(-1)?.call;
-  if (last?.request.prevLogIndex === undefined) return { text: "" };
+  if (last?.request.prevLogIndex === undefined) return {};
   if (isHeartbeat(last))
-    return { text: `; the last one has ${sentFieldText(last, "prevLogIndex")}` };
+    return { details: [`the last one has ${sentFieldText(last, "prevLogIndex")}`] };
   const first = appends.find(hasTakenEntries)?.call ?? last;
   const [from, to] = [first, last].map((call) => sentValue(call, "prevLogIndex"));
   return from === to
     ? {
-        text: `; PrevLogIndex stays at ${from}, although the follower accepts the entries after it`,
+        details: [
+          `PrevLogIndex stays at ${from}, although the follower accepts the entries after it`,
+        ],
         advice: "A success must raise nextIndex",
       }
     : {
-        text: `; PrevLogIndex only went from ${from} to ${to}`,
+        details: [`PrevLogIndex only went from ${from} to ${to}`],
         advice: "A request should carry all entries from nextIndex on",
       };
 }

@@ -61,7 +61,8 @@ export const messagesAreFew: ObservedDetector = {
         return found({ ...blame, text, clues: [{ kind: "caller", method: call.method }] });
       found({
         ...blame,
-        text: `${text}; each follower gets about ${rate} heartbeats a second`,
+        text,
+        details: [`each follower gets about ${rate} heartbeats a second`],
         advice: "The lab allows ten, so the leader must wait longer between them",
         clues: [callerClue(call, ["Sleep", "heartbeat"])],
       });

@@ -57,7 +57,9 @@ export const observedCommittedStays: ObservedDetector = {
         else {
           found({
             ...blame,
-            text: `${text}. Node ${vote.to} had that entry, and has voted for node ${from}, whose log was older`,
+            remarks: [
+              `Node ${vote.to} had that entry, and has voted for node ${from}, whose log was older`,
+            ],
             because: [event, vote.requestEvent, vote.replyEvent],
             node: vote.to,
             clues: [{ kind: "handler", method: vote.method }],

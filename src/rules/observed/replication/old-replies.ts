@@ -267,9 +267,9 @@ function explainsPanic(
 }
 
 function panickedByOld({ old, last, term }: SuccessBeyondLog): ObservedFinding {
-  const harm = `it panics; that reply confirms entry ${old.index}, but its log is known to reach only entry ${last}`;
-  const { cause = "", ...finding } = blamed(old, term, harm);
-  return { ...finding, possibleCauses: [maybe(cause)], certainty: "likely" };
+  const detail = `that reply confirms entry ${old.index}, but its log is known to reach only entry ${last}`;
+  const { cause = "", ...finding } = blamed(old, term, "it panics");
+  return { ...finding, details: [detail], possibleCauses: [maybe(cause)], certainty: "likely" };
 }
 
 function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedFinding {

@@ -23,7 +23,7 @@ export const saveKeepsSnapshot: ObservedDetector = {
     let missed: ObservedFinding | undefined;
     const miss = (node: NodeNumber, effect: string): void => {
       const cause = erased.get(node);
-      if (cause !== undefined) missed ??= { ...cause, text: `${cause.text}; ${effect}` };
+      if (cause !== undefined) missed ??= { ...cause, details: [effect] };
     };
     return (fact, found, at) => {
       if (fact.kind === "snapshotSaved") {

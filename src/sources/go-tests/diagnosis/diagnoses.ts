@@ -12,6 +12,9 @@ import {
   repeatsIn,
   twoAnswers,
   withoutExcludedCauses,
+  withParts,
+  withRemark,
+  wordedCause,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { showsLowIndex } from "./index-origins.ts";
@@ -163,6 +166,7 @@ export class Diagnoses {
     const cause = {
       check: mistake.rule,
       text: `the recording does not show the cause, so this is a guess from the source: ${mistake.text}`,
+      parts: { fact: null, guess: mistake.text },
       isHint: true,
       section: book[mistake.rule].section,
       method: null,
@@ -192,9 +196,9 @@ function symptomsOf(finding: Finding): readonly Symptom[] {
   const isOfVote = /vote/i.test(finding.method ?? "");
   if (finding.rule === "request-describes-own-log" && isOfVote) return ["wrongCandidacy"];
   if (!isPanicOnIndex(finding)) return finding.rule === null ? [] : [finding.rule];
-  if (showsLowIndex(finding.text)) return ["badIndex", "lowIndex"];
+  if (showsLowIndex(finding.panic ?? "")) return ["badIndex", "lowIndex"];
   // A panic of the student's own may not say which way the index is wrong.
-  const isHigh = /with (?:length|capacity)/.test(finding.text);
+  const isHigh = /with (?:length|capacity)/.test(finding.panic ?? "");
   return isHigh ? ["badIndex", "highIndex"] : ["badIndex", "lowIndex", "highIndex"];
 }
 
@@ -209,7 +213,7 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
 
 /** The lines of a stack stay first. So does the rule's own line, unless the mistake is a better line near it. */
 function withMistake(finding: Finding, mistake: FoundMistake): Finding {
-  const { text, places: own = [] } = finding;
+  const { places: own = [] } = finding;
   const places = mistake.isSufficient && mistake.rule === finding.rule ? [] : own;
   const isBetter =
     mistake.rule === finding.rule && mistake.statements[0]?.owner.name === places[0]?.function;
@@ -218,8 +222,7 @@ function withMistake(finding: Finding, mistake: FoundMistake): Finding {
     return isOfStack || (at === 0 && precision === "probable" && !isBetter);
   });
   return {
-    ...finding,
-    text: `${text}. A guess from the source: ${mistake.text}`,
+    ...withParts(finding, { guess: mistake.text }),
     places: distinctPlaces([...first, ...placesOf(mistake), ...places]),
   };
 }
@@ -249,10 +252,11 @@ function causeOf(finding: Finding, { began, findings, quotes }: FollowedTest): C
   const { at, code, places = [] } = finding;
   const alike = findings.filter((each) => each.code === code && each !== finding);
   const quote = quotes.get(finding);
+  const { text, parts = { fact: text } } =
+    quote === undefined ? finding : withRemark(finding, quote);
   return {
     ...exportedFinding(finding),
-    ...(finding.parts && { fact: finding.parts.fact }),
-    ...(quote !== undefined && { text: `${finding.text}. ${quote}` }),
+    ...wordedCause(parts),
     node: finding.node ?? (at.kind === "sent" ? nodeNumberOf(at.node) : null),
     seconds: (at.time - began.time) / 1000,
     repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,

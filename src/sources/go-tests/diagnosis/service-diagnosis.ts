@@ -10,7 +10,7 @@ import {
   endingFault,
   isAboutSafety,
   isOnlyEffect,
-  wholeText,
+  wordedCause,
   type Coverage,
 } from "../../../rules/observed/index.ts";
 import {
@@ -159,13 +159,12 @@ function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
 }
 
 function causeOf(explanation: ServiceExplanation, evidence: ServiceEvidence): Cause {
-  const { rule, fact, perhaps = [], tried, requests, waitsForRaft = false } = explanation;
+  const { rule, perhaps = [], tried, requests, waitsForRaft = false } = explanation;
   const possibleCauses = perhaps.map((text) => ({ text, clues: [] }));
   const time = tried?.reply?.time ?? tried?.time ?? requests[0]?.time ?? 0;
   return {
     check: rule,
-    text: wholeText({ ...explanation, possibleCauses }),
-    fact,
+    ...wordedCause({ ...explanation, possibleCauses }),
     isHint: waitsForRaft,
     section: book[rule].section,
     method: null,

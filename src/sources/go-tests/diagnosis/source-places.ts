@@ -93,11 +93,11 @@ function originsOf(
   code: StudentCode,
 ): readonly SourcePlace[] {
   // If the list is empty, no index would have been right.
-  if (!isPanicOnIndex(finding) || /\[0\] with length 0/.test(finding.text)) return [];
+  if (!isPanicOnIndex(finding) || /\[0\] with length 0/.test(finding.panic ?? "")) return [];
   const stack = goStatementsIn(code).filter(({ owner, lines }) => {
     return places.some(({ file, line }) => file === owner.file && lines.includes(line));
   });
-  const isTooLow = showsLowIndex(finding.text);
+  const isTooLow = showsLowIndex(finding.panic ?? "");
   return indexOriginsOf(stack, isTooLow, code).map(({ owner, line }) => {
     return sourcePlaceAt(owner, line, "probable");
   });

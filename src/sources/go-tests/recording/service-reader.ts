@@ -1,5 +1,10 @@
 import type { Finding } from "../../../rules/index.ts";
-import { joinCoverage, noCoverage, type Coverage } from "../../../rules/observed/index.ts";
+import {
+  joinCoverage,
+  withParts,
+  noCoverage,
+  type Coverage,
+} from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { FaultFinder } from "../faults/fault-finder.ts";
 import { Groups } from "../records/groups.ts";
@@ -194,9 +199,12 @@ function eventsToLedgers(ledgers: ReadonlyMap<number, ServiceTest>, group: strin
 function named(finding: Finding, group: string): Finding {
   // A panic or a data race whose node is not known may be in any group.
   if (finding.node === undefined && finding.clues?.[0]?.kind === "line") return finding;
-  // The causes stay in the text only, because the variables in the trace may be those of another group.
-  const parts = finding.parts && { parts: { fact: `Group ${group}: ${finding.parts.fact}` } };
-  return { ...finding, text: `Group ${group}: ${finding.text}`, ...parts };
+  const { fact = finding.text, possibleCauses } = finding.parts ?? {};
+  return withParts(finding, {
+    fact: `Group ${group}: ${fact}`,
+    // The variables in the trace may be those of another group, so they must exclude no cause.
+    possibleCauses: possibleCauses?.map((each) => ({ ...each, premises: [] })),
+  });
 }
 
 /** The trace lacks the events of the other groups. So their findings move to its newest event in their test. */

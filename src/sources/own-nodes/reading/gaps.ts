@@ -137,7 +137,7 @@ export class Gaps {
     const text = lostEntries[why](name);
     this.#tell(why, text, {
       kind: "read",
-      reading: { name: "entries", strength: "missing", text },
+      reading: { name: "entries", strength: "missing", text, about: name },
     });
   }
 
@@ -156,7 +156,7 @@ export class Gaps {
     const isAtRestart = why === "savesNothing" || why === "forgetful";
     this.#tell(why, text, {
       kind: "cut",
-      why: isAtRestart ? { text, since: "restart" } : { text },
+      why: isAtRestart ? { text, since: "restart" } : { text, about: name },
     });
   }
 
@@ -175,7 +175,7 @@ export class Gaps {
 
 export function evidenceGap(why: keyof typeof leftOut, name = ""): EvidenceGap {
   const { sentence, ...gap } = leftOut[why];
-  return { ...gap, text: sentence(name) };
+  return { ...gap, text: sentence(name), about: name };
 }
 
 /** The sentence that tells the user how to make a guess about a message certain, or to correct it. */

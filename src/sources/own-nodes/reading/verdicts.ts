@@ -13,6 +13,8 @@ import {
   ObservedChecker,
   repeatsIn,
   rewordedFinding,
+  withRemark,
+  wordedCause,
   type Call,
   type ClusterReading,
   type Coverage,
@@ -177,6 +179,7 @@ export class MessageVerdicts {
       "message",
       name &&
         `The name of ${name} and its fields suggest different messages, so no rule can judge. Say what it is ${correct}.`,
+      name,
     );
   }
 
@@ -255,17 +258,17 @@ export class MessageVerdicts {
     const mayHideEntries = !entryField || unread || this.#gaps.has("unreadEntries");
     const noEntries = `No entry could be read in ${append}, so the rules about logs and commits cannot judge. If it carries entries, name their field ${correct}.`;
     const noCommit = `${append} has no field that looks like leaderCommit, so the rules about commits cannot judge.`;
-    this.#miss("entries", !this.#hasEntries && mayHideEntries ? noEntries : undefined);
-    this.#miss("leaderCommit", this.#hasEntries && !commit ? noCommit : undefined);
+    this.#miss("entries", !this.#hasEntries && mayHideEntries ? noEntries : undefined, append);
+    this.#miss("leaderCommit", this.#hasEntries && !commit ? noCommit : undefined, append);
   }
 
   /** States that a reading is missing for this reason, or without a reason that it no longer is. */
-  #miss(name: ClusterReading["name"], why: string | undefined): void {
+  #miss(name: ClusterReading["name"], why: string | undefined, about = ""): void {
     if (this.#missing.get(name) === why) return;
     this.#missing.set(name, why);
     const strength = why === undefined ? "confirmed" : "missing";
     const text = why ?? "Later messages have shown what the fields mean.";
-    this.state({ kind: "read", reading: { name, subject: "fields", strength, text } });
+    this.state({ kind: "read", reading: { name, subject: "fields", strength, text, about } });
   }
 
   /** What a leader may have heard, although no message that we have read shows it. */
@@ -320,13 +323,16 @@ export class MessageVerdicts {
     if (this.#gaps.has("forgetful")) return;
     const { nodes } = this.#run;
     const places = this.#code.placesOf(found.clues ?? [], this.#replyNames);
-    let finding = { ...rewordedFinding(found, (text) => withOwnNames(text, nodes)), places };
+    let finding: Finding = {
+      ...rewordedFinding(found, (text) => withOwnNames(text, nodes)),
+      places,
+    };
     const restarted = [...this.#restarted].find(
       ([node, log]) => log === "empty" || node === found.node,
     );
     if (restarted !== undefined && afterLostLog.includes(found.rule)) {
-      const text = `${finding.text}. Before that, ${nodes[restarted[0]]} has restarted, perhaps without its log: that would explain it`;
-      finding = { ...finding, text, certainty: "likely" };
+      const remark = `Before that, ${nodes[restarted[0]]} has restarted, perhaps without its log: that would explain it`;
+      finding = { ...withRemark(finding, remark), certainty: "likely" };
     }
     if (aboutRestarts.includes(found.rule)) this.#gaps.cut("forgetful", nodes[found.node ?? 0]);
     this.#findings.push(finding);
@@ -357,7 +363,7 @@ export class MessageVerdicts {
     const alike = all.filter((each) => each.code === code && each !== finding);
     const cause = {
       ...exportedFinding(finding),
-      ...(finding.parts && { fact: finding.parts.fact }),
+      ...wordedCause(finding.parts ?? { fact: finding.text }),
       node: finding.node ?? null,
       seconds: at.time / 1000,
       repeats: repeatsIn([finding, ...alike])[0]?.repeats ?? 0,

@@ -1,5 +1,6 @@
 import type { NodeId } from "../../../raft/index.ts";
 import { cite, type Finding } from "../../../rules/index.ts";
+import { withRemark } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { ProcessDeath } from "../processes/index.ts";
 import { setupName } from "../setup/index.ts";
@@ -12,10 +13,10 @@ export interface SightedDeath extends ProcessDeath {
 
 const namesError = /error|exception|panic|fatal/i;
 const longestQuote = 160;
-const trialExcuse = `. Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have killed it. To avoid them, describe the calls under "client" in ${setupName}`;
+const trialExcuse = `Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have killed it. To avoid them, describe the calls under "client" in ${setupName}`;
 
 const raceExcuse =
-  ". It had led, and was no longer the leader when it asked. A leader can be replaced at any moment, so catch this error";
+  "It had led, and was no longer the leader when it asked. A leader can be replaced at any moment, so catch this error";
 
 /** The finding about a node whose process has failed. `node` counts from 0, and `at` is its crash. */
 export function deathFinding(
@@ -33,14 +34,15 @@ export function deathFinding(
   // Only timing decides this, and raftos's own example does not guard against it.
   const isRace = hasLed && error?.startsWith("raftos.exceptions.NotALeaderException") === true;
   const excuse = isAfterTrial ? trialExcuse : isRace ? raceExcuse : "";
-  return {
+  const finding: Finding = {
     ...cite("processes", "node-keeps-running"),
     certainty: excuse === "" ? "proved" : "likely",
-    text: `${name} dies with ${how}${quote === undefined ? "" : ` after it has printed "${quote}"`}${excuse}`,
+    text: `${name} dies with ${how}${quote === undefined ? "" : ` after it has printed "${quote}"`}`,
     ...(lastLines.length > 0 && { details: lastLines.join("\n") }),
     at,
     because: [],
     node,
     places: place === undefined ? [] : [place],
   };
+  return excuse === "" ? finding : withRemark(finding, excuse);
 }

@@ -22,9 +22,7 @@ export function findingLines(findings: readonly Finding[], words: Words): readon
 }
 
 /** The panel marks a node that hangs, but not on a guess. */
-function hangOf({ rule, certainty, node, text, at }: Finding): Pick<FindingLine, "hang"> {
+function hangOf({ rule, certainty, node, at }: Finding): Pick<FindingLine, "hang"> {
   if (rule !== "no-deadlock" || certainty !== "proved") return {};
-  // A saved finding has its node only in its sentence.
-  const number = node ?? /^node (\d{1,3}) hangs:/.exec(text)?.[1];
-  return number === undefined ? {} : { hang: { node: `n${number}`, time: at.time } };
+  return node === undefined ? {} : { hang: { node: `n${node}`, time: at.time } };
 }

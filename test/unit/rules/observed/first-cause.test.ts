@@ -53,7 +53,7 @@ test("a vote that was not saved does not explain why a leader commits nothing", 
 
 test("a panic is the cause, unless its node has just broken its log and then reads outside it", () => {
   const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
-  const panic = found("no-panic", 5000, { node: 1, clues, text: "index out of range [2]" });
+  const panic = found("no-panic", 5000, { node: 1, clues, panic: "index out of range [2]" });
   const race = found("no-data-race", 5000, { clues });
   const causeWith = (node: number, time: number) =>
     firstCause([found("conflict-is-removed", time, { node }), panic, race], noRestarts)?.rule;
@@ -64,7 +64,7 @@ test("a panic is the cause, unless its node has just broken its log and then rea
 
 test("a hint that a node has dropped entries explains its panic, too", () => {
   const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
-  const panic = found("no-panic", 5000, { node: 1, clues, text: "index out of range [2]" });
+  const panic = found("no-panic", 5000, { node: 1, clues, panic: "index out of range [2]" });
   const dropped = found("log-is-what-was-accepted", 4900, { ...likely, node: 1 });
   assert.equal(firstCause([dropped, panic], noRestarts), dropped);
 });
@@ -73,7 +73,7 @@ test("a log that one node has cut explains why another node reads beyond the end
   const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
   const cut = found("log-is-what-was-accepted", 4600, { ...likely, node: 2 });
   const causeOf = (text: string) =>
-    firstCause([cut, found("no-panic", 5000, { node: 1, clues, text })], noRestarts)?.rule;
+    firstCause([cut, found("no-panic", 5000, { node: 1, clues, panic: text })], noRestarts)?.rule;
   assert.equal(causeOf("index out of range [6] with length 4"), cut.rule);
   assert.equal(causeOf("index out of range [-1]"), "no-panic");
 });
@@ -113,8 +113,8 @@ test("an old snapshot explains a bad index, but a wrong vote does not, and neith
     found("snapshot-is-newer", 4900, { node: 1 }),
     found("one-vote-per-term", 4900, { node: 1 }),
   ];
-  const panic = found("no-panic", 5000, { ...inStack, text: "Invalid index -1" });
-  const other = { ...panic, text: "unlock of unlocked mutex" };
+  const panic = found("no-panic", 5000, { ...inStack, panic: "Invalid index -1" });
+  const other = { ...panic, panic: "unlock of unlocked mutex", text: "it panics in lastIndex" };
   assert.equal(firstCause([stale, panic], noRestarts), stale);
   assert.equal(firstCause([vote, panic], noRestarts), panic);
   assert.equal(firstCause([stale, other], noRestarts), other);

@@ -37,7 +37,7 @@ test("wrong requests and their refusals are one answer", () => {
 
 test("a panic has stopped the test, and the mistake that may have led to it is the second answer", () => {
   const clues = [{ kind: "line", file: "raft.go", line: 1 }] as const;
-  const panic = found("no-panic", 5000, { node: 1, clues, text: "index out of range [2]" });
+  const panic = found("no-panic", 5000, { node: 1, clues, panic: "index out of range [2]" });
   const vote = found("one-vote-per-term", 100);
   const kept = found("conflict-is-removed", 4900, { node: 1 });
   assert.deepEqual(rulesOf([vote, kept, panic]), [panic.rule, kept.rule]);

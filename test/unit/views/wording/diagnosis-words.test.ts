@@ -1,15 +1,39 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import type { CauseParts } from "../../../../src/rules/index.ts";
+import { wordedCause } from "../../../../src/rules/observed/index.ts";
+import { diagnosisIn } from "../../../../src/trace/index.ts";
 import { diagnosisTexts, headlineOf, sayIn } from "../../../../src/views/wording/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
-/** The lines of a diagnosis whose cause has this text and fact. */
-function partsOf(text: string, fact?: string): readonly string[] {
-  const cause = { ...(diagnosis.cause ?? assert.fail()), text, fact, repeats: 0 };
-  return diagnosisTexts({ ...diagnosis, cause }, sayIn({}));
+/** The lines of a saved diagnosis. Earlier releases have saved no `parts`. */
+function partsOf(text: string, fact?: string, parts?: CauseParts): readonly string[] {
+  const cause = { ...diagnosis.cause, text, fact, parts, repeats: 0 };
+  const read = diagnosisIn(JSON.stringify({ ...diagnosis, cause })) ?? assert.fail();
+  return diagnosisTexts(read, sayIn({}));
 }
 
-test("the first line of a diagnosis is its fact, and the reasons have all the rest", () => {
+test("each part of a cause has its line, whatever punctuation is in it", () => {
+  const fact = `it applies a; b. Then ${"c".repeat(140)}`;
+  const { text, parts } = wordedCause({
+    fact,
+    details: ["its log is empty"],
+    cause: "it reads x. y",
+    possibleCauses: ["it is late", "it is early"].map((each) => ({ text: each, clues: [] })),
+    advice: "Wait. Then apply",
+    remarks: ["commitIndex was 2"],
+  });
+  assert.deepEqual(partsOf(text, fact, parts), [
+    `${fact}.`,
+    "Its log is empty.",
+    "The cause: it reads x. y.",
+    "Perhaps it is late, or it is early.",
+    "Wait. Then apply.",
+    "commitIndex was 2.",
+  ]);
+});
+
+test("the first line of an old diagnosis is its fact, and the reasons have all the rest", () => {
   assert.deepEqual(partsOf("it votes: it forgets. Save it", "it votes"), [
     "it votes.",
     "The cause: it forgets.",
@@ -18,12 +42,12 @@ test("the first line of a diagnosis is its fact, and the reasons have all the re
   assert.deepEqual(partsOf("it votes. Perhaps twice", "it votes"), ["it votes.", "Perhaps twice."]);
 });
 
-test("a text whose fact is not known stays whole", () => {
+test("an old text whose fact is not known stays whole", () => {
   assert.deepEqual(partsOf("it panics: index 3"), ["it panics: index 3."]);
   assert.deepEqual(partsOf("it votes for 12", "it votes for 1"), ["it votes for 12."]);
 });
 
-test("a guess has a line of its own, with all its sentences", () => {
+test("an old guess has a line of its own, with all its sentences", () => {
   const guess = "A guess from the source: vote (raft.go:2) compares lengths. Terms come first.";
   const values = "Just before that, on node 1, commitIndex was 2";
   assert.deepEqual(partsOf(`it votes. Compare the logs. ${guess} ${values}`, "it votes"), [
@@ -34,7 +58,7 @@ test("a guess has a line of its own, with all its sentences", () => {
   ]);
 });
 
-test("only a long fact loses its details, and never a part of a quote or its But", () => {
+test("in an old diagnosis, only a long fact loses its details, and never a part of a quote or its But", () => {
   const [panic, long] = ['it panics with "no; never. Why"', "x".repeat(140)];
   const cases: readonly (readonly [string, readonly string[]])[] = [
     ["it hangs; it holds the lock", ["it hangs; it holds the lock."]],

@@ -16,8 +16,8 @@ function linesOf(diagnosed: Diagnosis): readonly string[] {
 }
 
 test("a likely cause begins with its fact alone, and is not labelled as a hint", () => {
-  const [text, fact] = ["node 2 votes twice: it forgets its vote", "node 2 votes twice"];
-  const cause = { ...(diagnosis.cause ?? assert.fail()), text, fact, isHint: true };
+  const parts = { fact: "node 2 votes twice", cause: "it forgets its vote" };
+  const cause = { ...(diagnosis.cause ?? assert.fail()), parts, isHint: true };
   assert.deepEqual(linesOf({ ...diagnosis, cause }), [
     "TestReElection3A failed. The likely cause:",
     "       node 2 votes twice.",

@@ -44,7 +44,7 @@ function recording(source = "", text = "no leader") {
         ...cited,
         certainty: "proved",
         text: `at ${at.time}`,
-        parts: { fact: "at" },
+        parts: { fact: `at ${at.time}` },
         at,
         because: [],
       });
@@ -72,7 +72,7 @@ test("each failed test has one diagnosis, from its own findings, with their repe
     [diagnosis?.test, diagnosis?.complaint, others],
     ["TestFailed", "no leader", []],
   );
-  assert.deepEqual([text, fact, node, seconds, repeats], ["at 1500", "at", 2, 0.5, 2]);
+  assert.deepEqual([text, fact, node, seconds, repeats], ["at 1500", "at 1500", 2, 0.5, 2]);
 });
 
 test("a broken rule has only probably stopped a failed test, and has not stopped one that passes", () => {

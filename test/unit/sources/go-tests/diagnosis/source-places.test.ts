@@ -298,7 +298,7 @@ func (n *Node) heard(to int) {
   const of = (message: string) =>
     places(
       [{ kind: "line", file: "raft.go", line: 4 }],
-      { rule: "no-panic", text: `node 0 panics with "${message}"` },
+      { rule: "no-panic", panic: message },
       { "raft.go": text },
     ).slice(1);
   assert.deepEqual(of("index out of range [-1]"), ["probable raft.go:8 heard"]);
@@ -401,7 +401,10 @@ test("a test for a heartbeat is suspect only before the check of the previous en
 test("a read at the length of a list is not traced to the lines that change nextIndex", () => {
   const of = (place: string) => {
     const text = `package raft\nfunc (n *Node) push() {\n\tlast := n.nextIndex[to] + batch[${place}]\n\tn.nextIndex[to] = last\n}`;
-    const panic = { ...cite("observed", "no-panic"), text: "index out of range [1] with length 1" };
+    const panic = {
+      ...cite("observed", "no-panic"),
+      panic: "index out of range [1] with length 1",
+    };
     return places([{ kind: "line", file: "raft.go", line: 3 }], panic, { "raft.go": text }).length;
   };
   assert.deepEqual([of("at"), of("len(batch)")], [2, 1]);

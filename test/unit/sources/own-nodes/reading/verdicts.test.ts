@@ -290,7 +290,7 @@ test("voters that refuse while still in an older term are named, and the timeout
       isBehind ? /Perhaps a voter does not/ : /Perhaps their election/,
     );
     assert.equal(hint?.text.includes("too similar"), !isBehind);
-    assert.equal(hint?.text.includes("In 8 terms, a voter refused while"), isBehind);
+    assert.equal(hint?.text.includes("in 8 terms, a voter refused while"), isBehind);
   }
 });
 

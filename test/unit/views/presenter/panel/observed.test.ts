@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite } from "../../../../../src/rules/index.ts";
+import { cite, importedFinding } from "../../../../../src/rules/index.ts";
 import { momentWorthSeeing } from "../../../../../src/run/history/index.ts";
 import type { Picture, VerdictPicture } from "../../../../../src/views/panel/index.ts";
 import { NodeOutputSession } from "../../../../../src/views/presenter/node-output/node-output-session.ts";
@@ -157,7 +157,8 @@ test("a hang from a saved run marks its node, too", () => {
   const at = events[events.findIndex(({ kind }) => kind === "crashed") - 1];
   assert(at !== undefined);
   const text = "node 4 hangs: it waits for node 1";
-  history.note({ ...cite("observed", "no-deadlock"), text, at, because: [], certainty: "proved" });
+  const saved = { check: "no-deadlock", text, isHint: false, section: "", method: null };
+  history.note(importedFinding(saved, at, []));
   session.seek(at.seq + 1);
   const picture = pictureOf(session);
   const hanging = picture.nodes.filter(

@@ -1,15 +1,8 @@
-import type { Cause } from "../../rules/index.ts";
-
-/** The text of a cause, taken apart. No part ends with a full stop. */
-export interface CauseParts {
-  /** What was seen; undefined if the recording shows nothing, so that there is only a guess. */
-  readonly fact: string | undefined;
-  /** What else was seen, if the fact would be too long with it. */
-  readonly details: readonly string[];
-  /** Why it happened, if the evidence excludes the other usual causes. */
-  readonly why: string | undefined;
-  /** The possible causes, the advice, the guess from the source, and the values of variables. */
-  readonly remarks: readonly string[];
+interface OldCauseParts {
+  readonly fact: string | null;
+  readonly cause?: string | undefined;
+  readonly guess?: string;
+  readonly remarks?: readonly string[];
 }
 
 /** A longer fact loses its details, if it has any. */
@@ -18,19 +11,16 @@ const longestFact = 140;
 const guessLabel = "A guess from the source: ";
 const onlyGuess = "the recording does not show the cause, so this is a guess from the source: ";
 
-/** A saved run has only `text` and `fact`, so the parts are found by their punctuation. */
-export function causePartsOf({ text, fact = text }: Pick<Cause, "text" | "fact">): CauseParts {
-  if (text.startsWith(onlyGuess)) {
-    const remarks = [guessLabel + text.slice(onlyGuess.length)];
-    return { fact: undefined, details: [], why: undefined, remarks };
-  }
+/** Earlier releases have saved only `text` and `fact` of a cause, so its parts are found by their punctuation. */
+export function oldCauseParts(text: string, fact = text): OldCauseParts {
+  if (text.startsWith(onlyGuess)) return { fact: null, guess: text.slice(onlyGuess.length) };
   const isFollowed = text.startsWith(`${fact}:`) || text.startsWith(`${fact}.`);
   const [seen, rest] = isFollowed ? [fact, text.slice(fact.length)] : [text, ""];
   const sentences = sentencesOf(rest.slice(1).trim());
-  const why = rest.startsWith(":") ? sentences[0] : undefined;
-  const remarks = sentences.slice(why === undefined ? 0 : 1);
-  const [first, ...details] = shortenedFact(seen);
-  return { fact: first, details, why, remarks };
+  const cause = rest.startsWith(":") ? sentences[0] : undefined;
+  const remarks = sentences.slice(cause === undefined ? 0 : 1);
+  const [first = seen, ...details] = shortenedFact(seen);
+  return { fact: first, cause, remarks: [...details, ...remarks] };
 }
 
 /**

@@ -54,6 +54,10 @@ export const namedPrograms = {
     "logs:sabotage": program("test/logs/sabotage.ts", "plants bugs that the files must show"),
     "recorder:runs": program("test/recorder/runs.ts", "records a correct Raft in Go N times"),
     "recorder:disguises": program("test/recorder/disguises.ts", "reads it in N disguises"),
+    "recorder:planted": program(
+      "test/recorder/planted/main.ts",
+      "plants mistakes in finished labs",
+    ),
     "recorder:stalls": {
       purpose: "records bugs that stop progress; needs a quiet machine",
       command: ["--test", "test/recorder/stalls.ts"],

@@ -1,0 +1,58 @@
+/** The trial `recorder:planted` must plant what it says, and must notice a wrong statement. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { StudentCode } from "../../src/sources/go-tests/lab/student-code.ts";
+import { parsedFiles } from "../support/parsed-go.ts";
+import { causeIn, failing, passing } from "../unit/rules/lab-check/checks.ts";
+import { lineMistakesIn } from "./planted/line-mistakes.ts";
+import type { PlantedResult } from "./planted/plant.ts";
+import { answersTable, placesTable } from "./planted/tally.ts";
+
+test("mistakes are planted in Raft's statements, but not in comments, prints or the tester", () => {
+  const source = `package raft
+func (rf *Raft) vote() {
+	// a < b
+	DPrintf("%v", a < b)
+	if a < b+1 {
+		rf.persist() // first
+	}
+}`;
+  const code = new StudentCode(
+    parsedFiles([
+      ["raft.go", source],
+      ["config.go", source],
+    ]),
+  );
+  assert.deepEqual(
+    lineMistakesIn(code).map(({ file, line, after }) => `${file}:${line} ${after}`),
+    ["raft.go:5 if a < b {", "raft.go:5 if a <= b+1 {", "raft.go:6 "],
+  );
+});
+
+function resultOf(...runs: PlantedResult["runs"]): PlantedResult {
+  const mistake = { kind: "", file: "raft.go", line: 10, function: "vote", before: "", after: "" };
+  return { folder: "", mistake, verdicts: { TestA3A: "failed", TestB3B: "failed" }, runs };
+}
+
+function failureAt(name: string, line: number) {
+  return failing("TestA3A", causeIn(name, `rule of ${name}`, {}, line));
+}
+
+test("a place counts once for each mistake, and is near only within three lines", () => {
+  const runs = [13, 13, 14].map((line) => failureAt("vote", line));
+  const table = placesTable([resultOf(...runs, failureAt("tick", 90))]);
+  assert.deepEqual(table["guessed line"], { said: 3, "within 3 lines": 1, "in the function": 2 });
+});
+
+test("a part that holds against the tester is false, and two bugs are not one", () => {
+  const own = failureAt("vote", 10);
+  const table = answersTable([
+    resultOf(own),
+    resultOf(own, ...passing("TestB3B", 1)),
+    resultOf(own, failureAt("tick", 90)),
+  ]);
+  assert.deepEqual(
+    [table["the table of parts is false"], table["the answer counts one bug"]],
+    [1, 2],
+  );
+});

@@ -1,0 +1,145 @@
+import { grouped } from "../../../src/platform/index.ts";
+import type { Cause, SourcePlace } from "../../../src/rules/index.ts";
+import { labAnswerOf, type EndedRun, type LabAnswer } from "../../../src/rules/lab-check/index.ts";
+import { wordedAnswer } from "../../../src/views/wording/index.ts";
+import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
+import { checkOf } from "../../unit/rules/lab-check/checks.ts";
+import type { LineMistake } from "./line-mistakes.ts";
+import type { PlantedResult } from "./plant.ts";
+
+/** A statement that sends the student to these places. */
+interface Pointer {
+  readonly row: string;
+  readonly places: readonly SourcePlace[];
+}
+
+/** For each kind of place, and for each rule with it: how often it was said, and how often it was right. */
+export function placesTable(results: readonly PlantedResult[]) {
+  const said = results.flatMap((result) => {
+    const pointers = causesIn(result).flatMap(pointersOf);
+    // Several tests often show the same thing. It counts once for each mistake.
+    const keyOf = ({ row, places }: Pointer) => [row, ...places.map(({ line }) => line)].join();
+    const distinct = new Map(pointers.map((each) => [keyOf(each), each]));
+    return [...distinct.values()].map((each) => ({ ...each, mistake: result.mistake }));
+  });
+  const rows = [...grouped(said, ({ row }) => row)].map(([row, same]) => {
+    const right = (isRight: typeof isNear) =>
+      same.filter(({ places, mistake }) => places.some((place) => isRight(place, mistake))).length;
+    return [
+      row,
+      {
+        said: same.length,
+        "within 3 lines": right(isNear),
+        "in the function": right(isInFunction),
+      },
+    ] as const;
+  });
+  return Object.fromEntries(rows.toSorted(([one], [other]) => one.localeCompare(other)));
+}
+
+function causesIn({ runs }: PlantedResult): readonly Cause[] {
+  return runs.flatMap(({ failure }) => {
+    return [failure?.diagnosis?.cause ?? [], failure?.diagnosis?.earlier ?? []].flat();
+  });
+}
+
+function pointersOf({ check, isHint, places }: Cause): readonly Pointer[] {
+  const kinds = [
+    { row: isHint ? "hint, any place" : "error, any place", places },
+    ...places.map((place) => ({ row: kindOf(place), places: [place] })),
+  ];
+  return kinds.flatMap((each) => [each, { ...each, row: `${each.row}: ${check}` }]);
+}
+
+function kindOf({ precision, did }: SourcePlace): string {
+  if (did !== undefined) return "line seen to run";
+  return { exact: "line of a stack", probable: "guessed line", function: "guessed function" }[
+    precision
+  ];
+}
+
+function linesIn(place: SourcePlace, file: string) {
+  return [place, ...(place.related ?? [])].filter((each) => each.file === file);
+}
+
+function isNear(place: SourcePlace, { file, line }: LineMistake): boolean {
+  if (place.precision === "function") return false;
+  return linesIn(place, file).some((each) => Math.abs(each.line - line) <= 3);
+}
+
+function isInFunction(place: SourcePlace, mistake: LineMistake): boolean {
+  return linesIn(place, mistake.file).some((each) => each.function === mistake.function);
+}
+
+/** For how many mistakes each sentence is true. */
+export function answersTable(results: readonly PlantedResult[]) {
+  const all = results.map((result) => {
+    const placesOf = (causes: readonly Cause[]) => causes.flatMap(({ places }) => places);
+    const answer = answerOf(Object.keys(result.verdicts), withUnreadRuns(result));
+    const isRight = (place: SourcePlace) => isInFunction(place, result.mistake);
+    const first = answer.bugs[0]?.cause?.places.slice(0, 1) ?? [];
+    return {
+      isFalse: hasFalseRow(answer, result),
+      bugs: answer.bugs,
+      first: first.map(isRight),
+      named: placesOf(causesIn(result)).map(isRight),
+    };
+  });
+  const count = (isSo: (each: (typeof all)[number]) => boolean) => all.filter(isSo).length;
+  return {
+    "failing mistakes": all.length,
+    "the table of parts is false": count(({ isFalse }) => isFalse),
+    "the answer counts one bug": count(({ bugs }) => bugs.length > 0 && !areDifferent(bugs)),
+    "it lists nothing else": count(({ bugs }) => bugs.length === 1),
+    "bug 1 names the right function": count(({ first }) => first.includes(true)),
+    "bug 1 names another function": count(({ first }) => first.includes(false)),
+    "a diagnosis names the right function": count(({ named }) => named.includes(true)),
+    "they name only other functions": count(
+      ({ named }) => named.length > 0 && !named.includes(true),
+    ),
+  };
+}
+
+/**
+ * An answer that always lists one bug would be right for each single mistake. So this table joins the runs of
+ * two mistakes in different functions of one solution, as if each had shown in its own runs.
+ */
+export function pairsTable(results: readonly PlantedResult[]) {
+  const answers = results.flatMap((one, at) => {
+    const other = results.slice(at + 1).find(({ folder, mistake }) => {
+      return folder === one.folder && mistake.function !== one.mistake.function;
+    });
+    return other ? [answerOf(Object.keys(one.verdicts), [...one.runs, ...other.runs])] : [];
+  });
+  return {
+    "pairs of mistakes": answers.length,
+    "the answer lists more than one thing": answers.filter(({ bugs }) => bugs.length > 1).length,
+    "it counts more than one bug": answers.filter(({ bugs }) => areDifferent(bugs)).length,
+  };
+}
+
+function areDifferent(bugs: LabAnswer["bugs"]): boolean {
+  return bugs.filter(({ mayBe }) => mayBe === null).length > 1;
+}
+
+/** As in a check, the tester alone has judged some of the runs that pass. */
+function withUnreadRuns({ verdicts, runs }: PlantedResult): readonly EndedRun[] {
+  const unread = Object.keys(verdicts)
+    .filter((test) => verdicts[test] === "passed" && !runs.some((run) => run.test === test))
+    .map((test): EndedRun => ({ test, way: "own", isJudged: false, failure: null }));
+  return [...runs, ...unread];
+}
+
+function answerOf(tests: readonly string[], runs: readonly EndedRun[]): LabAnswer {
+  return labAnswerOf(checkOf(tests, runs));
+}
+
+/** Compares the words that a student reads with what the tester alone has said. */
+function hasFalseRow(answer: LabAnswer, { verdicts }: PlantedResult): boolean {
+  const rows = wordedAnswer(answer, inEnglish).parts;
+  return answer.parts.some(({ tests }, at) => {
+    const [text, own] = [rows[at]?.text ?? "", tests.map(({ name }) => verdicts[name])];
+    if (text.startsWith("fails")) return !own.includes("failed");
+    return /^(?:holds|passes)/.test(text) && own.some((verdict) => verdict !== "passed");
+  });
+}

@@ -5,8 +5,8 @@ export interface Diagnosis {
   readonly test: string;
   /** What has stopped the test; null if no finding explains the failure. */
   readonly cause: Cause | null;
-  /** Another mistake that came before, and its moment. It may or may not have led to the failure. */
-  readonly earlier?: (Cause & { readonly seq: number }) | undefined;
+  /** Another mistake that came before. */
+  readonly earlier?: EarlierCause | undefined;
   /** The moment that shows the cause, else the first finding, else the end of the test, as a number of events. */
   readonly seq: number;
   /** Why the test failed in the tester's words; empty if the tester gave no reason. */
@@ -61,6 +61,13 @@ export interface Cause extends ExportedFinding {
   /** How many more findings of the test show the same mistake. It may have happened more often. */
   readonly repeats: number;
   readonly places: readonly SourcePlace[];
+}
+
+export interface EarlierCause extends Cause {
+  /** Its moment, as a number of events. */
+  readonly seq: number;
+  /** It has left a wrong log or index just before a panic on an index. Otherwise it may be another bug. */
+  readonly isOrigin?: boolean | undefined;
 }
 
 export interface CauseParts extends Omit<FindingParts, "fact" | "possibleCauses"> {

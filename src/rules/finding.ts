@@ -76,8 +76,8 @@ export interface SourcePlace {
   /** Counted from 1. */
   readonly line: number;
   /**
-   * `exact`: the program itself has named the line. `probable`: the line is a guess. `function`: only the
-   * function is known, and it begins in this line.
+   * `exact`: the program itself has named the line. `probable`: the line is a guess. `function`: the mistake
+   * is mostly in the function that begins in this line.
    */
   readonly precision: "exact" | "probable" | "function";
   /** The name of the function around the line; empty if it is not known. */
@@ -87,7 +87,7 @@ export interface SourcePlace {
   /** What the line was seen to do, if it is `exact` but from no stack. The mistake may be in another line. */
   readonly did?:
     | { readonly kind: "wrote"; readonly name: string; readonly value: string }
-    | { readonly kind: "returned" };
+    | { readonly kind: "returned" | "applied" };
   /** The lines that explain how it came to that. */
   readonly related?: readonly SupportingLine[];
 }
@@ -100,10 +100,7 @@ export interface SupportingLine extends Pick<SourcePlace, "file" | "line" | "fun
   readonly role: "condition" | "else" | "write" | "caller";
 }
 
-/**
- * A place in the source of an observed program. A rule knows no source, so it describes the place. `mentions`
- * are words that the line probably has, such as `nextIndex`, the likeliest first; case does not matter.
- */
+/** A place in the source of an observed program. A rule knows no source, so it describes the place. */
 export type Clue =
   /** The program itself has named the line, in a stack. A guess comes from reading the source instead. */
   | {
@@ -114,37 +111,20 @@ export type Clue =
     }
   /** The statement that has changed a variable, or one item of it, in the event with this number. */
   | { readonly kind: "write"; readonly name: string; readonly seq: number; readonly item?: number }
-  /** The method that handles a call, or the code that makes the call and handles its reply. */
+  /** The code that handles a call, that makes it, or that gets its reply. */
   | {
-      readonly kind: "handler" | "caller";
+      readonly kind: "handler" | "caller" | "reply";
       readonly method: string;
-      readonly mentions?: readonly string[];
-      /** The handler has refused a vote, so the lines that grant one have not run. */
-      readonly isRefused?: true;
-    }
-  /** The code that runs after the reply to a call has come. If no line fits, the call is the place. */
-  | { readonly kind: "reply"; readonly method: string; readonly mentions: readonly string[] }
-  /**
-   * Lines that are known by their shape, wherever they stand: votedFor is cleared although the term stays; a
-   * goroutine is started to apply some entries; a test for a majority guards the change of commitIndex;
-   * the entries of a request are added to the log; a handler treats heartbeats apart before it checks the
-   * previous entry; a function is called that adds an empty entry.
-   */
-  | {
-      readonly kind: "shape";
-      readonly shape:
-        | "voteClearedInTerm"
-        | "goroutineForEntries"
-        | "majorityTest"
-        | "entriesAdded"
-        | "heartbeatBeforeCheck"
-        | "noOpAdded";
+      readonly variables?: readonly IndexVariable[];
     }
   /** The code that has this job in every Raft. */
   | {
       readonly kind: "start" | "snapshot" | "save" | "restart" | "apply" | "commit";
-      readonly mentions?: readonly string[];
+      readonly variables?: readonly IndexVariable[];
     };
+
+/** If a clue names such a variable, the diagnosis quotes its value. */
+export type IndexVariable = "nextIndex" | "matchIndex" | "commitIndex" | "lastApplied";
 
 /** `likely`: a correct program may leave the same evidence. */
 export type Certainty = "proved" | "likely";

@@ -16,6 +16,7 @@ export {
   type ExportedFinding,
   type Clue,
   type Finding,
+  type IndexVariable,
   type Premise,
   type SupportingLine,
   type SourcePlace,

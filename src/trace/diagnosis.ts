@@ -16,6 +16,7 @@ const sourcePlaceSchema = v.object({
     v.variant("kind", [
       v.object({ kind: v.literal("wrote"), name: v.string(), value: v.string() }),
       v.object({ kind: v.literal("returned") }),
+      v.object({ kind: v.literal("applied") }),
     ]),
   ),
   related: v.exactOptional(list(v.object({ ...sourceLine, role: roleSchema }))),
@@ -45,7 +46,11 @@ const causeSchema = v.object({
   places: list(sourcePlaceSchema),
 });
 
-const earlierSchema = v.object({ ...causeSchema.entries, seq: countSchema });
+const earlierSchema = v.object({
+  ...causeSchema.entries,
+  seq: countSchema,
+  isOrigin: v.optional(v.boolean()),
+});
 
 function asToday<Saved extends v.InferOutput<typeof causeSchema>>(cause: Saved): Saved {
   return { ...cause, parts: cause.parts ?? oldCauseParts(cause.text, cause.fact) };

@@ -21,7 +21,7 @@ async function causeIn(changes: readonly Change[], run = "TestInitialElection2A"
 }
 
 describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () => {
-  test("a reply that is passed by value is named with its call", async () => {
+  test("a reply that is passed by value is named", async () => {
     const call = `Call("Raft.RequestVote", &args, reply)`;
     const { check, lines } = await causeIn([
       ...inRaft([[`Call("Raft.RequestVote", &args, &reply)`, call]]),
@@ -33,7 +33,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
       ],
       ["labrpc/labrpc.go", '"bytes"', '$&; "log"'],
     ]);
-    assert.deepEqual([check, lines[0]], ["call-fits-handler", `if !rf.peers[i].${call} {`]);
+    assert.deepEqual([check, lines], ["call-fits-handler", []]);
   });
 
   test("a struct with only lower-case fields is named with their declarations", async () => {
@@ -47,7 +47,7 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
     assert.deepEqual([check, lines], ["fields-are-exported", ["term int"]]);
   });
 
-  test("heartbeats that come far too often are named with their rate and their pause", async () => {
+  test("heartbeats that come far too often are named with their rate, and no line is guessed", async () => {
     const pause = "time.Sleep(heartbeat / 10)";
     const { check, text, lines } = await causeIn([
       ...inRaft([["time.Sleep(heartbeat)", pause]]),
@@ -59,6 +59,6 @@ describe("mistakes of beginners", { concurrency: true, timeout: 120_000 }, () =>
     ]);
     assert.equal(check, "messages-are-few");
     assert.match(text, /each follower gets about \d+ heartbeats a second/);
-    assert.deepEqual(lines, [pause, "const heartbeat = 20 * time.Millisecond"]);
+    assert.deepEqual(lines, []);
   });
 });

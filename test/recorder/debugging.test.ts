@@ -363,7 +363,7 @@ test("the diagnosis of a wrong leader stops at its line after the vote, and not 
     [
       `node ${diagnosis.cause?.node} · elect`,
       `raft.go:${diagnosis.cause?.places[0]?.line}`,
-      "votes++",
+      "rf.role = leader",
       "false",
     ],
   );

@@ -64,14 +64,14 @@ const changes: readonly (readonly [string, string])[] = [
   ],
 ];
 
-/** For each bug: the code and the sentence of its diagnosis, and the function to which it leads. */
-const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner: string]>> = {
+/** For each bug: the code and the sentence of its diagnosis, and the function if it names one. */
+const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?: string]>> = {
   AppendsAgain: [
     "log-is-what-was-accepted",
     /^node 1 gets entry 1 again .* its log already has$/,
     "AppendEntries",
   ],
-  DropsEntries: ["log-is-what-was-accepted", /it has not stored entry 2\b/, "AppendEntries"],
+  DropsEntries: ["log-is-what-was-accepted", /it has not stored entry 2\b/],
   CutsItsLog: ["log-is-what-was-accepted", /^node 1 .* it has cut its log/, "AppendEntries"],
   KeepsConflict: [
     "log-is-what-was-accepted",
@@ -110,7 +110,7 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner:
     "send",
   ],
   StampsWhatItSends: ["request-describes-own-log", /entry 3 stamped as term 3/, "send"],
-  CountsRefusals: ["only-success-is-counted", /^node 1 .* node 2 has refused it/, "send"],
+  CountsRefusals: ["only-success-is-counted", /^node 1 .* node 2 has refused it/],
   IgnoresLogs: [
     "vote-for-up-to-date-log",
     /^node 1 votes for node 2, although both logs end in term \d, and node 2's has 2 entries/,

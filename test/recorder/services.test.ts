@@ -78,13 +78,12 @@ test("the trace has the nodes and the clients of one group, and no group has a f
   assert.equal(new Set(nodesOf("saved")).size, 3);
 });
 
-test("a broken rule is found in every group, at its line in Raft's folder", async () => {
+test("a broken rule is found in every group", async () => {
   const groups = new Set<string>();
   const { findings, events } = await record(undefined, "vote-is-saved");
-  for (const { text, at, places } of findings.filter(({ code }) => code === "vote-is-saved")) {
+  for (const { text, at } of findings.filter(({ code }) => code === "vote-is-saved")) {
     groups.add(text.slice(0, text.indexOf(":")));
     assert.equal(events[at.seq], at);
-    assert.equal(places?.[0]?.file, "../raft/raft.go");
   }
   assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
 });
@@ -110,7 +109,7 @@ test("a saved log that cannot be read is said not to be judged", async () => {
   assert.match(reasons.join("\n"), /could not decode a saved state/);
 });
 
-test("a command that a node does not apply is the likely cause if the test fails", async () => {
+test("a command that a node does not apply is a hint if the test fails", async () => {
   const { diagnoses, findings } = await record(undefined, "skips-an-entry", "TestSkipped");
   assert.match(
     diagnoses[0]?.cause?.text ?? "",

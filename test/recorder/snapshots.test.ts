@@ -44,8 +44,8 @@ const changes: readonly Change[] = [
   ]),
 ];
 
-/** The tests of snapshots_test.go with their causes. */
-const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
+/** The tests of snapshots_test.go with their causes, and the function if one is named. */
+const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?: string]>> = {
   AppliesOwnSnapshot: [
     "snapshot-matches-index",
     /^node 2 .* its own snapshot, which ends with entry 10\./,
@@ -53,21 +53,29 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp]>> = {
   SaveErasesSnapshot: [
     "save-keeps-snapshot",
     /^node 2 .* erases its saved snapshot up to entry 10;/,
+    "persist",
   ],
   InstallsOldSnapshot: [
     "snapshot-is-newer",
     /^node 2 applies the snapshot up to entry 20 .* must ignore/,
+    "InstallSnapshot",
   ],
   RestartsAtZero: [
     "applied-in-order",
     /^node 2 restarts from a snapshot up to entry 10, but applies entry 1 /,
+    "Make",
   ],
   NeverTrims: [
     "snapshot-trims-log",
     /up to entry 20, but its saved log still begins with entry 1\./,
+    "Snapshot",
+  ],
+  StartReturnsNext: [
+    "start-returns-index",
+    /returns index 2 .* stores and applies it as entry 1$/,
+    "Start",
   ],
   SnapshotIndexIsNotSaved: ["log-survives-restart", /has lost its snapshot's index 10/],
-  StartReturnsNext: ["start-returns-index", /returns index 2 .* stores and applies it as entry 1$/],
 };
 
 /** No rule explains these failures. The first is the tester's own mistake. */
@@ -88,12 +96,12 @@ before(async () => {
 
 after(() => rm(root, { recursive: true, force: true }));
 
-for (const [bug, [code, text]] of Object.entries(bugs)) {
+for (const [bug, [code, text, owner]] of Object.entries(bugs)) {
   test(`the bug ${bug} is the cause of the failed test, under the rule ${code}`, () => {
     const cause = recorded.diagnoses.find((each) => each.test === `Test${bug}`)?.cause;
     assert.match(cause?.text ?? "", text);
     assert.equal(cause?.check, code);
-    assert.equal(cause.places[0]?.file, "raft.go");
+    assert.equal(cause.places[0]?.function, owner);
   });
 }
 

@@ -87,6 +87,5 @@ for (const [bug, [code, text]] of Object.entries(bugs)) {
     const cause = diagnoses[0]?.cause;
     assert.match(cause?.text ?? "", text);
     assert.equal(cause?.check, code);
-    assert.equal(cause.places[0]?.file, "raft.go");
   });
 }

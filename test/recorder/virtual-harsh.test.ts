@@ -28,12 +28,12 @@ const changes = inRaft([
   ],
 ]);
 
-/** For each bug: the words of its diagnosis, and a piece of the first line to which that leads. */
-const bugs: Readonly<Record<string, readonly [RegExp, string]>> = {
-  "old reply": [/acts on a late reply/, "reply.Success"],
-  "old vote": [/Perhaps it counts \d late votes? of an earlier term/, "reply.VoteGranted"],
-  "leader-commits-own-term": [/must first commit an entry of its own term/, "rf.commit"],
-  "late term": [/under the same lock with which it reads its term/, "rf.currentTerm"],
+/** For each bug: the words of its diagnosis. Without the lines that ran, these rules name no place. */
+const bugs: Readonly<Record<string, RegExp>> = {
+  "old reply": /acts on a late reply/,
+  "old vote": /Perhaps it counts \d late votes? of an earlier term/,
+  "leader-commits-own-term": /must first commit an entry of its own term/,
+  "late term": /under the same lock with which it reads its term/,
 };
 
 /** A change of the patch changes each run, so the tests search for their seeds. */
@@ -62,14 +62,14 @@ async function ran(bug: string, number: number, more: Partial<RecordOptions["see
   return { ...(await recordTests({ ...options, onOutput }, builds)), schedule, output };
 }
 
-for (const [bug, [words, line]] of Object.entries(bugs)) {
-  test(`under harsh faults, the bug "${bug}" is named with its line`, async (t) => {
+for (const [bug, words] of Object.entries(bugs)) {
+  test(`under harsh faults, the bug "${bug}" is named`, async (t) => {
     for (let number = 1; number <= mostSeeds; number++) {
       const cause = (await ran(bug, number)).diagnoses[0]?.cause;
       if (cause === undefined) continue;
       t.diagnostic(`seed ${number}`);
       assert.match(cause?.text ?? "", words);
-      assert(cause?.places[0]?.code.includes(line), JSON.stringify(cause?.places));
+      assert.deepEqual(cause?.places, []);
       return;
     }
     assert.fail(`not found with ${mostSeeds} seeds`);

@@ -191,14 +191,14 @@ test("a loop that spins is counted, but makes the recording no longer", async ()
   assert(spins.length < 9);
 });
 
-test("a guess that did not run gives way to the line that wrote the reply, with its condition", async () => {
+test("a wrong vote leads to the line that wrote the reply, with its condition", async () => {
   assert.deepEqual(await placesOf("newer term wins", "vote-for-up-to-date-log", "TestBehind2B"), [
     "set VoteGranted to true at raft, in RequestVote: rf.votedFor, reply.Term, reply.VoteGranted = args.CandidateId, args.Term, true",
     "under the condition at raft: if isNews {",
   ]);
 });
 
-test("of two lines that grant a vote, the one that ran is confirmed and the other is dropped", async () => {
+test("of two lines that grant a vote, only the one that ran is named", async () => {
   const rule = "vote-for-up-to-date-log";
   const [first, second, ...rest] = await placesOf(rule, rule, "TestBehind2B");
   assert.equal(first, "set VoteGranted to true at raft, in RequestVote: reply.VoteGranted = true");
@@ -225,12 +225,8 @@ test("two votes in a term lead to the line that cleared the first", async () => 
   );
 });
 
-test("the lines that ran just before a panic are known, and a suspect that never ran is dropped", async () => {
-  const guessesIn = async (lab: string) => {
-    const { diagnoses } = await ran("stumbles", {}, {}, lab);
-    const places = diagnoses[0]?.cause?.places ?? [];
-    return places.filter(({ precision }) => precision === "probable").map(({ code }) => code);
-  };
-  assert.equal((await guessesIn(plain)).length, 2);
-  assert.deepEqual(await guessesIn(root), ["rf.lastApplied = -5"]);
+test("a panic on an index has the lines of its stack, and no guess at where the index comes from", async () => {
+  const places = (await ran("stumbles")).diagnoses[0]?.cause?.places ?? [];
+  assert.equal(places.at(-1)?.code, "_ = rf.log[rf.lastApplied]");
+  assert(places.every(({ precision }) => precision === "exact"));
 });

@@ -4,8 +4,8 @@ import type { ObservedFinding } from "./model/detector.ts";
 
 /** The text of a finding, its parts, and the clues of the fact and of each possible cause. */
 export function wordedFinding(found: ObservedFinding): Pick<Finding, "text" | "parts" | "clues"> {
-  const { text: fact, details, cause, possibleCauses, advice, remarks } = found;
-  const parts = { fact, details, cause, possibleCauses, advice, remarks };
+  const { text: fact, details, cause, possibleCauses, advice, guess, remarks } = found;
+  const parts = { fact, details, cause, possibleCauses, advice, guess, remarks };
   const hasClues = found.clues !== undefined || possibleCauses !== undefined;
   const clues = [...(found.clues ?? []), ...(possibleCauses ?? []).flatMap((each) => each.clues)];
   return { text: wholeText(parts), parts, ...(hasClues && { clues }) };

@@ -165,12 +165,16 @@ function isCause({ rule }: Finding): boolean {
   return !symptoms.includes(rule);
 }
 
+export function isPanic({ rule }: Pick<Finding, "rule">): boolean {
+  return rule === "no-panic" || rule === "snapshot-entries-are-not-read";
+}
+
 export function isPanicOnIndex({ panic = "" }: Finding): boolean {
   return /index|out of range/i.test(panic);
 }
 
 /** The stack of a panic does not always show its node. */
-function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
+export function leadsToPanic({ rule, node, at }: Finding, ending: Finding): boolean {
   if (!isPanicOnIndex(ending) || !leadingToPanic.includes(rule)) return false;
   const isTooShort = shorteningLog.includes(rule) && ending.panic?.includes("with length") === true;
   const mayBeSameNode = (ending.node ?? node) === node;

@@ -30,7 +30,15 @@ export {
   withRemark,
   wordedCause,
 } from "./finding-parts.ts";
-export { endingFault, firstCause, isOnlyEffect, isPanicOnIndex, repeatsIn } from "./first-cause.ts";
+export {
+  endingFault,
+  firstCause,
+  isOnlyEffect,
+  isPanic,
+  isPanicOnIndex,
+  leadsToPanic,
+  repeatsIn,
+} from "./first-cause.ts";
 export { Highest } from "./model/highest.ts";
 export { messageDetectors } from "./message-detectors.ts";
 export { ObservedChecker, observedDetectors } from "./observed-checker.ts";

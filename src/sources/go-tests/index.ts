@@ -7,11 +7,11 @@
 //    `sources/translation` finds the paper's names for the student's fields, and writes the trace. `faults/` adds
 //    hangs, panics, races and the end of a failed test. `output/` reads why the tester failed the test.
 // 3. The detectors in `rules/observed` judge the facts. They know no source code, so a finding has clues, such
-//    as "the handler of RequestVote, near votedFor". Those in `rules/observed/variables` also get the variables of
+//    as "the handler of RequestVote". Those in `rules/observed/variables` also get the variables of
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
-// 4. `diagnosis/source-places.ts` turns the clues into lines, and `diagnosis/mistakes.ts` adds guesses from the
-//    source alone. Both read statements in one form, whatever their layout (`lab/student-function.ts`).
-//    `diagnosis/witnessed-places.ts` corrects the guesses by the lines that ran.
+// 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it. Without one, `diagnosis/source-places.ts`
+//    may name a function. `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one
+//    form, whatever their layout (`lab/student-function.ts`).
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
 //    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
 //

@@ -134,7 +134,7 @@ function diagnosedText(
     const guess = cause ? [...reasonsTexts(cause, say).map(inLine), ...placesOf(cause)] : [];
     return [how, unknown, ...ending, ...guess, ...listOf(lastEvents), ...second, ...evidence];
   }
-  const label = cause.isHint ? say("What is likely wrong:") : say("What is wrong:");
+  const label = cause.isHint ? say("A hint:") : say("What is wrong:");
   const paper = cause.section === "" ? "" : ` (${say("Raft paper {0}", cause.section)})`;
   const whose =
     (diagnosis.service ?? diagnosis.library) === undefined ? label : causeHeading(diagnosis, say);
@@ -184,8 +184,7 @@ function verdictText(
     const text = inNames(finding.text, words);
     const paper = section === "" ? "" : ` (${say("Raft paper {0}", section)})`;
     const details = inNames(detailsOf(finding), words);
-    const label =
-      finding.certainty === "likely" ? say("What is likely wrong:") : say("What is wrong:");
+    const label = finding.certainty === "likely" ? say("A hint:") : say("What is wrong:");
     paragraphs.push(`**${label}** ${inLine(text)}${paper}`);
     if (details !== "") paragraphs.push(inLine(details));
   }

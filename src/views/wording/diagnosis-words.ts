@@ -34,13 +34,8 @@ export function causeHeading(diagnosis: Diagnosis, say: Say): string {
   if (service?.raft === "broken") return say("Look at your Raft first:");
   if (service?.raft === "brokenToo")
     return say("Your Raft broke a rule, too, but this is in the service:");
-  if (earlier === undefined) {
-    return cause.isHint ? say("The likely cause:") : say("The first mistake:");
-  }
-  const isFromStack = cause.places.some(({ precision, did }) => precision === "exact" && !did);
-  return isFromStack && !cause.isHint
-    ? say("What stopped the test:")
-    : say("What probably stopped the test:");
+  if (cause.isHint) return say("A hint:");
+  return earlier === undefined ? say("The first mistake:") : say("A mistake:");
 }
 
 /** In a lab on top of Raft, the student first needs to know in which file to search. */
@@ -73,7 +68,7 @@ export function serviceHeading({ service }: Diagnosis, say: Say): string {
 }
 
 export function earlierLabel({ isHint }: Cause, say: Say): string {
-  return isHint ? say("Probably an earlier mistake:") : say("An earlier mistake:");
+  return isHint ? say("An earlier hint:") : say("An earlier mistake:");
 }
 
 function causePartsOf({ text, parts }: Cause): CauseParts {
@@ -106,14 +101,14 @@ export function reasonsTexts(cause: Cause, say: Say): readonly string[] {
     advice,
     remarks = [],
   } = causePartsOf(cause);
-  const { repeats } = cause;
+  const { repeats, isHint } = cause;
   const again =
     repeats === 1
       ? say("It happened at least 1 more time.")
       : say("It happened at least {0} more times.", repeats);
   return [
     ...details.map((text) => text.charAt(0).toUpperCase() + text.slice(1)),
-    ...(why === undefined ? [] : [say("The cause: {0}", why)]),
+    ...(why === undefined ? [] : [isHint ? say("Perhaps {0}", why) : say("The cause: {0}", why)]),
     ...(possibleCauses.length === 0 ? [] : [say("Perhaps {0}", possibleCauses.join(", or "))]),
     ...(advice === undefined ? [] : [advice]),
     ...guessTexts(cause, say),
@@ -150,7 +145,9 @@ export function placeText(place: SourcePlace, say: Say): string {
   const { file, line, precision, did, function: name } = place;
   const at = `${file}:${line}`;
   if (did?.kind === "returned") return say("returned at {0}, in {1}", at, name);
-  if (did !== undefined) return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
+  if (did?.kind === "applied") return say("sent to the service at {0}, in {1}", at, name);
+  if (did?.kind === "wrote")
+    return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
   switch (precision) {
     case "exact":
       return name === "" ? say("at {0}", at) : say("at {0}, in {1}", at, name);

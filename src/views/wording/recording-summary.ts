@@ -1,6 +1,5 @@
 import type { Cause } from "../../rules/index.ts";
 import { harshFaults, type Coverage } from "../../rules/observed/index.ts";
-import { hasFact } from "./diagnosis-words.ts";
 import type { Say } from "./say.ts";
 import {
   exercisedIn,
@@ -81,10 +80,9 @@ function testsResult(recorded: SummedTests, say: Say): string {
   const names = [...new Set([...tests.map(({ name }) => name), ...failed])];
   const all = names.length === 1 ? names.join("") : say("{0} tests", names.length);
   if (exitCode !== 0 && failed.length > 0) {
-    const found = countsWithCauses(errors, hints, diagnoses, say) ?? counts;
     return names.length === 1
-      ? say("{0} failed: {1}.", all, found)
-      : say("{0} of {1} failed ({2}): {3}.", failed.length, all, failed.join(", "), found);
+      ? say("{0} failed: {1}.", all, counts)
+      : say("{0} of {1} failed ({2}): {3}.", failed.length, all, failed.join(", "), counts);
   }
   if (exitCode === null) return say("You stopped the run after {0} had begun: {1}.", all, counts);
   if (exitCode !== 0) return say("go test failed, but not during a test: {0}.", counts);
@@ -97,23 +95,6 @@ function testsResult(recorded: SummedTests, say: Say): string {
   return [...last.values()].every((outcome) => outcome === "passed")
     ? say("{0} passed: {1}.", all, counts)
     : say("No failure in {0}: {1}.", all, counts);
-}
-
-/** A hint that explains a failure is counted as its likely cause. Undefined if there is none. */
-function countsWithCauses(
-  errors: number,
-  hints: number,
-  diagnoses: SummedTests["diagnoses"],
-  say: Say,
-): string | undefined {
-  const causes = diagnoses.flatMap(({ cause }) => (cause?.isHint && hasFact(cause) ? [cause] : []));
-  if (causes.length === 0) return undefined;
-  const others = causes.reduce((left, { repeats }) => left - 1 - repeats, hints);
-  return [
-    causes.length === 1 ? say("1 likely cause") : say("{0} likely causes", causes.length),
-    ...(errors === 0 ? [] : [errors === 1 ? say("1 error") : say("{0} errors", errors)]),
-    ...(others <= 0 ? [] : [others === 1 ? say("1 hint") : say("{0} hints", others)]),
-  ].join(", ");
 }
 
 function searchResult(search: SummedSearch, say: Say): string {

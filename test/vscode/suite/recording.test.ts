@@ -84,7 +84,7 @@ suite("recording a student's own Raft", () => {
     assert.deepEqual(await readdir(folder), before);
   });
 
-  test("a broken rule is named at its line in the handler, even if the test passes", async function () {
+  test("a broken rule is named at its handler, even if the test passes", async function () {
     this.timeout(120_000);
     process.env[breaking] = "one-vote-per-term";
     // Votes are split by chance, so in some runs no node has the opportunity to vote twice.
@@ -100,7 +100,7 @@ suite("recording a student's own Raft", () => {
         .find(({ message }) => /votes for node \d and for node \d/.test(message));
     const problem = await until("the problem", votesTwice);
     const { document } = await vscode.window.showTextDocument(uri);
-    assert.equal(document.getText(problem.range), "rf.votedFor = args.CandidateId");
+    assert.equal(document.getText(problem.range), "RequestVote");
     if (hasWindow) {
       await vscode.commands.executeCommand("workbench.actions.view.problems");
       await screenshot("recording-problems");

@@ -116,7 +116,7 @@ function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly str
   return [head, ...lines, ...ending, ...service, ...second, ...evidence];
 }
 
-/** A cause below its heading. The heading says if it is only likely, so it is never labelled as a hint. */
+/** A cause below its heading. The heading says if it is a hint, so only an error has a label. */
 export function causeLines(
   cause: Cause,
   test: string,

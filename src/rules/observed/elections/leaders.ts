@@ -3,7 +3,7 @@ import { majorityOf, type Term } from "../../../raft/index.ts";
 import { TermLeaders } from "../../checks/index.ts";
 import type { Allegation } from "../model/allegation.ts";
 import { callIn, grantedBy } from "../model/calls.ts";
-import { callerClue, maybe } from "../model/clues.ts";
+import { callerClue, maybe, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -197,7 +197,7 @@ function termNotSet(call: Call, cluster: ObservedCluster): ObservedFinding {
   const { from, method } = call;
   const text = `node ${from} sends ${method} with the term 0, but it is in term ${cluster.termOf(from)}`;
   const advice = "The request must carry its currentTerm";
-  const clues = [callerClue(call, ["Args{", "Request{", "term:"])];
+  const clues = [callerClue(call)];
   return { about: method, text, advice, call, node: from, clues };
 }
 
@@ -227,7 +227,7 @@ function withoutElection(
   const text = `node ${from} sends ${method} in term ${request.term}, but it has not asked for votes in this term`;
   const mayHaveAdoptedTerm = received.newest.of(from) >= request.term;
   if (mayHaveAdoptedTerm) {
-    const readsTerm = callerClue(call, ["term:", "term=rf.current", "currentTerm"]);
+    const readsTerm = callerClue(call);
     const possibleCauses = [
       maybe(unchecked, readsTerm),
       maybe("it stays leader when it takes over a newer term"),
@@ -257,17 +257,13 @@ function withoutMajority(
   const text = `node ${node} leads term ${term} with ${counted(votes.size + 1, "vote")}, its own included, but a majority of ${members} nodes is ${needed}`;
   const late = maybe(
     `it counts ${counted(lateVotes, "late vote")} of an earlier term`,
-    callerClue({ method }, ["voteGranted", "++"]),
+    replyClue({ method }),
   );
-  const refused = maybe(
-    `it counts ${counted(refusals, "refusal")}, too`,
-    callerClue({ method }, ["++", "+=", "vote", "count"]),
-  );
+  const refused = maybe(`it counts ${counted(refusals, "refusal")}, too`, replyClue({ method }));
   const miscounts = [
     ...(lateVotes >= lacking ? [late] : []),
     ...(refusals >= lacking ? [refused] : []),
   ];
-  if (miscounts.length === 0)
-    return { text, clues: [callerClue({ method }, ["/2", "majority", "vote"])] };
+  if (miscounts.length === 0) return { text, clues: [replyClue({ method })] };
   return { text, possibleCauses: [...miscounts, maybe("it is content with too few votes")] };
 }

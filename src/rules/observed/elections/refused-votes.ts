@@ -100,7 +100,7 @@ function refusalFinding({ call, advantage, theirs, own }: Refusal): ObservedFind
   const { from, to: node, request, requestEvent, replyEvent: at } = call;
   const text = `node ${node} refuses its vote to node ${from} in term ${request.term}, although node ${from}'s log ${logEndText(theirs)} and its own ${logEndText(own)}`;
   const advice = reasons[advantage];
-  const clues = [handlerClue(call, ["LastLogIndex", "LastLogTerm"])];
+  const clues = [handlerClue(call)];
   return {
     about: "",
     text,

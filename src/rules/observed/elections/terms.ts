@@ -22,7 +22,7 @@ export const oldTermsAreRefused: ObservedDetector = {
       if (!acceptsOlderTerm(call, term)) return;
       const text = `node ${to} accepts ${method} of term ${request.term} from node ${from}, although it was in term ${term} before`;
       const advice = "A node must refuse older terms";
-      const clues = [handlerClue(call, ["term<", "currentTerm>", "term"])];
+      const clues = [handlerClue(call)];
       const because = [call.requestEvent];
       found({ about: `${to} ${request.term}`, text, advice, call, because, node: to, clues });
     };
@@ -52,8 +52,8 @@ export const observedTermsNeverGoBack: ObservedDetector = {
 
 /** The saved numbers have no names, so they can only show that the term is not among them. */
 function whyForgotten(term: Term, numbers: readonly number[]): Omit<Allegation, "text"> {
-  const save = { kind: "save", mentions: ["currentTerm", "Encode", "term"] } as const;
-  const read = { kind: "restart", mentions: ["currentTerm", "Decode", "term"] } as const;
+  const save = { kind: "save" } as const;
+  const read = { kind: "restart" } as const;
   const isUnsaved = numbers.length > 0 && !numbers.includes(term);
   if (isUnsaved) return { cause: "it had not saved that term", clues: [save] };
   return {

@@ -82,8 +82,8 @@ function causesOf(
   hasVoted: boolean,
 ): readonly PossibleCause[] {
   const { lastLogIndex = 0, lastLogTerm = 0 } = call.request;
-  const compares = handlerClue(call, ["LastLogIndex", "LastLogTerm"]);
-  const remembers = handlerClue(call, ["votedFor"]);
+  const compares = handlerClue(call);
+  const remembers = handlerClue(call);
   const vote = hasVoted
     ? maybe("it does not reset votedFor in a new term", remembers)
     : maybe("it takes the first value of votedFor for a vote", remembers);

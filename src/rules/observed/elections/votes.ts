@@ -12,8 +12,6 @@ import { savedEndOf } from "../model/placed-log.ts";
 import { sentFieldText } from "../model/quotes.ts";
 import { isNewer, type LogEnd } from "../model/rebuilt-log.ts";
 
-const clearsVote = { kind: "shape", shape: "voteClearedInTerm" } as const;
-
 /**
  * The call in which a node grants its vote. A request may arrive when its sender already leads the term. A
  * vote then decides nothing, and many programs grant it because they keep the leader in votedFor.
@@ -45,12 +43,10 @@ export const observedOneVotePerTerm: ObservedDetector = {
       const about = `${to} ${request.term}`;
       const text = `node ${to} votes for node ${before.from} and for node ${from} in term ${request.term}`;
       const blame = { about, call, because: [before.requestEvent, before.replyEvent], node: to };
-      const mentions = ["votedFor"];
-      if (!hasRestarted)
-        return found({ ...blame, text, clues: [clearsVote, handlerClue(call, mentions)] });
+      if (!hasRestarted) return found({ ...blame, text, clues: [handlerClue(call)] });
       const possibleCauses = [
-        maybe("it does not read its vote back", { kind: "restart", mentions }),
-        maybe("it had not saved its vote", { kind: "save", mentions }),
+        maybe("it does not read its vote back", { kind: "restart" }),
+        maybe("it had not saved its vote", { kind: "save" }),
         maybe("it votes twice even without a restart"),
       ];
       found({ ...blame, text: `${text}, with a restart in between`, possibleCauses });
@@ -89,11 +85,7 @@ export const candidateVotesForItself: ObservedDetector = {
       if (vote === undefined || candidacy === undefined) return;
       const text = `node ${node} asks for votes in term ${call.request.term}, and votes for node ${vote.from} in the same term`;
       const other = asked === undefined ? candidacy.requestEvent : vote.replyEvent;
-      const clues = [
-        clearsVote,
-        callerClue(call, ["votedFor", "currentTerm"]),
-        handlerClue(call, ["votedFor"]),
-      ];
+      const clues = [callerClue(call), handlerClue(call)];
       found({ about, text, call, because: [other], certainty: "likely", node, clues });
     };
   },
@@ -141,8 +133,8 @@ export const voteIsSaved: ObservedDetector = {
       const arePlacesConfirmed = explained.size > 1;
       const certainty = arePlacesConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
-      const handler = handlerClue(call, ["votedFor", "CandidateId"]);
-      const save = { kind: "save", mentions: ["votedFor", "Encode"] } as const;
+      const handler = handlerClue(call);
+      const save = { kind: "save" } as const;
       // If other votes were saved, the code that saves is right, and the handler has not called it.
       const clues = arePlacesConfirmed ? [handler] : [handler, save];
       found({
@@ -240,19 +232,10 @@ function whyGranted(
     const advice = `${call.method} must carry LastLogIndex and LastLogTerm`;
     return { advice, clues: [{ kind: "handler", method: call.method }] };
   }
-  const field = own.term === theirs.term ? "LastLogIndex" : "LastLogTerm";
-  const compares = handlerClue(call, [field]);
-  const skips = maybe(
-    "it grants this vote without comparing the logs",
-    handlerClue(call, ["Granted", "true"]),
-  );
+  const compares = handlerClue(call);
+  const skips = maybe("it grants this vote without comparing the logs", handlerClue(call));
   const restarts = logs.historyOf(call.to).hasRestarted
-    ? [
-        maybe("it has not read its log back after its restart", {
-          kind: "restart",
-          mentions: ["Decode", "log"],
-        }),
-      ]
+    ? [maybe("it has not read its log back after its restart", { kind: "restart" })]
     : [];
   const isLongEnough = theirs.index >= own.index;
   const usual = isLongEnough

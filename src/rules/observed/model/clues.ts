@@ -1,19 +1,26 @@
-import type { Clue, PossibleCause } from "../../finding.ts";
+import type { Clue, IndexVariable, PossibleCause } from "../../finding.ts";
 import type { Call } from "./facts.ts";
+
+type Variables = readonly IndexVariable[];
 
 /** A cause that the evidence leaves open, and where to look for it. */
 export function maybe(text: string, ...clues: readonly Clue[]): PossibleCause {
   return { text, clues };
 }
 
-/** Points at the handler of the call, at a line with one of these words. */
-export function handlerClue({ method }: Pick<Call, "method">, mentions: readonly string[]): Clue {
-  return { kind: "handler", method, mentions };
+/** Points at the code that handles the call. */
+export function handlerClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "handler", method, variables };
 }
 
-/** Points at the code that makes the call, at a line with one of these words. */
-export function callerClue({ method }: Pick<Call, "method">, mentions: readonly string[]): Clue {
-  return { kind: "caller", method, mentions };
+/** Points at the code that makes the call. */
+export function callerClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "caller", method, variables };
+}
+
+/** Points at the code that gets the reply to the call. */
+export function replyClue({ method }: Pick<Call, "method">, variables: Variables = []): Clue {
+  return { kind: "reply", method, variables };
 }
 
 /** Where a node that has lost state at a restart may be wrong, if we do not see what it saves. */

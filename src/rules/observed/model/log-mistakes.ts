@@ -1,6 +1,6 @@
 import type { Entry, LogIndex } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import type { PossibleCause } from "../../finding.ts";
+import type { IndexVariable, PossibleCause } from "../../finding.ts";
 import type { Allegation } from "./allegation.ts";
 import type { AppendHistory, Handled } from "./append-history.ts";
 import { isHeartbeat } from "./calls.ts";
@@ -64,7 +64,7 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   const lost = lostEntry(suspect, claim.index + 1, shown);
   if (lost === undefined) return wrongIndex;
   if (lost.rule === "log-survives-restart" || endsWithLateRequest) return lost;
-  return orElse(lost, maybe("its LastLogIndex is wrong", callerClue(call, ["LastLogIndex"])));
+  return orElse(lost, maybe("its LastLogIndex is wrong", callerClue(call)));
 }
 
 /** The evidence leaves another cause open, so the mistake's own cause is only a possible one. */
@@ -91,13 +91,7 @@ function wrongCandidacy(
     log.end === undefined && log.least === 0 ? "its messages show no such entry" : `its log ${end}`;
   const text = `node ${node} asks for votes in term ${call.request.term} with ${sentFieldText(call, field)}, but ${shown}`;
   const advice = "The request must name the last entry of the log";
-  return wrongRequest(node, call, { text, advice }, wordsOfField(call, field));
-}
-
-/** No log yields a negative value, so it is probably written in the source. */
-function wordsOfField(call: Call, field: Parameters<typeof sentValue>[1]): readonly string[] {
-  const value = sentValue(call, field) ?? 0;
-  return value < 0 ? [field, `=${value}`] : [field];
+  return wrongRequest(node, call, { text, advice });
 }
 
 /** A leader names or sends an entry that its log cannot have. */
@@ -118,26 +112,19 @@ export function wrongEntrySent(
   if (isPlaceholder) {
     const text = `${sends} with an empty entry of term 0 as entry ${index}`;
     const advice = `The Entries must begin after ${sentFieldText(call, "prevLogIndex")}, and leave out the placeholder`;
-    return wrongRequest(node, call, { text, advice }, ["Entries", "nextIndex"]);
+    return wrongRequest(node, call, { text, advice }, ["nextIndex"]);
   }
   const isStampedAnew = lacked.term === term && isSameCommand(entry, log.entryAt(index));
   if (isStampedAnew) {
     const text = `${sends} with entry ${index} stamped as term ${term}, but that entry is of term ${held}`;
-    return wrongRequest(node, call, { text, advice: keepsTerm }, [
-      "Entries",
-      "Term",
-      "currentTerm",
-    ]);
+    return wrongRequest(node, call, { text, advice: keepsTerm });
   }
   const kept = extraEntry(suspect, lacked, shown) ?? movedEntry(suspect, call, index, entry);
   if (kept !== undefined) return kept;
   if (index > log.most) {
     const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
     const possibleCauses = [
-      maybe("it does not give a new entry its currentTerm", {
-        kind: "start",
-        mentions: ["Term", "append"],
-      }),
+      maybe("it does not give a new entry its currentTerm", { kind: "start" }),
       maybe("it has stored an entry that it did not accept"),
     ];
     return { rule: "request-describes-own-log", node, text, possibleCauses, call };
@@ -147,7 +134,7 @@ export function wrongEntrySent(
     maybe(`${sentFieldText(call, "prevLogIndex")} does not fit the entries`),
     maybe("its log has changed"),
   ];
-  return wrongRequest(node, call, { text, possibleCauses }, ["PrevLogIndex", "Entries"]);
+  return wrongRequest(node, call, { text, possibleCauses });
 }
 
 const keepsTerm = "An entry must keep the term in which it was created";
@@ -161,8 +148,7 @@ function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): Log
     ? `its log ${logEndText({ index: log.most })}`
     : `that entry is of term ${log.termAt(previous.index)}`;
   const text = `node ${node} sends ${call.method} in term ${term} with ${sentPreviousText(call)}, but ${own}`;
-  const fields = isBeyondLog ? ["PrevLogIndex", "nextIndex"] : wordsOfField(call, "prevLogTerm");
-  const wrong = wrongRequest(node, call, { text }, fields);
+  const wrong = wrongRequest(node, call, { text }, isBeyondLog ? ["nextIndex"] : []);
   const isOfNoEntry = (sentValue(call, "prevLogTerm") ?? 0) < 0;
   if (previous.term === term || isOfNoEntry) return wrong;
   const shown = `it sends ${sentPreviousText(call)} as the leader of term ${term}`;
@@ -194,7 +180,7 @@ export function misplacedEntry(
 ): LogMistake {
   const text = `node ${node} sends its entry ${place} as entry ${index} in ${call.method}`;
   const advice = "PrevLogIndex must be the index just before the first of the Entries";
-  return wrongRequest(node, call, { text, advice }, ["PrevLogIndex", "nextIndex"]);
+  return wrongRequest(node, call, { text, advice }, ["nextIndex"]);
 }
 
 /** A follower says success, although its log lacks the entry before the new ones. */
@@ -208,13 +194,7 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
     : `its entry ${index} is of term ${log.termAt(index)}`;
   const request = isEmpty ? "a heartbeat" : call.method;
   const text = `node ${node} says success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
-  const mentions = isShort ? ["PrevLogIndex", "len("] : ["PrevLogTerm", "PrevLogIndex"];
-  const wrong = wrongCheck(
-    node,
-    call,
-    { text, advice: "It must refuse" },
-    isEmpty ? ["len(args.Entries)", "Entries"] : mentions,
-  );
+  const wrong = wrongCheck(node, call, { text, advice: "It must refuse" });
   // Only a duplicate of the same term can pass for the previous entry.
   const mayBeRepeated = isShort && log.termAt(log.most) === previous.term;
   const shown = `it accepts ${sentPreviousText(call)}`;
@@ -228,14 +208,12 @@ export function wrongRefusal({ node }: Suspect, call: Call, previous: LogEnd): L
   const text = `node ${node} refuses ${call.method} from node ${call.from} with ${sentPreviousText(call)} again and again, although ${reason}`;
   if (call.reply?.term === 0) {
     const possibleCauses = [maybe("the handler does not fill in the reply that it is given")];
-    return wrongCheck(
-      node,
-      call,
-      { text: `${text}, and its reply has the term 0`, possibleCauses },
-      ["Success"],
-    );
+    return wrongCheck(node, call, {
+      text: `${text}, and its reply has the term 0`,
+      possibleCauses,
+    });
   }
-  return wrongCheck(node, call, { text }, ["PrevLogIndex", "PrevLogTerm", "Success"]);
+  return wrongCheck(node, call, { text });
 }
 
 /** Why a node refuses a request after an entry that it has accepted; undefined if its past gives no reason. */
@@ -270,7 +248,7 @@ export function missedEntry(
   if (mayBeStampedAnew) return orElse(lost, maybe("it has stored it with another term"));
   const hasAcceptedPreviousEntry = history.shown !== 0;
   if (hasAcceptedPreviousEntry) return lost;
-  const checks = handlerClue(call, ["PrevLogIndex", "PrevLogTerm"]);
+  const checks = handlerClue(call);
   return orElse(lost, maybe("it checks the previous entry wrongly", checks));
 }
 
@@ -306,16 +284,8 @@ export function wrongCommand(suspect: Suspect, index: LogIndex, command: string)
   const stores =
     extended === undefined
       ? []
-      : [
-          maybe(
-            "it stores entries at the wrong index",
-            handlerClue(extended.call, ["append(", "Entries"]),
-          ),
-        ];
-  const applies = maybe("it applies entries with the wrong index", {
-    kind: "apply",
-    mentions: ["CommandIndex"],
-  });
+      : [maybe("it stores entries at the wrong index", handlerClue(extended.call))];
+  const applies = maybe("it applies entries with the wrong index", { kind: "apply" });
   const possibleCauses = [...stores, applies];
   return {
     rule: "log-is-what-was-accepted",
@@ -344,7 +314,7 @@ function extraEntry(
   if (hasTermOfSender && !isBeyondLog && held < term) {
     const { call } = extended;
     const text = `node ${call.to} takes entry ${index} of term ${held} from the leader of term ${term}, but later ${shown}`;
-    return wrongStore(call, { text, advice: keepsTerm }, ["Term", "Entries", "append("]);
+    return wrongStore(call, { text, advice: keepsTerm });
   }
   // Copies move the later entries up, so an index then has an earlier entry than it should.
   const isEarlierEntry = term > 0 && (isBeyondLog ? term <= held : term < held);
@@ -357,7 +327,7 @@ function extraEntry(
   const { call } = refused;
   const text = `node ${call.to} refuses entry ${index} from node ${call.from}, but later ${shown}`;
   const cause = "it stores the entries and does not say success";
-  return wrongStore(call, { text, cause }, ["Success"]);
+  return wrongStore(call, { text, cause });
 }
 
 /** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
@@ -368,16 +338,13 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
     const { call } = short;
     const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
     const cause = "it has cut its log, although no entry conflicts";
-    return wrongStore(call, { text, cause }, ["[:", "PrevLogIndex"]);
+    return wrongStore(call, { text, cause });
   }
   if (extended === undefined) return undefined;
   const { call, first, index: last } = extended;
   const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
   const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}`;
-  return wrongStore(call, { text, cause: `it has not stored entry ${index}` }, [
-    "append(",
-    "Entries",
-  ]);
+  return wrongStore(call, { text, cause: `it has not stored entry ${index}` });
 }
 
 function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
@@ -385,8 +352,8 @@ function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: st
   const last = placed && lastIndexOf(placed);
   const text = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
   const mistake = { rule: "log-survives-restart", node, text, call: null } as const;
-  const save = { kind: "save", mentions: ["Encode", "log"] } as const;
-  const read = { kind: "restart", mentions: ["Decode", "log"] } as const;
+  const save = { kind: "save" } as const;
+  const read = { kind: "restart" } as const;
   if (saved === undefined) return { ...mistake, cause: "it has saved nothing", clues: [save] };
   if (last === undefined) {
     const possibleCauses = [
@@ -403,14 +370,14 @@ function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: st
   }
   if (last >= index)
     return { ...mistake, cause: "it has saved the log, but not read it back", clues: [read] };
-  const start = { kind: "start", mentions: ["append("] } as const;
+  const start = { kind: "start" } as const;
   // The code that saves has written a log, so a call of it is missing where the entry was added.
   const clues = [log.termAt(index) === log.ownTerm ? start : added];
   return { ...mistake, cause: `its saved log ${logEndText({ index: last })}`, clues };
 }
 
-/** A follower must save its log after these lines. */
-const added = { kind: "shape", shape: "entriesAdded" } as const;
+/** A follower must save its log before this handler returns. */
+const added = handlerClue({ method: "AppendEntries" });
 
 /** A leader has crashed with committed entries that it has not saved. */
 export function unsavedByLeader(
@@ -420,7 +387,7 @@ export function unsavedByLeader(
 ): LogMistake {
   const text = `node ${node} has committed up to entry ${committed} as a leader, but when it crashes its saved log ${logEndText({ index: saved })}`;
   const advice = "Start must save the entry that it appends";
-  const clues = [{ kind: "start", mentions: ["append("] }] as const;
+  const clues = [{ kind: "start" }] as const;
   return { rule: "log-survives-restart", node, text, advice, call: null, clues };
 }
 
@@ -433,8 +400,7 @@ function placeholderStored(
   const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1, and later node ${call.to} ${shown.slice("it ".length)}`;
   const possibleCauses = [maybe(`node ${call.to} stores the placeholder as an entry`)];
   const advice = "The leader's nextIndex must begin at its last index + 1, and never go below 1";
-  // Many lines set nextIndex, and the messages do not show which one is wrong.
-  return wrongRequest(call.from, call, { text, possibleCauses, advice }, []);
+  return wrongRequest(call.from, call, { text, possibleCauses, advice });
 }
 
 /** A restarted candidate names a last entry before one that it has applied. */
@@ -443,7 +409,7 @@ export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
   const text = `node ${node} had applied entry ${applied} before it crashed, but after the restart it asks for votes with ${sentFieldText(call, "lastLogIndex")}`;
   const possibleCauses = [
     maybe("it does not save its log after each change", added),
-    maybe("it does not read its log back", { kind: "restart", mentions: ["Decode", "log"] }),
+    maybe("it does not read its log back", { kind: "restart" }),
     maybe("only its LastLogIndex is wrong"),
   ];
   return { rule: "log-survives-restart", node, text, possibleCauses, call: null };
@@ -452,27 +418,22 @@ export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
 function conflictKept({ call, index }: Handled, shown: string): LogMistake {
   const text = `node ${call.to} says success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
   const advice = "It must remove the conflicting entry and all that follow it";
-  return wrongStore(call, { text, advice }, ["[:", "Entries", "Term"]);
+  return wrongStore(call, { text, advice });
 }
 
 export function appendedAgain({ call, index }: Handled, shown: string): LogMistake {
   const text = `node ${call.to} gets entry ${index} again from node ${call.from}, and later ${shown}`;
   const cause = "it appends entries that its log already has";
-  return wrongStore(call, { text, cause }, ["append(", "Entries"]);
+  return wrongStore(call, { text, cause });
 }
 
-function wrongStore(call: Call, words: Allegation, mentions: readonly string[]): LogMistake {
-  const clues = [handlerClue(call, mentions)];
+function wrongStore(call: Call, words: Allegation): LogMistake {
+  const clues = [handlerClue(call)];
   return { rule: "log-is-what-was-accepted", node: call.to, ...words, call, clues };
 }
 
-function wrongCheck(
-  node: NodeNumber,
-  call: Call,
-  words: Allegation,
-  mentions: readonly string[],
-): LogMistake {
-  const clues = [handlerClue(call, mentions)];
+function wrongCheck(node: NodeNumber, call: Call, words: Allegation): LogMistake {
+  const clues = [handlerClue(call)];
   return { rule: "previous-entry-is-checked", node, ...words, call, clues };
 }
 
@@ -480,9 +441,9 @@ function wrongRequest(
   node: NodeNumber,
   call: Call,
   words: Allegation,
-  mentions: readonly string[],
+  variables: readonly IndexVariable[] = [],
 ): LogMistake {
-  const clues = [callerClue(call, mentions)];
+  const clues = [callerClue(call, variables)];
   return { rule: "request-describes-own-log", node, ...words, call, clues };
 }
 

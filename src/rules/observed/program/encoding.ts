@@ -19,7 +19,7 @@ export const callFitsHandler: ObservedDetector = {
         if (types === undefined) {
           const text =
             "a node passes its reply to Call by value, so Call cannot fill it in and ends the program: pass a pointer, as in &reply";
-          const clues = answered === undefined ? [] : [callerClue(answered, ["Call("])];
+          const clues = answered === undefined ? [] : [callerClue(answered)];
           found({ about: "", text, call: null, clues });
           continue;
         }

@@ -53,7 +53,7 @@ export const noPanic: ObservedDetector = {
   },
 };
 
-/** Adds to the facts of a panic its cause if the source shows one, and otherwise the node's last events. */
+/** Adds to the facts of a panic a guess if the source suggests one, and otherwise the node's last events. */
 function panicFound(
   panic: Panic,
   text: string,
@@ -66,10 +66,10 @@ function panicFound(
     about: functionText(panic.at),
     text,
     details: flaw === undefined ? [...details, ...past.detailsOf(node)] : details,
-    remarks: flaw && [flawText(flaw)],
+    guess: flaw && flawText(flaw),
     panic: panic.message,
     because: past.eventsOf(node),
-    ...blameOnLines(node, [...(flaw === undefined ? [] : [flaw.at]), ...linesOf(panic)]),
+    ...blameOnLines(node, [...linesOf(panic), ...(flaw ? [{ ...flaw.at, isGuess: true }] : [])]),
   };
 }
 
@@ -79,7 +79,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
     kind === "unsaved"
       ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
       : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
-  return `The node has just restarted, and ${functionText(at)} ${mistake}`;
+  return `the node has just restarted, and ${functionText(at)} ${mistake}`;
 }
 
 function placeOf({ at, callers }: Pick<Panic, "at" | "callers">): string {

@@ -29,7 +29,7 @@ export const startReturnsTerm: ObservedDetector = {
         if (own !== undefined && own !== returned && suspects.get(node)?.leadsOn !== true) {
           const text = `Start on node ${node} returns term ${returned}, but the node leads term ${own}`;
           const advice = "Start must return currentTerm";
-          const clues = [{ kind: "start", mentions: ["term", "return"] }] as const;
+          const clues = [{ kind: "start" }] as const;
           const finding = { about: "", text, advice, call: null, node, at, clues };
           suspects.set(node, { returned, own, leadsOn: false, finding });
         }
@@ -79,13 +79,13 @@ export const leaderAcceptsCommands: ObservedDetector = {
           const text = `Start on node ${node} returns true with index ${index}, and no call of Start returns an index`;
           const advice =
             "The leader must append the command and return its index, and any other node must return false";
-          const clues = [{ kind: "start", mentions: ["-1", "return"] }] as const;
+          const clues = [{ kind: "start" }] as const;
           unwritten ??= { ...blame, text, advice, clues };
         } else accepting.add(node);
         if (index >= 0 && leader !== undefined) {
           const text = `Start on node ${node} returns true, although the node follows node ${leader}, and no leader accepts a command`;
           const advice = "Only the leader may return true";
-          inverted ??= { ...blame, text, advice, clues: [{ kind: "start", mentions: ["leader"] }] };
+          inverted ??= { ...blame, text, advice, clues: [{ kind: "start" }] };
         }
       }
       if (!complains(fact, "noAgreement", "wrongIndex")) return;

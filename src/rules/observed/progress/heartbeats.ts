@@ -51,12 +51,12 @@ export const leaderSendsHeartbeats = stallDetector(
     const waits = elections.filter((each) => awaitedBy(each).length > 0);
     const [wait] = waits;
     const blame = { call, node: leadership.node, at: election.call.requestEvent };
-    const sleeps = callerClue(call, ["heartbeat", "Sleep"]);
+    const sleeps = callerClue(call);
     const isWaitingTheCause = awaited.length > 0 || mostlyWait(waits, elections, interval);
     if (wait !== undefined && isWaitingTheCause) {
       const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election`;
       const cause = `it waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off`;
-      const clue = callerClue(call, ["Wait(", "<-"]);
+      const clue = callerClue(call);
       // Unless heartbeats come often enough at other times, the open call may be chance.
       const comeOftenEnough = interval !== undefined && interval <= longestInterval;
       const why = comeOftenEnough
@@ -135,10 +135,7 @@ export const heartbeatResetsTimer = stallDetector(
     const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${elections.length} times)`;
     const request = isRefused ? "a request whose log does not match" : "the leader's request";
     const possibleCauses = [
-      maybe(
-        `${request} does not reset its election timer`,
-        handlerClue(call, ["reset", "election", "timer", "time.Now"]),
-      ),
+      maybe(`${request} does not reset its election timer`, handlerClue(call)),
       maybe("its election timeout is too short"),
     ];
     const at = election.call.requestEvent;

@@ -31,7 +31,7 @@ export const candidateTriesAgain: ObservedDetector = {
       node: call.from,
       at: call.requestEvent,
       certainty: "likely",
-      clues: [callerClue(call, ["timeout"])],
+      clues: [callerClue(call)],
     });
   },
 };

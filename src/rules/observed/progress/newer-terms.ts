@@ -43,7 +43,7 @@ export const newerTermIsAdopted = stallDetector(
     const { from, method } = call;
     const [kind, source, message] =
       from === node
-        ? (["caller", `a reply to its ${method}`, "every reply"] as const)
+        ? (["reply", `a reply to its ${method}`, "every reply"] as const)
         : ([
             "handler",
             `${method} of node ${from}`,
@@ -52,7 +52,7 @@ export const newerTermIsAdopted = stallDetector(
     const goesOn = isLeader ? "goes on leading" : "later starts an election for";
     const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}`;
     const advice = `A node must first take over the newer term of ${message}`;
-    const clues = [{ kind, method, mentions: ["Term >", "Term <", "currentTerm"] }];
+    const clues = [{ kind, method }];
     return { text, advice, call, node, at: call.replyEvent, clues };
   },
 );

@@ -58,9 +58,9 @@ export const electionsAreApart: ObservedDetector = {
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
       const keepsVote = maybe(
         "a voter does not take over the newer term of a request, and so keeps its old vote",
-        handlerClue(last, ["term", "voted"]),
+        handlerClue(last),
       );
-      const timeouts = callerClue(last, ["rand", "timeout"]);
+      const timeouts = callerClue(last);
       const possibleCauses = [
         areVotersBehind ? keepsVote : maybe("their election timeouts are too similar", timeouts),
       ];

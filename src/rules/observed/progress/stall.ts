@@ -138,7 +138,7 @@ export function openCallOf(
 export function waitsForReply({ call }: ObservedExchange): PossibleCause {
   return maybe(
     `node ${call.from} waits for the reply of node ${call.to}, which the tester has cut off`,
-    callerClue(call, ["Wait(", "<-"]),
+    callerClue(call),
   );
 }
 

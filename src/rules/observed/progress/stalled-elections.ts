@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe, replyClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
@@ -23,8 +23,6 @@ import {
   waitsForReply,
   type CallsInTerm,
 } from "./stall.ts";
-
-const timer = ["election", "timeout", "timer"];
 
 /** A new leader may send its first heartbeat only at its next tick, which comes within this time. */
 const longestTick: Millis = 120;
@@ -53,16 +51,15 @@ export const majorityMakesLeader = stallDetector(
     if (isLeader) {
       const text = `${has}, but sends no AppendEntries for ${durationText(idle)}`;
       const advice = "A new leader must send heartbeats at once";
-      const mentions = ["heartbeat", "leader"];
-      return { ...blame, text, advice, clues: [callerClue(call, mentions)] };
+      return { ...blame, text, advice, clues: [callerClue(call)] };
     }
     const text = `${has}, which is a majority, but does not become leader in the next ${durationText(idle)}`;
-    const counts = callerClue(call, ["/2", "granted"]);
+    const counts = replyClue(call);
     if (awaited.length === 0) return { ...blame, text, clues: [counts] };
     const possibleCauses = [
       maybe(
         `it still waits for ${observedNodesText(awaited)}, which it cannot reach`,
-        callerClue(call, ["Wait(", "<-", "/2", "granted"]),
+        replyClue(call),
       ),
       maybe("it wants more votes than a majority", counts),
     ];
@@ -166,8 +163,7 @@ export const refusalKeepsTimer = stallDetector(
       ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}, while it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}`;
-    const mentions = ["reset", ...timer, "time.Now", "<-"];
-    const resets = { kind: "handler", method: call.method, mentions, isRefused: true } as const;
+    const resets = handlerClue(call);
     const possibleCauses = [
       maybe(
         "each request or its newer term resets the election timer, which only a granted vote may do",
@@ -225,7 +221,7 @@ export const timeoutStartsElection = stallDetector(
     const isLong = silence >= Math.max(1.5 * patience, (calm.until - calm.from) / 3);
     if (!isLong) return undefined;
     const asked = exchangesOf(cluster.past.exchanges, "RequestVote").at(-1)?.call;
-    const timeout = callerClue({ method: asked?.method ?? "RequestVote" }, timer);
+    const timeout = callerClue({ method: asked?.method ?? "RequestVote" });
     const long = durationText(silence);
     /** A node that waits for a call does not look at its timer, however right the timer is. */
     const whySilent = (nodes: readonly NodeNumber[]) => {
@@ -274,7 +270,7 @@ export const leaderSaysSo = stallDetector(
     const blame = { call: null, node, at: last.call.requestEvent };
     if (complaints.some(({ kind }) => kind === "noLeader")) {
       const text = `${leads}, but its GetState does not say that it is the leader`;
-      return { ...blame, text, clues: [handlerClue({ method: "GetState" }, ["leader"])] };
+      return { ...blame, text, clues: [handlerClue({ method: "GetState" })] };
     }
     const { refused = 0 } = services.of(node);
     const hasAccepted = services.lastStarts.some(({ time }) => time > first.sent);
@@ -282,6 +278,6 @@ export const leaderSaysSo = stallDetector(
       first.sent + patience <= refused && refused <= last.sent + patience / 2;
     if (hasAccepted || !refusesWhileLeading) return undefined;
     const text = `${leads}, but its Start says that it is not the leader`;
-    return { ...blame, text, clues: [{ kind: "start", mentions: ["leader"] }] };
+    return { ...blame, text, clues: [{ kind: "start" }] };
   },
 );

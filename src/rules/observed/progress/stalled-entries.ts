@@ -2,7 +2,7 @@ import { majorityOf, type LogIndex, type Millis } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
 import type { Allegation } from "../model/allegation.ts";
 import { isHeartbeat } from "../model/calls.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe, replyClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { hasCommand } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
@@ -71,9 +71,9 @@ function unsent(
   if (mayHold || duration < longestStep) return undefined;
   const why = whatIsSent(answered);
   const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry`;
-  const sends = callerClue(call, ["Entries", "nextIndex"]);
+  const sends = callerClue(call, ["nextIndex"]);
   const isAppended = hasCommand(cluster.logOf(node)?.entryAt(index), command);
-  const clues = isAppended ? [sends] : [sends, { kind: "start", mentions: ["append"] } as const];
+  const clues = isAppended ? [sends] : [sends, { kind: "start" } as const];
   return { text, ...why, call, node, at: call.requestEvent, clues };
 }
 
@@ -127,7 +127,7 @@ export const majorityCommits = stallDetector(
         ...blame,
         text,
         advice,
-        clues: [{ kind: "caller", method, mentions: ["LeaderCommit"] }],
+        clues: [{ kind: "caller", method }],
       };
     }
     const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
@@ -145,18 +145,14 @@ function whyUncommitted(
     uncommitted,
     { variable: "matchIndex", index, isReached } as const,
   ];
-  const commits = () => ({ kind: "commit", mentions: ["/2", "matchIndex"] }) as const;
+  const commits = () => ({ kind: "commit", variables: ["matchIndex"] }) as const;
   const usual = [
     {
-      ...maybe(
-        "a majority in matchIndex does not raise commitIndex",
-        { kind: "shape", shape: "majorityTest" },
-        commits(),
-      ),
+      ...maybe("a majority in matchIndex does not raise commitIndex", commits()),
       premises: matched(true),
     },
     {
-      ...maybe("a success does not raise matchIndex", callerClue(last.call, ["matchIndex"])),
+      ...maybe("a success does not raise matchIndex", replyClue(last.call, ["matchIndex"])),
       premises: matched(false),
     },
   ];
@@ -171,7 +167,7 @@ function whyUncommitted(
     {
       ...maybe(
         `it waits for the reply of ${observedNodesText(others)}`,
-        callerClue(last.call, ["Wait(", "matchIndex"]),
+        replyClue(last.call, ["matchIndex"]),
       ),
       premises: [uncommitted],
     },
@@ -244,7 +240,7 @@ export const committedIsApplied = stallDetector(
         : "it applies nothing";
     const applied = lastApplied === 0 ? nothing : `it applies nothing after entry ${lastApplied}`;
     const but = `but in ${durationText(calm.until - first.sent)} ${applied}`;
-    const applies = { kind: "apply", mentions: ["lastApplied", "commitIndex"] } as const;
+    const applies = { kind: "apply", variables: ["lastApplied", "commitIndex"] } as const;
     if (call.from === node) {
       const text = `node ${node} leads, and sends ${sentFieldText(call, "leaderCommit")}, ${but}`;
       return { text, call: null, node, at: call.requestEvent, clues: [applies] };
@@ -257,10 +253,7 @@ export const committedIsApplied = stallDetector(
     const request = areHeartbeats ? "a request without entries" : "the request";
     const possibleCauses = [
       {
-        ...maybe(
-          `${request} does not raise its commitIndex`,
-          handlerClue(call, ["commitIndex", "LeaderCommit"]),
-        ),
+        ...maybe(`${request} does not raise its commitIndex`, handlerClue(call, ["commitIndex"])),
         premises: committed(false),
       },
       { ...maybe("it does not apply what it has committed", applies), premises: committed(true) },

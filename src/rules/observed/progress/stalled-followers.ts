@@ -69,12 +69,12 @@ export const nextIndexFindsMatch = stallDetector(
     if (hasNeverAccepted && refusesWhatMatches) {
       const why = whyItMatches(last.index, follower, cluster);
       const text = `${refuses}, in the end with ${sentFieldText(call, "prevLogIndex")}, although ${why}`;
-      const checks = handlerClue(call, ["PrevLogTerm", "PrevLogIndex"]);
+      const checks = handlerClue(call);
       const term = last.index === 0 ? 0 : cluster.logOf(leader)?.entryAt(last.index)?.term;
       const { prevLogTerm = term } = call.request;
       if (term !== undefined && prevLogTerm === term)
         return { ...blame, text, node: follower, clues: [checks] };
-      const sends = callerClue(call, ["PrevLogTerm"]);
+      const sends = callerClue(call);
       if (term !== undefined) {
         const cause = `the leader sends ${sentFieldText(call, "prevLogTerm")}, but that entry is of term ${term}`;
         return { ...blame, text, cause, node: leader, clues: [sends] };
@@ -110,8 +110,8 @@ function whyItMatches(
 
 /** How the prevLogIndex of the refused requests has moved, and what is wrong with that. */
 function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
-  const replies = { kind: "reply", method, mentions: ["nextIndex"] } as const;
-  const tells = handlerClue({ method }, ["conflict", "XIndex", "PrevLogIndex"]);
+  const replies = { kind: "reply", method, variables: ["nextIndex"] } as const;
+  const tells = handlerClue({ method });
   const possibleCauses = [
     maybe("the leader does not lower nextIndex after a refusal", replies),
     maybe("the follower's reply names a wrong place to go on from", tells),

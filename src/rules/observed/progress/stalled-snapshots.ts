@@ -54,12 +54,12 @@ function repeated(
   if (sign !== undefined) {
     const text = `${again}, but still ${sign}`;
     const advice = `${method} must make the log continue after entry ${index}, with the index and the term of the snapshot`;
-    const clues = [{ kind: "handler", method, mentions: ["lastIncluded", "log"] }] as const;
+    const clues = [{ kind: "handler", method }] as const;
     return { ...blame, text, advice, node: follower, clues };
   }
   const text = `${again}, but never the entries after it`;
   const advice = `After the reply, node ${from} must go on with entry ${index + 1}`;
-  const clues = [{ kind: "reply", method, mentions: ["nextIndex", "matchIndex"] }] as const;
+  const clues = [{ kind: "reply", method, variables: ["nextIndex", "matchIndex"] }] as const;
   return { ...blame, text, advice, node: from, clues };
 }
 
@@ -91,8 +91,6 @@ function neverSent(
   if (!isAtStart && !isSilent) return undefined;
   const applied = lastApplied === 0 ? "nothing" : `only up to entry ${lastApplied}`;
   const text = `node ${follower} has applied ${applied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;
-  const clues = [
-    { kind: "caller", method, mentions: ["snapshot", "lastIncluded", "nextIndex"] },
-  ] as const;
+  const clues = [{ kind: "caller", method, variables: ["nextIndex"] }] as const;
   return { text, call, node: leader, at: call.requestEvent, clues };
 }

@@ -23,7 +23,7 @@ const mostCommands = 200;
 /** A node may apply a command before `Start` returns. We look for it among this many applied commands. */
 const mostEarly = 8;
 
-const starts = { kind: "start", mentions: ["index", "return"] } as const;
+const starts = { kind: "start" } as const;
 
 /** If the tester misses a command at the index that `Start` returned, says where the command really is. */
 export const startReturnsIndex: ObservedDetector = {
@@ -95,7 +95,7 @@ function misplaced(
   const isStoredAtStartIndex = holds(index) && !holds(applied);
   if (isStoredAtStartIndex && !mayHideEntries) {
     const text = `${returns}, and the log holds it there, but the node applies it with CommandIndex ${applied}`;
-    return { ...blame, text, clues: [{ kind: "apply", mentions: ["CommandIndex"] }] };
+    return { ...blame, text, clues: [{ kind: "apply" }] };
   }
   // The other entry may be a copy, or come from a much earlier `Start` with the same random command.
   const own = started.starts.filter((each) => each.node === node);
@@ -137,11 +137,7 @@ function unexpected(
   if (cluster.logOf(node)?.entryAt(indexes.expected)?.kind === "noOp") {
     const cause = "an entry without a command has that index";
     const advice = "The tester does not allow such entries";
-    const clues = [
-      { kind: "shape", shape: "noOpAdded" },
-      { kind: "caller", method: "RequestVote", mentions: ["noOp", "Command: nil", "append("] },
-    ] as const;
-    return { ...blame, text: returns, cause, advice, clues };
+    return { ...blame, text: returns, cause, advice, clues: [] };
   }
   if (indexes.expected !== 1) return undefined;
   return {

@@ -64,7 +64,7 @@ export const messagesAreFew: ObservedDetector = {
         text,
         details: [`each follower gets about ${rate} heartbeats a second`],
         advice: "The lab allows ten, so the leader must wait longer between them",
-        clues: [callerClue(call, ["Sleep", "heartbeat"])],
+        clues: [callerClue(call)],
       });
     };
   },

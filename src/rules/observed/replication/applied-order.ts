@@ -180,14 +180,11 @@ function skipsSnapshot(
   return showsSnapshots && leavesGap && isInSnapshot && commands.byAnyNode.get(next) === true;
 }
 
-const applies = { kind: "apply", mentions: ["lastApplied"] } as const;
-const overtakes = maybe("several goroutines send on applyCh", {
-  kind: "shape",
-  shape: "goroutineForEntries",
-});
+const applies = { kind: "apply", variables: ["lastApplied"] } as const;
+const overtakes = maybe("several goroutines send on applyCh");
 const skips = maybe("its loop does not send every entry from lastApplied + 1 to commitIndex", {
   kind: "apply",
-  mentions: ["go rf.", "lastApplied", "CommandIndex"],
+  variables: ["lastApplied"],
 });
 
 function breakOf(
@@ -202,18 +199,17 @@ function breakOf(
   if (isSnapshotPending && index === received.index + 1) {
     const text = `node ${node} applies entry ${index} before the snapshot up to entry ${received.index} that it has received`;
     const advice = "The snapshot must go to applyCh first, with SnapshotValid set";
-    const mentions = ["SnapshotValid", "lastApplied"];
     return {
       text,
       advice,
-      clues: [{ kind: "handler", method: received.method, mentions }, applies],
+      clues: [{ kind: "handler", method: received.method }, applies],
     };
   }
   if (last === "nothing") return firstBreakOf(node, index, lastApplied, sinceStart);
   if (last === "snapshot") {
     const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}`;
     const method = received?.method ?? "InstallSnapshot";
-    const handles = { kind: "handler", method, mentions: ["lastApplied"] } as const;
+    const handles = { kind: "handler", method, variables: ["lastApplied"] } as const;
     const stays = maybe("the snapshot does not set lastApplied to its index", handles);
     // Only an entry that the snapshot holds can be from before it.
     if (index > lastApplied) return { text, possibleCauses: [stays, skips] };
@@ -248,14 +244,14 @@ function firstBreakOf(
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
     const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}`;
     const advice = `The snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
-    return { text, advice, clues: [{ kind: "save", mentions: ["snapshot", "Save"] }] };
+    return { text, advice, clues: [{ kind: "save" }] };
   }
   if (saved > 0) {
     const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first`;
     const possibleCauses = [
       maybe("lastApplied does not begin at the snapshot's index", {
         kind: "restart",
-        mentions: ["lastApplied", "lastIncluded"],
+        variables: ["lastApplied"],
       }),
       maybe("it has not read that index back"),
     ];
@@ -264,7 +260,7 @@ function firstBreakOf(
   const text = `node ${node} applies entry ${index} first, but must begin with entry 1`;
   const begins = maybe("lastApplied begins at another value", {
     kind: "restart",
-    mentions: ["lastApplied"],
+    variables: ["lastApplied"],
   });
   // No other goroutine can have overtaken an entry before the first one.
   return { text, possibleCauses: [...(index > 1 ? [overtakes] : []), skips, begins] };

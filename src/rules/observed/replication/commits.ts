@@ -92,7 +92,7 @@ export const observedLeaderCommitsOwnTerm: ObservedDetector = {
       if (!isOfEarlierTerm || request.mayCommitMore === true) return;
       const text = `node ${from} leads term ${request.term} and commits up to entry ${index}, which is of term ${term}`;
       const advice = "A leader must first commit an entry of its own term";
-      const clues = [{ kind: "commit", mentions: ["commitIndex", "term"] }] as const;
+      const clues = [{ kind: "commit", variables: ["commitIndex"] }] as const;
       const certainty = successes.showCounting(call, index, cluster.members) ? "proved" : "likely";
       found({ about: `${from} ${request.term}`, text, advice, call, certainty, node: from, clues });
     };

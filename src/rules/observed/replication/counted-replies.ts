@@ -2,7 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import { majorityOf, type LogIndex, type Term } from "../../../raft/index.ts";
 import type { Allegation } from "../model/allegation.ts";
 import { acceptedIn, callIn, placedAppendIn, type PlacedAppend } from "../model/calls.ts";
-import { callerClue, maybe } from "../model/clues.ts";
+import { maybe, replyClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { ofHolders } from "../model/needs.ts";
@@ -105,7 +105,7 @@ function whatWasCounted(
   if (answers.refused >= index && showsCounting) {
     const refusal = {
       ...high,
-      ...maybe("a refusal raises matchIndex", callerClue(call, ["Success"])),
+      ...maybe("a refusal raises matchIndex", replyClue(call)),
     };
     return { text: `; node ${node} has refused it`, possibleCauses: [refusal, high, count] };
   }

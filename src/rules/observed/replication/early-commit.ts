@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import type { LogIndex } from "../../../raft/index.ts";
 import type { Finding, PossibleCause } from "../../finding.ts";
-import { callerClue, maybe } from "../model/clues.ts";
+import { maybe, replyClue } from "../model/clues.ts";
 import type { Call } from "../model/facts.ts";
 
 // A leader commits too early if its matchIndex is too high, or if it counts wrongly. Its messages are the same
@@ -21,7 +21,7 @@ export function highMatchIndex(call: Pick<Call, "method">, index: LogIndex): Pos
   return {
     ...maybe(
       "the leader's matchIndex is higher than what the follower has accepted",
-      callerClue(call, ["matchIndex", "len("]),
+      replyClue(call, ["matchIndex"]),
     ),
     premises: [{ variable: "matchIndex", index, isReached: true }],
   };
@@ -36,10 +36,7 @@ export function isWrongCount({ parts }: Finding): boolean {
 
 export function wrongCount(index: LogIndex): PossibleCause {
   return {
-    ...maybe(countsWrongly, {
-      kind: "commit",
-      mentions: ["matchIndex", ">=", "/2"],
-    }),
+    ...maybe(countsWrongly, { kind: "commit", variables: ["matchIndex"] }),
     premises: [
       { variable: "matchIndex", index, isReached: false },
       // The request may leave before the node releases its lock. The variables are then not read yet.

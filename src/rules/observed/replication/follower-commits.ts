@@ -86,7 +86,7 @@ function staleCommit(
   const end = endOf(request);
   const name = isHeartbeat(call) ? "a heartbeat" : method;
   const applies = `node ${node} applies its own ${loggedEntryText({ index, term })}, which its leader lacks, after ${name} from node ${from} with ${sentFieldText(call, "leaderCommit")}`;
-  const finding = (advice: string, mentions: readonly string[]): ObservedFinding => {
+  const finding = (advice: string): ObservedFinding => {
     const [at, because] = [call.replyEvent, [call.requestEvent]];
     return {
       about: `${node}`,
@@ -94,25 +94,23 @@ function staleCommit(
       advice,
       call,
       node,
-      clues: [handlerClue(call, mentions)],
+      clues: [handlerClue(call, ["commitIndex"])],
       at,
       because,
     };
   };
   if (reply?.isGranted === false) {
     const advice = "It has refused this request, so it must not change its commitIndex";
-    return finding(advice, ["commitIndex", "LeaderCommit"]);
+    return finding(advice);
   }
   const lacksPrevious = prevLogTerm !== undefined && logs.of(node).lacks(prevLogIndex, prevLogTerm);
   if (lacksPrevious) {
     const advice = `Its log does not match ${sentPreviousText(call)}, so it must refuse this request and keep its commitIndex`;
-    if (!isHeartbeat(call)) return finding(advice, ["PrevLogTerm"]);
-    const { clues = [], ...rest } = finding(advice, ["LeaderCommit", "commitIndex"]);
-    return { ...rest, clues: [{ kind: "shape", shape: "heartbeatBeforeCheck" }, ...clues] };
+    return finding(advice);
   }
   if (end >= index) return undefined;
   const advice = `The request shows a match only up to entry ${end}, so commitIndex must not go beyond this last new entry`;
-  return finding(advice, ["commitIndex", "LeaderCommit", "min("]);
+  return finding(advice);
 }
 
 function carries({ request }: PlacedAppend, index: LogIndex): boolean {

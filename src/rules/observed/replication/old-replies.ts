@@ -282,6 +282,6 @@ function blamed({ call }: OldSuccess, term: Term, harm: string): ObservedFinding
     call,
     because: [requestEvent, replyEvent],
     node: from,
-    clues: [{ kind: "reply", method, mentions: ["Success", "matchIndex"] }],
+    clues: [{ kind: "reply", method, variables: ["matchIndex"] }],
   };
 }

@@ -46,7 +46,7 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (hasGotEntry || unknown.has(to)) return;
       const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry`;
       const advice = "It must check prevLogIndex and prevLogTerm, and refuse";
-      const clues = [handlerClue(call, ["PrevLogTerm", "PrevLogIndex"])];
+      const clues = [handlerClue(call)];
       const because = [call.requestEvent];
       found({
         about: `${to} ${term}`,

@@ -45,8 +45,7 @@ export const receivedSnapshotIsApplied: ObservedDetector = {
           const isEmpty = snapshot?.size === 0;
           const text = `node ${node} receives the snapshot up to entry ${endOf(newer)} from node ${newer.from}, but then applies a snapshot with SnapshotIndex ${index}${isEmpty ? " and no data" : ""}`;
           const advice = "The ApplyMsg must have the index, the term and the data of the request";
-          const mentions = ["SnapshotValid", "SnapshotIndex"];
-          const clues = [handlerClue(newer, mentions), { kind: "apply", mentions } as const];
+          const clues = [handlerClue(newer), { kind: "apply" } as const];
           const because = [newer.requestEvent];
           const finding = { about: `${node}`, text, advice, call: newer, node, at, because, clues };
           suspects.set(node, { finding, isEmpty });

@@ -38,16 +38,10 @@ export const observedLogMatching: ObservedDetector = {
           const isSameNode = before.from === call.from;
           const text = `node ${before.from} has sent ${commandOf(before.entry)} as entry ${index} of term ${entry.term}, but ${isSameNode ? "now it" : `node ${call.from}`} sends ${commandOf(entry)} as the same entry`;
           const possibleCauses = [
-            maybe(
-              "a request puts entries at the wrong index",
-              callerClue(call, ["PrevLogIndex", "Entries"]),
-            ),
+            maybe("a request puts entries at the wrong index", callerClue(call)),
             isSameNode
               ? maybe("its log has changed")
-              : maybe(
-                  "a follower stores them at the wrong index",
-                  handlerClue(call, ["append(", "Entries"]),
-                ),
+              : maybe("a follower stores them at the wrong index", handlerClue(call)),
             ...(isSameNode ? [] : [maybe("that term had two leaders")]),
           ];
           found({

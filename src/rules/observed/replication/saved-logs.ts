@@ -31,12 +31,12 @@ function acceptedAppendIn(fact: ClusterFact, cluster: ObservedCluster): Accepted
 }
 
 /** Blames the node that has handled the call. */
-function inHandler(call: Call, mentions: readonly string[]) {
+function inHandler(call: Call) {
   return {
     call,
     because: [call.requestEvent],
     node: call.to,
-    clues: [handlerClue(call, mentions)],
+    clues: [handlerClue(call)],
   };
 }
 
@@ -135,17 +135,16 @@ function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined 
 function conflictFinding({ call, index, old, taken, memory }: SettledConflict): ObservedFinding {
   const took = `node ${call.to} says that it took entry ${index} of term ${taken.term} from node ${call.from}`;
   const place = { about: `${call.to} ${index}`, at: call.replyEvent };
-  const removes = ["[:", "Entries", "Term"];
   if (memory === "old") {
     const text = `${took}, but it has kept an entry of term ${old.term} there`;
-    return { ...place, text, ...inHandler(call, removes) };
+    return { ...place, text, ...inHandler(call) };
   }
   const text = `${took}, but its saved log still has an entry of term ${old.term} there`;
   const unsaved = "it has replaced the entry, but has not saved its log before the reply";
-  const blame = { ...place, text, ...inHandler(call, ["append(", "Entries"]) };
+  const blame = { ...place, text, ...inHandler(call) };
   if (memory === "taken") return { ...blame, cause: unsaved };
   const replaced = { ...maybe(unsaved), premises: [{ variable: "log" }] } as const;
-  const kept = maybe("it has kept the old entry", handlerClue(call, removes));
+  const kept = maybe("it has kept the old entry", handlerClue(call));
   return { ...blame, possibleCauses: [replaced, kept] };
 }
 
@@ -186,7 +185,7 @@ export const entriesAreSaved: ObservedDetector = {
       const saved = lastIndexOf(last) === 0 ? "an empty log" : `up to entry ${lastIndexOf(last)}`;
       const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only ${saved}`;
       const advice = "A follower must store and save the entries before it says success";
-      found({ about: `${to} ${index}`, text, advice, ...inHandler(call, ["append(", "Entries"]) });
+      found({ about: `${to} ${index}`, text, advice, ...inHandler(call) });
     };
   },
 };
@@ -217,7 +216,7 @@ export const lateRequestKeepsLog: ObservedDetector = {
       const hasLostLeadersEntry = savedTermAt(before, lost) === request.term;
       if (!hadAllEntries || !hasLostLeadersEntry) return;
       const text = `node ${to} removes entry ${lost} and all after it when it gets an older ${call.method} from node ${from}, but no entry in that request conflicts with them`;
-      found({ about: `${to} ${lost}`, text, ...inHandler(call, ["[:", "PrevLogIndex"]) });
+      found({ about: `${to} ${lost}`, text, ...inHandler(call) });
     };
   },
 };

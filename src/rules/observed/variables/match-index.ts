@@ -1,7 +1,7 @@
 import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Allegation } from "../model/allegation.ts";
-import { callerClue } from "../model/clues.ts";
+import { replyClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { ofHolders } from "../model/needs.ts";
@@ -55,7 +55,7 @@ export const matchIndexIsAcknowledged: ObservedDetector = {
         const accepted = acknowledgements.acceptedBy(node, leader, term);
         const known = accepted === 0 ? "no entry" : `only up to entry ${accepted}`;
         const write = written.get(`${leader} ${node}`) ?? at;
-        const sends = callerClue(reply ?? { method: "AppendEntries" }, ["matchIndex"]);
+        const sends = replyClue(reply ?? { method: "AppendEntries" }, ["matchIndex"]);
         found({
           about: `${leader} ${term}`,
           text: `node ${leader} leads term ${term} with ${matchIndex.name} ${indexText(value, index)} for node ${node}, which has acknowledged ${known} in this term`,

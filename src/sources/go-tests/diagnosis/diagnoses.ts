@@ -9,6 +9,7 @@ import {
   firstCause,
   isOnlyEffect,
   isPanicOnIndex,
+  leadsToPanic,
   repeatsIn,
   twoAnswers,
   withoutExcludedCauses,
@@ -17,7 +18,6 @@ import {
   wordedCause,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
-import { showsLowIndex } from "./index-origins.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
 import { witnessedPlaces } from "./witnessed-places.ts";
@@ -95,13 +95,15 @@ export class Diagnoses {
       );
     });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
-    const guesses = sourcePlacesOf(found, this.#code, this.#withService);
-    const placed = { ...found, places: witnessedPlaces(found, guesses, this.#lines, this.#code) };
+    const seen = witnessedPlaces(found, this.#lines, this.#code);
+    const places = seen.length > 0 ? seen : sourcePlacesOf(found, this.#code, this.#withService);
+    const placed = { ...found, places };
     // A guess from the source must not stand beside a cause or a write that the run itself has shown.
     const isShown =
       found.parts?.cause !== reported.parts?.cause ||
-      (found.clues?.[0]?.kind === "write" && placed.places[0]?.did !== undefined);
-    const isOpen = test !== undefined && !isShown && !isExplained(found, test);
+      (found.clues?.[0]?.kind === "write" && seen.length > 0);
+    const hasGuess = found.parts?.guess !== undefined;
+    const isOpen = test !== undefined && !isShown && !hasGuess && !isExplained(found, test);
     const mistake = isOpen
       ? this.#mistakes.behind(symptomsOf(found), circumstancesOf(test))
       : undefined;
@@ -196,9 +198,10 @@ function symptomsOf(finding: Finding): readonly Symptom[] {
   const isOfVote = /vote/i.test(finding.method ?? "");
   if (finding.rule === "request-describes-own-log" && isOfVote) return ["wrongCandidacy"];
   if (!isPanicOnIndex(finding)) return finding.rule === null ? [] : [finding.rule];
-  if (showsLowIndex(finding.panic ?? "")) return ["badIndex", "lowIndex"];
+  const { panic = "" } = finding;
+  if (/[[: =]-\d/.test(panic)) return ["badIndex", "lowIndex"];
   // A panic of the student's own may not say which way the index is wrong.
-  const isHigh = /with (?:length|capacity)/.test(finding.panic ?? "");
+  const isHigh = /with (?:length|capacity)/.test(panic);
   return isHigh ? ["badIndex", "highIndex"] : ["badIndex", "lowIndex", "highIndex"];
 }
 
@@ -211,20 +214,12 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
   ]);
 }
 
-/** The lines of a stack stay first. So does the rule's own line, unless the mistake is a better line near it. */
+/** The finding's own places stay first, unless the mistake breaks its very rule in the same function. */
 function withMistake(finding: Finding, mistake: FoundMistake): Finding {
-  const { places: own = [] } = finding;
-  const places = mistake.isSufficient && mistake.rule === finding.rule ? [] : own;
-  const isBetter =
-    mistake.rule === finding.rule && mistake.statements[0]?.owner.name === places[0]?.function;
-  const first = places.filter(({ precision, did }, at) => {
-    const isOfStack = precision === "exact" && did === undefined;
-    return isOfStack || (at === 0 && precision === "probable" && !isBetter);
-  });
-  return {
-    ...withParts(finding, { guess: mistake.text }),
-    places: distinctPlaces([...first, ...placesOf(mistake), ...places]),
-  };
+  const [own, guessed] = [finding.places ?? [], placesOf(mistake)];
+  const isBetter = mistake.rule === finding.rule && guessed[0]?.function === own[0]?.function;
+  const places = isBetter ? [...guessed, ...own] : [...own, ...guessed];
+  return { ...withParts(finding, { guess: mistake.text }), places: distinctPlaces(places) };
 }
 
 function placesOf({ statements }: FoundMistake) {
@@ -237,7 +232,10 @@ function diagnosisOf(
   { cause, earlier } = twoAnswers(test.findings, test.events.restarts, complaintsIn(complaint)),
 ): Diagnosis {
   const { began, events, lastMoment } = test;
-  const second = earlier && { earlier: { ...causeOf(earlier, test), seq: earlier.at.seq + 1 } };
+  const origin = earlier && cause && leadsToPanic(earlier, cause) && { isOrigin: true };
+  const second = earlier && {
+    earlier: { ...causeOf(earlier, test), seq: earlier.at.seq + 1, ...origin },
+  };
   const known = { test: began.name, ...second, complaint };
   if (cause !== undefined) {
     return { ...known, cause: causeOf(cause, test), seq: cause.at.seq + 1, lastEvents: [] };

@@ -62,7 +62,6 @@ export const electionMistakes: readonly Mistake[] = [
   {
     rule: "timeout-starts-election",
     symptoms: ["noLeader"],
-    isSufficient: true,
     text: "waits for more replies than there are other nodes, so it waits for ever after an election that it has lost",
     find: (code) => goStatementsIn(code).filter(awaitsTooMany),
   },

@@ -1,10 +1,12 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
+import { Recent } from "../../../rules/checks/index.ts";
 import type { SourcePlace } from "../../../rules/index.ts";
 import {
   recogniseVariables,
   variablesAfter,
   type EventOf,
+  type MessageId,
   type RecognisedVariables,
   type TraceEvent,
   type Variables,
@@ -24,6 +26,14 @@ export interface NodeWrite extends RawWrite {
   readonly variables: Variables;
 }
 
+/** What can have handed an entry to the service. */
+export interface Applying {
+  /** The sends on applyCh that had run by then, on any node. */
+  readonly sites: readonly number[];
+  /** The handlers that have not run on the node since it has applied the entry before. */
+  readonly idleMethods: readonly string[];
+}
+
 /** A rule may notice a mistake some time after it was made. At least so many replies and writes are kept. */
 const kept = 2000;
 
@@ -33,6 +43,8 @@ class FollowedNode {
   writes: NodeWrite[] = [];
   /** The handlers that have ended, but whose replies were not sent yet, by their method. */
   readonly unanswered = new Map<string, Unanswered>();
+  /** For each method, how many requests have arrived and have no reply yet. */
+  readonly openRequests = new Map<string, number>();
 }
 
 interface Unanswered {
@@ -47,12 +59,20 @@ export class LinesThatRan {
   readonly #haveRun = new Set<number>();
   readonly #nodes = new Map<NodeId, FollowedNode>();
   /** By the `seq` of the reply. */
-  readonly #handlings = new Map<number, RawHandling>();
+  readonly #handlings = new Recent<number, RawHandling>(kept);
+  /** The methods whose calls the trace shows. */
+  readonly #methods = new Set<string>();
+  /** The method of each request that is on its way. */
+  readonly #requests = new Map<MessageId, string>();
+  /** By the `seq` of the event `applied`. */
+  readonly #applyings = new Recent<number, Applying>(kept);
+  readonly #sends: readonly number[];
   /** The values of the next event `variablesChanged`. */
   #values: readonly RawValue[] = [];
 
   constructor(statements: readonly ProbedStatement[]) {
     this.statements = statements;
+    this.#sends = statements.flatMap(({ kind }, site) => (kind === "apply" ? [site] : []));
   }
 
   /** Gets each record of insight just before its event, if it has one. */
@@ -69,6 +89,12 @@ export class LinesThatRan {
     if (event.kind === "appeared") this.#nodes.set(event.node, new FollowedNode());
     if (event.kind === "variablesChanged") this.#takeChanges(event);
     if (event.kind === "sent" && event.message.kind.endsWith("Reply")) this.#takeReply(event);
+    if (this.#sends.length > 0) this.#followRequests(event);
+    if (event.kind === "applied") this.#takeApplied(event);
+  }
+
+  applyingOf(applied: TraceEvent): Applying | undefined {
+    return this.#applyings.get(applied.seq);
   }
 
   /** What the handler did that has sent this reply; undefined if it is not known. */
@@ -85,19 +111,42 @@ export class LinesThatRan {
     return this.#nodes.get(node)?.variables ?? new Map();
   }
 
-  /**
-   * Whether a line has statements, and none of them is among `sites`. By default these are all that have run
-   * so far, on any node.
-   */
-  isSkipped(
-    { file, line }: Pick<SourcePlace, "file" | "line">,
-    sites: ReadonlySet<number> = this.#haveRun,
-  ): boolean {
+  /** Whether a line has statements, and none of them has run so far, on any node. */
+  isSkipped({ file, line }: Pick<SourcePlace, "file" | "line">): boolean {
     const own = this.statements.flatMap((each, site) => {
       return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
     });
-    const areProbesAwake = sites.size > 0;
-    return areProbesAwake && own.length > 0 && !own.some((site) => sites.has(site));
+    const areProbesAwake = this.#haveRun.size > 0;
+    return areProbesAwake && own.length > 0 && !own.some((site) => this.#haveRun.has(site));
+  }
+
+  #followRequests(event: TraceEvent): void {
+    if (event.kind === "sent" && event.original !== undefined) {
+      const { node, id, message, original } = event;
+      this.#methods.add(original.method);
+      if (message.kind.endsWith("Reply")) this.#countRequest(node, original.method, -1);
+      else this.#requests.set(id, original.method);
+    }
+    if (event.kind !== "received" && event.kind !== "dropped") return;
+    const method = this.#requests.get(event.id);
+    this.#requests.delete(event.id);
+    if (event.kind === "received" && method !== undefined)
+      this.#countRequest(event.node, method, 1);
+  }
+
+  #countRequest(node: NodeId, method: string, change: 1 | -1): void {
+    const open = this.#nodes.get(node)?.openRequests;
+    open?.set(method, Math.max((open.get(method) ?? 0) + change, 0));
+  }
+
+  /** The tester may note an entry after its handler has replied. So a method is forgotten only here. */
+  #takeApplied({ node, seq }: EventOf<"applied">): void {
+    const open = this.#nodes.get(node)?.openRequests;
+    if (open === undefined) return;
+    const sites = this.#sends.filter((site) => this.#haveRun.has(site));
+    const idleMethods = [...this.#methods].filter((method) => !open.has(method));
+    this.#applyings.set(seq, { sites, idleMethods });
+    for (const [method, count] of open) if (count === 0) open.delete(method);
   }
 
   #takeHandling(handling: RawHandling): void {
@@ -118,8 +167,6 @@ export class LinesThatRan {
     if (--waiting.open <= 0) Object.assign(waiting, { handlings: [], open: 0 });
     if (handling === undefined || other !== undefined) return;
     this.#handlings.set(seq, handling);
-    const [oldest = seq] = this.#handlings.keys();
-    if (this.#handlings.size > kept) this.#handlings.delete(oldest);
   }
 
   #takeChanges({ node: id, changes, seq }: EventOf<"variablesChanged">): void {

@@ -23,8 +23,6 @@ export interface Mistake {
   readonly symptoms: readonly Symptom[];
   /** It does no harm until all of these have happened in the test. `success` is an accepted AppendEntries, `absence` a crash or a cut link. */
   readonly needs?: readonly ("restart" | "snapshot" | "success" | "absence")[];
-  /** It explains its rule so fully that the rule's own guesses at lines are left out. */
-  readonly isSufficient?: true;
   /** What the first of the lines does wrong. The name of its function comes before these words. */
   readonly text: string;
   find(code: StudentCode): readonly OwnedLine[];

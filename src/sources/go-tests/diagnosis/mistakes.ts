@@ -9,7 +9,6 @@ export interface FoundMistake {
   /** A sentence that begins with the function and its line. */
   readonly text: string;
   readonly statements: readonly OwnedLine[];
-  readonly isSufficient: boolean;
 }
 
 /** What has happened in a test so far. */
@@ -55,7 +54,7 @@ export class Mistakes {
       if (first === undefined) continue;
       const { owner, line } = first;
       const text = `${owner.name} (${owner.file.split("/").at(-1)}:${line.number}) ${mistake.text}`;
-      return { rule: mistake.rule, text, statements, isSufficient: mistake.isSufficient === true };
+      return { rule: mistake.rule, text, statements };
     }
     return undefined;
   }

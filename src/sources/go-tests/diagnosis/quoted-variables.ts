@@ -1,5 +1,5 @@
 import { majorityOf, type NodeId } from "../../../raft/index.ts";
-import type { Finding, Premise } from "../../../rules/index.ts";
+import type { Finding, IndexVariable, Premise } from "../../../rules/index.ts";
 import {
   isAboutSafety,
   withoutExcludedCauses,
@@ -16,7 +16,6 @@ import { idOf } from "../../translation/index.ts";
 import { nodeNumberOf } from "./last-events.ts";
 
 const quotable = ["nextIndex", "matchIndex", "commitIndex", "lastApplied"] as const;
-type Quotable = (typeof quotable)[number];
 
 /** A rule may notice a mistake some time after it was made. So many states of each node are kept for that. */
 const keptStates = 1000;
@@ -57,8 +56,8 @@ export class QuotedVariables {
     const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
     // Such a finding quotes its variable itself.
     if (id === undefined || clues.some(({ kind }) => kind === "write")) return undefined;
-    const mentions = clues.flatMap((clue) => ("mentions" in clue ? (clue.mentions ?? []) : []));
-    const meant = quotable.filter((name) => text.includes(name) || mentions.includes(name));
+    const named = clues.flatMap((clue) => ("variables" in clue ? (clue.variables ?? []) : []));
+    const meant = quotable.filter((name) => text.includes(name) || named.includes(name));
     const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
   }
@@ -150,7 +149,7 @@ function peerOf(id: NodeId, event: TraceEvent): NodeNumber | undefined {
 /** The values are the program's own, so that the student finds them in a print. */
 function valuesText(
   known: RecognisedVariables,
-  meant: readonly Quotable[],
+  meant: readonly IndexVariable[],
   peer?: NodeNumber,
 ): string | undefined {
   const isLeader = (known.role?.value ?? "leader") === "leader";

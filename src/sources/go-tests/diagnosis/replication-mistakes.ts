@@ -1,4 +1,3 @@
-import { incompleteRequests } from "./incomplete-requests.ts";
 import { ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,
@@ -19,30 +18,6 @@ const checksPrevious = /[=!]=\w{1,20}\.prevlogterm|\.prevlogterm[=!]=|,\w{1,20}\
 
 /** Mistakes in sending, storing, committing and applying entries. */
 export const replicationMistakes: readonly Mistake[] = [
-  {
-    rule: "request-describes-own-log",
-    symptoms: [
-      // If a majority has accepted the entries, the requests have described them well enough.
-      ...ofStuckEntry.filter((symptom) => symptom !== "majority-commits"),
-      ...ofWrongEntry,
-      "badIndex",
-      "noLeader",
-      "wrongCandidacy",
-      "election-safety",
-      "terms-never-go-back",
-      "leader-elected-by-quorum",
-      "vote-for-up-to-date-log",
-      "previous-entry-is-checked",
-    ],
-    text: "builds a request without a term or an index that its handler reads, so Go sends 0 there",
-    find: (code) => incompleteRequests(requestFields, code),
-  },
-  {
-    rule: "request-describes-own-log",
-    symptoms: ["majority-commits"],
-    text: "builds a request without LeaderCommit, so Go sends 0 there",
-    find: (code) => incompleteRequests(/^leadercommit/, code),
-  },
   {
     rule: "log-is-what-was-accepted",
     symptoms: [...ofStuckEntry, ...ofWrongEntry, "request-describes-own-log", "badIndex"],
@@ -220,8 +195,6 @@ function isOnlyForEntries(head: GoStatement, statement: GoStatement): boolean {
   const hasEntries = /^if len\(\w+\.entries\)(?:>|!=)0\{|^if \w+\.entries!=nil\{/.test(head.words);
   return hasEntries && !statement.heads.includes(head);
 }
-
-const requestFields = /^(?:term|leaderterm|(?:prev|last)log(?:index|term)|leadercommit\w*)$/;
 
 /** Whether one loop sends a request, handles its reply, and only then sends the next. */
 function isOneAtATime(statement: GoStatement, code: StudentCode, depth = 2): boolean {

@@ -87,7 +87,6 @@ export const stateMistakes: readonly Mistake[] = [
     rule: "save-keeps-snapshot",
     symptoms: [],
     needs: ["restart", "snapshot"],
-    isSufficient: true,
     text: "does not read the saved snapshot with ReadSnapshot, so after a restart the next save passes an empty one",
     find: unreadSnapshot,
   },

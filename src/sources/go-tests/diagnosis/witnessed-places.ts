@@ -1,76 +1,19 @@
 import type { Finding, SupportingLine, SourcePlace } from "../../../rules/index.ts";
-import { isPanicOnIndex } from "../../../rules/observed/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { LinesThatRan } from "./lines-that-ran.ts";
 import { shortenedCode } from "./source-places.ts";
-import {
-  namedWrites,
-  sceneOf,
-  witnessRules,
-  type Witness,
-  type WitnessedScene,
-} from "./witnesses.ts";
+import { witnessesOf, type Witness } from "./witnesses.ts";
 
-/**
- * Corrects the guessed places of a finding by the lines that ran. It drops the guesses that did not run, and
- * adds the statements that did what the finding states.
- */
+/** The statements that were seen to do what a finding states. */
 export function witnessedPlaces(
   finding: Finding,
-  guesses: readonly SourcePlace[],
   lines: LinesThatRan,
   code: StudentCode,
 ): readonly SourcePlace[] {
-  const withoutSkipped = (sites?: ReadonlySet<number>) =>
-    guesses.filter((guess) => guess.precision !== "probable" || !lines.isSkipped(guess, sites));
-  if (isPanicOnIndex(finding)) return withoutSkipped();
-  const written = namedWrites(finding, lines).flatMap(
+  return witnessesOf(finding, lines, code).flatMap(
     (each) => placeOf(each, lines.statements, code) ?? [],
   );
-  if (written.length > 0) return written;
-  const rule = finding.rule === null ? undefined : witnessRules[finding.rule];
-  const scene = sceneOf(finding, lines, code);
-  // After a restart, a node may act wrongly because it did not save or read something.
-  const isAboutDisk = finding.clues?.some(({ kind }) => kind === "save" || kind === "restart");
-  if (rule === undefined || scene === undefined || isAboutDisk === true) return guesses;
-  const witnesses = rule.find.flatMap((find) => find(scene) ?? []);
-  const seen = witnesses.flatMap((each) => placeOf(each, lines.statements, code) ?? []);
-  const isWrongItself = witnesses.some((each) => each.isWrong);
-  const sites = seen.length > 0 ? sitesOfHandler(scene) : undefined;
-  const possible = rule.node === "did" || isWrongItself ? withoutSkipped(sites) : guesses;
-  const left = possible.filter((guess) => !seen.some((place) => replaces(place, guess)));
-  const staysFirst = !isWrongItself && left[0] === guesses[0];
-  const shown = seen.map((place) => withoutRepeats(place, left));
-  return left.toSpliced(staysFirst ? 1 : 0, 0, ...shown);
-}
-
-/** The statements of the handler, if all guesses are about it. One that waits may let another goroutine work. */
-function sitesOfHandler({ finding, handling }: WitnessedScene): ReadonlySet<number> | undefined {
-  const isOnlyOfHandler = (finding.clues ?? []).every(({ kind }) => kind === "handler");
-  const hasWaited = handling?.first !== handling?.step;
-  return handling !== undefined && isOnlyOfHandler && !hasWaited
-    ? new Set(handling.sites)
-    : undefined;
-}
-
-/** Whether a place that was seen makes a guess needless. A whole function is worth less than any line. */
-function replaces(seen: SourcePlace, guess: SourcePlace): boolean {
-  if (guess.precision === "function") return true;
-  const writes = seen.related?.filter(({ role }) => role === "write") ?? [];
-  return [seen, ...writes].some((each) => isSameLine(each, guess));
-}
-
-function withoutRepeats(place: SourcePlace, others: readonly SourcePlace[]): SourcePlace {
-  const related = place.related?.filter((each) => !others.some((one) => isSameLine(one, each)));
-  return { ...place, related: related ?? [] };
-}
-
-function isSameLine(
-  one: SupportingLine | SourcePlace,
-  other: SupportingLine | SourcePlace,
-): boolean {
-  return one.file === other.file && one.line === other.line;
 }
 
 function placeOf(
@@ -101,7 +44,7 @@ function placeOf(
   const did =
     witness.kind === "wrote"
       ? ({ kind: "wrote", name: witness.name, value: witness.write.text } as const)
-      : ({ kind: "returned" } as const);
+      : { kind: witness.kind };
   return { ...lineOf(statement), precision: "exact", did, related };
 }
 

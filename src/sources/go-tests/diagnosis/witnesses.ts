@@ -6,21 +6,15 @@ import { changesVariable, goStatementsIn } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { plainCode } from "../lab/student-function.ts";
 import type { RawHandling, RawWrite } from "../records/insight-records.ts";
-import { isWriteOf, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
+import { isWriteOf, type Applying, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
 
 /** A statement that has provably done what a finding states. The mistake may still be in another one. */
 export type Witness =
-  | {
-      readonly kind: "wrote";
-      readonly name: string;
-      readonly write: RawWrite;
-      /** Whether no correct Raft makes this write. Otherwise the decision before it is more likely wrong. */
-      readonly isWrong: boolean;
-    }
-  | { readonly kind: "returned"; readonly site: number; readonly isWrong: boolean };
+  | { readonly kind: "wrote"; readonly name: string; readonly write: RawWrite }
+  | { readonly kind: "returned" | "applied"; readonly site: number };
 
 /** A finding about a message that its node has sent. */
-export interface WitnessedScene {
+interface WitnessedScene {
   readonly finding: Finding;
   readonly node: NodeId;
   readonly sent: EventOf<"sent">;
@@ -32,32 +26,62 @@ export interface WitnessedScene {
   readonly writes: readonly NodeWrite[];
 }
 
-interface WitnessRule {
-  /**
-   * `did`: the node did something wrong, so a line that did not run is not to blame. `omitted`: the line that
-   * did not run may be the very point.
-   */
-  readonly node: "did" | "omitted";
-  readonly find: readonly ((scene: WitnessedScene) => Witness | undefined)[];
-}
+type FindWitness = (scene: WitnessedScene) => Witness | undefined;
 
 /** The rules whose facts are the work of one statement. Most others are about something that never happens. */
-export const witnessRules: Partial<Record<BookRuleId, WitnessRule>> = {
-  "one-vote-per-term": { node: "did", find: [clearedVote, consent] },
-  "vote-for-up-to-date-log": { node: "did", find: [consent] },
-  "old-terms-are-refused": { node: "did", find: [consent] },
-  "previous-entry-is-checked": { node: "did", find: [consent] },
-  "conflict-is-removed": { node: "did", find: [successWithoutEntries] },
-  "entries-are-saved": { node: "omitted", find: [successWithoutEntries] },
-  "late-request-keeps-log": { node: "did", find: [shortenedLog] },
-  "follower-commits-what-matches": { node: "did", find: [followersCommit] },
-  "quorum-holds-committed": { node: "did", find: [leadersCommit] },
-  "only-success-is-counted": { node: "did", find: [leadersCommit] },
-  "leader-commits-own-term": { node: "did", find: [leadersCommit] },
-  "leader-elected-by-quorum": { node: "did", find: [takenLead] },
-  "up-to-date-log-gets-vote": { node: "omitted", find: [refusal] },
-  "refusal-has-reason": { node: "omitted", find: [refusal] },
+const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
+  "one-vote-per-term": [clearedVote, consent],
+  "vote-for-up-to-date-log": [consent],
+  "old-terms-are-refused": [consent],
+  "previous-entry-is-checked": [consent],
+  "conflict-is-removed": [successWithoutEntries],
+  "entries-are-saved": [successWithoutEntries],
+  "late-request-keeps-log": [shortenedLog],
+  "follower-commits-what-matches": [followersCommit],
+  "quorum-holds-committed": [leadersCommit],
+  "only-success-is-counted": [leadersCommit],
+  "leader-commits-own-term": [leadersCommit],
+  "leader-elected-by-quorum": [takenLead],
+  "up-to-date-log-gets-vote": [refusal],
+  "refusal-has-reason": [refusal],
 };
+
+export function witnessesOf(
+  finding: Finding,
+  lines: LinesThatRan,
+  code: StudentCode,
+): readonly Witness[] {
+  const { rule, clues = [], at } = finding;
+  if (clues[0]?.kind === "apply") return applyingSend(lines.applyingOf(at), lines, code);
+  const written = namedWrites(finding, lines);
+  // After a restart, a node may act wrongly because it did not save or read something.
+  const isAboutDisk = clues.some(({ kind }) => kind === "save" || kind === "restart");
+  if (written.length > 0 || isAboutDisk || rule === null) return written;
+  const scene = sceneOf(finding, lines, code);
+  return witnessRules[rule]?.flatMap((find) => (scene && find(scene)) ?? []) ?? [];
+}
+
+/** The send on applyCh, if only one can have handed the entry on. A handler sends nothing while it is idle. */
+function applyingSend(
+  applying: Applying | undefined,
+  lines: LinesThatRan,
+  code: StudentCode,
+): readonly Witness[] {
+  if (applying === undefined) return [];
+  const idle = goStatementsIn(code).filter((each) => {
+    const { owner, heads } = each;
+    const isIdle = applying.idleMethods.includes(owner.name) && code.callsOf(owner).length === 0;
+    const mayRunLater = [each, ...heads].some((head) => head.code.includes("func("));
+    return isIdle && !mayRunLater;
+  });
+  const [site, other] = applying.sites.filter((each) => {
+    const { file, line } = lines.statements[each] ?? {};
+    return !idle.some(
+      (statement) => statement.owner.file === file && statement.line.number === line,
+    );
+  });
+  return site === undefined || other !== undefined ? [] : [{ kind: "applied", site }];
+}
 
 /** Undefined if the finding is not about a message of the node that it blames. */
 export function sceneOf(
@@ -93,10 +117,7 @@ function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode
 }
 
 /** The writes that the clues of a finding name. */
-export function namedWrites(
-  { clues = [], node }: Finding,
-  lines: LinesThatRan,
-): readonly Witness[] {
+function namedWrites({ clues = [], node }: Finding, lines: LinesThatRan): readonly Witness[] {
   const writes = node === undefined ? [] : lines.writesOf(idOf(node));
   return clues.flatMap((clue) => {
     if (clue.kind !== "write") return [];
@@ -104,7 +125,7 @@ export function namedWrites(
       const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
       return seq === clue.seq && name === clue.name && mayBeOfItem;
     });
-    return wrote(write, true) ?? [];
+    return wrote(write) ?? [];
   });
 }
 
@@ -123,19 +144,19 @@ function consent({ sent, handling }: WitnessedScene): Witness | undefined {
   if (flag === undefined || other !== undefined) return undefined;
   const [name, text] = flag;
   const write = handling.reply.find((field) => field.name === name)?.writes.at(-1);
-  return write?.text === text ? { kind: "wrote", name, write, isWrong: false } : undefined;
+  return write?.text === text ? { kind: "wrote", name, write } : undefined;
 }
 
 /** The statement with which the handler has ended. */
 function refusal({ sent, handling }: WitnessedScene): Witness | undefined {
   if (isGranted(sent) !== false || handling === undefined) return undefined;
-  return { kind: "returned", site: handling.lastSite, isWrong: false };
+  return { kind: "returned", site: handling.lastSite };
 }
 
 /** The return with which the handler has said success, before it came to the entries. */
 function successWithoutEntries({ handling, isLogUntouched }: WitnessedScene): Witness | undefined {
   if (handling === undefined || !isLogUntouched) return undefined;
-  return { kind: "returned", site: handling.lastSite, isWrong: true };
+  return { kind: "returned", site: handling.lastSite };
 }
 
 /** The write that has taken back the first of two votes in one term. */
@@ -144,7 +165,7 @@ function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undef
   const write = writes.find(({ seq, name, text }) => {
     return first !== undefined && seq > first.seq && /voted?_?for$/i.test(name) && text === "-1";
   });
-  return wrote(write, true);
+  return wrote(write);
 }
 
 function shortenedLog(scene: WitnessedScene): Witness | undefined {
@@ -152,12 +173,12 @@ function shortenedLog(scene: WitnessedScene): Witness | undefined {
   const cut = writesOfHandler(scene).find(({ name, before, text }) => {
     return /log|entr/i.test(name) && lengthIn(text) < lengthIn(before);
   });
-  return wrote(cut, true);
+  return wrote(cut);
 }
 
 function followersCommit(scene: WitnessedScene): Witness | undefined {
   const write = writesOfHandler(scene).findLast((each) => isWriteOf("commitIndex", each));
-  return wrote(write, true);
+  return wrote(write);
 }
 
 /** The write that has given commitIndex the value which the request carries. */
@@ -165,14 +186,14 @@ function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
   const carried = sent.original?.fields.find(([name]) => /commit/i.test(name))?.[1];
   const write = writes.findLast((each) => each.text === carried && isWriteOf("commitIndex", each));
   // A new leader passes on the value that it has learnt as a follower.
-  return write !== undefined && isOfLeader(write) !== false ? wrote(write, false) : undefined;
+  return write !== undefined && isOfLeader(write) !== false ? wrote(write) : undefined;
 }
 
 /** The write that has made the node the leader of the request's term. */
 function takenLead({ sent, writes }: WitnessedScene): Witness | undefined {
   const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
   const term = write && recogniseVariables(write.variables).currentTerm?.value;
-  return term === sent.message.term ? wrote(write, false) : undefined;
+  return term === sent.message.term ? wrote(write) : undefined;
 }
 
 function isOfLeader({ variables }: NodeWrite): boolean | undefined {
@@ -184,6 +205,6 @@ function writesOfHandler({ handling, writes }: WitnessedScene): readonly NodeWri
   return writes.filter(({ step }) => step === handling?.first || step === handling?.step);
 }
 
-function wrote(write: NodeWrite | undefined, isWrong: boolean): Witness | undefined {
-  return write && { kind: "wrote", name: write.name, write, isWrong };
+function wrote(write: NodeWrite | undefined): Witness | undefined {
+  return write && { kind: "wrote", name: write.name, write };
 }

@@ -3,8 +3,6 @@ import {
   functionsDeclaredIn,
   isMakeFunction,
   isStartMethod,
-  namesDeclaredBy,
-  outsideFunctions,
   structsIn,
 } from "./go-declarations.ts";
 import { parseFolders } from "./go-package.ts";
@@ -77,16 +75,6 @@ export class StudentCode {
   /** The text of a line, also of one outside all functions; empty if there is no such line. */
   textAt(file: string, line: number): string {
     return this.#files.get(file)?.text.split("\n")[line - 1]?.trim() ?? "";
-  }
-
-  /** The line outside all functions that gives this constant or variable its value. */
-  declarationOf(name: string): { readonly file: string; readonly line: number } | undefined {
-    for (const [file, { root }] of this.#files) {
-      const valued = outsideFunctions(root).filter((node) => childAs(node, "value") !== undefined);
-      const found = valued.flatMap(namesDeclaredBy).find(({ text }) => text === name);
-      if (found !== undefined) return { file, line: found.line };
-    }
-    return undefined;
   }
 
   calledIn(statements: readonly GoStatement[]): readonly StudentFunction[] {

@@ -125,8 +125,7 @@ export class ProjectCode {
       const names = [...(replies.get(clue.method) ?? [])].filter(
         (name) => !isNamedAfter(name, clue.method),
       );
-      const isAboutRequest = clue.mentions?.some((word) => /term:|PrevLog|rand/.test(word)) ?? true;
-      const handlers = isAboutRequest ? [] : names.map((name) => this.#handlerOf(name));
+      const handlers = clue.kind === "caller" ? [] : names.map((name) => this.#handlerOf(name));
       return handlers.some(Boolean) ? handlers : [this.#senderOf(clue.method)];
     });
     return [...new Set(found)]

@@ -54,14 +54,14 @@ test("no error stands with what was exercised, and with what was not", () => {
   ]);
 });
 
-test("a hint that is the cause of a failure is not counted as a hint beside 0 errors", () => {
+test("the hint of a diagnosis is counted as a hint, and not as a cause", () => {
   const cause = { ...(diagnosis.cause ?? assert.fail()), isHint: true, repeats: 1 };
   const resultOf = (...hints: readonly boolean[]) => {
     const findings = hints.map((isHint, at) => ({ check: `rule ${at}`, isHint }));
     return linesOf({ exitCode: 1, findings, diagnoses: [{ test: "TestA", cause }] })[0];
   };
-  assert.equal(resultOf(true, true), "TestA failed: 1 likely cause.");
-  assert.equal(resultOf(true, true, true, false), "TestA failed: 1 likely cause, 1 error, 1 hint.");
+  assert.equal(resultOf(true, true), "TestA failed: 0 errors, 2 hints.");
+  assert.equal(resultOf(true, true, true, false), "TestA failed: 1 error, 3 hints.");
 });
 
 test("the result says only what the tester and the rules have said", () => {

@@ -15,13 +15,13 @@ function linesOf(diagnosed: Diagnosis): readonly string[] {
     .split("\n");
 }
 
-test("a likely cause begins with its fact alone, and is not labelled as a hint", () => {
+test("a hint begins with its fact alone, and does not state its cause as certain", () => {
   const parts = { fact: "node 2 votes twice", cause: "it forgets its vote" };
   const cause = { ...(diagnosis.cause ?? assert.fail()), parts, isHint: true };
   assert.deepEqual(linesOf({ ...diagnosis, cause }), [
-    "TestReElection3A failed. The likely cause:",
+    "TestReElection3A failed. A hint:",
     "       node 2 votes twice.",
-    "       The cause: it forgets its vote.",
+    "       Perhaps it forgets its vote.",
     "       It happened at least 4 more times.",
     "       probably at raft.go:12, in RequestVote: if ok {",
     "       (Raft §5.2, RequestVote; TestReElection3A at 0.10 s)",

@@ -106,7 +106,7 @@ test("a leader without a majority is told what it seems to have counted", () => 
     const [finding] = found("leader-elected-by-quorum", facts, heartbeat(0, 1, 2));
     assert.match(finding?.text ?? "", reason);
     const clue = finding?.clues?.[0];
-    assert.deepEqual([finding?.node, clue?.kind === "caller" && clue.method], [0, method]);
+    assert.deepEqual([finding?.node, clue && "method" in clue && clue.method], [0, method]);
   }
 });
 

@@ -22,7 +22,7 @@ for (const traits of [[], ...habits.map((habit) => [habit]), habits]) {
 }
 
 /** For each mistake: the sentence that names it, and the kind of the first clue. */
-const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "shape"]> = {
+const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "reply"]> = {
   "appends a repeated request again": [/it appends entries that its log already has$/, "handler"],
   "drops entries after a conflict": [
     /it has not replaced its entries with the new ones$/,
@@ -44,7 +44,7 @@ const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "
   "sends nextIndex as PrevLogIndex": [/sends its entry 1 as entry 2 in AppendEntries/, "caller"],
   "sends its term as PrevLogTerm": [/PrevLogTerm \d+, but that entry is of term \d+$/, "caller"],
   "ignores PrevLogTerm": [/but its entry \d+ is of term \d+\. It must refuse$/, "handler"],
-  "accepts every heartbeat": [/after a heartbeat .* so it must refuse this request/, "shape"],
+  "accepts every heartbeat": [/after a heartbeat .* so it must refuse this request/, "handler"],
   "refuses unless its log ends at PrevLogIndex": [
     /its messages show that it holds that entry$/,
     "handler",
@@ -60,8 +60,8 @@ const named: Record<Mistake, readonly [RegExp, "handler" | "caller" | "save" | "
   ],
   "sends its term as LastLogTerm": [/with LastLogTerm \d+, but its log ends with entry/, "caller"],
   "sends commitIndex as LastLogIndex": [/with LastLogIndex \d+, but its log/, "caller"],
-  "counts a refusal as a copy": [/Perhaps a refusal raises matchIndex/, "caller"],
-  "counts its whole log as copied": [/Perhaps the leader's matchIndex is higher than/, "caller"],
+  "counts a refusal as a copy": [/Perhaps a refusal raises matchIndex/, "reply"],
+  "counts its whole log as copied": [/Perhaps the leader's matchIndex is higher than/, "reply"],
   "restarts without its log": [/after the restart .*: it has saved nothing$/, "save"],
 };
 

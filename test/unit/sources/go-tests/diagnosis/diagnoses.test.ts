@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type RuleFoundIn } from "../../../../../src/rules/index.ts";
 import { Diagnoses } from "../../../../../src/sources/go-tests/diagnosis/diagnoses.ts";
+import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
 import type {
   ClusterHappening,
@@ -19,8 +20,12 @@ type Happening =
 const members = ["n0", "n1", "n2"];
 
 /** A recording, which a test writes step by step. */
-function recording(source = "", text = "no leader") {
-  const diagnoses = new Diagnoses(new StudentCode(parsedFiles([["raft.go", source]])));
+function recording(source = "", text = "no leader", lines?: LinesThatRan) {
+  const diagnoses = new Diagnoses(
+    new StudentCode(parsedFiles([["raft.go", source]])),
+    undefined,
+    lines,
+  );
   let seq = 0;
   const take = (time: number, happening: Happening): TraceEvent => {
     const event = { ...happening, seq: seq++, time };
@@ -75,7 +80,7 @@ test("each failed test has one diagnosis, from its own findings, with their repe
   assert.deepEqual([text, fact, node, seconds, repeats], ["at 1500", "at 1500", 2, 0.5, 2]);
 });
 
-test("a broken rule has only probably stopped a failed test, and has not stopped one that passes", () => {
+test("a broken rule is not said to have stopped a test, and is the first only if none came before", () => {
   const headings = (["failed", "passed"] as const).map((outcome) => {
     const { begin, reply, find, end, list, ofBrokenRules } = recording();
     begin(0, "TestVotes");
@@ -85,7 +90,7 @@ test("a broken rule has only probably stopped a failed test, and has not stopped
     const [diagnosis] = outcome === "failed" ? list() : ofBrokenRules();
     return causeHeading(diagnosis ?? assert.fail(), inEnglish);
   });
-  assert.deepEqual(headings, ["What probably stopped the test:", "The first mistake:"]);
+  assert.deepEqual(headings, ["A mistake:", "The first mistake:"]);
 });
 
 test("without a cause, a diagnosis has the last events, but not the tester's shutdown", () => {
@@ -137,7 +142,24 @@ test("a mistake in the source gives a finding its line, and is called a guess", 
   assert.deepEqual([places[0]?.line, places[0]?.precision], [2, "probable"]);
 });
 
-test("without a finding, a mistake is the likely cause only if it fits the tester's complaint", () => {
+test("a suspect that never ran is dropped", () => {
+  const guessedAfter = (...firstRuns: readonly number[]) => {
+    const statement = {
+      file: "raft.go",
+      function: "Vote",
+      kind: "other",
+      guard: undefined,
+    } as const;
+    const lines = new LinesThatRan([1, 2].map((line) => ({ ...statement, line, lastLine: line })));
+    lines.takeRecord({ kind: "position", statement: 1, step: 1, firstRuns });
+    const { begin, reply, find } = recording(comparesLengths, "", lines);
+    begin(0, "TestFailed");
+    return find(reply(10, "n1"), "up-to-date-log-gets-vote").places?.map(({ line }) => line);
+  };
+  assert.deepEqual([guessedAfter(0, 1), guessedAfter(0)], [[2], []]);
+});
+
+test("without a finding, a mistake is guessed only if it fits the tester's complaint", () => {
   const [fitting, other] = ["expected one leader, got none", "too many RPCs"].map((complaint) => {
     const { begin, end, list } = recording(comparesLengths, complaint);
     begin(0, "TestFailed");

@@ -258,18 +258,6 @@ func (n *Raft) follow() {
   ],
   [
     "otherCommand",
-    "builds a request without",
-    `func (n *Raft) Push(in *PushArgs, out *Ack) {
-	n.check(in.Term, in.PrevLogIndex)
-}
-func (n *Raft) beat() {
-	in := PushArgs{ // here
-		Term: n.term,
-		«Leader¦PrevLogIndex»: index}
-}`,
-  ],
-  [
-    "otherCommand",
     "begins with empty entries",
     `func (n *Raft) push() {
 	batch := make([]Entry, «¦0, »count) // here
@@ -367,22 +355,6 @@ func (n *Raft) beat() {
 }`,
   ],
   [
-    "majority-commits",
-    "without LeaderCommit",
-    `func (n *Raft) Push(in *PushArgs, out *Ack) {
-	n.check(in.Term, in.PrevLogIndex, in.LeaderCommit)
-}
-func (n *Raft) push() {
-	in := PushArgs{Term: n.term, Entries: n.news()} // here
-}
-func (n *Raft) beat() {
-	in := PushArgs{
-		Term: n.term,
-		«¦LeaderCommit: n.commitIndex,»
-	}
-}`,
-  ],
-  [
     "highIndex",
     "cuts the log",
     `func (n *Raft) Push(in *Batch, out *Ack) {
@@ -440,18 +412,8 @@ test("the stand-in lab has no mistake, however it is laid out", async () => {
   }
 });
 
-const pushing = `func (n *Raft) Push(in *PushArgs, out *Ack) {
-	if len(in.Entries) == 0 { return }
-	n.check(in.Term, in.PrevLogIndex)
-}
-`;
-
 /** Right code that is close to a mistake. */
 const lookalikes: Readonly<Record<string, string>> = {
-  "a template for requests": `${pushing}func (n *Raft) pushAll() { n.push(PushArgs{Term: n.term, Entries: news}) }
-func (n *Raft) push(all PushArgs) { n.send(PushArgs{Term: all.Term, PrevLogIndex: prev}) }`,
-  "a heartbeat that needs only its term": `${pushing}func (n *Raft) beat() { n.send(PushArgs{Term: n.term}) }
-func (n *Raft) push() { n.send(PushArgs{Term: n.term, PrevLogIndex: prev, Entries: news}) }`,
   "a refusal that takes over the term itself": `func (n *Raft) Vote(in *Ballot, out *Answer) {
 	if n.isAhead(in.LastLogIndex) { n.follow(in.Term); return }
 	if in.Term > n.term { n.follow(in.Term) }
@@ -511,12 +473,6 @@ func (n *Raft) push() { in.LeaderCommit = min(n.commitIndex, n.matchIndex[to]) }
 	if in.PrevLogIndex+len(in.Entries) <= n.matched { return }
 	n.log = append(n.log[:in.PrevLogIndex+1], in.Entries...)
 }`,
-  "a heartbeat that is marked with -1": `func (n *Raft) Push(in *PushArgs, out *Ack) {
-	if in.PrevLogIndex == -1 { return }
-	n.check(in.Term, in.PrevLogTerm)
-}
-func (n *Raft) beat() { n.send(PushArgs{Term: n.term, PrevLogIndex: -1}) }
-func (n *Raft) push() { n.send(PushArgs{Term: n.term, PrevLogIndex: at, PrevLogTerm: old}) }`,
   "a position that each snapshot shifts": `func (n *Raft) Snapshot(index int) {
 	n.logs = n.logs[cut:]
 	n.next_idx[i] -= cut

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import type { Finding } from "../../../../../src/rules/index.ts";
+import type { Finding, IndexVariable } from "../../../../../src/rules/index.ts";
 import { Diagnoses } from "../../../../../src/sources/go-tests/diagnosis/diagnoses.ts";
 import { Groups } from "../../../../../src/sources/go-tests/records/groups.ts";
 import { IndexCounting } from "../../../../../src/sources/translation/index-counting.ts";
@@ -221,9 +221,9 @@ const request: EventOf<"sent"> = {
   message: { kind: "TimeoutNow", from: "n0", to: "n2", term: 1 },
 };
 
-function findingAbout(text: string, ...mentions: readonly string[]): Finding {
+function findingAbout(text: string, ...variables: readonly IndexVariable[]): Finding {
   const rule = { rule: "next-index-finds-match", code: "", section: "" } as const;
-  const clues = [{ kind: "commit", mentions }] as const;
+  const clues = [{ kind: "commit", variables }] as const;
   return { ...rule, certainty: "proved", text, at: request, because: [], clues };
 }
 
@@ -279,7 +279,7 @@ test("a diagnosis quotes the variables at its cause, or else those of the leader
 test("the variables exclude a possible cause, and its place with it", () => {
   const causeIf = (text: string, isReached: boolean) => ({
     text,
-    clues: [{ kind: "commit", mentions: [text] } as const],
+    clues: [{ kind: "reply", method: text } as const],
     premises: [{ variable: "matchIndex", index: 4, isReached } as const],
   });
   const possibleCauses = [causeIf("high", true), causeIf("miscounted", false)];
@@ -293,7 +293,7 @@ test("the variables exclude a possible cause, and its place with it", () => {
     const quoted = new QuotedVariables();
     quoted.take({ ...variablesAt(1, { ...ofLeader, currentTerm, matchIndex }), ...counting });
     const { text, clues = [] } = quoted.narrowed(finding);
-    return [text, ...clues.flatMap((clue) => ("mentions" in clue ? clue.mentions : []))];
+    return [text, ...clues.flatMap((clue) => ("method" in clue ? clue.method : []))];
   };
   assert.deepEqual(narrowed("[0, 4, 0]", { indexShift: 0 }), ["seen: high", "high"]);
   assert.deepEqual(narrowed("[0, 3, 0]", { indexShift: 1 }), ["seen: high", "high"]);

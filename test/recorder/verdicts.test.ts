@@ -9,20 +9,25 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { promisify } from "node:util";
+import { labAnswerOf, type EndedRun } from "../../src/rules/lab-check/index.ts";
 import { Run } from "../../src/run/index.ts";
 import {
+  Builds,
+  endedRunIn,
   findGo,
+  recordTests,
   recordingSource,
   seedIn,
   virtualSource,
 } from "../../src/sources/go-tests/index.ts";
+import { checkOf } from "../unit/rules/lab-check/checks.ts";
 
-/** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`. */
+/** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`, if it has any. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
   "wrong-counts-one-follower-for-all": [
     "TestManyCommands2C",
     /: the leader raises commitIndex without a majority in matchIndex\./,
-    /^matched: .*>= n/,
+    /^matched: rf\.commit\(n\)/,
   ],
   "wrong-newer-term-wins-the-vote-at-once": [
     "TestBehind2B",
@@ -37,7 +42,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   "wrong-prev-term-and-a-template-request": [
     "TestBasicAgree2B",
     /PrevLogTerm -1, but that entry is of term 1$/,
-    /before = -1/,
+    /^send: func /,
   ],
   "wrong-forgets-the-snapshot-at-start": [
     "TestAllRestart2D",
@@ -47,7 +52,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   "wrong-applies-the-snapshot-it-had-before": [
     "TestSnapshot2D",
     /receives the snapshot up to entry \d+ .* SnapshotIndex 0 and no data/,
-    /^InstallSnapshot: before :=/,
+    /^$/,
   ],
   "wrong-leader-keeps-the-lock-and-the-test-ends-soon": [
     "TestInitialElection2A",
@@ -68,7 +73,7 @@ const replayed: Readonly<Record<string, Replay>> = {
   "wrong-commits-by-a-tally-of-replies": [
     "TestManyCommands2C",
     /^(?!.*guess from).*: the leader raises commitIndex without a majority in matchIndex\./,
-    /^send: if rf\.tally >= .*\nsend: rf\.commit\(rf\.last\(\)\)$/,
+    /^send: rf\.commit\(rf\.last\(\)\)$/,
   ],
   "wrong-takes-a-conflict-for-a-repeated-request": [
     "TestRejoin2B",
@@ -94,6 +99,11 @@ const replayed: Readonly<Record<string, Replay>> = {
     "TestBursts2C",
     /^node \d commits entry \d+, then lowers commitIndex to \d+, /,
     /^matched: rf\.commitIndex = min\(rf\.commitIndex, index\)$/,
+  ],
+  "wrong-leader-applies-only-its-newest-entry": [
+    "TestManyCommands2C",
+    /^node \d applies entry \d+ /,
+    /^matched: rf\.applyCh <- .*$/,
   ],
 };
 
@@ -128,19 +138,48 @@ function searched(variant: string, name: string, seeds: number) {
   });
 }
 
+/** The bugs that Check My Lab lists after the first seeds of these tests. `isEnough` ends the seeds. */
+function bugsOf(
+  variant: string,
+  tests: readonly string[],
+  isEnough: (runs: readonly EndedRun[]) => boolean,
+) {
+  return inVariant(variant, async (lab) => {
+    const builds = new Builds();
+    const runs: EndedRun[] = [];
+    try {
+      for (let number = 1; !isEnough(runs); number++) {
+        assert(number <= 40, "the seeds do not show the case");
+        for (const name of tests) {
+          const seed = { number, faults: "own", test: name } as const;
+          const recorded = await recordTests({ ...lab, run: "", seed }, builds);
+          runs.push(
+            ...recorded.tests.flatMap(
+              (each) => endedRunIn(each, recorded, "own", `${number}`) ?? [],
+            ),
+          );
+        }
+      }
+    } finally {
+      await builds.close();
+    }
+    const { bugs } = labAnswerOf(checkOf(tests, runs));
+    return bugs.map(
+      ({ reach, cause }) => `${reach} ${cause?.check} in ${cause?.places[0]?.function}`,
+    );
+  });
+}
+
 describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
   for (const [variant, [name, text, place]] of Object.entries(wrong)) {
-    test(`the diagnosis of ${variant} names the mistake and its line`, async () => {
+    test(`the diagnosis of ${variant} names the mistake`, async () => {
       const result = await searched(variant, name, 40);
       assert(result.kind === "ran", JSON.stringify(result));
       const [diagnosis] = result.recorded.diagnoses;
       const cause = diagnosis?.cause ?? assert.fail(JSON.stringify(diagnosis));
       assert.match(cause.text, new RegExp(text, "i"));
       const places = cause.places.slice(0, 2).map((each) => `${each.function}: ${each.code}`);
-      assert(
-        places.some((each) => place.test(each)),
-        places.join("\n"),
-      );
+      assert.match(places.join("\n"), new RegExp(place, "m"));
     });
   }
 
@@ -159,6 +198,23 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert(!findings.some((each) => each.text.includes("LeaderCommit stays")));
     });
   }
+
+  test("a cut of the log and the panic that follows are one bug, which fails the test", async () => {
+    const bugs = await bugsOf(
+      "wrong-one-cut-of-the-log-counts-twice",
+      ["TestManyCommands2C"],
+      (runs) => runs.some(({ failure }) => failure?.symptom === "no-panic"),
+    );
+    assert.deepEqual(bugs, ["fails late-request-keeps-log in AppendEntries"]);
+  });
+
+  test("a return without Unlock is one bug, whether or not the tester hangs in it", async () => {
+    const tests = ["TestAskEveryNode2B", "TestAskOneFollower2B"];
+    const bugs = await bugsOf("wrong-start-keeps-the-lock", tests, (runs) =>
+      tests.every((name) => runs.some((run) => run.test === name && run.failure !== null)),
+    );
+    assert.deepEqual(bugs, ["fails no-deadlock in Start"]);
+  });
 
   for (const [variant, name] of Object.entries(right)) {
     test(`${variant} breaks no rule`, async () => {

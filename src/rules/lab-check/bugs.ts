@@ -1,9 +1,8 @@
 import { grouped } from "../../platform/index.ts";
 import type { Cause } from "../diagnosis.ts";
 import { importedFinding, type SourcePlace } from "../finding.ts";
-import { isOnlyEffect } from "../observed/index.ts";
+import { isOnlyEffect, isPanic } from "../observed/index.ts";
 import {
-  partOf,
   runsIn,
   trueFailures,
   type CheckedFailure,
@@ -17,7 +16,7 @@ export interface LabBug extends PastBug {
   readonly cause: Cause | null;
   /** `hidden`: the tester has not noticed it. `harsh`: it shows only under harsh faults. */
   readonly reach: "fails" | "hidden" | "harsh";
-  /** The key of the bug of which this may be only another sign; null if it is a bug of its own. */
+  /** The key of an earlier bug from which the evidence does not tell this one apart. It then does not count. */
   readonly mayBe: string | null;
 }
 
@@ -54,31 +53,49 @@ export function bugKeyOf(code: string, [place]: readonly SourcePlace[]): string 
 function sightingsIn(failure: CheckedFailure): readonly Sighting[] {
   const { cause, earlier } = failure.diagnosis;
   const own = { failure, cause, isEarlier: false };
-  return earlier?.isHint === false ? [own, { failure, cause: earlier, isEarlier: true }] : [own];
+  if (earlier?.isHint !== false) return [own];
+  const mistake = { failure, cause: earlier, isEarlier: true };
+  return earlier.isOrigin === true ? [mistake] : [own, mistake];
 }
 
-/** One wrong line may break several rules. So a line that was seen to do wrong has one key, the first in order. */
+function ownKeyOf(cause: Cause | null): string {
+  return cause === null ? "unknown" : bugKeyOf(cause.check, cause.places);
+}
+
+/** Gives one key to the sightings that show the same bug. */
 function keysOf(sightings: readonly Sighting[]): ReadonlyMap<Sighting, string> {
-  const ownKey = ({ cause }: Sighting) => (cause ? bugKeyOf(cause.check, cause.places) : "unknown");
-  const merged = new Map<string, string>();
-  const placed = sightings.filter(({ cause }) => cause?.places[0]?.precision === "exact");
-  const lineOf = ({ cause }: Sighting) => `${cause?.places[0]?.file}:${cause?.places[0]?.line}`;
-  for (const same of grouped(placed, lineOf).values()) {
-    const [first = "", ...others] = same.map(ownKey).toSorted();
-    for (const key of others) merged.set(key, merged.get(first) ?? first);
+  const keys = new Map(sightings.map(({ cause }) => [ownKeyOf(cause), ownKeyOf(cause)]));
+  for (const same of sameBugsIn(sightings)) {
+    const [first = "", ...others] = same.map((key) => keys.get(key) ?? key);
+    for (const [own, key] of keys) if (others.includes(key)) keys.set(own, first);
   }
-  const keyOf = (each: Sighting) => merged.get(ownKey(each)) ?? ownKey(each);
+  return new Map(sightings.map((each) => [each, keys.get(ownKeyOf(each.cause)) ?? ""]));
+}
+
+/** Lists of keys that stand for one bug. The first key of a list names it. */
+function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[])[] {
+  const causes = sightings.flatMap(({ cause }) => cause ?? []);
+  const withLine = causes.filter(({ places: [place] }) => place && place.precision !== "function");
+  const byLine = grouped(withLine, ({ places: [place] }) => `${place?.file}:${place?.line}`);
+  // One wrong line may break several rules.
+  const atOneLine = [...byLine.values()].map((same) => same.map(ownKeyOf).toSorted());
   // A cause without a place belongs to the same cause with one.
-  const placedLike = ({ cause }: Sighting) =>
-    cause?.places.length === 0
-      ? sightings.find((each) => each.cause?.check === cause.check && each.cause.places.length > 0)
-      : undefined;
-  return new Map(sightings.map((each) => [each, keyOf(placedLike(each) ?? each)]));
+  const withoutPlace = [...grouped(causes, ({ check }) => check)].flatMap(([check, same]) => {
+    const placed = same.find(({ places }) => places.length > 0);
+    return placed === undefined ? [] : [[ownKeyOf(placed), check]];
+  });
+  // Not every run shows the origin of a panic.
+  const withOrigin = sightings.flatMap(({ isEarlier, failure: { diagnosis } }) => {
+    const { earlier, cause } = diagnosis;
+    return isEarlier && earlier?.isOrigin === true ? [[earlier, cause].map(ownKeyOf)] : [];
+  });
+  return [...atOneLine, ...withoutPlace, ...withOrigin];
 }
 
 function reachOf({ failure, isEarlier }: Sighting): LabBug["reach"] {
   if (failure.way === "harsh") return "harsh";
-  return failure.isRefused && !isEarlier ? "fails" : "hidden";
+  const hasStoppedTest = !isEarlier || failure.diagnosis.earlier?.isOrigin === true;
+  return failure.isRefused && hasStoppedTest ? "fails" : "hidden";
 }
 
 function bugOf(key: string, all: readonly Sighting[], check: LabCheck): LabBug | undefined {
@@ -86,7 +103,10 @@ function bugOf(key: string, all: readonly Sighting[], check: LabCheck): LabBug |
   const own = all.filter((each) => reachOf(each) === reach);
   // Only a run with a seed can be made again.
   const length = ({ failure }: Sighting) => (failure.seed === null ? Infinity : failure.seconds);
-  const [shortest] = own.toSorted((one, other) => length(one) - length(other) || 0);
+  const telling = own.filter(({ cause }) => isMistake(cause));
+  const [shortest] = (telling.length > 0 ? telling : own).toSorted(
+    (one, other) => length(one) - length(other) || 0,
+  );
   if (reach === undefined || shortest === undefined) return undefined;
   const failures = [...new Set(own.map(({ failure }) => failure))];
   const tried = check.tests.filter(({ name }) => failures.some(({ test }) => test === name));
@@ -104,52 +124,38 @@ function bugOf(key: string, all: readonly Sighting[], check: LabCheck): LabBug |
   };
 }
 
-/** Whether the program surely does this wrong, and not only as the effect of another mistake. */
-function isProved({ cause }: LabBug): boolean {
-  return cause !== null && !cause.isHint && !isOnlyEffect(importedFinding(cause, null, []));
+/** Whether the program surely does this wrong. A panic is mostly the effect of a mistake in another function. */
+function isMistake(cause: Cause | null): cause is Cause {
+  if (cause === null || cause.isHint) return false;
+  const finding = importedFinding(cause, null, []);
+  return !isOnlyEffect(finding) && !isPanic(finding);
 }
 
-/** Finds the bugs that the evidence does not tell apart from another one. */
+/** The first bug always counts. A further one counts only if the evidence tells it apart from all that count. */
 function toldApart(
   bugs: readonly LabBug[],
   sightings: readonly Sighting[],
   keys: ReadonlyMap<Sighting, string>,
 ): readonly LabBug[] {
   const failuresOf = ({ key }: LabBug) =>
-    new Set(sightings.filter((each) => keys.get(each) === key).map(({ failure }) => failure));
-  const alwaysFollows = (bug: LabBug, other: LabBug) => {
-    const others = failuresOf(other);
-    const isLater = !bug.isEarlier && !isProved(bug);
-    return isLater && [...failuresOf(bug)].every((each) => others.has(each));
+    sightings.filter((each) => keys.get(each) === key).map(({ failure }) => failure);
+  const showsOnlyWith = (bug: LabBug, other: LabBug) => {
+    const others = new Set(failuresOf(other));
+    return failuresOf(bug).every((each) => others.has(each));
   };
-  const apart: LabBug[] = [];
-  const mayBe = new Map<LabBug, string>();
-  for (const bug of [...bugs.filter(isProved), ...bugs.filter((each) => !isProved(each))]) {
-    const same =
-      [...apart, ...mayBe.keys()].find((other) => isNear(bug, other)) ??
-      apart.find((other) => alwaysFollows(bug, other)) ??
-      (isProved(bug) ? undefined : apart.find((other) => mayExplain(other, bug)));
-    if (same === undefined) apart.push(bug);
-    else mayBe.set(bug, same.key);
-  }
-  return bugs.map((bug) => ({ ...bug, mayBe: mayBe.get(bug) ?? null }));
+  const counted: LabBug[] = [];
+  return bugs.map((bug) => {
+    const same = counted.find((other) => mayShareFix(bug, other) || showsOnlyWith(bug, other));
+    if (same === undefined) counted.push(bug);
+    return { ...bug, mayBe: same?.key ?? null };
+  });
 }
 
-/** Whether one fix may cure both: their places are in one function, or only a guess tells them apart. */
-function isNear({ cause: one }: LabBug, { cause: other }: LabBug): boolean {
-  if (one === null || other === null) return false;
-  const [here, there] = [one.places[0], other.places[0]];
-  const isInSameFunction = Boolean(here?.function) && here?.function === there?.function;
-  const isGuessed = here?.precision !== "exact" || there?.precision !== "exact";
-  const leadsTo = ({ places }: Cause, place: SourcePlace | undefined) =>
-    places.some(({ file, line }) => file === place?.file && line === place.line);
-  const shareLine = leadsTo(one, there) || leadsTo(other, here);
-  return isInSameFunction || shareLine || (one.check === other.check && isGuessed);
-}
-
-/** A bug that fails a test may fail the tests of its part and of later parts in other ways, too. */
-function mayExplain(known: LabBug, unsure: LabBug): boolean {
-  if (unsure.reach !== "fails") return true;
-  const [own, other] = [unsure, known].map(({ tests }) => partOf(tests[0] ?? ""));
-  return known.reach === "fails" && (other ?? "") <= (own ?? "");
+function mayShareFix({ cause: one }: LabBug, { cause: other }: LabBug): boolean {
+  if (!isMistake(one) || !isMistake(other)) return true;
+  const shareFunction = one.places.some((here) => {
+    return here.function !== "" && other.places.some((there) => there.function === here.function);
+  });
+  const isOfSameCall = one.method !== null && one.method === other.method;
+  return shareFunction || isOfSameCall || one.check === other.check;
 }

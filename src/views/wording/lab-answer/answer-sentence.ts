@@ -95,10 +95,10 @@ function bugsText(bugs: LabAnswer["bugs"], say: Say): string {
   const apart = bugs.filter(({ mayBe }) => mayBe === null).length;
   const isHidden = bugs.every(({ reach }) => reach !== "fails");
   if (bugs.length === 1) return isHidden ? say("One hidden bug.") : say("One bug.");
-  const [least, most] = [numberWord(apart, say), numberWord(bugs.length, say)];
-  if (apart === 1) return say("At least one bug, perhaps {0}.", most);
-  if (apart < bugs.length) return say("At least {0} different bugs, perhaps {1}.", least, most);
-  const count = most.charAt(0).toUpperCase() + most.slice(1);
+  const least = numberWord(apart, say);
+  if (apart === 1) return say("At least one bug.");
+  if (apart < bugs.length) return say("At least {0} different bugs.", least);
+  const count = least.charAt(0).toUpperCase() + least.slice(1);
   return isHidden ? say("{0} hidden bugs.", count) : say("{0} different bugs.", count);
 }
 

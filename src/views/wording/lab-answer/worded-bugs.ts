@@ -33,15 +33,15 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
     const { key, reach, cause, tests, failure, isNew, mayBe } = bug;
     const [fact = "", ...reasons] = textsOf(bug, say);
     const place = cause?.places[0];
-    const other = bugs.findIndex((each) => each.key === mayBe);
+    const number = bugs.slice(0, at + 1).filter((each) => each.mayBe === null).length;
     const doubts = [
       ...(hasFact(cause) ? [] : [say("The cause is not known.")]),
-      ...(hasFact(cause) && cause?.isHint ? [say("This cause is likely, not certain.")] : []),
-      ...(other === -1 ? [] : [say("It may be bug {0} again.", other + 1)]),
+      ...(hasFact(cause) && cause?.isHint ? [say("This is only a hint.")] : []),
+      ...(mayBe === null ? [] : [say("The runs do not show whether this is a further bug.")]),
     ];
     return {
       key,
-      heading: headingOf(bug, at + 1, say),
+      heading: mayBe === null ? headingOf(bug, number, say) : uncountedHeadingOf(bug, say),
       age: isNew === null ? "" : isNew ? say("new") : say("remains"),
       reach,
       fact,
@@ -88,6 +88,14 @@ function headingOf({ reach, tests }: Bug, number: number, say: Say): string {
     default:
       return unreachable(reach);
   }
+}
+
+function uncountedHeadingOf({ reach, tests }: Bug, say: Say): string {
+  if (reach === "harsh") return say("Also seen under harsh faults");
+  const parts = [...new Set(tests.map((test) => partOf(test) || test))];
+  return reach === "fails"
+    ? say("Another failure in {0}", joined(parts, say))
+    : say("Also seen in {0}", joined(parts, say));
 }
 
 const mostNamed = 3;

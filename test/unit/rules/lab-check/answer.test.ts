@@ -122,17 +122,17 @@ test("a run that only the tester has judged says nothing about a hidden bug", ()
   assert.equal(absent[0]?.fate, "unsure");
 });
 
-test("a failure without a proved cause may be a known bug again, and the answer says so", () => {
+test("a failure without a proved cause is listed, but is not counted as a further bug", () => {
   const { sentence, bugs } = worded(
     checked([failing(b, cutLog), failing(c, stall), failing(d, null)]),
   );
-  assert.match(sentence, /At least one bug, perhaps three\.$/);
+  assert.match(sentence, /At least one bug\.$/);
   assert.deepEqual(
-    bugs.map(({ doubt }) => doubt),
+    bugs.map(({ heading, doubt }) => `${heading}. ${doubt}`),
     [
-      "",
-      "This cause is likely, not certain. It may be bug 1 again.",
-      "The cause is not known. It may be bug 1 again.",
+      "Bug 1 fails 3B. ",
+      "Another failure in 3C. This is only a hint. The runs do not show whether this is a further bug.",
+      "Another failure in 3D. The cause is not known. The runs do not show whether this is a further bug.",
     ],
   );
 });
@@ -140,19 +140,49 @@ test("a failure without a proved cause may be a known bug again, and the answer 
 test("one rule at two guessed places may be one bug, and without a place it is", () => {
   const sentenceWith = (other: Cause) =>
     worded(checked([failing(c, unsaved), failing(c2, other)])).sentence;
-  assert.match(sentenceWith(causeIn("persist", "vote-is-saved")), /At least one bug, perhaps two/);
+  assert.match(sentenceWith(causeIn("persist", "vote-is-saved")), /At least one bug/);
   assert.match(sentenceWith({ ...unsaved, places: [] }), / One bug\.$/);
 });
 
-test("a panic whose guess leads to the line of another bug may be that bug", () => {
-  const own = causeIn("apply", "no-panic");
-  const panic = { ...own, places: [...own.places, ...cutLog.places] };
+test("a hang whose stack leads to the function of another bug may be that bug", () => {
+  const own = causeIn("apply", "no-deadlock");
+  const hang = { ...own, places: [...own.places, ...cutLog.places] };
   assert.match(worded(checked([failing(b, cutLog), failing(c, own)])).sentence, /Two different/);
-  assert.match(worded(checked([failing(b, cutLog), failing(c, panic)])).sentence, /At least one/);
+  assert.match(worded(checked([failing(b, cutLog), failing(c, hang)])).sentence, /At least one/);
 });
 
-test("a bug of a later part does not explain a failure of an earlier one", () => {
-  assert.match(worded(checked([failing(b, stall), failing(d, cutLog)])).sentence, /Two different/);
+test("neither a panic nor a hint tells two bugs apart, even in an earlier part", () => {
+  for (const effect of [stall, causeIn("apply", "no-panic")]) {
+    assert.match(
+      worded(checked([failing(b, effect), failing(d, cutLog)])).sentence,
+      /At least one/,
+    );
+  }
+});
+
+test("two rules may have one fix if one call breaks both, or if one shows only with the other", () => {
+  const ofVote = (cause: Cause) => ({ ...cause, method: "RequestVote" });
+  const ofOneCall = [
+    failing(b, ofVote(causeIn("follow", "one-vote-per-term"))),
+    failing(c, ofVote(unsaved)),
+  ];
+  assert.match(worded(checked(ofOneCall)).sentence, /At least one/);
+  const { bugs } = worded(checked([failing(c, cutLog, { earlier: unsaved })]));
+  assert.deepEqual(
+    bugs.map(({ heading }) => heading),
+    ["Bug 1 fails 3C", "Also seen in 3C"],
+  );
+});
+
+test("a panic belongs to its origin, also in a shorter run that does not show the origin", () => {
+  const [panic, earlier] = [causeIn("apply", "no-panic"), { ...cutLog, isOrigin: true }];
+  const { bugs } = worded(
+    checked([failing(b, panic, { seconds: 1 }), failing(c, panic, { earlier })]),
+  );
+  assert.deepEqual(
+    bugs.map(({ heading, fact }) => [heading, fact]),
+    [["Bug 1 fails 3B and 3C", `${cutLog.text}.`]],
+  );
 });
 
 test("two leaders are the effect of a mistake, and no second bug for sure", () => {

@@ -355,7 +355,9 @@ class Reading implements ReadSoFar {
       const placed = { line: this.#line, length, statement: this.#texts.of(statement) };
       this.#kept.add(placed);
       this.#holes.add(placed, () => this.#textUpTo(text, done, main));
-      const isQuoted = statement.isGuess && this.#quotes.size < mostQuotes;
+      // The answer quotes the wins, also those that come late in a long log.
+      const room = statement.said.kind === "leads" ? 2 * mostQuotes : mostQuotes;
+      const isQuoted = statement.isGuess && this.#quotes.size < room;
       if (isQuoted && length <= longestQuote) this.#quotes.set(this.#line, decoded);
     } else if (this.unread === null && this.statements.length === 0) {
       this.unread = unreadProgram(decoded);

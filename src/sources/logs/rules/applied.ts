@@ -57,10 +57,10 @@ export function* judgeApplied(
       ? null
       : "the nodes agree on no command at all, so the commands may be misread";
   const breaches = conflicts.map(([known, applied]) => conflictOf(known, applied, doubt));
-  verdicts.weigh(different, cluster, breaches, count);
+  yield* verdicts.weigh(different, cluster, breaches, count);
   const isInGap = gaps.length > 0 && hasMissingTerms(cluster);
   const skips = gaps.map((each) => ({ ...each, isInGap }));
-  verdicts.weigh(outOfOrder, cluster, skips, count);
+  yield* verdicts.weigh(outOfOrder, cluster, skips, count);
 }
 
 /** True if elections are missing in a log that prints them. Then other lines may be missing, too. */

@@ -66,8 +66,8 @@ export function* judgeLeaders(
       doubles.push({ ...breach, doubt, isInGap });
     } else stale.push(...breachByOldVotes(first, term, candidacies));
   }
-  verdicts.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);
-  verdicts.weigh(oldVotes, cluster, stale, terms.size + plainTerms);
+  yield* verdicts.weigh(twoLeaders, cluster, doubles, terms.size + plainTerms);
+  yield* verdicts.weigh(oldVotes, cluster, stale, terms.size + plainTerms);
 }
 
 /** A win without a term takes that of the node's last election. A gap beside it may hide a later one. */

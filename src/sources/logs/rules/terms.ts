@@ -38,5 +38,5 @@ export function* judgeTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
       });
     }
   });
-  verdicts.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
+  yield* verdicts.weigh(kind, cluster, [...falls.values()], cluster.statements.length);
 }

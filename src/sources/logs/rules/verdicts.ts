@@ -3,6 +3,7 @@ import { type Details, type Findings, type ProblemKind, shownText } from "../../
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
+import { stretchesBetweenBorders } from "../runs/possible-borders.ts";
 import { statementText } from "../lines/statement-text.ts";
 import { placeOfLine, related } from "./places.ts";
 
@@ -52,17 +53,25 @@ export class LogVerdicts {
   }
 
   /** `chances` is the number of times that the rule could have been broken in this cluster. */
-  weigh(
+  *weigh(
     kind: ProblemKind,
     cluster: LoggedCluster,
     breaches: readonly Breach[],
     chances: number,
-  ): void {
+  ): Generator<void, void> {
+    // The tester's lines are certain borders.
+    const needsBorders = kind.severity === "error" && breaches.length > 0 && cluster.test === null;
+    const stretches = yield* stretchesBetweenBorders(needsBorders ? cluster.statements : []);
     const guessed = breaches.filter(restsOnGuess).length;
     const isMisread = guessed >= fewestRepeats && 3 * guessed >= chances;
     for (const breach of breaches) {
+      const crossesBorder = breach.others.some(
+        (other) => stretches.get(other) !== stretches.get(breach.at),
+      );
       const mayBeMixed =
-        cluster.mayBeSeveralRuns || (cluster.test === null && this.#mixed.has(breach.at.log));
+        crossesBorder ||
+        cluster.mayBeSeveralRuns ||
+        (cluster.test === null && this.#mixed.has(breach.at.log));
       const doubt = mayBeMixed
         ? (cluster.contradiction?.text ?? "these lines may be of different runs")
         : doubtAbout(breach, kind, cluster, isMisread);

@@ -49,7 +49,7 @@ export function* judgeVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
       }),
     };
   });
-  verdicts.weigh(kind, cluster, breaches, count);
+  yield* verdicts.weigh(kind, cluster, breaches, count);
 }
 
 /** Why no other line confirms a guessed vote; null if the candidate's election or its count does. */

@@ -1,0 +1,40 @@
+import { LabFolder } from "../../src/sources/files/index.ts";
+import { Chance } from "../../src/sources/simulator/index.ts";
+import { runSeed } from "../../tools/hunt/index.ts";
+import { dialects, sparseDialects, WrittenLog } from "./dialects.ts";
+
+/**
+ * Writes two or three correct runs into one log, as a program does that appends to its file. Each run is ended at
+ * a random time. The clock goes on after a pause; a counter may also begin again. Every error in such a log is false.
+ */
+export function appendedRuns(seed: number) {
+  const chance = new Chance(seed ^ 0xa99e);
+  const dialect = chance.pick([...dialects, ...sparseDialects]);
+  if (dialect === undefined) throw new Error("there is no dialect");
+  const pause = chance.pick([null, 500, 5_000, 120_000]);
+  let [text, start] = ["", 0];
+  for (let left = 2 + chance.below(2); left > 0; left--) {
+    const log = new WrittenLog(dialect);
+    const length = chance.within({ min: 500, max: 8_000 });
+    runSeed(
+      chance.seed(),
+      (event) => {
+        if (event.time <= length) log.take({ ...event, time: start + event.time });
+      },
+      { isFixed: true, checks: [] },
+    );
+    text += log.text;
+    const isTimeOfDay = /\d\d:\d\d:\d\d/.test(text);
+    start = pause == null && !isTimeOfDay ? 0 : start + length + (pause ?? 1_000);
+  }
+  return { dialect: dialect.name, text };
+}
+
+export function errorsInLog(text: string): readonly string[] {
+  const folder = new LabFolder();
+  folder.set("out.log", text, "labLog");
+  return folder
+    .problems("out.log")
+    .filter(({ severity }) => severity === "error")
+    .map((problem) => `line ${problem.at.range.start.line + 1}: ${problem.text}`);
+}

@@ -40,7 +40,12 @@ export function judgeDisguise(logs: DisguisedLogs): DisguiseVerdict {
     ...[...folder.allProblems().values()].flat().flatMap((problem) => truth.falseFinding(problem)),
   ];
   const hasRows = histories.some(({ leaderships }) => leaderships.length > 0);
-  const hasGap = histories.some(({ isAtLeast }) => isAtLeast.leaderships);
+  // A guessed list never claims to be complete, so its rows are counted.
+  const hasGap = accounts.some(({ history, guess }) =>
+    guess === undefined
+      ? history.isAtLeast.leaderships
+      : history.leaderships.length < logs.leaderships.length,
+  );
   return { falsehoods, answer: hasRows ? (hasGap ? "gap" : "full") : "none" };
 }
 
@@ -156,7 +161,7 @@ class Truth {
     const count = Number(/^Leaders: (\d+) /.exec(leaders)?.[1] ?? Infinity);
     return [
       ...(count < won ? [`answer: ${leaders}`] : []),
-      ...(standsOut.includes(" both ") ? [`answer: ${standsOut}`] : []),
+      ...(`${leaders}${standsOut}`.includes(" both ") ? [`answer: ${leaders} ${standsOut}`] : []),
     ];
   }
 

@@ -7,6 +7,7 @@ import { Checker, checks } from "../../src/rules/checks/index.ts";
 import type { Action, Member } from "../../src/cluster/index.ts";
 import { History } from "../../src/run/history/index.ts";
 import { LabFolder, runIn } from "../../src/sources/files/index.ts";
+import { readLineForms } from "../../src/sources/files/node/lines-file.ts";
 import {
   isLive,
   type BeatPicture,
@@ -380,6 +381,9 @@ function played(): SampleRun {
     "000306 LEAD S1 has a majority for T1, becomes leader",
     "000900 LEAD S0 has a majority for T7, becomes leader",
   ];
+  // Only a described format gets the full answer, with its gap.
+  const win = { line: "has a majority for T{term}, becomes leader", says: "leads" };
+  folder.forms = readLineForms(JSON.stringify({ lines: [win] })).forms;
   folder.set("output.log", lines.join("\n"), "labLog");
   const steps = runIn(folder);
   let step = steps.next();

@@ -3,7 +3,13 @@
 // says what was understood in them. In a played log, term 0 is an unknown term, and no view may show an unknown
 // value as Raft's initial one.
 
-export { accountsOf, endingTexts, type ClusterAccount, type ToldSpell } from "./answer/account.ts";
+export {
+  accountsOf,
+  endingTexts,
+  type AccountGuess,
+  type ClusterAccount,
+  type ToldSpell,
+} from "./answer/account.ts";
 export {
   answerLines,
   answerOf,
@@ -15,7 +21,8 @@ export {
 } from "./answer/answer.ts";
 export type { Ending, TimeWithoutLeader } from "./answer/endings.ts";
 export { historyGapText } from "./answer/gap-text.ts";
-export { logPlaceText, signText, type ChangeSign } from "./answer/signs.ts";
+export { logPlaceText } from "./lines/place-text.ts";
+export { signText, type ChangeSign } from "./answer/signs.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
 export { outlineOfLabLog } from "./editor/outline.ts";

@@ -14,6 +14,7 @@ import {
 import { accountsInSteps, type ClusterAccount } from "./answer/account.ts";
 import { answerLines, answerOf } from "./answer/answer.ts";
 import { timeToWin } from "./leaders/claims.ts";
+import { rivalLeadersIn } from "./leaders/guessed-leaders.ts";
 import { LinesAhead } from "./played/lines-ahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
@@ -21,6 +22,7 @@ import type { LoggedCluster } from "./runs/clusters.ts";
 import { isAddress } from "./runs/member-names.ts";
 import { termOf, type NodeStatement } from "./runs/node-statement.ts";
 import { othersIn } from "./runs/renamed.ts";
+import { twinsIn } from "./runs/twins.ts";
 
 /** A trace made from the logs of other programs, which Raft Lab did not run itself. */
 export interface LoggedTrace {
@@ -35,6 +37,8 @@ const pausePart = 0.03;
 /** The longest pause, so that the times of the timeline stay close to those since the first line. */
 const longestPause: Millis = 300;
 
+const instant: Millis = 0.001;
+
 /** How many lines one step reads. */
 const linesInStep = 500;
 
@@ -44,15 +48,21 @@ const linesInStep = 500;
  */
 export function* traceOf(clusters: readonly LoggedCluster[]): Generator<void, LoggedTrace> {
   const writer = new Writer();
-  for (const cluster of clusters) yield* writer.take(cluster);
-  const { events, lines, accounts, gaps, ends, clocks } = writer;
-  return { events, lines, story: { answer: answerLines(answerOf(accounts)), gaps, ends, clocks } };
+  const accounts = yield* accountsInSteps(clusters);
+  for (const cluster of clusters) yield* writer.take(cluster, accounts.get(cluster));
+  const { events, lines, gaps, ends, clocks } = writer;
+  const told = [...accounts.values()];
+  const isGuessed = told.some(({ guess }) => guess !== undefined);
+  const answer = [...answerLines(answerOf(told)), ...(isGuessed ? [guessedPictureText] : [])];
+  return { events, lines, story: { answer, gaps, ends, clocks } };
 }
+
+const guessedPictureText =
+  'Guessed: all roles, terms and times below. To confirm your wording, run "Describe My Log Format…".';
 
 class Writer implements OpenTrace {
   readonly events: TraceEvent[] = [];
   readonly lines: (NodeStatement | undefined)[] = [];
-  readonly accounts: ClusterAccount[] = [];
   readonly gaps: UnknownSpan[] = [];
   readonly ends: UnsureEnd[] = [];
   readonly clocks: LogClock[] = [];
@@ -62,8 +72,11 @@ class Writer implements OpenTrace {
   #messages: MessageId = 0;
   /** For each line that counts a vote, the message that carries the vote. */
   readonly #sent = new Map<NodeStatement, MessageId>();
+  #isGuessed = false;
+  /** For each node that is shown as leader by a guess, the hollow part of its bar. */
+  readonly #openEnds = new Map<NodeId, Omit<UnsureEnd, "to"> & { to: Millis }>();
 
-  *take(cluster: LoggedCluster): Generator<void, void> {
+  *take(cluster: LoggedCluster, account: ClusterAccount | undefined): Generator<void, void> {
     const { test, group, statements } = cluster;
     if (statements.length === 0) return;
     this.#statement = undefined;
@@ -80,15 +93,16 @@ class Writer implements OpenTrace {
       length,
     });
     yield;
-    const [account] = yield* accountsInSteps([cluster]);
-    if (account !== undefined) this.accounts.push(account);
-    yield;
     const ahead = new LinesAhead();
     yield* ahead.read(statements);
     const unknown = unknownSpansOf(cluster, account, { times, shift, ahead });
     for (const gap of unknown.gaps) this.gaps.push(gap);
     for (const end of unknown.ends) this.ends.push(end);
-    const nodes = new LoggedNodes(this, ahead, account?.history.leaderships ?? []);
+    this.#isGuessed = account?.guess !== undefined;
+    // A finding of two leaders in one term needs both in the picture.
+    const rivals = this.#isGuessed && !cluster.mayBeSeveralRuns ? rivalLeadersIn(cluster) : [];
+    const leaderships = [...(account?.history.leaderships ?? []), ...rivals];
+    const nodes = new LoggedNodes(this, ahead, leaderships, this.#isGuessed);
     const arrivals = arrivalsOfVotes(statements);
     const doubts = unknown.doubts.toReversed();
     for (const [at, each] of statements.entries()) {
@@ -111,6 +125,8 @@ class Writer implements OpenTrace {
       this.#cluster({ kind: "testEnded", outcome, text: "" });
     }
     this.#time += pause;
+    for (const end of this.#openEnds.values()) end.to = Math.max(end.from, this.#time);
+    this.#openEnds.clear();
   }
 
   #nameMembers(cluster: LoggedCluster): void {
@@ -146,6 +162,23 @@ class Writer implements OpenTrace {
 
   add(node: NodeId, happening: NodeHappening): void {
     this.#add({ seq: this.events.length, time: this.#time, node, ...happening });
+    if (this.#isGuessed) this.#leaveEndOpen(node);
+  }
+
+  /** A guessed leadership may have ended at any time after its line. */
+  #leaveEndOpen(node: NodeId): void {
+    const { role, logged, currentTerm: term = 0 } = this.view.nodes.get(node) ?? {};
+    const leads = role === "leader" && logged?.hasRole === true;
+    const open = this.#openEnds.get(node);
+    if (open !== undefined) open.to = Math.max(open.from, this.#time);
+    if (!leads) this.#openEnds.delete(node);
+    else if (open?.term !== term) {
+      // The lines before the win may have the same time. The node must not seem to lead at those.
+      const from = this.#time + instant;
+      const end = { node, term, from, to: from };
+      this.#openEnds.set(node, end);
+      this.ends.push(end);
+    }
   }
 
   #cluster(happening: ClusterHappening): void {
@@ -212,7 +245,8 @@ function membersIn({ statements, names }: LoggedCluster): readonly NodeId[] {
   // A candidate that is refused may be no member.
   const others = statements.flatMap(({ said }) => (said.kind === "refuses" ? [] : othersIn(said)));
   const haveAddresses = [...printing, ...(names?.keys() ?? [])].some(isAddress);
-  return [...new Set([...printing, ...others])].filter(
-    (node) => !haveAddresses || isAddress(node) || printing.has(node),
-  );
+  const twinsOf = twinsIn(statements);
+  return [...new Set([...printing, ...others])]
+    .filter((node) => twinsOf(node).length === 0)
+    .filter((node) => !haveAddresses || isAddress(node) || printing.has(node));
 }

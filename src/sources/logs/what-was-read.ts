@@ -2,11 +2,14 @@ import { getOrInsert } from "../../platform/index.ts";
 import { resultOf } from "../../cluster/index.ts";
 import { weighedClaimsIn } from "./leaders/claims.ts";
 import type { GapEvidence } from "./leaders/gaps.ts";
+import { isGuessedRun } from "./leaders/guessed-leaders.ts";
 import { unreadFormIn } from "./leaders/leader-history.ts";
 import { successionOf } from "./leaders/leaderships.ts";
 import { commonestForm, type UnreadForm } from "./lines/unread-forms.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "./runs/document.ts";
+import { linesOfNobody } from "./runs/mixed-lines.ts";
+import { isAboutProcess } from "./lines/statement.ts";
 import { isOfNode, type LineCounts } from "./lines/line-counts.ts";
 
 /** How much Raft Lab has understood of printed logs. Without it, "0 errors" could mean that nothing was read. */
@@ -15,6 +18,8 @@ export interface WhatWasRead extends Readonly<LineCounts> {
   readonly logs: number;
   /** The files in which all lines were guesses that had to be dropped. */
   readonly dropped: number;
+  /** True if the wording of a run is guessed. Then the numbers of nodes, runs and leaderships must not be shown. */
+  readonly isGuessed: boolean;
   /** The nodes of the largest run. */
   readonly nodes: number;
   readonly runs: number;
@@ -26,6 +31,8 @@ export interface WhatWasRead extends Readonly<LineCounts> {
   readonly firstGap: GapEvidence | null;
   /** The commonest form of line that was not understood in a log with a gap. */
   readonly unreadForm: UnreadForm | null;
+  /** The lines that were not used, because they name no node in a file that mixes several. */
+  readonly ofNobody: number;
   /** The lines of the tester. */
   readonly ofTester: number;
   readonly failedTests: TesterLines;
@@ -43,6 +50,7 @@ const noLines: TesterLines = { count: 0, first: null };
 export const noLinesRead: WhatWasRead = {
   logs: 0,
   dropped: 0,
+  isGuessed: false,
   nodes: 0,
   runs: 0,
   groups: 0,
@@ -53,6 +61,7 @@ export const noLinesRead: WhatWasRead = {
   understood: 0,
   guesses: 0,
   missed: 0,
+  ofNobody: 0,
   ofTester: 0,
   failedTests: noLines,
   complaints: noLines,
@@ -102,6 +111,7 @@ export function bothRead(one: WhatWasRead, other: WhatWasRead): WhatWasRead {
   return {
     logs: one.logs + other.logs,
     dropped: one.dropped + other.dropped,
+    isGuessed: one.isGuessed || other.isGuessed,
     nodes: Math.max(one.nodes, other.nodes),
     runs: one.runs + other.runs,
     groups: one.groups + other.groups,
@@ -112,6 +122,7 @@ export function bothRead(one: WhatWasRead, other: WhatWasRead): WhatWasRead {
     understood: one.understood + other.understood,
     guesses: one.guesses + other.guesses,
     missed: one.missed + other.missed,
+    ofNobody: one.ofNobody + other.ofNobody,
     ofTester: one.ofTester + other.ofTester,
     failedTests: bothLines(one.failedTests, other.failedTests),
     complaints: bothLines(one.complaints, other.complaints),
@@ -151,10 +162,14 @@ function readOfLog(log: LabLog, used: ReadonlySet<number> | undefined): WhatWasR
   const all = lineCountsOf(log);
   // A line is understood only if its meaning is used. If the guesses made no sense together, none of them is.
   const lost = used === undefined ? all.guesses : unused;
+  const { length: ofNobody } = (log.parts ?? [log])
+    .flatMap((part) => [...linesOfNobody(part)])
+    .filter(({ statement }) => !isAboutProcess(statement.said));
   const counts = {
-    understood: all.understood - lost,
+    ofNobody,
+    understood: all.understood - lost - ofNobody,
     guesses: all.guesses - lost,
-    missed: all.missed + lost,
+    missed: all.missed + lost + ofNobody,
   };
   const logs = Math.min(counts.understood, 1);
   const dropped = Math.min(all.understood, 1) - logs;
@@ -165,12 +180,13 @@ function readOfCluster(cluster: LoggedCluster): WhatWasRead {
   const nodes = new Set<string>();
   for (const { node } of cluster.statements) nodes.add(node);
   const { leaderships, gaps } = successionOf(cluster);
+  const isGuessed = isGuessedRun(cluster);
   return {
     ...noLinesRead,
     nodes: nodes.size,
     leaderships: leaderships.length,
-    gaps: gaps.length,
-    firstGap: gaps[0]?.evidence ?? null,
+    isGuessed,
+    ...(!isGuessed && { gaps: gaps.length, firstGap: gaps[0]?.evidence ?? null }),
     unreadForm: gaps.length === 0 ? null : unreadFormIn(cluster.statements),
   };
 }

@@ -1,4 +1,4 @@
-import { leaderHistoriesIn } from "../../sources/logs/index.ts";
+import { accountsOf, clustersIn } from "../../sources/logs/index.ts";
 import type { NodeOutputDocument, FolderView } from "../../sources/files/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { inColumns, type ReportOutputLine } from "./node-output.ts";
@@ -108,7 +108,8 @@ export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): reado
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
 export function leadersInLogs({ labLogs }: FolderView, { say }: Words): readonly Table[] {
-  return leaderHistoriesIn(labLogs)
+  return accountsOf(clustersIn(labLogs))
+    .map(({ history }) => history)
     .filter(({ leaderships }) => leaderships.length > 0)
     .slice(-mostTables)
     .map(({ name, leaderships }) => {

@@ -7,6 +7,7 @@ import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { folderFor } from "../../unit/sources/live/folders.ts";
 
 // All commands find logs in the same way, and say what they have read.
+import { describedWins } from "../../unit/sources/logs/operations.ts";
 
 type Files = Readonly<Record<string, string | Uint8Array>>;
 
@@ -29,6 +30,9 @@ async function ran(t: TestContext, files: Files, line: string) {
   );
   return { code, ...printed, folder };
 }
+
+/** Runs and nodes are counted only if the line of a win is described. */
+const ranDescribed: typeof ran = (t, files, line) => ran(t, { ...describedWins, ...files }, line);
 
 const wins = (node: number, term: number) =>
   `S${node} starts election for T${term}\nS${node} becomes leader in T${term}\n`;
@@ -56,7 +60,7 @@ for (const name of [
   test(`the content makes ${name} a log for every command`, async (t) => {
     const files = { [`ann/${name}`]: wins(1, 1) };
     assert.deepEqual(termsIn((await ran(t, files, "leaders @/ann")).out), [1]);
-    assert.match((await ran(t, files, "check @/ann")).out, /^Read 1 log: .* 1 leadership\./);
+    assert.match((await ran(t, files, "check @/ann")).out, /^Read 1 log\..*\nLeaders: S1,/);
     assert.match((await ran(t, files, "mark @")).out, /^ann +✓/m);
     assert.equal((await ran(t, files, "report @/ann --out @/r.md")).code, 0);
   });
@@ -88,7 +92,7 @@ for (const [oldest, older] of [
 ] as const) {
   test(`${oldest}, ${older} and s.log are one log`, async (t) => {
     const files = { [oldest]: wins(1, 1), [older]: wins(1, 2), "s.log": wins(1, 3) };
-    const { out } = await ran(t, files, "leaders @");
+    const { out } = await ranDescribed(t, files, "leaders @");
     assert.deepEqual(termsIn(out), [1, 2, 3]);
     assert.match(out, /^Read 3 logs: 1 run /m);
   });
@@ -106,15 +110,18 @@ test("an older part whose terms begin anew is of another run, and is named", asy
 test("folders that each hold one node are one cluster", async (t) => {
   const files = { "ann/node_1/out": wins(1, 4), "ann/node_2/out": wins(2, 4) };
   for (const line of ["check @/ann", "check @ --recursive"]) {
-    assert.match((await ran(t, files, line)).out, /node_2\/out:2:1 error election-safety /);
+    assert.match(
+      (await ranDescribed(t, files, line)).out,
+      /node_2\/out:2:1 error election-safety /,
+    );
   }
   assert.match(
-    (await ran(t, files, "leaders @")).out,
+    (await ranDescribed(t, files, "leaders @")).out,
     /^Read 2 logs: 1 run with lines of 2 nodes/m,
   );
-  assert.match((await ran(t, files, "mark @")).out, /^ann +✓.*✗ +\d+\/10$/m);
+  assert.match((await ranDescribed(t, files, "mark @")).out, /^ann +✓.*✗ +\d+\/10$/m);
   const deep = { "east/log/etcd.log": etcdWins(a, 4), "west/log/etcd.log": etcdWins(b, 4) };
-  assert.equal((await ran(t, deep, "check @ -r")).code, 1);
+  assert.equal((await ranDescribed(t, deep, "check @ -r")).code, 1);
 });
 
 test("folders of runs or of students are not one cluster, though another node speaks in each", async (t) => {
@@ -124,7 +131,7 @@ test("folders of runs or of students are not one cluster, though another node sp
     ["run1/node1", "run2/node2"],
   ]) {
     const files = { [`${one}/out.log`]: wins(1, 1), [`${other}/out.log`]: wins(2, 1) };
-    const { code, out } = await ran(t, files, "check @ -r");
+    const { code, out } = await ranDescribed(t, files, "check @ -r");
     assert.match(out, /^Read 2 logs: 2 runs /);
     assert.equal(code, 0);
   }
@@ -165,13 +172,13 @@ test("check says what it has read, between the findings and the summary", async 
     "web.log": "GET /\n",
   };
   const said = [
-    "Read 1 log: 1 run with understood lines of 2 nodes, 2 leaderships. Understood 4 of 8 lines about Raft, all by guessing from the wording.",
+    "Read 1 log. Understood 4 of 8 lines about Raft, all by guessing from the wording.",
     "Not checked, because the wording is unknown: @/b.log.",
     "Skipped, with no known line about Raft: @/web.log.",
+    'For a full answer, describe your wording: run "raft-lab teach FILES", which suggests a raft-lines.json.',
     "",
   ].join("\n");
-  const answer =
-    "Leaders: 2 leaderships (S1 and S2).\nLongest time without a leader: unknown, because the lines have no time that Raft Lab can read.\n";
+  const answer = "Leaders: S1 and S2, guessed from the wording. There may be more.\n";
   assert.equal(
     (await ran(t, files, "check @")).out,
     `${said.replace("\n", `\n${answer}`)}1 file in 1 folder: 0 errors, 0 warnings.\n`,
@@ -254,13 +261,15 @@ test("the folders of nodes are one cluster, whether their lines name other nodes
   };
   for (const line of ["leaders @", "check @", "check @ --recursive"]) {
     const { out } = await ran(t, files, line);
-    assert.match(out, /Read 3 logs: 1 run with lines of 3 nodes, 2 leaderships\./, line);
+    assert.match(out, /^Read 3 logs\./m, line);
+    assert.match(out, /^Leaders: S1, guessed from the wording\. There may be more\.$/m, line);
   }
+  assert.equal(JSON.parse((await ran(t, files, "leaders @ --format json")).out).runs.length, 1);
 });
 
 test("folders such as s17 and s18 are not the nodes of one cluster", async (t) => {
   const files = { "s17/raft.log": wins(1, 1), "s18/raft.log": wins(2, 1) };
-  const { code, out } = await ran(t, files, "check @ --recursive");
+  const { code, out } = await ranDescribed(t, files, "check @ --recursive");
   assert.match(out, /Read 2 logs: 2 runs/);
   assert.equal(code, 0);
 });
@@ -268,7 +277,11 @@ test("folders such as s17 and s18 are not the nodes of one cluster", async (t) =
 test("check and leaders both read a node1.log in which one line is understood", async (t) => {
   const files = { "node1.log": "listening\nS1 votes for S2 in T1\n", "node2.log": wins(2, 1) };
   for (const line of ["leaders @", "check @"]) {
-    assert.match((await ran(t, files, line)).out, /Read 2 logs: 1 run with lines of 2 nodes/, line);
+    assert.match(
+      (await ranDescribed(t, files, line)).out,
+      /Read 2 logs: 1 run with lines of 2 nodes/,
+      line,
+    );
   }
 });
 
@@ -281,7 +294,7 @@ test("blocks of containers are sorted by time, and a clock that goes back betwee
     won(1, "09:00:40", 4),
     won(2, "09:00:30", 3),
   ];
-  const { out } = await ran(t, { "compose.log": blocks.join("") }, "leaders @");
+  const { out } = await ranDescribed(t, { "compose.log": blocks.join("") }, "leaders @");
   assert.deepEqual(termsIn(out), [1, 2, 3, 4]);
   assert.match(out, /1 run with lines of 2 nodes/);
 });
@@ -333,7 +346,7 @@ test("two leaders of one term are an error, also if the second election begins a
 test("two leaders that may be of two runs are no error, and leaders says where the doubt is", async (t) => {
   const files = { "out.log": `${wins(1, 1)}S2 applies index 1 cmd x\n${wins(2, 1)}` };
   const { out } = await ran(t, files, "leaders @");
-  assert.match(out, /^Leaders: .*, but the borders of a run are unsure\.$/m);
+  assert.match(out, /^Leaders: .*certainty: the borders of a run are unsure\.$/m);
   assert.match(out, /Another run may begin at @\/out\.log:4\./);
   assert.equal((await ran(t, files, "check @")).code, 0);
 });
@@ -345,7 +358,7 @@ test("the pieces of a log without a clock and without terms are said to be perha
       .join("");
   const files = { xaa: wins(1, 1) + commits(30), xab: commits(32), xac: commits(34) + wins(2, 5) };
   const { out } = await ran(t, files, "leaders @");
-  assert.match(out, /^Leaders: 2 leaderships .*the borders of a run are unsure\.$/m);
+  assert.match(out, /^Leaders: S1, .*the borders of a run are unsure\.$/m);
   assert.match(out, /This may be the same run as at the end of @\/xa[ab]\./);
   assert.equal((await ran(t, files, "check @")).code, 0);
 });
@@ -355,15 +368,19 @@ test("the runs of a follower that prints no election are not taken for pieces of
     [1, 2].map((node) => `2025-03-02 ${time} S${node} applies index 1 cmd ${command}\n`).join("");
   const files = { "a.log": applies("10:00:00", "x"), "b.log": applies("10:00:05", "y") };
   const { code, out } = await ran(t, files, "check @");
-  assert.match(out, /^Read 2 logs: 2 runs /m);
+  assert.match(out, /^Read 2 logs\.[^]* 0 errors, 0 warnings/);
   assert.equal(code, 0);
 });
 
 test("at a gap, check advises teach only if a line was not understood", async (t) => {
   const log = `S1 sends heartbeat to S0 in T5\nS1 sends heartbeat to S2 in T5\n${wins(2, 9)}`;
-  const { out } = await ran(t, { "out.log": log }, "check @");
+  const { out } = await ranDescribed(t, { "out.log": log }, "check @");
   assert.match(out, /may be missing in 1 place, near .*\. Check whether a node's log/);
   assert.doesNotMatch(out, /teach/);
-  const unread = await ran(t, { "out.log": `${log}S0 bows before the leader\n` }, "check @");
+  const unread = await ranDescribed(
+    t,
+    { "out.log": `${log}S0 bows before the leader\n` },
+    "check @",
+  );
   assert.match(unread.out, /If the logs show them, run "raft-lab teach/);
 });

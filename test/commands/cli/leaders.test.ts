@@ -76,7 +76,7 @@ test("a journal without years goes on at New Year, and fits to lines that have a
   );
 });
 
-test("each region and each test is told by itself, and a clock of a lab begins at 0", async () => {
+test("each region and each test is told by itself", async () => {
   const { out } = await leaders(dialects, "--all");
   assert.match(
     out,
@@ -84,7 +84,7 @@ test("each region and each test is told by itself, and a clock of a lab begins a
   );
   assert.match(
     out,
-    /^election after network failure \(3A\)\n0\.041 s {2}S1 leads {2}term 1 {2}was replaced after 0\.18 s\n/m,
+    /^election after network failure \(3A\)\nS1 leads {2}term 1 .*:6 +000414 LEAD /m,
   );
 });
 
@@ -156,10 +156,20 @@ test("what cannot be told is said, with an exit code of its own", async (context
   assert.match((await leaders("--help")).out, /^Usage: raft-lab leaders/);
 });
 
-test("a time of day is shown without a date", async (context) => {
+test("a time of day is shown without a date, and the clock of a lab begins at 0", async (context) => {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-"));
   context.after(() => rm(folder, { recursive: true }));
   const lines = ["starts election", "becomes leader"].map((words) => `[09:30:00] S1 ${words} T1\n`);
   await writeFile(join(folder, "run.log"), lines.join(""));
+  const form = { line: "becomes leader T{term}", says: "leads" };
+  await writeFile(join(folder, "raft-lines.json"), JSON.stringify({ lines: [form] }));
   assert.match((await leaders(folder)).out, /^09:30:00 {2}S1 leads/);
+  await writeFile(
+    join(folder, "run.log"),
+    "000414 LEAD S1 becomes leader T1\n002263 LEAD S2 becomes leader T2\n",
+  );
+  assert.match(
+    (await leaders(folder)).out,
+    /^0\.041 s {2}S1 leads {2}term 1 {2}was replaced after 0\.18 s\n/,
+  );
 });

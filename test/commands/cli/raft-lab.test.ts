@@ -247,7 +247,7 @@ test("compressed logs and older parts of a log are read, but not those of an old
   const { out } = await run("check", folder);
   assert.match(
     out,
-    /^\S+etcd\.log\.2\.gz:3:1 error election-safety .*\n.*\n\S+out\.log\.1 information not-compared .*\nRead 3 logs.*\nLeaders: .*\n.*\nStands out: .*\n3 files in 1 folder: 1 error/,
+    /^\S+etcd\.log\.2\.gz:3:1 error election-safety .*\n.*\n\S+out\.log\.1 information not-compared .*\nRead 3 logs.*\nLeaders: .*\n.*\nStands out: .*\nFor a full answer.*\n3 files in 1 folder: 1 error/,
   );
 });
 

@@ -1,5 +1,8 @@
+import { basename } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
 import type { ClusterAccount, Ending, Leadership } from "../../../src/sources/logs/index.ts";
+import type { OperatorForm } from "./operator-forms.ts";
+import { realNodeNames } from "./real-nodes.ts";
 import type { ToldAboutRun } from "./told-about-run.ts";
 import type { TimeWindow, TrueFault, TrueLeadership, TrueRun } from "./true-run.ts";
 
@@ -33,16 +36,21 @@ const tolerance: Millis = 50;
 /** The widest span that is allowed where the loss of the connection is logged. */
 const widest: Millis = 1000;
 
-/** `clocks` says by how much the clock of a node is ahead. The product may give its times by any node's clock. */
+interface JudgedForm extends Pick<OperatorForm, "clocks" | "isLossy"> {
+  /** An excerpt answers only for its own time. */
+  readonly window?: TimeWindow | undefined;
+}
+
+/** The product may give its times by any node's clock. */
 export function judgeRun(
   truth: TrueRun,
   { accounts, printed }: ToldAboutRun,
-  clocks: Readonly<Record<string, Millis>> = {},
+  { clocks = {}, isLossy, window }: JudgedForm = {},
 ): RunVerdict {
   const longest = printed.split("\n")[1] ?? "";
   if (accounts.length === 0) return { answer: "none", mistakes: [], ends: [], longest: "" };
   const isDoubted = printed.split("\n", 3).join(" ").includes("cannot be read with certainty");
-  const mistakes = [...mistakesInLongest(longest, truth)];
+  const mistakes = [...mistakesInLongest(longest, truth, window)];
   if (accounts.length > 1 && !isDoubted) {
     mistakes.push({ kind: "runs", text: `tells one cluster as ${accounts.length}` });
   }
@@ -60,8 +68,11 @@ export function judgeRun(
     const row = rows.get(real);
     const found: readonly RunMistake[] =
       row !== undefined
-        ? [...mistakesInLeader(row, real, rows), ...mistakesInEnd(row, real, truth, offsets)]
-        : admitsGaps || isDoubted
+        ? [
+            ...mistakesInLeader(row, real, rows),
+            ...mistakesInEnd(row, real, truth, offsets, window),
+          ]
+        : admitsGaps || isDoubted || !isWithin(real.from, window)
           ? []
           : [{ kind: "missing", text: "is left out, and no gap is shown" }];
     const about = `${real.node} from ${clock(real.from)} (${real.fault})`;
@@ -70,7 +81,15 @@ export function judgeRun(
     const ending = row?.ending ?? null;
     ends.push({ fault: real.fault, kind: ending?.kind ?? "unknown", width: widthOf(ending) });
   }
-  return { answer: isDoubted ? "doubted" : "given", mistakes, ends, longest };
+  const nodes = Number(/lines of (?:up to )?(\d+) nodes/.exec(printed)?.[1]);
+  if (nodes > realNodeNames.length)
+    mistakes.push({ kind: "leader", text: `counts ${nodes} nodes` });
+  const counted = mistakes.filter(({ kind }) => kind !== "wide" || isLossy !== true);
+  return { answer: isDoubted ? "doubted" : "given", mistakes: counted, ends, longest };
+}
+
+function isWithin(time: Millis | null, window: TimeWindow | undefined): boolean {
+  return window === undefined || (time !== null && window.from <= time && time <= window.to);
 }
 
 interface Row extends Leadership {
@@ -99,10 +118,20 @@ function matched(
         ...offsets.map((ahead) => Math.max(0, real.from + ahead - from, from - to - ahead)),
       );
     };
-    const [real] = truth
+    const [nearest] = truth
       .filter((each) => !rows.has(each) && distanceTo(each) <= 1000)
       .toSorted((one, other) => distanceTo(one) - distanceTo(other));
-    if (real === undefined) invented.push(row);
+    // A paused node speaks of a leadership long after its end.
+    const own = truth.filter(
+      ({ node, names }) => basename(row.leader) === node || names.includes(row.leader),
+    );
+    const real =
+      basis === "win" || own.length === 0
+        ? nearest
+        : own.findLast(
+            (each) => each.from <= (from ?? Infinity) + tolerance - Math.min(...offsets),
+          );
+    if (real === undefined || rows.has(real)) invented.push(row);
     else rows.set(real, row);
   }
   return { rows, invented };
@@ -126,18 +155,27 @@ function* mistakesInLeader(
 }
 
 function* mistakesInEnd(
-  { ending, end }: Row,
+  { ending, end, basis }: Row,
   real: TrueLeadership,
   { timeoutMillis }: TrueRun,
   offsets: readonly Millis[],
+  window: TimeWindow | undefined,
 ): Generator<RunMistake> {
+  const ownEnd = end.kind === "replaced" ? end.afterwards : end;
+  if (real.fault === "killed" && ownEnd?.kind === "steppedDown" && ending?.kind !== "crashed") {
+    yield { kind: "kind", text: "is said to step down" };
+  }
   if (ending === null) {
-    if (end.kind === "leadsOn" && real.fault !== "none") {
+    // An excerpt may end before any node has noticed the fault.
+    if (end.kind === "leadsOn" && real.fault !== "none" && isWithin(real.nextWin, window)) {
       yield { kind: "kind", text: "is said to lead at the end" };
     }
     return;
   }
-  if (!isRightKind(ending.kind, real)) yield { kind: "kind", text: `is told as ${ending.kind}` };
+  // A paused leader says this itself. Without its earlier lines, nothing shows the pause.
+  const isOwnReason = ending.kind === "lostMajority" && real.fault === "paused" && basis !== "win";
+  if (!isRightKind(ending.kind, real) && !isOwnReason)
+    yield { kind: "kind", text: `is told as ${ending.kind}` };
   if (ending.isHandover && !mayBeHandover(real, timeoutMillis)) {
     yield { kind: "kind", text: "is told as a handover" };
   }
@@ -222,7 +260,11 @@ function lengthsAfter({ endsAt, nextWin }: TrueLeadership, end = Infinity): read
 }
 
 /** The stated span must contain one of the times without a leader, and none may be longer unless the line says so. */
-function* mistakesInLongest(line: string, truth: TrueRun): Generator<RunMistake> {
+function* mistakesInLongest(
+  line: string,
+  truth: TrueRun,
+  window: TimeWindow | undefined,
+): Generator<RunMistake> {
   const stated = statedLongest(line);
   if (stated === "unknown") return;
   if (stated === null) {
@@ -233,7 +275,12 @@ function* mistakesInLongest(line: string, truth: TrueRun): Generator<RunMistake>
   const afterEach = truth.leaderships.map((each) => lengthsAfter(each, truth.to));
   const all = [[beforeFirst], ...afterEach].filter((lengths) => lengths.length > 0);
   const isReached = all.some((lengths) => overlapsOne(stated, lengths));
-  const isExceeded = all.some((lengths) => !overlapsOne({ from: 0, to: stated.to }, lengths));
+  const covered = truth.leaderships.filter(
+    ({ endsAt, nextWin }) => isWithin(endsAt[0]?.from ?? null, window) && isWithin(nextWin, window),
+  );
+  const isExceeded = (window ? covered.map((each) => lengthsAfter(each)) : all).some(
+    (lengths) => !overlapsOne({ from: 0, to: stated.to }, lengths),
+  );
   if (isReached && (!isExceeded || line.includes("another may have been longer"))) return;
   const shortestOf = (lengths: readonly TimeWindow[]) =>
     Math.min(...lengths.map(({ from }) => from));

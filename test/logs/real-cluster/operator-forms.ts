@@ -2,13 +2,20 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Millis } from "../../../src/raft/index.ts";
+import { Chance } from "../../../src/sources/simulator/index.ts";
+import { realNodeNames } from "./real-nodes.ts";
 import { withClockAhead, type KeptRun, type TimedText } from "./kept-run.ts";
+import type { TimeWindow } from "./true-run.ts";
 
 /** One way in which the logs of a run reach an operator. */
 export interface OperatorForm {
   readonly name: string;
   /** By how much the clock of a node is ahead in this form. */
   readonly clocks?: Readonly<Record<string, Millis>>;
+  /** Set if the form lacks lines, labels or a right clock. The answer may then say less, but nothing false. */
+  readonly isLossy?: true;
+  /** The time that the form covers, if that is not the whole run. */
+  readonly windowOf?: (run: KeptRun) => TimeWindow;
   /** Writes the files into an existing folder, and returns the path that the operator would name. */
   write(run: KeptRun, folder: string): string;
 }
@@ -29,7 +36,61 @@ export const operatorForms: readonly OperatorForm[] = [
   ...inBothOrders("loki-csv", "export.csv", grafanaCsv),
   ...inBothOrders("cloudwatch-json", "export.json", cloudWatchEvents),
   ...inBothOrders("cloudwatch-csv", "export.csv", insightsCsv),
+  ...lossyForms().map((form) => ({ ...form, isLossy: true as const })),
 ];
+
+function lossyForms(): readonly OperatorForm[] {
+  const files = withClocks("files", {});
+  const sorted = oneFile("sort", "all.log", ({ logs }) =>
+    asLines([...logs.values()].flatMap((log) => log.map(({ text }) => text)).toSorted()),
+  );
+  const isWarning = ({ text }: TimedText) =>
+    /\[(?:WARN|ERROR|WRN|ERR)\]|"(?:warn|error)"|"s":"[WE]"/.test(text);
+  const seeds = Array.from({ length: 20 }, (_, at) => at + 1);
+  return [
+    sorted,
+    withLines("warn", files, () => isWarning),
+    withLines("sort-warn", sorted, () => isWarning),
+    ...seeds.map((seed) => excerpt("excerpt", files, seed)),
+    ...seeds.map((seed) => excerpt("sort-excerpt", sorted, seed)),
+    ...realNodeNames.flatMap((node) => [
+      withClocks(`clock-seconds-ahead-${node}`, { [node]: 37_000 }),
+      withClocks(`clock-seconds-behind-${node}`, { [node]: -37_000 }),
+    ]),
+  ];
+}
+
+type LineFilter = (line: TimedText) => boolean;
+
+function withLines(
+  name: string,
+  form: OperatorForm,
+  filterFor: (run: KeptRun) => LineFilter,
+): OperatorForm {
+  return {
+    name,
+    write(run, folder) {
+      const logs = [...run.logs].map(([node, log]) => [node, log.filter(filterFor(run))] as const);
+      return form.write({ ...run, logs: new Map(logs) }, folder);
+    },
+  };
+}
+
+/** Keeps between a tenth and six tenths of the run's time. */
+function excerpt(name: string, form: OperatorForm, seed: number): OperatorForm {
+  const windowOf = ({ truth }: KeptRun) => {
+    const chance = new Chance(seed);
+    const [start, end] = [truth[0]?.time ?? 0, truth.at(-1)?.time ?? 0];
+    const length = (end - start) * (0.1 + chance.next() / 2);
+    const from = start + (end - start - length) * chance.next();
+    return { from, to: from + length };
+  };
+  const cut = withLines(`${name}-${seed}`, form, (run) => {
+    const { from, to } = windowOf(run);
+    return ({ time }) => from <= time && time <= to;
+  });
+  return { ...cut, windowOf };
+}
 
 function withClocks(name: string, clocks: Readonly<Record<string, Millis>>): OperatorForm {
   return {

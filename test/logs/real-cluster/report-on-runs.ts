@@ -11,6 +11,8 @@ import { disagreementsWithApi, trueRunOf } from "./true-run.ts";
 interface Judged extends RunVerdict {
   readonly program: string;
   readonly form: string;
+  /** True if a form with all lines gets no certain answer. */
+  readonly lacksAnswer: boolean;
 }
 
 /** Judges each run in each form, and prints the result. Returns true if nothing is wrong, doubted or unanswered. */
@@ -40,8 +42,10 @@ export async function reportOnRuns(
         console.log(`  ${form.name}: ${String(error)}`);
         return { accounts: [], printed: "" };
       });
-      const verdict = judgeRun(truth, told, form.clocks);
-      judged.push({ ...verdict, program: truth.program, form: form.name });
+      const verdict = judgeRun(truth, told, { ...form, window: form.windowOf?.(run) });
+      const lacksAnswer =
+        verdict.answer !== "given" && (form.isLossy !== true || told.printed === "");
+      judged.push({ ...verdict, program: truth.program, form: form.name, lacksAnswer });
     }
     console.log(`  ${judged[0]?.form}: ${judged[0]?.longest}`);
     for (const line of problemLines(judged)) console.log(`  ${line}`);
@@ -52,14 +56,16 @@ export async function reportOnRuns(
   console.log(widthTable(all.filter(({ form }) => form === first)).join("\n"));
   console.log(`\n${formTable(all).join("\n")}`);
   return (
-    hasTruth && all.every(({ answer, mistakes }) => answer === "given" && mistakes.length === 0)
+    hasTruth && all.every(({ lacksAnswer, mistakes }) => !lacksAnswer && mistakes.length === 0)
   );
 }
 
 /** Each problem once, with the forms that have it. The numbers are those of the first such form. */
 function problemLines(judged: readonly Judged[]): readonly string[] {
-  const problems = judged.flatMap(({ form, answer, mistakes }) => [
-    ...(answer === "given" ? [] : [{ form, key: answer, text: answerTexts[answer] }]),
+  const problems = judged.flatMap(({ form, answer, lacksAnswer, mistakes }) => [
+    ...(answer === "given" || !lacksAnswer
+      ? []
+      : [{ form, key: answer, text: answerTexts[answer] }]),
     ...mistakes.map(({ kind, about = "the answer", text }) => {
       const key = `${kind.toUpperCase()}: ${about}`;
       return { form, key, text: `${key} ${text}` };
@@ -107,7 +113,9 @@ function formTable(judged: readonly Judged[]): readonly string[] {
   };
   return aligned([
     ["form", "runs", "no answer", "doubted", "false", "too wide", "kind unknown", ...widthHeads],
-    ...[...grouped(judged, ({ form }) => form)].map(([form, all]) => rowOf(form, all)),
+    ...[...grouped(judged, ({ form }) => form.replace(/-n?\d+$/, ""))].map(([form, all]) =>
+      rowOf(form, all),
+    ),
     rowOf("all", judged),
   ]);
 }

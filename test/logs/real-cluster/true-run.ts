@@ -11,6 +11,8 @@ export interface TrueRun extends TimeWindow {
 /** A leadership as it really was, from the signals and the nodes' own lines. */
 export interface TrueLeadership {
   readonly node: string;
+  /** The ids and addresses by which the node calls itself. */
+  readonly names: readonly string[];
   /** Null if the program does not print it. */
   readonly term: number | null;
   /** The time of the winner's own line. */
@@ -112,6 +114,7 @@ function trueLeadershipsOf(run: KeptRun): readonly TrueLeadership[] {
     const afterKill = lines.filter((line) => line.time >= killed && isDuring(line));
     return {
       node: win.node,
+      names: ownNamesIn(run.logs.get(win.node) ?? []),
       term: term === undefined ? null : Number(term),
       from: win.time,
       nextWin,
@@ -120,6 +123,11 @@ function trueLeadershipsOf(run: KeptRun): readonly TrueLeadership[] {
       isLossLogged: afterKill.some(has("lostConnection")),
     };
   });
+}
+
+function ownNamesIn(log: readonly TimedText[]): readonly string[] {
+  const ownName = /(?<=Node at |"local-member-id":")[\w.:]+/;
+  return [...new Set(log.flatMap(({ text }) => ownName.exec(text)?.[0] ?? []))];
 }
 
 /** `own` and `truth` end at the next win. */

@@ -2,10 +2,11 @@ import assert from "node:assert/strict";
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { test } from "node:test";
+import { test, type TestContext } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { judgeRun } from "../../logs/real-cluster/judge-run.ts";
 import { readKeptRun } from "../../logs/real-cluster/kept-run.ts";
+import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
 import { toldAbout } from "../../logs/real-cluster/told-about-run.ts";
 import { trueRunOf } from "../../logs/real-cluster/true-run.ts";
 
@@ -26,15 +27,20 @@ const runs = {
   nats: ["crashed stopped crashed lostMajority crashed unknown silent", /: 22 to 23 s, /],
 } as const;
 
+function unpacked(t: TestContext, program: string): string {
+  const folder = mkdtempSync(join(tmpdir(), "real-ends-"));
+  t.after(() => rmSync(folder, { recursive: true }));
+  for (const file of readdirSync(join(fixtures, program))) {
+    const bytes = readFileSync(join(fixtures, program, file));
+    const plain = file.replace(/\.gz$/, "");
+    writeFileSync(join(folder, plain), plain === file ? bytes : gunzipSync(bytes));
+  }
+  return folder;
+}
+
 for (const [program, [kinds, longest]] of Object.entries(runs)) {
   test(`each span contains the truth about a real cluster of ${program}, and each kind of end is right`, async (t) => {
-    const folder = mkdtempSync(join(tmpdir(), "real-ends-"));
-    t.after(() => rmSync(folder, { recursive: true }));
-    for (const file of readdirSync(join(fixtures, program))) {
-      const bytes = readFileSync(join(fixtures, program, file));
-      const plain = file.replace(/\.gz$/, "");
-      writeFileSync(join(folder, plain), plain === file ? bytes : gunzipSync(bytes));
-    }
+    const folder = unpacked(t, program);
     const told = await toldAbout(folder);
     const verdict = judgeRun(trueRunOf(readKeptRun(folder)), told);
     assert.deepEqual(verdict.mistakes, []);
@@ -47,5 +53,34 @@ for (const [program, [kinds, longest]] of Object.entries(runs)) {
       told.printed,
       /^Stands out: (?:n\d ended without a stop|n\d lost the majority|a new leadership) /m,
     );
+  });
+}
+
+const lossyCases = [
+  ["nomad", "sort", "lines without a node"],
+  ["vault", "sort", "a node with an id and an address"],
+  ["etcd", "sort", "lines that are sorted by their level"],
+  ["nomad", "warn", "a node that is known by its file and by its address"],
+  ["nomad", "sort-warn", "warnings of all nodes in one file"],
+  ["nats", "excerpt-8", "a node that names itself only at its next start"],
+  ["vault", "warn", "wins that are not printed"],
+  ["nomad", "excerpt-5", "a paused leader that gives up late"],
+  ["nomad", "sort-excerpt-1", "an excerpt that begins in an election"],
+  ["vault", "clock-seconds-behind-n1", "a leader that is heard after its end"],
+  ["vault", "clock-seconds-ahead-n2", "a winner whose clock is 37 s ahead"],
+] as const;
+
+for (const [program, name, what] of lossyCases) {
+  test(`nothing false is said about ${what}: ${program}, ${name}`, async (t) => {
+    const folder = unpacked(t, program);
+    const run = readKeptRun(folder);
+    const form = operatorForms.find((each) => each.name === name) ?? assert.fail(name);
+    const told = await toldAbout(form.write(run, mkdtempSync(join(folder, "form-"))));
+    const { answer, mistakes } = judgeRun(trueRunOf(run), told, {
+      ...form,
+      window: form.windowOf?.(run),
+    });
+    assert.deepEqual(mistakes, []);
+    assert.notEqual(answer, "none");
   });
 }

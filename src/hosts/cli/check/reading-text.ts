@@ -4,6 +4,7 @@ import {
   logPlaceText,
   noLinesRead,
   type TesterLines,
+  type UnreadForm,
   type WhatWasRead,
 } from "../../../sources/logs/index.ts";
 import { listed, shownText } from "../../../sources/text/index.ts";
@@ -49,7 +50,11 @@ export function readingText({ read, skipped }: LogsRead): string {
   const missed = unknown.reduce((sum, each) => sum + each.missed, read.missed);
   const lines = [
     logs > 0 && `${countsText(read)} ${linesText({ ...read, missed })}`,
-    ...gapTexts({ ...read, missed }),
+    read.ofNobody > 0 &&
+      `Not used: ${counted(read.ofNobody, "line")} without a node, in a file that mixes several nodes. Give each node its own file, or keep the host in front of each line.`,
+    read.unreadForm !== null && unreadFormText(read.unreadForm),
+    // Without any leader, a later sentence gives the advice.
+    read.leaderships > 0 && gapText({ ...read, missed }),
     unknown.length > 0 && `Not checked, because the wording is unknown: ${namesOf(unknown, 20)}.`,
     others.length > 0 && `Skipped, with no known line about Raft: ${namesOf(others, 4)}.`,
     failedTests.count > 0 && `The tester reports ${testerText(failedTests, "failed test")}.`,
@@ -57,6 +62,9 @@ export function readingText({ read, skipped }: LogsRead): string {
     logs === 0 &&
       `No line of a node was understood. To teach Raft Lab your wording, run ${teaching}`,
     logs > 0 && read.leaderships === 0 && noLeaderText(missed + read.guesses > 0),
+    read.isGuessed &&
+      read.leaderships > 0 &&
+      `For a full answer, describe your wording: run ${teaching}`,
   ];
   return lines.flatMap((line) => (line === false ? [] : `${line}\n`)).join("");
 }
@@ -64,21 +72,20 @@ export function readingText({ read, skipped }: LogsRead): string {
 const teaching = '"raft-lab teach FILES", which suggests a raft-lines.json.';
 
 /** Says where leaderships may be missing, and what the user can do about it. */
-function gapTexts(read: WhatWasRead): readonly (string | false)[] {
-  const { leaderships, gaps, firstGap, unreadForm: form, guesses, missed } = read;
-  if (firstGap === null) return [];
+function gapText(read: WhatWasRead): string | false {
+  const { gaps, firstGap, unreadForm: form, guesses, missed } = read;
+  if (firstGap === null) return false;
   const where = `Leaderships may be missing in ${counted(gaps, "place")}${gaps === 1 ? "," : ", first"} near ${logPlaceText(firstGap.file, firstGap.line)}.`;
   const advice =
     form !== null || (guesses > 0 && missed > 0)
       ? `If the logs show them, run ${teaching}`
       : "Check whether a node's log, or a part of one, is missing.";
-  const like = form === null || form.count === 1 ? "" : `, and ${form.count - 1} more like it`;
-  return [
-    form !== null &&
-      `Not understood: "${oneLine(shownText(form.text.trim(), 160))}" at ${logPlaceText(form.file, form.line)}${like}.`,
-    // Without any leader, a later sentence gives the advice.
-    leaderships > 0 && `${where} ${advice}`,
-  ];
+  return `${where} ${advice}`;
+}
+
+function unreadFormText({ count, text, file, line }: UnreadForm): string {
+  const like = count === 1 ? "" : `, and ${count - 1} more like it`;
+  return `Not understood: "${oneLine(shownText(text.trim(), 160))}" at ${logPlaceText(file, line)}${like}.`;
 }
 
 /** Teaching cannot help if every line about Raft was understood for certain. */
@@ -97,6 +104,7 @@ function namesOf(files: readonly SkippedFile[], most: number): string {
 
 function countsText(read: WhatWasRead): string {
   const { logs, nodes, runs, groups, leaderships, gaps, guesses, missed } = read;
+  if (read.isGuessed) return `Read ${counted(logs, "log")}.`;
   // A student's node may print only lines that are not understood. Then it is not counted.
   const lines = guesses > 0 && missed > 0 ? "understood lines" : "lines";
   const least = gaps > 0 && leaderships > 0 ? "at least " : "";

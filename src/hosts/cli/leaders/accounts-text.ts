@@ -7,6 +7,7 @@ import {
   type ClusterAccount,
 } from "../../../sources/logs/index.ts";
 import { listed } from "../../../sources/text/index.ts";
+import { guessedRunText } from "./guessed-run-text.ts";
 import { leaderHistoryText } from "./leader-history-text.ts";
 
 /** The runs and Raft groups of logs that are judged together. */
@@ -25,7 +26,7 @@ const [rowsOfOne, rowsOfSeveral] = [16, 8];
 
 /** The tables of all runs and groups. Unless `isAll`, they are folded to about a screen. */
 export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): string {
-  const all = told.flatMap(({ accounts }) => accounts);
+  const all = told.flatMap(({ accounts }) => accounts).filter(isWorthTable);
   const isFolded = !isAll && all.reduce((sum, each) => sum + sizeOf(each), 0) > screen;
   const ranked = isFolded ? all.toSorted(byImportance) : all;
   const tables = new Set(isFolded ? ranked.slice(0, mostTables) : ranked);
@@ -44,18 +45,31 @@ export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): s
     return heading + shown.map((each) => tableText(each, mostRows)).join("\n");
   });
   const others = ranked.slice(tables.size);
-  const isCut =
-    others.length > 0 || ranked.some(({ history }) => history.leaderships.length > mostRows);
+  const isCut = others.length > 0 || ranked.some((each) => rowCountOf(each) > mostRows);
   if (isCut) texts.push(`${othersText(others, all)}Add --all for every row.\n`);
   return texts.join("\n");
 }
 
+/** For a guessed run without a name and without rows, the first line of the answer says all. */
+function isWorthTable({ history, guess }: ClusterAccount): boolean {
+  return guess?.quotes.length !== 0 || history.name !== "";
+}
+
+function rowCountOf({ history, guess }: ClusterAccount): number {
+  return (guess?.quotes ?? history.leaderships).length;
+}
+
 /** About how many lines the whole table has. */
-function sizeOf({ history: { leaderships, gaps }, signs }: ClusterAccount): number {
-  return signs.reduce((sum, { length }) => sum + length, leaderships.length + gaps.length + 3);
+function sizeOf(account: ClusterAccount): number {
+  const { history, signs } = account;
+  return signs.reduce(
+    (sum, { length }) => sum + length,
+    rowCountOf(account) + history.gaps.length + 3,
+  );
 }
 
 function tableText(account: ClusterAccount, mostRows: number): string {
+  if (account.guess !== undefined) return guessedRunText(account.history, account.guess, mostRows);
   const { name, leaderships, elections, refusals, gaps } = account.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
   if (!isEmpty || account.spells.some(({ isListed }) => isListed)) {

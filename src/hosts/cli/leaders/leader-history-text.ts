@@ -145,13 +145,13 @@ function foldText(told: LeaderHistory, { spells }: Remarks, from: number, to: nu
   return `… ${rows.length} more of ${listed(counts, 5)}${terms}${among.length === 0 ? "" : `, with ${listed(among)}`}`;
 }
 
-/** Says that leaders are guessed, and names one line so that the user can check the guess. */
+/** Says that some leaders are guessed, and names one line so that the user can check the guess. */
 function guessText(leaderships: readonly Leadership[]): readonly string[] {
-  const guessed = leaderships.filter(({ isGuess }) => isGuess);
-  const [first] = guessed;
+  const first = leaderships.find(({ isGuess }) => isGuess);
   if (first === undefined) return [];
-  const which = guessed.length === leaderships.length ? "Guessed" : "Partly guessed";
-  return [`${which} from the wording of lines such as ${oneLine(first.file)}:${first.line + 1}.`];
+  return [
+    `Partly guessed from the wording of lines such as ${oneLine(first.file)}:${first.line + 1}.`,
+  ];
 }
 
 function rowOf(leadership: Leadership, ending: Ending | null, offset: number): readonly string[] {

@@ -24,25 +24,28 @@ import { isArchive, listed } from "../../../sources/text/index.ts";
 import { readingFindings } from "../check/check-folder.ts";
 import { foldersFrom } from "../folders.ts";
 import { accountsText, type AccountsOfLogs } from "./accounts-text.ts";
+import { leadersJson } from "./leaders-json.ts";
 import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
 import { fail, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
-import { subcommand } from "../subcommand.ts";
+import { isJsonFormat, subcommand } from "../subcommand.ts";
 
-const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all]
+const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all] [--format text|json]
 
 leaders reads the logs of etcd, TiKV, CockroachDB, Consul, Nomad, Vault, rqlite, Kafka, NATS,
 RabbitMQ, MongoDB, or of your own Raft for MIT 6.5840. It begins with three lines: how many
 leaders there were, the longest time without one, and what stands out. Then it prints who led
 when, how each leadership ended, what the logs say just before that, and what it has read.
+If it must guess your wording, it lists only leaders, terms and lines; see raft-lab teach.
 It finds the logs in and below a folder by their content. Give it the logs of all nodes of a
 cluster: as files, in a .tar.gz or .zip, or as an export from Loki or CloudWatch. Use - for
 standard input:
 
   kubectl logs --prefix --tail=-1 -l component=etcd | raft-lab leaders -
 
-  --all   print every row; without it, long series of rows, runs and groups are folded
+  --all          print every row; without it, long series of rows, runs and groups are folded
+  --format FORM  text or json; with json, the remarks on what was read go to stderr
 
 The exit code is 0 on success, 2 if the command is wrong, nothing can be read or the logs do
 not fit into the memory, and 3 if no log mentions an election.
@@ -50,14 +53,18 @@ not fit into the memory, and 3 if no log mentions an election.
 
 export const leadersSubcommand = subcommand({
   name: "leaders",
-  options: { all: { type: "boolean", default: false } },
+  options: {
+    all: { type: "boolean", default: false },
+    format: { type: "string", default: "text" },
+  },
   help,
-  run: ({ values, positionals }, terminal) => leaders(positionals, values.all, terminal),
+  run: ({ values, positionals }, terminal) =>
+    leaders(positionals, { isAll: values.all, isJson: isJsonFormat(values.format) }, terminal),
 });
 
 async function leaders(
   paths: readonly string[],
-  isAll: boolean,
+  { isAll, isJson }: { readonly isAll: boolean; readonly isJson: boolean },
   terminal: Terminal,
 ): Promise<number> {
   const [first] = paths;
@@ -95,9 +102,15 @@ async function leaders(
     return accounts.length === 0 ? [] : [{ files, accounts }];
   });
   const remarks = [...gathered.remarks, readingText(read)].join("");
-  if (told.length > 0) {
-    const answer = answerLines(answerOf(told.flatMap(({ accounts }) => accounts)));
-    terminal.out([`${answer.join("\n")}\n`, accountsText(told, isAll), remarks].join("\n"));
+  const accounts = told.flatMap((each) => each.accounts);
+  if (isJson) terminal.out(leadersJson(accounts));
+  if (accounts.length > 0) {
+    if (isJson) terminal.err(remarks);
+    else {
+      const answer = `${answerLines(answerOf(accounts)).join("\n")}\n`;
+      const parts = [answer, accountsText(told, isAll), remarks];
+      terminal.out(parts.filter((part) => part !== "").join("\n"));
+    }
     return 0;
   }
   const place = paths.length === 1 ? oneLine(first) : "these files";

@@ -72,6 +72,7 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
 
 /** Only an unread line can close a gap. If no leader was found at all, a guess may also have misread the wins. */
 function mayTeachingHelp(read: WhatWasRead, skippedFiles: number): boolean {
+  if (read.isGuessed) return true;
   const hasUnread = read.missed + skippedFiles > 0;
   return read.leaderships === 0 ? hasUnread || read.guesses > 0 : hasUnread && read.gaps > 0;
 }
@@ -81,6 +82,7 @@ function readingSentences(read: WhatWasRead): readonly string[] {
     read;
   const sentences = [
     logs > 0 &&
+      !read.isGuessed &&
       (read.gaps > 0 && leaderships > 0
         ? l10n.t("Runs: {0}, nodes: {1}, leaderships: at least {2}.", runs, nodes, leaderships)
         : l10n.t("Runs: {0}, nodes: {1}, leaderships: {2}.", runs, nodes, leaderships)),

@@ -2,12 +2,16 @@ import { grouped } from "../../../platform/index.ts";
 import { counted, resultOf } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
+import { guessedLeadersIn, type GuessedLeaders } from "../leaders/guessed-leaders.ts";
+import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import { leaderHistoryOf, type LeaderHistory } from "../leaders/leader-history.ts";
-import { successionInSteps, type Leadership } from "../leaders/leaderships.ts";
+import { successionOf, type Leadership } from "../leaders/leaderships.ts";
+import { logPlaceText } from "../lines/place-text.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
-import type { NodeStatement } from "../runs/node-statement.ts";
+import { hasOnlyWarnings, type NodeStatement } from "../runs/node-statement.ts";
+import { lastFirstTerm } from "../runs/terms-across.ts";
 import { leadershipEndingOf, type Ending } from "./endings.ts";
 import {
   leaderlessIn,
@@ -17,7 +21,8 @@ import {
   spellText,
   type LeaderlessSpell,
 } from "./leaderless.ts";
-import { ChangeSigns, logPlaceText, signText, type ChangeSign, type LineFact } from "./signs.ts";
+import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
+import { ChangeSigns, signText, type ChangeSign, type LineFact } from "./signs.ts";
 import { Spans } from "./spans.ts";
 import { stormPaceText, stormsIn } from "./storms.ts";
 
@@ -37,6 +42,13 @@ export interface ClusterAccount {
   readonly mayHideSpells: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly standsOut: StandingOut | null;
+  /** Set if the wording is guessed. Then the account has only leaders and terms, and the tester's verdict. */
+  readonly guess?: AccountGuess;
+}
+
+export interface AccountGuess extends Pick<GuessedLeaders, "doubt"> {
+  /** The line of each leadership. If there is none, the lines that look like wins. */
+  readonly quotes: readonly QuotedLine[];
 }
 
 export interface ToldSpell extends Pick<LeaderlessSpell, "nodes" | "from" | "millis" | "endsWith"> {
@@ -68,31 +80,65 @@ export function accountsOf(
   clusters: readonly LoggedCluster[],
   pathOf?: (file: string) => string,
 ): readonly ClusterAccount[] {
-  return resultOf(accountsInSteps(clusters, pathOf));
+  return [...resultOf(accountsInSteps(clusters, pathOf)).values()];
 }
 
 /** The same in steps, so that other work can run in between. */
 export function* accountsInSteps(
   clusters: readonly LoggedCluster[],
   pathOf: (file: string) => string = (file) => file,
-): Generator<void, readonly ClusterAccount[]> {
+): Generator<void, ReadonlyMap<LoggedCluster, ClusterAccount>> {
   const names = grouped(clusters, ({ test }) => test?.name);
-  const accounts: ClusterAccount[] = [];
+  const guesses = yield* guessedLeadersIn(clusters, pathOf);
+  const accounts = new Map<LoggedCluster, ClusterAccount>();
   for (const cluster of clusters) {
     const { test, group, statements } = cluster;
     const isRepeated = test !== null && names.get(test.name)?.length !== 1;
     const title = isRepeated
       ? `${test.name}, from ${logPlaceText(pathOf(test.log.file), test.line)}`
       : (test?.name ?? group) || pathOf(statements[0]?.log.file ?? "");
-    const account = yield* accountOf(cluster, title, pathOf);
-    const { leaderships, elections, refusals, gaps } = account.history;
+    const history = leaderHistoryOf(cluster);
+    yield;
+    const guessed = guesses.get(cluster);
+    const account = yield* guessed === undefined
+      ? accountOf(cluster, history, title, pathOf)
+      : guessedAccountOf(cluster, history, title, guessed);
+    const { leaderships, elections, refusals, gaps } = history;
     const isTelling =
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
       account.spells.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
-    if (isTelling) accounts.push(account);
+    if (isTelling) accounts.set(cluster, account);
   }
   return accounts;
+}
+
+function* guessedAccountOf(
+  cluster: LoggedCluster,
+  history: LeaderHistory,
+  title: string,
+  guessed: GuessedLeaders,
+): Generator<void, ClusterAccount> {
+  return {
+    history: {
+      ...history,
+      leaderships: guessed.leaderships,
+      elections: 0,
+      isAtLeast: { leaderships: true, elections: true },
+      gaps: [],
+      refusals: new Map(),
+      span: null,
+      clocks: [],
+    },
+    title,
+    raftGroup: cluster.raftGroup ?? null,
+    signs: [],
+    endings: [],
+    spells: [],
+    mayHideSpells: true,
+    standsOut: failureOf(cluster),
+    guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
+  };
 }
 
 /** One step looks for the signs at so many changes of leader. */
@@ -100,15 +146,12 @@ const changesInStep = 500;
 
 function* accountOf(
   cluster: LoggedCluster,
+  history: LeaderHistory,
   title: string,
   pathOf: (file: string) => string,
 ): Generator<void, ClusterAccount> {
   const { statements, raftGroup = null } = cluster;
-  // The result is kept, so the history finds it ready.
-  const succession = yield* successionInSteps(cluster);
-  yield;
-  const history = leaderHistoryOf(cluster);
-  yield;
+  const succession = successionOf(cluster);
   const { leaderships, gaps } = history;
   const leaderless = yield* leaderlessIn(statements);
   const finder = new ChangeSigns(cluster);
@@ -123,6 +166,7 @@ function* accountOf(
     ...succession,
     departures: leaderless.departures,
     signs: finder,
+    showsWins: !hasOnlyWarnings(statements),
     // Beside an even number of nodes, there is most often one that has no lines.
     deciding: (Math.max(3, finder.nodeCount) >> 1) + 1,
     grain: leaderships.every(({ from }) => (from ?? 0) % 1000 === 0) ? 999 : 0,
@@ -168,6 +212,7 @@ function* accountOf(
     .toSorted((one, other) => one.from - other.from);
   const mayHideSpells =
     gaps.length > 0 ||
+    (spells.length === 0 && beginsInChange(statements, succession.claims[0])) ||
     restart !== undefined ||
     seen.length < searches.length ||
     changes.length < leaderships.length - 1 ||
@@ -206,6 +251,18 @@ function searchSpells(
   });
 }
 
+/** An excerpt may begin after a leader was lost. The first election of a cluster follows no such loss. */
+function beginsInChange(
+  statements: readonly NodeStatement[],
+  first: LeaderClaim | undefined,
+): boolean {
+  if (first === undefined || (first.term ?? Infinity) <= lastFirstTerm) return false;
+  return (
+    first.basis === "win" ||
+    statements.slice(0, first.first.place).some(({ said }) => said.kind !== "starts")
+  );
+}
+
 const noSigns: readonly ChangeSign[] = [];
 
 /** True if nothing shows that the last leader was gone while the lines went on. */
@@ -238,20 +295,25 @@ const remarks: readonly ((facts: Facts) => Remarkable)[] = [
 ];
 
 /** A failed test matters more than all that stands out in other runs. */
-function standingOut(facts: Facts): StandingOut | null {
-  const { hasPassed = true, complaints = [] } = facts.cluster.test ?? {};
+function failureOf({ test }: LoggedCluster): StandingOut | null {
+  const { hasPassed = true, complaints = [] } = test ?? {};
   // After some complaints the tester ends the program, and no line names the test as failed.
   const isAborted =
     hasPassed === null && complaints.some(({ complaint }) => complaint.about !== "signal");
-  const failure = hasPassed === false || isAborted ? "the test has failed" : null;
+  if (hasPassed !== false && !isAborted) return null;
+  return { rank: remarks.length + 1, size: 0, text: "the test has failed", row: null };
+}
+
+function standingOut(facts: Facts): StandingOut | null {
+  const failure = failureOf(facts.cluster);
   for (const [place, remarkOn] of remarks.entries()) {
     const remark = remarkOn(facts);
     if (remark === null) continue;
     const rank = remarks.length - place;
     if (failure === null) return { ...remark, rank };
-    return { ...remark, rank: rank + remarks.length + 1, text: `${failure}, and ${remark.text}` };
+    return { ...remark, rank: rank + failure.rank, text: `${failure.text}, and ${remark.text}` };
   }
-  return failure === null ? null : { rank: remarks.length + 1, size: 0, text: failure, row: null };
+  return failure;
 }
 
 function uncertainReading({ cluster: { contradiction }, pathOf }: Facts): Remarkable {

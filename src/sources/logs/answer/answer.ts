@@ -9,13 +9,50 @@ import { nodeNamesText } from "./leaderless.ts";
 export interface LogAnswer {
   /** How many leaders there were in which time. */
   readonly leaders: string;
-  /** The longest time without a leader, or that the logs cannot show it. */
+  /** The longest time without a leader, or that the logs cannot show it. Empty if all wording is guessed. */
   readonly leaderless: string;
+  /** Empty if all wording is guessed, and no test has failed. */
   readonly standsOut: string;
 }
 
 /** The answer for all these runs and Raft groups together. If there are several, it names the one it means. */
 export function answerOf(accounts: readonly ClusterAccount[]): LogAnswer {
+  const known = accounts.filter(({ guess }) => guess === undefined);
+  const guessed = accounts.filter(({ guess }) => guess !== undefined);
+  const standsOut = `Stands out: ${standsOutText(accounts)}.`;
+  if (guessed.length === 0) return { ...knownAnswerOf(known), standsOut };
+  if (known.length === 0) {
+    const hasFailed = guessed.some((each) => each.standsOut !== null);
+    return {
+      leaders: `Leaders: ${guessedLeadersText(guessed)}`,
+      leaderless: "",
+      standsOut: hasFailed ? standsOut : "",
+    };
+  }
+  const { leaders, leaderless } = knownAnswerOf(known);
+  return {
+    leaders: `${leaders} In the other runs: ${guessedLeadersText(guessed)}`,
+    leaderless: `${leaderless} Runs whose wording is guessed are left out.`,
+    standsOut,
+  };
+}
+
+function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
+  const leaders = new Set(
+    accounts.flatMap(({ history }) => history.leaderships.map(({ leader }) => leader)),
+  );
+  const [doubt] = accounts.flatMap(({ guess }) => guess?.doubt ?? []);
+  const why = `cannot be read with certainty: ${doubt}.`;
+  if (leaders.size === 0) {
+    return doubt === undefined
+      ? "unknown, because no line that was understood shows one."
+      : `unknown, because the logs ${why}`;
+  }
+  const found = `${nodeNamesText([...leaders])}, guessed from the wording. There may be more.`;
+  return doubt === undefined ? found : `${found} Some logs ${why}`;
+}
+
+function knownAnswerOf(accounts: readonly ClusterAccount[]): Omit<LogAnswer, "standsOut"> {
   const isInDoubt = accounts.some(({ history }) => history.runDoubt !== undefined);
   const uncertain = accounts.filter(({ history }) => history.isUncertain === true).length;
   const border = isInDoubt ? ", but the borders of a run are unsure" : "";
@@ -24,13 +61,12 @@ export function answerOf(accounts: readonly ClusterAccount[]): LogAnswer {
   return {
     leaders: `Leaders: ${leadersText(accounts)}${uncertain > 0 ? `, but ${why}` : border}.`,
     leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${why}` : leaderlessText(accounts)}.`,
-    standsOut: `Stands out: ${standsOutText(accounts)}.`,
   };
 }
 
-/** The three lines, in their order. */
+/** The lines of the answer, in their order. */
 export function answerLines({ leaders, leaderless, standsOut }: LogAnswer): readonly string[] {
-  return [leaders, leaderless, standsOut];
+  return [leaders, leaderless, standsOut].filter((line) => line !== "");
 }
 
 /** The one that stands out most is first. Of the others, those with more leaderships come earlier. */

@@ -39,6 +39,8 @@ export interface TimeWithoutLeader {
 /** What all lines of a cluster show. */
 export interface EndingLines extends LeaderSuccession, Pick<Leaderless, "departures"> {
   readonly signs: ChangeSigns;
+  /** False at the level "warn", where a node may name its leader long after it has found it. */
+  readonly showsWins: boolean;
   /** When so many followers have left, the leader has no majority. */
   readonly deciding: number;
   /** A clock of whole seconds shows a time that is up to this much too early. */
@@ -82,6 +84,8 @@ export function leadershipEndingOf(
   const told = leaderships[row]?.end.kind;
   // A late win of an old term says nothing about the leader of the newer one.
   if (claim === undefined || told === "hidden" || claim.mayBeOlder === true) return null;
+  // Warnings do not show how often the node that they name has won and lost in between.
+  if (!lines.showsWins && claim.basis === "namedByOthers") return null;
   const left = departures.get(claim) ?? [];
   const own = clearEndOf(claim);
   const [gaveUp, won] = [own?.at.time ?? Infinity, next?.first.at.time ?? Infinity];
@@ -116,7 +120,12 @@ export function leadershipEndingOf(
   const most = earliest === null ? null : won + grain - earliest;
   // A node that was down cannot tell who led in the terms that it has missed.
   const wasDown = mayMissTerms && left.length === 0 && (kind === "stopped" || kind === "crashed");
-  const leaderless = isKnown && !wasDown ? { least, most, nodes, mayHaveHadLeader } : null;
+  // If a follower has heard the leader after its end, their clocks differ.
+  const clocksDiffer = bound > latest + delay;
+  const leaderless =
+    isKnown && !wasDown && !clocksDiffer && lines.showsWins
+      ? { least, most, nodes, mayHaveHadLeader }
+      : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
   const isHandover = isTransferred || isPrompt;
@@ -194,9 +203,11 @@ function unannouncedEnd(change: Change, lines: EndingLines): Found {
   const ofLeader = losses.filter((loss) => loss.time > alive && signs.mayBeOf(loss, claim.leader));
   const { heard, latest, closed } = lossOfLeader(change, ofLeader, silentSince, signs);
   // A leader that prints on while it is missed was cut off, and its lines do not show since when.
+  const isInTime = life.time <= Math.min(missed, latest, won - 1);
+  // If only others name the leader, its own lines may be those of its next process.
   const earliest = Math.max(
     heard,
-    life.time <= Math.min(missed, latest, won - 1) ? life.time : -Infinity,
+    isInTime && claim.basis !== "namedByOthers" ? life.time : -Infinity,
   );
   const shown = (kind: Ending["kind"], at: LabLogLine, text: string): Found => {
     return { kind, earliest, latest, evidence: factOf(at, shownText(claim.leader) + text) };

@@ -1,6 +1,6 @@
 import { shownText } from "../../text/index.ts";
 import type { HistoryGap } from "../leaders/gaps.ts";
-import { logPlaceText } from "./signs.ts";
+import { logPlaceText } from "../lines/place-text.ts";
 
 /** Why a leadership may be missing, and the line that shows it. */
 export function historyGapText({
@@ -19,6 +19,7 @@ export function historyGapText({
     leader: `${shownText(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
     secondWin: `${shownText(node)} wins again, and no line shows that it lost in between`,
     unread: "a line seems to tell of a win, but was not understood",
+    level: "the lines about Raft are only warnings, which do not show a win",
   };
   return `${reasons[kind]} (${logPlaceText(file, line)})`;
 }

@@ -6,6 +6,7 @@ import { lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import { moment } from "../lines/times.ts";
 import { refused } from "../programs/refusals.ts";
 import {
+  hasOnlyWarnings,
   leaderNamedIn,
   statementsInStep,
   termOf,
@@ -60,7 +61,7 @@ export function* leaderlessIn(statements: readonly NodeStatement[]): Generator<v
   const before = known.get(statements);
   if (before !== undefined) return before;
   const claims = yield* claimsIn(statements);
-  const watch = new Watch();
+  const watch = new Watch(hasOnlyWarnings(statements));
   let next = 0;
   for (const [place, at] of statements.entries()) {
     if (place % statementsInStep === 0) yield;
@@ -80,6 +81,11 @@ class Watch {
   #claim: LeaderClaim | undefined;
   /** The time of the last line that shows a leader at work. */
   #ledAt = -Infinity;
+  readonly #hasOnlyWarnings: boolean;
+
+  constructor(onlyWarnings: boolean) {
+    this.#hasOnlyWarnings = onlyWarnings;
+  }
 
   take(at: NodeStatement, time: Millis): void {
     const { node, said } = at;
@@ -149,6 +155,8 @@ class Watch {
   ): void {
     if (searches[0] === undefined) return;
     const { first, time: from } = searches[0];
+    // No warning ends a search. Only a node that complains of it is known to have no leader.
+    if (this.#hasOnlyWarnings && first.said.kind !== "knowsLeader") return;
     const last =
       led ??
       searches.reduce((one, { last: at }) => ((at.time ?? 0) > (one.time ?? 0) ? at : one), first);

@@ -4,6 +4,7 @@ import { shownText } from "../../text/index.ts";
 import { sameEvent } from "./leaderless.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
+import { logPlaceText } from "../lines/place-text.ts";
 import { nodeOfSource } from "../lines/prefix.ts";
 import { statementText } from "../lines/statement-text.ts";
 import type { FollowerTimeout, NodeTrouble, StatementContent } from "../lines/statement.ts";
@@ -31,10 +32,6 @@ export interface ChangeSign extends LineFact {
 export function signText({ isBefore, text, file, line }: LineFact & Partial<ChangeSign>): string {
   const when = isBefore === undefined ? "" : isBefore ? "before it: " : "at about that time: ";
   return `${when}${text} (${logPlaceText(file, line)})`;
-}
-
-export function logPlaceText(file: string, line: number): string {
-  return `${shownText(file, 1_000)}:${line + 1}`;
 }
 
 /** A follower of TiKV waits up to this long for its leader. Other programs wait less. */

@@ -1,7 +1,9 @@
+import { resultOf } from "../../../cluster/index.ts";
 import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
-import { writerOf, type LabLog, type LabLogLine } from "../runs/document.ts";
+import type { LabLog, LabLogLine } from "../runs/document.ts";
 import { placeIn, sendOf, type LabLogs } from "./messages.ts";
-import { leadershipsOf } from "../leaders/leaderships.ts";
+import { guessedLeadersIn } from "../leaders/guessed-leaders.ts";
+import { successionOf } from "../leaders/leaderships.ts";
 import { lineReference } from "../rules/places.ts";
 import { statementText } from "../lines/statement-text.ts";
 
@@ -18,11 +20,15 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   if (found === undefined) return [];
   const { said, node, ownTerm, isGuess } = found.statement;
   const isHere = (each: LabLogLine) => each.line === line && each.log.file === log.file;
-  const statements = logs.clusters.find((each) => each.statements.some(isHere))?.statements ?? [];
-  const writer = statements.find(isHere)?.node ?? node ?? writerOf(log.file);
+  const cluster = logs.clusters.find((each) => each.statements.some(isHere));
+  const writer = cluster?.statements.find(isHere)?.node ?? node ?? "A node";
+  const guessed =
+    cluster && isGuess ? resultOf(guessedLeadersIn(logs.clusters)).get(cluster) : undefined;
   const leadership =
-    said.kind === "leads"
-      ? leadershipsOf(statements).find((each) => each.line === line && each.file === log.file)
+    cluster && said.kind === "leads"
+      ? (guessed ?? successionOf(cluster)).leaderships.find(
+          (each) => each.line === line && each.file === log.file,
+        )
       : undefined;
   const text = statementText(said, shownText(writer), ownTerm ?? leadership?.term ?? null);
   if (text === "") return [];
@@ -30,11 +36,16 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
     ...(leadership?.term != null && !leadership.isTermPrinted
       ? ["The term is taken from other lines."]
       : []),
+    ...(guessed?.doubt == null ? [] : [`The log cannot be read with certainty: ${guessed.doubt}.`]),
     ...(isGuess
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),
   ];
-  return [text, ...notes].map((each) => [{ kind: "text", text: each }]);
+  const isUntold =
+    guessed !== undefined &&
+    (guessed.doubt !== null || (said.kind === "leads" && leadership === undefined));
+  const meaning = isUntold ? `This line may mean: ${text}` : text;
+  return [meaning, ...notes].map((each) => [{ kind: "text", text: each }]);
 }
 
 function senderOf(at: LabLogLine, logs: LabLogs): readonly HoverPart[] {

@@ -1,27 +1,47 @@
 import { grouped } from "../../../platform/index.ts";
+import { resultOf } from "../../../cluster/index.ts";
 import { type OutlineItem, listed, shownText } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
+import { guessedLeadersIn } from "../leaders/guessed-leaders.ts";
 import { leadershipsOf, type Leadership } from "../leaders/leaderships.ts";
 
 const itemLimit = 5_000;
 
 /** The outline of a log: its tests, and in each test the terms with their leaders. */
 export function outlineOfLabLog(document: LabLog): readonly OutlineItem[] {
-  return clustersIn([document])
+  const clusters = clustersIn([document]);
+  const guesses = resultOf(guessedLeadersIn(clusters));
+  return clusters
     .flatMap((cluster) => {
       // If a file has the logs of its nodes one after the other, a cluster's statements are in another order.
       const statements = cluster.statements.toSorted((one, other) => one.line - other.line);
-      return itemsOf(document, { ...cluster, statements });
+      const sorted = { ...cluster, statements };
+      const guessed = guesses.get(cluster)?.leaderships.map((row) => guessedItemOf(document, row));
+      return itemsOf(document, sorted, guessed ?? termsOf(document, sorted));
     })
     .slice(-itemLimit);
 }
 
-function itemsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem[] {
+/** The item covers only its line, because guessed lines do not show where a term begins and ends. */
+function guessedItemOf(document: LabLog, { leader, term, line }: Leadership): OutlineItem {
+  return {
+    name: `term ${term ?? "unknown"}`,
+    detail: `${shownText(leader)} leads (guessed)`,
+    kind: "term",
+    range: lineRange(document, line),
+    children: [],
+  };
+}
+
+function itemsOf(
+  document: LabLog,
+  cluster: LoggedCluster,
+  terms: readonly OutlineItem[],
+): readonly OutlineItem[] {
   const { test, group, statements } = cluster;
-  const terms = termsOf(document, cluster);
   if (test === null && group === "") return terms;
   const ends = [test, statements.at(-1), test?.complaints.at(-1)];
   const last = Math.max(...ends.map((each) => each?.line ?? 0));

@@ -1,12 +1,14 @@
 import { addToGroup, getOrInsert, grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import {
+  hasOnlyWarnings,
   leaderNamedIn,
   statementsInStep,
   termNamedIn,
   termOf,
   type NodeStatement,
 } from "../runs/node-statement.ts";
+import { twinsIn } from "../runs/twins.ts";
 import type { FormerLeader } from "../lines/statement.ts";
 import type { GapSign, LeaderClaim, NumberedStatement, OwnEnd } from "./leader-claim.ts";
 
@@ -40,11 +42,22 @@ export function* weighedClaimsIn(
     claims.take({ at, place });
     if (place % statementsInStep === statementsInStep - 1) yield;
   }
-  const byVerdict = grouped(claims.all, isConfirmedAmong(claims.all));
+  const isConfirmed = isConfirmedAmong(claims.all);
+  const twice = mayBeToldTwice(claims.all, statements);
+  const stale = new Set(
+    claims.all.filter((claim, at) => mayHaveLedBefore(claim, claims.all[at - 1])),
+  );
+  const byVerdict = grouped(
+    claims.all,
+    (claim) => isConfirmed(claim) && !twice.has(claim) && !stale.has(claim),
+  );
   const weak = byVerdict.get(false) ?? [];
   const doubts = weak.map(({ leader: node, term, first: step }): GapSign => {
     return { kind: "leader", node, terms: term === null ? null : { from: term, to: term }, step };
   });
+  const [first] = statements;
+  if (first !== undefined && claims.all.length > 0 && hasOnlyWarnings(statements))
+    doubts.push({ kind: "level", terms: null, step: { at: first, place: -1 } });
   const found: WeighedClaims = {
     confirmed: (byVerdict.get(true) ?? []).toSorted((a, b) => a.first.place - b.first.place),
     doubts: [...doubts, ...claims.doubts.values()],
@@ -90,6 +103,32 @@ function isConfirmedAmong(claims: readonly LeaderClaim[]): (claim: LeaderClaim) 
   };
 }
 
+/** A paused leader gives up long after its successor has won. If no other line shows it, its place is unknown. */
+function mayHaveLedBefore(
+  { term, first, end }: LeaderClaim,
+  newest: LeaderClaim | undefined,
+): boolean {
+  if (newest === undefined || term !== null || first.place !== end?.place) return false;
+  return newest.basis !== "namedByOthers" && (newest.end?.place ?? Infinity) > first.place;
+}
+
+/** One node may lead under its address and under the name of its file. Returns the claims of one of the names. */
+function mayBeToldTwice(
+  claims: readonly LeaderClaim[],
+  statements: readonly NodeStatement[],
+): ReadonlySet<LeaderClaim> {
+  const heard = claims.filter(({ basis }) => basis === "namedByOthers");
+  if (heard.length === 0) return new Set();
+  // A single file of warnings may be merged from all nodes, so nothing shows who gives up in it.
+  const writer = statements[0]?.node;
+  const mayBeMerged =
+    hasOnlyWarnings(statements) && statements.every(({ node }) => node === writer);
+  if (mayBeMerged) return new Set(claims.filter(({ leader }) => leader === writer));
+  const twinsOf = twinsIn(statements);
+  const leaders = new Set(claims.map(({ leader }) => leader));
+  return new Set(heard.filter(({ leader }) => twinsOf(leader).some((node) => leaders.has(node))));
+}
+
 interface NodeState {
   /** The election that the node has started, or in which it got a vote, and that it has not yet won. */
   election?: { term: Term | null; hasStood: boolean; step: NumberedStatement } | undefined;
@@ -118,7 +157,10 @@ class Claims {
     const node = this.#stateOf(at.node);
     if (said.former !== undefined) this.#takeFormer(node, said.former, step);
     // Only a leader can lose its majority. The log may begin after its win.
-    if (said.kind === "losesQuorum" && node.claim === null) this.#lead(node, step, "leaderWork");
+    if (said.kind === "losesQuorum" && node.claim === null) {
+      node.claim = node.byTerm.get(null) ?? null;
+      if (node.claim === null) this.#lead(node, step, "leaderWork");
+    }
     let claim: LeaderClaim | undefined;
     if (said.kind === "leads") claim = this.#lead(node, step, "win");
     else if (said.kind === "actsAsLeader") {
@@ -274,6 +316,9 @@ class Claims {
     if (leader === null) {
       if (known !== undefined && term === null) this.#doubtIfLongAfter(known, step, "leaderWork");
       node.claim = known ?? this.#add(step.at.node, term, "leaderWork", step);
+      // The winner of the newer term may have won before the log begins.
+      if (known === undefined && term === null && why !== undefined)
+        this.#doubt("outcome", step.at.node, step);
       if (node.claim.end === null && why !== undefined) node.claim.why = why;
       node.claim.end ??= endAt(step, "steppedDown");
       return;

@@ -278,6 +278,7 @@ function successorsOf(
 
 /** A guessed line counts as the end only if it says so itself, and if the node leads no more after it. */
 export function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
+  if (end?.how === "steppedDown" && end.at.log.hidesStarts === true) return null;
   if (end?.at.isGuess !== true) return end;
   return end.how === "movedOn" || actsAfterEnd === true ? null : end;
 }

@@ -42,6 +42,7 @@ export class TermSurvey {
   /** The nodes that have started an election since their last win. */
   readonly #candidates = new Set<string>();
   readonly #kinds = new Set<NodeStatement["said"]["kind"]>();
+  #areStartsGuessed = false;
   #termlessStarts = 0;
   #highest: Term = 0;
   /** The place from which each node has a line. */
@@ -80,7 +81,10 @@ export class TermSurvey {
 
   /** A student's candidate or voter may print its term before it raises it. */
   #hasStoodFor(node: string, term: Term, { isGuess }: NodeStatement): boolean {
-    return Math.abs((this.#lastStarts.get(node) ?? -Infinity) - term) <= Number(isGuess);
+    return (
+      Math.abs((this.#lastStarts.get(node) ?? -Infinity) - term) <=
+      Number(isGuess || this.#areStartsGuessed)
+    );
   }
 
   /** If the start of a winner is missing, other wins may be missing since the last term that it has printed. */
@@ -109,6 +113,7 @@ export class TermSurvey {
     if (stood !== undefined) this.#followCandidate(step, stood, term);
     if (said.kind === "stands") {
       this.starts.push(place);
+      this.#areStartsGuessed ||= at.isGuess;
       this.#candidates.add(node);
       if (term === 0) this.#termlessStarts++;
       else for (const terms of [this.#standing, this.#lastStarts]) terms.set(node, term);

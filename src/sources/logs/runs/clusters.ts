@@ -243,7 +243,8 @@ function* clustersOfLogs(
     return named(runs, { name, isApart: false, wrongClocks: untold, ...clocks });
   }
   const ordered = withoutFalseSuccessors(yield* inContext(yield* inOrder(logs)));
-  const { statements, ...early } = yield* withWinsFirst(ordered);
+  const byFile = namesByFile(ordered, files);
+  const { statements, ...early } = yield* withWinsFirst(ordered, byFile);
   // A queue may be deleted and declared again, and each shard has a replica set.
   const hasReusedName = group === replicaSet || isRabbitGroup(group);
   const areNamesUnique =
@@ -252,7 +253,6 @@ function* clustersOfLogs(
     (group === "" && statements.every(({ node }) => isUnique(node)));
   const apart = areNamesUnique ? splitByMembers(statements) : [statements];
   const clusters: (readonly LoggedCluster[])[] = [];
-  const byFile = namesByFile(statements, files);
   for (const withIds of apart) {
     yield;
     const { statements: each, names } = yield* withMemberNames(withIds, byFile, aliases);

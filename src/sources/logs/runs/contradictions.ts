@@ -1,9 +1,11 @@
+import { addToGroup, countWhile } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import { moment } from "../lines/times.ts";
 import { lineCountsOf, type LabLogLine } from "./document.ts";
 import { leaderNamedIn, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
+import type { NewNames } from "./renamed.ts";
 import { nodeIdentityOf } from "./spellings.ts";
 
 // A wrong reading often contradicts itself. Each sign of that is answered here with another reading: of the order
@@ -39,7 +41,7 @@ export function* misreadingIn(run: Statements): Generator<void, Contradiction | 
   const ofGuesses = run.some(({ isGuess }) => isGuess)
     ? [secondWin, ...ofFields, unseenLeader]
     : [];
-  for (const check of [fallingTerm, unreadDate, ...ofGuesses]) {
+  for (const check of [fallingTerm, refusalWithoutTry, unreadDate, ...ofGuesses]) {
     const found = check([run]);
     if (found !== undefined) return found;
     yield;
@@ -104,6 +106,37 @@ function fallingTerm([run = []]: readonly Statements[]): Doubt | undefined {
     return { at, text };
   }
   return undefined;
+}
+
+/**
+ * A node refuses a candidate in the moment of its try. One refusal may be late, as after a pause. But if none that
+ * a node gives or gets coincides with a try, its clock differs. Consul, Nomad and Vault show that in no other way.
+ */
+function refusalWithoutTry([run = []]: readonly Statements[]): Doubt | undefined {
+  const tries = new Map<string | null, Millis[]>();
+  for (const { node, said, time } of run) {
+    if ((said.kind === "stands" || said.kind === "asks") && time !== null)
+      addToGroup(tries, node, time);
+  }
+  const agreeing = new Set<string>();
+  const apart: { readonly at: NodeStatement; readonly candidate: string }[] = [];
+  for (const at of run) {
+    const { node, said, time } = at;
+    if (said.kind !== "refuses" || said.leader === undefined || at.isGuess || time === null)
+      continue;
+    const { candidate } = said;
+    const times = tries.get(candidate);
+    if (candidate === null || times === undefined) continue;
+    const nearest = times[countWhile(times, (each) => each < time - moment)] ?? Infinity;
+    if (nearest <= time + moment) agreeing.add(node).add(candidate);
+    else apart.push({ at, candidate });
+  }
+  const found = apart.find(
+    ({ at, candidate }) => !agreeing.has(at.node) || !agreeing.has(candidate),
+  );
+  if (found === undefined) return undefined;
+  const text = `${shownText(found.at.node)} refuses ${shownText(found.candidate)} when that node asks for no vote, so their clocks may differ`;
+  return { at: found.at, text };
 }
 
 /** Between two wins, a node must be a candidate. If a follower wins at once, several nodes are taken for one. */
@@ -175,9 +208,9 @@ const [mostEarlyLines, earliestNews] = [200, 60_000];
 /**
  * If clocks differ, a follower names the new leader before the leader's own line, and that node seems to win twice.
  * So the follower's lines wait for the win. `waited` is the longest such time. More than a moment is no longer a
- * matter of order, and the times cannot be trusted.
+ * matter of order, and the times cannot be trusted. A follower may call the winner as `byFile` does.
  */
-export function* withWinsFirst(run: Statements) {
+export function* withWinsFirst(run: Statements, byFile: NewNames) {
   if (run.every((each) => newsIn(each) === null))
     return { statements: run, waited: 0, contradiction: undefined };
   const [read, firstTimes] = [[] as NodeStatement[], new Map<string, Millis | null>()];
@@ -195,10 +228,12 @@ export function* withWinsFirst(run: Statements) {
       );
       const before = read.splice(Math.max(afterWin, read.length - mostEarlyLines));
       // A leader that runs again after a pause is named for a moment, and then lost. That is no news of this win.
-      const lost = before.findLastIndex((at) => at.said.former?.leader === node);
+      const isWinner = (name?: string | null) =>
+        name === node || name === (byFile.get(node) ?? node);
+      const lost = before.findLastIndex((at) => isWinner(at.said.former?.leader));
       for (const [place, at] of before.entries()) {
         const early =
-          place > lost && newsIn(at) === node && (at.time ?? NaN) >= from
+          place > lost && isWinner(newsIn(at)) && (at.time ?? NaN) >= from
             ? time - (at.time ?? 0)
             : -1;
         const text = () =>

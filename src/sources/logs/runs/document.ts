@@ -35,6 +35,8 @@ export interface LabLog {
   /** Set for one such part: the file that holds it, and the name that a file of its own would have. */
   readonly whole?: LabLog;
   readonly ownFile?: string;
+  /** True if a start belongs to nobody. Then a leader that becomes a follower may have crashed. */
+  readonly hidesStarts?: boolean;
   /** The rotated parts of this log that have only troubles. */
   readonly quietParts?: readonly LabLog[];
 }

@@ -1,6 +1,7 @@
 import { grouped } from "../../../platform/index.ts";
 import { logPartOf } from "../../text/index.ts";
 import type { LabLog } from "./document.ts";
+import { withoutLinesOfNobody } from "./mixed-lines.ts";
 import { wholeLogs, type WholeLog } from "./whole-logs.ts";
 
 /**
@@ -14,9 +15,9 @@ export function logsOfNodes(logs: readonly LabLog[]): readonly WholeLog[] {
   const wholes = wholeLogs(logs.filter((log) => !isQuiet(log)));
   const byName = grouped(wholes, ({ files }) => nameOf(files[0]));
   return wholes.flatMap(({ files, mayFollow }): WholeLog | WholeLog[] => {
-    const split = files.flatMap(
-      (whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole,
-    );
+    const split = files
+      .flatMap((whole) => whole.parts?.map((part) => ({ ...whole, ...part, whole })) ?? whole)
+      .map(withoutLinesOfNobody);
     if (split.length > files.length)
       return split.map((log) => ({ files: [log], mayFollow: undefined }));
     const [first] = split;

@@ -70,3 +70,20 @@ export function isStart(statement: NodeStatement): boolean {
   const { kind } = statement.said;
   return (kind === "follows" || kind === "starts") && termOf(statement) === 0;
 }
+
+/** True if a known program has printed only what it prints at the level "warn". Then no line shows a win. */
+export function hasOnlyWarnings(statements: readonly NodeStatement[]): boolean {
+  return statements.every(({ said, isGuess }) => {
+    if (said.kind === "knowsLeader") return !isGuess && said.leader === null;
+    if (said.kind === "follows") return said.former?.why !== undefined;
+    return !isGuess && warnings.has(said.kind);
+  });
+}
+
+const warnings: ReadonlySet<string> = new Set([
+  "losesQuorum",
+  "refuses",
+  "names",
+  "isSlow",
+  "differsInTime",
+]);

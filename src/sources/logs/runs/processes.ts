@@ -83,7 +83,7 @@ export class Processes {
   readonly #byPlaceAndId = new Map<string, Source>();
   /** The last process of each service, by place. */
   readonly #latest = new Map<string, Process[]>();
-  /** Several nodes may print into one file. So a start is that of the member that names itself next. */
+  /** A node may start with a new address. So a start is that of the member that names itself next. */
   readonly #namedAfter = new Map<Statement, string>();
 
   constructor(log: Pick<LabLog, "file" | "statements">, areMixed: boolean) {
@@ -131,6 +131,11 @@ export class Processes {
     for (const source of this.#byPlaceAndId.values()) source.last = null;
     const numbered = new Set(all.flatMap(({ id, place }) => (id === null ? [] : [place])));
     for (const process of all) this.#join(process, numbered);
+    // An excerpt may begin before the start at which the only node of a file prints its name.
+    for (const { service, name, place } of all.toReversed()) {
+      if (service !== null && name !== null && this.#latest.get(place)?.length === 1)
+        service.name = name;
+    }
   }
 
   /** Reads the next line, whose time is given with its year. A start or a stop holds for each group of the process. */

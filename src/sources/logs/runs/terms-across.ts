@@ -21,9 +21,11 @@ export interface LastState {
 export function lastStateOf(lines: readonly Line[]): LastState {
   const won = lines.findLastIndex(({ said }) => said.kind === "leads");
   const win = lines[won];
-  // If a win has no term, the winner's candidacy has.
+  // If a win has no term, the winner's candidacy has, or else its next line.
   const own = win ? lines.filter(({ node }, at) => at <= won && node === win.node) : lines;
-  const last = own.findLast((line) => (printedTerm(line) ?? 0) > 0);
+  const hasTerm = (line: Line) => (printedTerm(line) ?? 0) > 0;
+  const last =
+    own.findLast(hasTerm) ?? lines.find((line) => line.node === win?.node && hasTerm(line));
   return { term: printedTerm(last) ?? 0, leader: leaderIn(win ?? last), hasWin: won !== -1 };
 }
 

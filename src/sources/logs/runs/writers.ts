@@ -45,12 +45,6 @@ export class Writers {
   readonly #streams = new Map<string, Stream>();
   readonly #owners = new Map<string, Owner | null>();
   readonly #identities = new Map<string, string>();
-  /** The nodes that stand for election since the last win, by identity. */
-  readonly #candidates = new Map<string, { readonly node: string; readonly term: Term | null }>();
-  /** True if a line without a node has told of a win since the last candidate stood. */
-  #hasWon = false;
-  /** The identity of the node that printed the line before, if it counted a vote there. */
-  #counting: string | null = null;
   #namesLeaders = false;
   /** The numbers that guesses take for leaders. One more than `mostLeaders` shows that the guesses are wrong. */
   readonly #guessedLeaders = new Set<string>();
@@ -97,21 +91,15 @@ export class Writers {
         if (!isOfOther) return this.of({ ...statement, node: said.leader }, win);
       }
       if (owner !== null) return { node: owner.node, said, isGuess, ownTerm };
-      const candidate = this.#candidateFor(said, ownTerm);
-      return candidate === null ? null : { node: candidate, said, isGuess: true, ownTerm };
+      // The line belongs to nobody. But if no line names a leader, the wins must still be told.
+      const isOnlySign = said.kind === "leads" && !this.#namesLeaders;
+      return isOnlySign ? { node: unnamedNode, said, isGuess: true, ownTerm } : null;
     }
     if (isGuess && owner?.isSure && this.#identity(node) !== this.#identity(owner.node)) {
       // The file of one node speaks about another node.
       if (!isLeading(said)) return null;
       const named = { kind: "knowsLeader", leader: node, term: said.term ?? ownTerm } as const;
       return { node: owner.node, said: named, isGuess, ownTerm: null };
-    }
-    if (said.kind === "leads" || (said.kind === "stands" && this.#hasWon)) this.#candidates.clear();
-    if (said.kind === "stands") this.#hasWon = false;
-    this.#counting = said.kind === "counts" ? this.#identity(node) : null;
-    if (said.kind === "follows") this.#candidates.delete(this.#identity(node));
-    if (said.kind === "stands" && this.#candidates.size < mostCandidates) {
-      this.#candidates.set(this.#identity(node), { node, term: said.term ?? ownTerm });
     }
     return { node, said, isGuess, ownTerm };
   }
@@ -121,28 +109,6 @@ export class Writers {
     const leader = isLeading(said) ? node : "leader" in said ? (said.leader ?? null) : null;
     const identity = leader === null ? "" : this.#identity(leader);
     if (isSmallNumber(identity)) this.#guessedLeaders.add(identity);
-  }
-
-  /**
-   * Only a candidate counts votes and wins. So such a line is from the only candidate of its term, or else from
-   * the one that has just counted a vote.
-   */
-  #candidateFor(said: StatementContent, ownTerm: Term | null): string | null {
-    if (said.kind !== "leads" && said.kind !== "counts") return null;
-    const term = said.term ?? ownTerm;
-    const [first, ...others] = [...this.#candidates].filter(([, each]) => {
-      return term === null || each.term === null || each.term === term;
-    });
-    const found =
-      others.length === 0 ? first : [first, ...others].find((each) => each?.[0] === this.#counting);
-    const node = found?.[1].node ?? null;
-    if (said.kind === "counts") return node;
-    // A win may be printed twice. The node stays the only candidate until another one stands.
-    this.#candidates.clear();
-    if (found !== undefined) this.#candidates.set(...found);
-    this.#hasWon = true;
-    // If no line names a leader, the wins must still be told.
-    return node ?? (this.#namesLeaders ? null : "an unnamed node");
   }
 
   #ownerOf(source: string, stream: Stream): Owner | null {
@@ -164,10 +130,14 @@ export class Writers {
   }
 }
 
-const ofTester: ReadonlySet<string> = new Set(["testBegins", "testEnds", "complains"]);
+const unnamedNode = "an unnamed node";
 
-/** No cluster has more nodes. The limit keeps the work for a line small. */
-const mostCandidates = 50;
+/** True for the words that stand for a node whose name neither its lines nor its file show. */
+export function isUnnamed(node: string): boolean {
+  return node === unnamedNode || node.startsWith("a node of ");
+}
+
+const ofTester: ReadonlySet<string> = new Set(["testBegins", "testEnds", "complains"]);
 
 /** If more numbers than these seem to lead in one log, they are terms or counters. Ports and long ids may be more. */
 const mostLeaders = 15;

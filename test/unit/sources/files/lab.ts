@@ -2,8 +2,12 @@ import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { HoverPart, Problem } from "../../../../src/sources/text/index.ts";
 
 /** A folder of these files. */
-export function lab(files: Readonly<Record<string, string>>): LabFolder {
+export function lab(
+  files: Readonly<Record<string, string>>,
+  forms: LabFolder["forms"] = [],
+): LabFolder {
   const folder = new LabFolder();
+  folder.forms = forms;
   for (const [file, text] of Object.entries(files)) folder.set(file, text);
   return folder;
 }

@@ -1,3 +1,4 @@
+import { readLineForms } from "../../../../src/sources/files/node/lines-file.ts";
 import { statementsIn, readStatement, type LabLog } from "../../../../src/sources/logs/index.ts";
 import { lab } from "../files/lab.ts";
 
@@ -66,3 +67,15 @@ export function logsOf(files: Readonly<Record<string, readonly string[]>>): read
     };
   });
 }
+
+/** With this file beside it, a student's log gets the full answer. */
+export const describedWins = {
+  "raft-lines.json": JSON.stringify({
+    lines: ["T", "term "].map((word) => ({
+      line: `{node} becomes leader in ${word}{term}`,
+      says: "leads",
+    })),
+  }),
+};
+
+export const { forms: formsOfWins } = readLineForms(describedWins["raft-lines.json"]);

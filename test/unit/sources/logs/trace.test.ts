@@ -1,5 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { resultOf } from "../../../../src/cluster/index.ts";
 import { LabFolder, runIn } from "../../../../src/sources/files/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
 
@@ -150,4 +151,16 @@ test("a leader whose own log is missing leads when a follower names it", () => {
   );
   const { "node 1": first, "node 2": second } = rolesAfter(events);
   assert.deepEqual([first, second], ["unknown 7", "leader 8"]);
+});
+
+test("a node that is called by its file is not drawn again by its address", () => {
+  const raft = "2025-03-02T10:15:04.101Z [INFO]  agent.server.raft: ";
+  const folder = new LabFolder();
+  folder.set("n1.log", `${raft}failed to contact quorum of nodes, stepping down\n`, "labLog");
+  folder.set(
+    "n2.log",
+    `${raft}heartbeat timeout reached, starting election: last-leader=h1:8300\n`,
+    "labLog",
+  );
+  assert.deepEqual(Object.keys(rolesAfter(resultOf(runIn(folder)).events)), ["n1", "n2"]);
 });

@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answerOf, signText } from "../../../../../src/sources/logs/index.ts";
 import { lab } from "../../files/lab.ts";
-import { a, b, c, consul, etcd, foundIn, wins } from "../operations.ts";
+import { a, b, c, consul, formsOfWins, etcd, foundIn, wins } from "../operations.ts";
 
 type Files = Readonly<Record<string, readonly string[]>>;
 
 function told(files: Files) {
   const texts = Object.entries(files).map(([file, lines]) => [file, `${lines.join("\n")}\n`]);
-  const accounts = lab(Object.fromEntries(texts)).accounts();
+  const accounts = lab(Object.fromEntries(texts), formsOfWins).accounts();
   const signs = accounts.flatMap((each) => each.signs.flat().map((sign) => signText(sign)));
   return { ...answerOf(accounts), signs };
 }
@@ -156,7 +156,7 @@ test("a follower that never prints its leader has no time without one", () => {
   assert.equal(signs[0], "before it: 10.0.0.3:8300 hears nothing from 10.0.0.1:8300 (three.log:1)");
 });
 
-test("a student's time without a leader is told only if wins are understood, and no term is missing", () => {
+test("a student's time without a leader is told only if wins are described, and no term is missing", () => {
   const line = (seconds: number, words: string) => `${clock(seconds).slice(11, 23)} ${words}`;
   const run = (term: number) => [
     line(0, "S0 starts election for term 1"),

@@ -172,3 +172,43 @@ test("bounds are rounded outwards, and an upper one that is of no use is left ou
     ],
   );
 });
+
+const enters = (at: number, host: string, role: string) =>
+  consul(at, `entering ${role.toLowerCase()} state: node="Node at ${host}:8300 [${role}]"`);
+const missesFirst = (at: number) =>
+  consul(at, "heartbeat timeout reached, starting election: last-leader=h1:8300");
+
+test("in an excerpt, the start of a leader that only others name is no sign that it still led", () => {
+  const { end } = told({
+    "n1.log": [consul(9, "initial configuration: index=1"), enters(9, "h1", "Follower")],
+    "n2.log": [missesFirst(10), enters(10, "h2", "Candidate"), enters(10.1, "h2", "Leader")],
+  });
+  assert.match(end ?? "", /^unknown \? /);
+});
+
+test("if an excerpt begins where a leader meets a newer term, that term may have had a leader", () => {
+  const { leaders, leaderless } = told({
+    "n1.log": [
+      consul(1, 'peer has newer term, stopping replication: peer="{Voter n2 h2:8300}"'),
+      enters(20, "h1", "Candidate"),
+      enters(20.1, "h1", "Leader"),
+    ],
+  });
+  assert.match(leaders, /at least 2 leaderships/);
+  assert.match(leaderless, /unknown, because the history has a gap/);
+});
+
+test("warnings give no end for a leader that only others name", () => {
+  const refuses = consul(
+    9,
+    "rejecting vote request since we have a leader: from=h4:8300 leader=h1:8300",
+  );
+  const missesNext = consul(
+    50,
+    "heartbeat timeout reached, starting election: last-leader=h4:8300",
+  );
+  assert.equal(
+    told({ "n2.log": [refuses, missesFirst(10)], "n3.log": [missesFirst(11), missesNext] }).end,
+    null,
+  );
+});

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { lab } from "../../files/lab.ts";
+import { formsOfWins } from "../operations.ts";
 
 const output = [
   "Test (3A): initial election ...",
@@ -37,7 +38,22 @@ test("the outline has the tests, and in them the terms with their leaders", () =
     return [name, detail, lines, ...children.map((term) => `${term.name}: ${term.detail}`)];
   });
   assert.deepEqual(shown, [
-    ["initial election (3A)", "passed", "0 to 5", "term 1: S1 leads", "term 2: S0 leads"],
-    ["basic agreement (3B)", "failed", "7 to 8", "term 1: no leader"],
+    [
+      "initial election (3A)",
+      "passed",
+      "0 to 5",
+      "term 1: S1 leads (guessed)",
+      "term 2: S0 leads (guessed)",
+    ],
+    ["basic agreement (3B)", "failed", "7 to 8"],
   ]);
+});
+
+test("with described wins, the outline also has the terms without a leader", () => {
+  const log = "S0 starts election for T1\nS1 becomes leader in T2\n";
+  const items = lab({ "out.log": log }, formsOfWins).outline("out.log");
+  assert.deepEqual(
+    items.map(({ name, detail }) => `${name}: ${detail}`),
+    ["term 1: no leader", "term 2: S1 leads"],
+  );
 });

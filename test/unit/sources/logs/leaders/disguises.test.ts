@@ -9,12 +9,8 @@ import { longTest } from "../../../../support/long-test.ts";
 
 /** Lines of these logs are cut out without a trace. A whole log with the same lines would be told rightly. */
 const stillFalse = new Map([
-  // The lines of a whole leadership are cut off, and no line has a term.
-  [525, /^least: node 1 in term 1 /],
   // A node wins twice between two lines in which it becomes a follower, and its program prints no votes.
   [387, /^leaderships: 5 of 7$/],
-  // All lines between two heartbeats of one node are missing, and no line has a term.
-  [462, /^end: node 0 .*leadsOn/],
   // The line of a win is missing, and the candidate's other lines show no majority in time.
   [962, /^leaderships: 11 of 12$/],
 ]);
@@ -42,6 +38,8 @@ test("the seeds whose missing lines leave no trace are still told falsely", () =
 });
 
 const mended = {
+  "a leadership that is cut off, in a log without terms": 525,
+  "lines that are missing between two heartbeats": 462,
   "a win without its start": 50_360,
   "a win without its start or a term": 650,
   "a leader that votes and then sends heartbeats": 50_638,

@@ -5,12 +5,14 @@ import { LabFolder } from "../../../../../src/sources/files/index.ts";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { clustersIn } from "../../../../../src/sources/logs/runs/clusters.ts";
 import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
+import { formsOfWins } from "../operations.ts";
 
 // Tests where a history is said to have a gap, and where other lines close it.
 
 /** Each line is printed one second after the one before it. */
-function folderOf(lines: readonly string[]): LabFolder {
+function folderOf(lines: readonly string[], forms: LabFolder["forms"] = []): LabFolder {
   const folder = new LabFolder();
+  folder.forms = forms;
   const timed = lines.map((line, at) => {
     const time = `10:00:${String(at).padStart(2, "0")}.000`;
     return line.startsWith("[") ? `2025-03-02T${time}Z ${line}\n` : `2025/03/02 ${time} ${line}\n`;
@@ -33,7 +35,7 @@ function told(...lines: readonly string[]): string {
 }
 
 const summary = (...lines: readonly string[]) =>
-  readingText({ read: folderOf(lines).whatWasRead(), skipped: [] });
+  readingText({ read: folderOf(lines, formsOfWins).whatWasRead(), skipped: [] });
 const stands = (node: string, term: number) => `${node} starts election for term ${term}`;
 const wins = (node: string, term: number) => [
   stands(node, term),

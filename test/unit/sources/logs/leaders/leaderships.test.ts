@@ -195,7 +195,7 @@ test("without a clock, leaders are in the order of their terms, and no time is s
   assert.deepEqual(printed(statements), [
     "S1 leads term 9 was replaced",
     "S0 leads term 10 leads at the end of the log",
-    "Guessed from the wording of lines such as b.log:1.",
+    "Partly guessed from the wording of lines such as b.log:1.",
   ]);
 });
 

@@ -35,7 +35,7 @@ test("late heartbeats are a warning if elections follow, and one late heartbeat 
   ];
   assert.deepEqual(foundIn({ "a.log": slow(1) }), []);
   const severities = (...more: readonly string[]) =>
-    foundIn({ "a.log": [...slow(4), ...more] }).map(({ at, code, severity }) => [
+    foundIn({ "a.log": slow(4), "b.log": more }).map(({ at, code, severity }) => [
       at,
       code,
       severity,

@@ -164,6 +164,6 @@ test("a hover says that a meaning is a guess, and where the term of a win is fro
   );
   assert.deepEqual(
     folder.outline("out.log").map(({ name, detail }) => `${name}: ${detail}`),
-    ["term 4: S0 leads"],
+    ["term 4: S0 leads (guessed)"],
   );
 });

@@ -9,7 +9,8 @@ type Files = Readonly<Record<string, readonly string[]>>;
 function read(files: Files): { readonly leaders: string; readonly why: string } {
   const accounts = accountsOf(clustersIn(logsOf(files)));
   const { leaders, standsOut } = answerOf(accounts);
-  const why = /the logs cannot be read with certainty: (.*)\./.exec(standsOut)?.[1] ?? "";
+  const why =
+    /the logs cannot be read with certainty: (.*)\./.exec(`${leaders}\n${standsOut}`)?.[1] ?? "";
   assert.equal(leaders.includes("cannot be read with certainty"), why !== "");
   const rows = accounts.map(({ history }) =>
     history.leaderships.map(({ leader, term }) => `${leader}@${term ?? "?"}`).join(" "),
@@ -163,4 +164,25 @@ test("a step down in whole seconds and the program's own line in that second are
     "2018/09/28 20:52:15.860901 [INFO] nomad: cluster leadership lost",
   ];
   assert.deepEqual(accountsOf(clustersIn(logsOf({ "nomad.log": lines })))[0]?.history.gaps, []);
+});
+
+const enters = (seconds: number, host: string, role: string, term = 3) =>
+  consul(
+    seconds,
+    `entering ${role.toLowerCase()} state: node="Node at ${host}:8300 [${role}]" term=${term}`,
+  );
+
+test("a refusal at a time when its candidate does not ask shows a wrong clock", () => {
+  const files = (ahead: number) => ({
+    "n2.log": [
+      enters(ahead, "h2", "Follower", 2),
+      consul(
+        50 + ahead,
+        "rejecting pre-vote request since we have a leader: from=h3:8300 leader=h1:8300",
+      ),
+    ],
+    "n3.log": [enters(50, "h3", "Candidate")],
+  });
+  assert.equal(read(files(0)).why, "");
+  assert.match(read(files(37)).why, /^n2 refuses n3 when .* clocks may differ \(n2\.log:2/);
 });

@@ -256,10 +256,12 @@ test("a file of saved state beside the log of a node is no second run", () => {
   assert.deepEqual(runsIn(files), ["node 0@1 node 1@1"]);
 });
 
-test("in a file of several nodes, a win without a node is that of the only candidate", () => {
-  assert.deepEqual(runsOf("S1 stands 1", "S0 votes 1 S1", "? leads 1"), ["S1@1"]);
+test("in a file of several nodes, a win without a node belongs to none of them", () => {
+  assert.deepEqual(runsOf("S1 stands 1", "S0 votes 1 S1", "? leads 1"), ["an unnamed node@1"]);
   const both = ["S1 stands 1", "S0 stands 1"];
-  assert.deepEqual(runsOf(both, "S0 counts 1", "? leads 1", "? leads 1"), ["S0@1 S0@1"]);
+  assert.deepEqual(runsOf(both, "S0 counts 1", "? leads 1", "? leads 1"), [
+    "an unnamed node@1 an unnamed node@1",
+  ]);
   assert.deepEqual(runsOf(both, "? leads 1"), ["an unnamed node@1"]);
   assert.deepEqual(runsOf(both, "? leads 1", "S0 actsAsLeader 1"), ["S0@1"]);
 });

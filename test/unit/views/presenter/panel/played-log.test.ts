@@ -427,3 +427,49 @@ test("a line that the summary quotes is a link, and a time or an address is none
     ],
   );
 });
+
+test("a guessed leader has a hollow bar, and is not said to step down", async () => {
+  const run = await played(
+    "S1 becomes leader in T1",
+    "S1 becomes follower in T2",
+    "S0 becomes leader in T2",
+  );
+  const { answer = [], ends = [] } = endOf(run).source.story ?? {};
+  assert.match(answer.join("\n"), /^Leaders: S1 and S0, guessed .*\nGuessed: all roles/);
+  assert.deepEqual(
+    ends.map(({ node, from, to }) => [node, from < to]),
+    [
+      ["S1", true],
+      ["S0", true],
+    ],
+  );
+  const changes = run.history
+    .events(0, run.history.count)
+    .flatMap((event) => (event.kind === "roleChanged" ? event.role : []));
+  assert.deepEqual(changes, ["leader", "leader"]);
+});
+
+test("no leader is drawn if the reading fails its test", async () => {
+  const run = await played(
+    "S1 becomes leader in T0",
+    "S0 becomes leader in T2",
+    "S0 sends heartbeats in T2",
+  );
+  assert.deepEqual(
+    new Set(
+      picturesOf(run)
+        .flatMap(labelsIn)
+        .filter((label) => label.includes("leader")),
+    ),
+    new Set(),
+  );
+});
+
+test("no end is told for a guessed leader, also not in the second of its win", async () => {
+  const run = await played(
+    "10:00:01 S1 starts election for T1",
+    "10:00:01 S1 becomes leader in T1",
+    "10:00:05 S0 becomes leader in T2",
+  );
+  assert.doesNotMatch(picturesOf(run).map(sentenceIn).join(), /ends between/);
+});

@@ -1,0 +1,41 @@
+import { oneLine } from "../../../sources/files/node/index.ts";
+import {
+  logPlaceText,
+  type AccountGuess,
+  type LeaderHistory,
+} from "../../../sources/logs/index.ts";
+import { shownText } from "../../../sources/text/index.ts";
+import { aligned } from "../aligned.ts";
+
+const longestQuote = 160;
+
+/** The leaders of a run whose wording is guessed, each with its line. Without leaders, the lines that look like wins. */
+export function guessedRunText(
+  { name, leaderships, runDoubt }: LeaderHistory,
+  { quotes }: AccountGuess,
+  mostRows: number,
+): string {
+  const rows = aligned(
+    quotes.map(({ file, line, text }, row) => {
+      const told = leaderships[row];
+      const reading = told
+        ? [`${oneLine(told.leader)} leads`, `term ${told.term ?? "unknown"}`]
+        : [];
+      return [
+        ...reading,
+        logPlaceText(file, line),
+        shownText(text.replaceAll("\t", " "), longestQuote),
+      ];
+    }),
+  );
+  const hidden = rows.length - mostRows;
+  const heading =
+    rows.length === 0 ? "No line was recognised as a win." : "These lines may show a new leader:";
+  const lines = [
+    ...(name === "" ? [] : [oneLine(name)]),
+    ...(leaderships.length === 0 ? [heading] : []),
+    ...(hidden > 1 ? rows.toSpliced(mostRows / 2, hidden, `… ${hidden} more rows`) : rows),
+    ...(runDoubt === undefined ? [] : [oneLine(runDoubt)]),
+  ];
+  return `${lines.join("\n")}\n`;
+}

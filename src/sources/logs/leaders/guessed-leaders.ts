@@ -1,0 +1,133 @@
+import { addToGroup, grouped } from "../../../platform/index.ts";
+import { logPlaceText } from "../lines/place-text.ts";
+import { shownText } from "../../text/index.ts";
+import type { LoggedCluster } from "../runs/clusters.ts";
+import type { LabLog } from "../runs/document.ts";
+import { isUnnamed, nodeInName } from "../runs/writers.ts";
+import { successionInSteps, successionOf, type Leadership } from "./leaderships.ts";
+
+// Ends, lengths and counts that rest on guessed lines are too often false. So only the leaders and their terms are
+// told, and only if the reading of the whole log could be that of a correct Raft. `npm run trial -- logs:recorded`
+// measures this. A further kind of statement must be right there in 99 of 100 cases.
+
+/** What may be said about a run whose wording is guessed. */
+export interface GuessedLeaders {
+  /** Others may be missing. They have no time and no end. Empty if there is a doubt. */
+  readonly leaderships: readonly Leadership[];
+  /** Why the reading of the log fails its test, as a part of a sentence; null if it passes. */
+  readonly doubt: string | null;
+}
+
+/** False for a known program, and if the user has described a line that shows a leader. */
+export function isGuessedRun(cluster: LoggedCluster): boolean {
+  const { leaderships } = successionOf(cluster);
+  const lines = leaderships.length > 0 ? leaderships : cluster.statements;
+  return lines.length > 0 && lines.every(({ isGuess }) => isGuess);
+}
+
+/** The runs of one log have the same wording. So if one of them is misread, no leader of the others is told. */
+export function* guessedLeadersIn(
+  clusters: readonly LoggedCluster[],
+  pathOf: (file: string) => string = (file) => file,
+): Generator<void, ReadonlyMap<LoggedCluster, GuessedLeaders>> {
+  const byLog = new Map<LabLog | undefined, LoggedCluster[]>();
+  for (const cluster of clusters) {
+    yield* successionInSteps(cluster);
+    if (isGuessedRun(cluster)) addToGroup(byLog, cluster.statements[0]?.log, cluster);
+  }
+  const found = new Map<LoggedCluster, GuessedLeaders>();
+  for (const runs of byLog.values()) {
+    let flaw: Flaw | null = null;
+    for (const run of runs) {
+      flaw ??= flawInRun(run) ?? flawInTerms(run) ?? flawInNodes(run);
+      yield;
+    }
+    flaw ??= onlyOneNode(runs);
+    const place = flaw?.at && ` (${logPlaceText(pathOf(flaw.at.file), flaw.at.line)})`;
+    const doubt = flaw && flaw.text + (place ?? "");
+    for (const run of runs) found.set(run, { leaderships: flaw ? [] : toldLeadersOf(run), doubt });
+  }
+  return found;
+}
+
+/** The leaderships that share their term with another node. The rules decide whether that is an error. */
+export function rivalLeadersIn(run: LoggedCluster): readonly Leadership[] {
+  const withTerms = successionOf(run).leaderships.filter(({ term }) => term !== null);
+  return [...grouped(withTerms, ({ term }) => term).values()]
+    .filter((rows) => rows.some(({ leader }) => leader !== rows[0]?.leader))
+    .flat();
+}
+
+function toldLeadersOf(run: LoggedCluster): readonly Leadership[] {
+  const { leaderships } = successionOf(run);
+  const haveTerms = leaderships.some((row) => row.term !== null && row.basis === "win");
+  return leaderships.flatMap((row): readonly Leadership[] => {
+    // Where wins have terms, a line without one is most often a remark about a leader.
+    if (haveTerms && row.term === null) return [];
+    // Without a win, a term from other lines may be a voter's old one.
+    const term = row.basis === "win" || row.isTermPrinted ? row.term : null;
+    return [{ ...row, term, from: null, end: { kind: "unclear" } }];
+  });
+}
+
+interface Flaw {
+  readonly text: string;
+  readonly at?: Pick<Leadership, "file" | "line">;
+}
+
+function flawInRun({ contradiction, doubt }: LoggedCluster): Flaw | null {
+  if (contradiction !== undefined) {
+    const { text, at } = contradiction;
+    return { text, at: { file: at.log.file, line: at.line } };
+  }
+  return doubt === undefined ? null : { text: "the borders of a run are unsure" };
+}
+
+/** Each leader has a higher term than the one before, and nobody leads in term 0. */
+function flawInTerms(run: LoggedCluster): Flaw | null {
+  let before: Leadership | undefined;
+  for (const at of successionOf(run).leaderships) {
+    if (at.term === null) continue;
+    if (at.term <= (before?.term ?? 0)) return { text: wrongTermText(at, before), at };
+    before = at;
+  }
+  // A leader whose term is unknown has had a term, too.
+  const at = toldLeadersOf(run).find(({ term }, row) => term !== null && term <= row);
+  return at === undefined
+    ? null
+    : { text: `too many nodes seem to lead before term ${at.term}`, at };
+}
+
+function wrongTermText({ leader, term }: Leadership, before: Leadership | undefined): string {
+  if (before?.term === term && before.leader !== leader)
+    return `${shownText(before.leader)} and ${shownText(leader)} both seem to lead in term ${term}`;
+  const after = before === undefined ? "" : `, after a leader of term ${before.term}`;
+  return `${shownText(leader)} seems to lead in term ${term}${after}`;
+}
+
+/** No test of MIT's lab has more nodes. */
+const mostNodesInTest = 7;
+
+/** If a term or an index is taken for the node, there seem to be too many nodes. */
+function flawInNodes(run: LoggedCluster): Flaw | null {
+  const at = successionOf(run).leaderships.find(({ leader }) => isUnnamed(leader));
+  if (at !== undefined) return { text: "no node was recognised in a leader's line", at };
+  const { size } = new Set(run.statements.map(({ node }) => node));
+  const most = run.test?.nodes ?? mostNodesInTest;
+  return size > most
+    ? { text: `there seem to be ${size} nodes, which is more than ${most}` }
+    : null;
+}
+
+/** A number that never changes may be taken for the node. A name such as `S1`, or a node's own file, rules that out. */
+function onlyOneNode(runs: readonly LoggedCluster[]): Flaw | null {
+  const first = runs[0]?.statements[0];
+  const isAlone = runs.every(({ statements }) =>
+    statements.every(({ node }) => node === first?.node),
+  );
+  const hasOwnFile = nodeInName(first?.log.ownFile ?? first?.log.file ?? "") !== null;
+  const mayBeBareNumber = /^node \d{1,3}$/.test(first?.node ?? "");
+  return isAlone && mayBeBareNumber && !hasOwnFile
+    ? { text: "all lines seem to be from one node" }
+    : null;
+}

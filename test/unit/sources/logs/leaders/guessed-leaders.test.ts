@@ -1,0 +1,77 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { answerLines, answerOf } from "../../../../../src/sources/logs/index.ts";
+import { hovered, lab, toldOfAll } from "../../files/lab.ts";
+import { a, b, formsOfWins, wins } from "../operations.ts";
+
+const elected = (node: number, term: number) =>
+  `peer ${node} starts election for T${term}\npeer ${node} becomes leader in T${term}\n`;
+const inTest = (lines: string, nodes = 3) =>
+  `Test (3A): election ...\n${lines}  ... Passed --   3.0  ${nodes}   58\n`;
+const lawful = elected(0, 1) + elected(1, 2) + elected(2, 3);
+
+function answerFor(files: Readonly<Record<string, string>>, forms?: typeof formsOfWins): string {
+  return answerLines(answerOf(lab(files, forms).accounts())).join("\n");
+}
+
+test("a guessed format gets only its leaders, and a described one the full answer", () => {
+  assert.equal(
+    answerFor({ "out.log": lawful }),
+    "Leaders: node 0, node 1 and node 2, guessed from the wording. There may be more.",
+  );
+  assert.match(
+    answerFor({ "out.log": lawful }, formsOfWins),
+    /^Leaders: 3 leaderships .*\nLongest .*\nStands out/,
+  );
+});
+
+const misread = {
+  "node 1 seems to lead in term 0": elected(1, 0) + elected(2, 3),
+  "node 0 and node 1 both seem to lead in term 4": elected(0, 4) + elected(1, 4),
+  "there seem to be 3 nodes, which is more than 2": inTest(lawful, 2),
+  "all lines seem to be from one node": elected(0, 1) + elected(0, 2),
+};
+
+for (const [why, log] of Object.entries(misread)) {
+  test(`answer, outline and hover name no leader if ${why}`, () => {
+    const folder = lab({ "out.log": log });
+    assert.match(answerFor({ "out.log": log }), new RegExp(`^Leaders: unknown, .*: ${why}`));
+    assert.deepEqual(
+      folder.accounts().flatMap(({ guess }) => guess?.quotes.map(({ text }) => text)),
+      log.split("\n").filter((line) => line.includes("becomes leader")),
+    );
+    assert.doesNotMatch(JSON.stringify(folder.outline("out.log")), /leads/);
+    assert.match(hovered(folder, "out.log", 2), new RegExp(`^This line may mean: .*\n.*${why}`));
+  });
+}
+
+test("one node is enough in that node's own file", () => {
+  assert.match(answerFor({ "node0.log": elected(0, 1) }), /^Leaders: node 0, guessed/);
+});
+
+test("one misread test takes the leaders of the whole log away", () => {
+  assert.match(answerFor({ "out.log": inTest(lawful) + inTest(lawful, 2) }), /^Leaders: unknown/);
+});
+
+test("two leaders of one term are still an error", () => {
+  assert.deepEqual(toldOfAll(lab({ "out.log": elected(0, 4) + elected(1, 4) })), [
+    "out.log:4 election-safety",
+  ]);
+});
+
+test("guessed leaders are not counted with those of a known program", () => {
+  const answer = answerFor({ "etcd.log": wins(1, a, 2, b).join("\n"), "out.log": inTest(lawful) });
+  assert.match(
+    answer,
+    /^Leaders: 1 leadership .* In the other runs: node 0, .*\n.* are left out\./,
+  );
+});
+
+test("the third leader cannot be that of term 2, also if the others have no term", () => {
+  const answer = (term: number) =>
+    answerFor({
+      "out.log": `S0 sends heartbeats\nS1 sends heartbeats\nS2 sends heartbeats in T${term}\n`,
+    });
+  assert.match(answer(2), /^Leaders: unknown, .* before term 2/);
+  assert.match(answer(3), /^Leaders: S0, S1 and S2/);
+});

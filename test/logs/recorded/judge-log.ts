@@ -1,0 +1,73 @@
+import { numberOfNode, type TrueLeader, type TrueTest } from "./true-tests.ts";
+
+/** The parts of the JSON of `leaders` and of `check` that are judged. */
+export interface ToldAboutLog {
+  readonly answer: readonly string[];
+  readonly runs: readonly ToldRun[];
+  readonly findings: readonly { readonly severity: string; readonly code: string }[];
+}
+
+interface ToldRun {
+  readonly name: string;
+  readonly doubt: string | null;
+  readonly leaders: readonly ToldLeader[];
+}
+
+interface ToldLeader {
+  readonly node: string;
+  readonly term: number | null;
+  readonly line: number;
+}
+
+/** Holds the answer for a log against its recording. "There may be more" does not excuse a false statement. */
+export function judgeLog({ answer, runs, findings }: ToldAboutLog, tests: readonly TrueTest[]) {
+  const rows = runs.flatMap(({ leaders }) => leaders);
+  const truth = tests.flatMap(({ leaders }) => leaders);
+  const pairs = paired(rows, truth);
+  const listed = runs.filter(({ leaders }) => leaders.length > 0);
+  const hasPassed = tests.every((test) => test.hasPassed);
+  const hasTwoLeaders = tests.some(({ leaders }) =>
+    leaders.some(({ node, term }) =>
+      leaders.some((other) => other.term === term && other.node !== node),
+    ),
+  );
+  const falsehoods = rows
+    .filter((row) => !pairs.has(row))
+    .map(({ node, term, line }) => `line ${line}: ${node} did not lead in term ${term}`);
+  if (listed.length > tests.length) falsehoods.push("a test is told as several runs");
+  if (listed.some(({ name }) => name.includes("); ")))
+    falsehoods.push("several tests are told as one run");
+  if (hasPassed && answer.join().includes("the test has failed"))
+    falsehoods.push("no test has failed");
+  const errors = findings.filter(({ severity }) => severity === "error").map(({ code }) => code);
+  return {
+    falsehoods,
+    falseErrors: errors.filter((code) => (code === "election-safety" ? !hasTwoLeaders : hasPassed)),
+    isRefused: runs.some(({ doubt }) => doubt !== null),
+    hasPassed,
+    hasTwoLeaders,
+    findsTwoLeaders: findings.some(({ code }) => code === "election-safety"),
+    rows: rows.length,
+    trueRows: pairs.size,
+    leaderships: truth.filter(({ isSure }) => isSure).length,
+  };
+}
+
+/** The largest set of rows that fit true leaderships in the same order. */
+function paired(
+  rows: readonly ToldLeader[],
+  truth: readonly TrueLeader[],
+): ReadonlySet<ToldLeader> {
+  /** For each number of true leaderships, the best set among the rows so far. */
+  let best: (readonly ToldLeader[])[] = [];
+  for (const row of rows) {
+    const next: typeof best = [[]];
+    for (const [at, { node, term }] of truth.entries()) {
+      const fits = numberOfNode(row.node) === node && (row.term ?? term) === term;
+      const choices = [best[at + 1] ?? [], next[at] ?? [], fits ? [...(best[at] ?? []), row] : []];
+      next.push(choices.reduce((one, other) => (other.length > one.length ? other : one)));
+    }
+    best = next;
+  }
+  return new Set(best.at(-1));
+}

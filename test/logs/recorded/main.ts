@@ -1,0 +1,91 @@
+/**
+ * `npm run trial -- logs:recorded STORE [LAB…]`: holds what `leaders` and `check` say about the prints of Go labs
+ * against recordings of the same runs.
+ *
+ * Each LAB is the folder with the Raft tests of a solution of MIT's lab. A copy of it is run, so read its code first.
+ * Its logs and recordings are kept in a folder below STORE, and are made only once. All logs in STORE are judged.
+ *
+ * The exit code is 1 if `check` gives a false error, or if more than 1 of 100 answers has a false statement.
+ */
+import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { aligned } from "../../../src/hosts/cli/aligned.ts";
+import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
+import { judgeLog } from "./judge-log.ts";
+import { hasPrints, recordLogs } from "./record-logs.ts";
+import { trueTestsIn } from "./true-tests.ts";
+
+const [store, ...labs] = process.argv.slice(2);
+if (
+  store === undefined ||
+  !(labs.length === 0 ? [store] : labs).every((each) => existsSync(each))
+) {
+  console.error(
+    "usage: npm run trial -- logs:recorded STORE [LAB…]; each LAB, or else STORE, must exist",
+  );
+  process.exit(2);
+}
+for (const lab of labs.map((each) => resolve(each))) {
+  const kept = join(store, lab.replaceAll(/\W+/g, "_"));
+  if (!existsSync(kept))
+    recordLogs(lab, kept, join(import.meta.dirname, "../../../dist/raft-lab.cjs"));
+}
+
+type Judged = ReturnType<typeof judgeLog> & { readonly solution: string };
+const judged: Judged[] = [];
+for (const { parentPath: solution, name } of readdirSync(store, {
+  recursive: true,
+  withFileTypes: true,
+})) {
+  if (!name.endsWith(".log")) continue;
+  const log = join(solution, name);
+  const recording = log.replace(/log$/, "rafttrace");
+  const tests = existsSync(recording) ? trueTestsIn(recording) : [];
+  if (!tests.some(({ leaders }) => leaders.some(({ isSure }) => isSure)))
+    console.log(`${log}: left out, no leader was recorded`);
+  else if (!hasPrints(readFileSync(log, "utf8"))) console.log(`${log}: left out, no prints`);
+  else {
+    const findings = JSON.parse((await jsonOf("check", log)) || "[]");
+    const verdict = judgeLog({ ...JSON.parse(await jsonOf("leaders", log)), findings }, tests);
+    for (const text of verdict.falsehoods) console.log(`${log}: ${text}`);
+    for (const code of verdict.falseErrors) console.log(`${log}: false error ${code}`);
+    judged.push({ ...verdict, solution });
+  }
+}
+
+const sum = (of: (each: Judged) => number | boolean) =>
+  judged.reduce((all, each) => all + Number(of(each)), 0);
+const wrong = sum(({ falsehoods }) => falsehoods.length > 0);
+const accused = sum(({ falseErrors }) => falseErrors.length > 0);
+const figures = {
+  solutions: new Set(judged.map(({ solution }) => solution)).size,
+  logs: judged.length,
+  "… with a failed test": sum(({ hasPassed }) => !hasPassed),
+  "… silently wrong": wrong,
+  "… with a false error": accused,
+  "… with no leader named": sum(({ rows }) => rows === 0),
+  "… whose reading fails its test": sum(({ isRefused }) => isRefused),
+  "… with two leaders in a term": sum(({ hasTwoLeaders }) => hasTwoLeaders),
+  "… in which check finds them": sum((each) => each.hasTwoLeaders && each.findsTwoLeaders),
+  "… in which check suspects them wrongly": sum(
+    (each) => !each.hasTwoLeaders && each.findsTwoLeaders,
+  ),
+  "recorded leaderships": sum(({ leaderships }) => leaderships),
+  "listed leaderships": sum(({ rows }) => rows),
+  "… that are true": sum(({ trueRows }) => trueRows),
+};
+console.log(
+  aligned(Object.entries(figures).map(([name, count]) => [name, String(count)])).join("\n"),
+);
+if (judged.length === 0 || accused > 0 || 100 * wrong > judged.length) process.exitCode = 1;
+
+async function jsonOf(command: string, log: string): Promise<string> {
+  let printed = "";
+  const out = (text: string) => void (printed += text);
+  await runCommandLine([command, log, "--format", "json"], {
+    out,
+    err: () => {},
+    version: async () => "",
+  });
+  return printed;
+}

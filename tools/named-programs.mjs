@@ -49,7 +49,13 @@ export const namedPrograms = {
     "logs:seeds": program("test/logs/seeds.ts", "judges the node files of N correct runs"),
     "logs:dialects": program("test/logs/dialect-seeds.ts", "the same in other programs' logs"),
     "logs:disguises": program("test/logs/disguises.ts", "the same with lost and reworded lines"),
+    "logs:appended": program("test/logs/appended.ts", "the same with several runs in one file"),
     "logs:mistakes": program("test/logs/mistakes.ts", "changes one line of N correct folders"),
+    "logs:recorded": program(
+      "test/logs/recorded/main.ts",
+      "holds the prints of Go labs against their recordings",
+      ["--command"],
+    ),
     "logs:etcd": program("test/logs/real-cluster/main.ts", "judges the logs of a real etcd"),
     "logs:sabotage": program("test/logs/sabotage.ts", "plants bugs that the files must show"),
     "recorder:runs": program("test/recorder/runs.ts", "records a correct Raft in Go N times"),

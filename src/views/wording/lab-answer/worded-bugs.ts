@@ -91,11 +91,11 @@ function headingOf({ reach, tests }: Bug, number: number, say: Say): string {
 }
 
 function uncountedHeadingOf({ reach, tests }: Bug, say: Say): string {
-  if (reach === "harsh") return say("Also seen under harsh faults");
+  if (reach === "harsh") return say("Another finding under harsh faults");
   const parts = [...new Set(tests.map((test) => partOf(test) || test))];
   return reach === "fails"
     ? say("Another failure in {0}", joined(parts, say))
-    : say("Also seen in {0}", joined(parts, say));
+    : say("Another finding in {0}", joined(parts, say));
 }
 
 const mostNamed = 3;

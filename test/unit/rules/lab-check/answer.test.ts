@@ -170,7 +170,7 @@ test("two rules may have one fix if one call breaks both, or if one shows only w
   const { bugs } = worded(checked([failing(c, cutLog, { earlier: unsaved })]));
   assert.deepEqual(
     bugs.map(({ heading }) => heading),
-    ["Bug 1 fails 3C", "Also seen in 3C"],
+    ["Bug 1 fails 3C", "Another finding in 3C"],
   );
 });
 

@@ -63,7 +63,6 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
   RestartsAtZero: [
     "applied-in-order",
     /^node 2 restarts from a snapshot up to entry 10, but applies entry 1 /,
-    "Make",
   ],
   NeverTrims: [
     "snapshot-trims-log",

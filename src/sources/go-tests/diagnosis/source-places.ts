@@ -8,6 +8,8 @@ import { functionFor, type JobClue } from "./code-jobs.ts";
  * `npm run trial -- recorder:planted` and of real fixes. Any other rule may name those of `plainJobs`.
  */
 const earnedJobs: Partial<Record<BookRuleId, readonly JobClue["kind"][]>> = {
+  "applied-in-order": [],
+  "leader-says-so": [],
   "majority-commits": ["commit", "caller", "reply"],
   "next-index-finds-match": ["handler", "reply"],
   "request-describes-own-log": ["caller"],

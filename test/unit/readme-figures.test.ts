@@ -38,8 +38,8 @@ const ties: readonly Tie[] = [
   { row: "diagnosis named the bug", phrase: (_, [named, all]) => `named ${named} of ${all} bugs` },
   { row: "diagnosis misled", phrase: (_, [misled]) => `misled on ${misled}` },
   {
-    row: "guessed lines within three lines",
-    phrase: (_, [near, all]) => `mistake in only ${near} of ${all} cases`,
+    row: "guessed functions",
+    phrase: (_, [right, all]) => `mistake in only ${right} of ${all} cases`,
   },
   {
     row: "published logs with a silently wrong",

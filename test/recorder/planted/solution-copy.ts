@@ -118,9 +118,9 @@ export async function checkedRuns(
   await checkLaneJob(built, {
     signal: AbortSignal.timeout(patienceMillis.check),
     onOrder: (listener) => void (send = listener),
-    say(outcome) {
-      if (outcome?.kind === "ended") runs.push(outcome.run);
-      send(orders.shift() ?? null);
+    say(news) {
+      if (news.kind === "ended") runs.push(news.run);
+      if (news.kind !== "failed") send(orders.shift() ?? null);
     },
   });
   return runs;

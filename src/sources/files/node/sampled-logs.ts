@@ -2,13 +2,8 @@ import { readdir, realpath } from "node:fs/promises";
 import { join, relative } from "node:path";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
-import {
-  mayBePrinted,
-  beginsAsLog,
-  logPartOf,
-  isPassedOver,
-  reportFormOf,
-} from "../../text/index.ts";
+import { mayBePrinted, logPartOf, isPassedOver, reportFormOf } from "../../text/index.ts";
+import { mayHoldLogs } from "./exports/export-form.ts";
 import { startOf } from "./find-files.ts";
 import { isOfLab, isOtherLog } from "./lab-files.ts";
 import { piecesOf, withFile } from "./lab-log-file.ts";
@@ -46,7 +41,7 @@ async function isPrinted(path: string, name: string): Promise<boolean> {
   if (!isOfLab(name) && !isOtherLog(name)) return false;
   const start = await startOf(path).catch(() => null);
   if (start === null || start.length === 0) return false;
-  return isOfLab(name) ? mayBePrinted(name, textOfBytes(start)) : beginsAsLog(name, start);
+  return isOfLab(name) ? mayBePrinted(name, textOfBytes(start)) : await mayHoldLogs(name, start);
 }
 
 export interface SampleOptions {

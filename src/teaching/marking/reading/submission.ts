@@ -1,5 +1,5 @@
 import { storyFolderName, textOfBytes, textOfUserFile } from "../../../cluster/index.ts";
-import { beginsAsLog, copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
+import { copiesAmong, isNamedAsLog } from "../../../sources/text/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   isLogOfRaft,
@@ -7,7 +7,12 @@ import {
   sideBySide,
   type LineForm,
 } from "../../../sources/logs/index.ts";
-import { isOfLab, linesFileName, readLineForms } from "../../../sources/files/node/index.ts";
+import {
+  isOfLab,
+  linesFileName,
+  mayHoldLogs,
+  readLineForms,
+} from "../../../sources/files/node/index.ts";
 import {
   carriedRun,
   clusterNamedIn,
@@ -246,7 +251,7 @@ async function textsOf(
         const bytes = await (isGzippedLog(name)
           ? unpackedLog(file, budget, problems)
           : file.read());
-        if (!isOfLab(name) && !beginsAsLog(name, bytes)) continue;
+        if (!isOfLab(name) && !(await mayHoldLogs(name, bytes))) continue;
         budget.takeLines(file.path, bytes);
         known.set(file, textOfBytes(bytes));
       }

@@ -117,7 +117,8 @@ export class Entries {
     const command = fieldOf(fields, "command", this.#names);
     if (term === undefined || command === undefined) return undefined;
     const index = numberFieldOf(fields, "index", this.#names);
-    const entry = this.#once(Math.max(term, 0), command);
+    // No leader has a negative term, so such an entry only fills a place, as in some heartbeats.
+    const entry = this.#once(Math.max(term, 0), term < 0 ? null : command);
     // A solution that counts from 0 stores this index in its first command.
     if (index === 0 && term > 0 && command !== null) this.#isOwnCount = true;
     if (index !== undefined && index > 0) {

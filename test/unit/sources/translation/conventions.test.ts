@@ -198,6 +198,19 @@ test("a number that packs the term and the answer is no term", () => {
   assert.match(missing(), /reply of RequestVote has no field that looks like term/);
 });
 
+test("an entry with a negative term only marks a heartbeat, whatever its command is", () => {
+  const { vote, send } = solution();
+  vote(0, 0);
+  const values = {
+    Term: 1,
+    PrevLogIndex: 0,
+    PrevLogTerm: 0,
+    Entries: [{ Term: -1, Command: -1 }],
+    LeaderCommit: 0,
+  };
+  assert.deepEqual(appendOf(send("AppendEntries", values).request).entries, []);
+});
+
 test("a saved log with unused places is not judged, and the result says so", () => {
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));

@@ -186,7 +186,7 @@ test("a seed that is not recorded counts as unread, unless it may have failed", 
 test("a harsh seed that is not recorded is read if it panics, but not if the tester only gives up", async (t) => {
   t.mock.method(ReadingBudget.prototype, "depthOf", () => "nothing");
   let name = "TestGivesUp";
-  t.mock.getter(Turns.prototype, "next", () => ({ test: name, faults: "harsh" }));
+  t.mock.method(Turns.prototype, "neediest", () => ({ test: name, spent: 0, count: 1 }));
   assert.equal((await ran(name, "", searchOf(1))).virtual.search?.unread, 1);
   name = "TestSnapshot2D";
   const { recorded, virtual } = await ran(

@@ -5,7 +5,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { RunnableSeed } from "../request/seed.ts";
 import { wholeSeedOf } from "../running/virtual-program.ts";
 import { seedTrier, type SeedBench, type TriedSeed } from "./try-seed.ts";
-import { Turns } from "./turns.ts";
+import { searchTurn, Turns } from "./turns.ts";
 
 /** The part of a search that one core does. */
 export interface SearchLane extends SeedBench {
@@ -55,12 +55,13 @@ function* seedsOfShare(
   { lane, lanes, first, seeds, millis }: Share,
 ): Generator<RunnableSeed, void> {
   const end = performance.now() + millis;
-  const turns = new Turns(tests, lane, lanes);
+  const turns = Turns.ofLane(tests, lane, lanes);
   for (let count = 0; count < seeds; count++) {
     const begin = performance.now();
-    yield { ...turns.next, number: first + lane + count * lanes };
+    const turn = searchTurn(turns);
+    yield { ...turn, number: first + lane + count * lanes };
     if (performance.now() >= end) return;
-    turns.spend(performance.now() - begin);
+    turns.spend(turn.test, performance.now() - begin);
   }
 }
 

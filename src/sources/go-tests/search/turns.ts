@@ -1,5 +1,5 @@
 import { invariant, type Millis } from "../../../raft/index.ts";
-import type { Seed } from "../request/seed.ts";
+import type { RunnableSeed } from "../request/seed.ts";
 
 /** Tests that are quicker than this get the same number of seeds. Slower ones get the same time. */
 const turnMillis: Millis = 250;
@@ -11,49 +11,65 @@ const churnMillis: Millis = 5000;
 interface Account {
   readonly test: string;
   spent: Millis;
-  seeds: number;
+  /** How many turns it has had. */
+  count: number;
 }
 
-/**
- * Decides which test gets the next seed of one lane of a search, and with which faults. The lanes do not talk
- * to each other. So each begins with its own part of the tests, and soon every test has had a seed.
- */
+/** Shares the time of a search or a check among its tests. */
 export class Turns {
-  readonly #accounts: readonly Account[];
+  readonly #accounts: Map<string, Account>;
 
-  /** `lane` counts from 0. */
-  constructor(tests: readonly string[], lane: number, lanes: number) {
-    const isOwn = (at: number): boolean => at % lanes === lane;
-    const own = tests.filter((_, at) => isOwn(at));
-    const others = tests.filter((_, at) => !isOwn(at));
-    this.#accounts = [
-      ...own.filter((test) => !churn.test(test)).map((test) => accountOf(test, 0)),
-      ...own.filter((test) => churn.test(test)).map((test) => accountOf(test, 0)),
-      ...others.map((test) => accountOf(test, churn.test(test) ? churnMillis : 0)),
-    ];
+  constructor(tests: readonly string[]) {
+    this.#accounts = new Map(tests.map((test) => [test, { test, spent: 0, count: 0 }]));
   }
 
-  /** The test that has had the least time. Every second seed of a test has harsh faults. */
-  get next(): { readonly test: string; readonly faults: Seed["faults"] } {
-    const { test, seeds } = this.#neediest;
-    return { test, faults: seeds % 2 === 0 ? "own" : "harsh" };
+  /**
+   * The lanes of a search do not talk to each other. So each begins with its own part of the tests, and soon every
+   * test has had a seed. `lane` counts from 0.
+   */
+  static ofLane(tests: readonly string[], lane: number, lanes: number): Turns {
+    const own = tests.filter((_, at) => at % lanes === lane);
+    const others = tests.filter((test) => !own.includes(test));
+    const turns = new Turns([...own.filter((test) => !churn.test(test)), ...own, ...others]);
+    for (const test of others) if (churn.test(test)) turns.spend(test, churnMillis);
+    return turns;
   }
 
-  /** Ends the turn of `next`, which has taken this long. */
-  spend(millis: Millis): void {
-    const account = this.#neediest;
-    account.spent += Math.max(millis, turnMillis);
-    account.seeds++;
+  get tests(): readonly string[] {
+    return [...this.#accounts.keys()];
   }
 
-  get #neediest(): Account {
-    const least = Math.min(...this.#accounts.map(({ spent }) => spent));
-    const account = this.#accounts.find(({ spent }) => spent === least);
-    invariant(account !== undefined, "a search has a test");
-    return account;
+  /** The test that has had the least time for its weight. A test with the weight 0 gets no turn. */
+  neediest(weightOf: (test: string) => number = () => 1): Readonly<Account> | undefined {
+    const share = ({ test, spent }: Account) => spent / weightOf(test);
+    const open = [...this.#accounts.values()].filter(({ test }) => weightOf(test) > 0);
+    return open.toSorted((one, other) => share(one) - share(other))[0];
+  }
+
+  /** A turn costs time at once, so that another lane does not take the same slow test meanwhile. */
+  begin(test: string): void {
+    const account = this.#accounts.get(test);
+    if (account === undefined) return;
+    account.spent += turnMillis;
+    account.count++;
+  }
+
+  /** Ends a turn that has taken this long. */
+  spend(test: string, millis: Millis): void {
+    const account = this.#accounts.get(test);
+    if (account !== undefined) account.spent += Math.max(millis - turnMillis, 0);
+  }
+
+  /** False if the test was not there. */
+  remove(test: string): boolean {
+    return this.#accounts.delete(test);
   }
 }
 
-function accountOf(test: string, spent: Millis): Account {
-  return { test, spent, seeds: 0 };
+/** Begins the next turn of a search. Every second seed of a test has harsh faults. */
+export function searchTurn(turns: Turns): Pick<RunnableSeed, "faults" | "test"> {
+  const { test, count } = turns.neediest() ?? {};
+  invariant(test !== undefined && count !== undefined, "a search has a test");
+  turns.begin(test);
+  return { test, faults: count % 2 === 0 ? "own" : "harsh" };
 }

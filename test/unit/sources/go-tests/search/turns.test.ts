@@ -1,14 +1,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Turns } from "../../../../../src/sources/go-tests/search/turns.ts";
+import { searchTurn, Turns } from "../../../../../src/sources/go-tests/search/turns.ts";
 
 /** The first turns of a lane, if a seed of each test takes this many milliseconds. */
 function turnsOf(costs: Readonly<Record<string, number>>, count: number, lane = 0, lanes = 1) {
-  const turns = new Turns(Object.keys(costs), lane, lanes);
+  const turns = Turns.ofLane(Object.keys(costs), lane, lanes);
   return Array.from({ length: count }, () => {
-    const { next } = turns;
+    const next = searchTurn(turns);
     const millis = costs[next.test] ?? assert.fail(next.test);
-    turns.spend(millis);
+    turns.spend(next.test, millis);
     return { ...next, millis };
   });
 }

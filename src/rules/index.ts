@@ -30,3 +30,4 @@ export type {
   ServiceDiagnosis,
 } from "./diagnosis.ts";
 export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";
+export type { Harm, HarmKind } from "./harm.ts";

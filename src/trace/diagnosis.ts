@@ -66,6 +66,15 @@ const serviceSchema = v.object({
   answer: v.optional(v.object({ statement: countSchema, place: sourcePlaceSchema })),
 });
 
+export const harmKinds = [
+  "twoCommands",
+  "outOfOrder",
+  "twoLeaders",
+  "wrongSnapshot",
+  "panic",
+  "hang",
+] as const;
+
 /** A `Diagnosis`, as a saved run stores it. */
 export const diagnosisSchema = v.object({
   test: v.string(),
@@ -75,6 +84,7 @@ export const diagnosisSchema = v.object({
   complaint: v.string(),
   lastEvents: list(v.string()),
   evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
+  harm: v.optional(v.object({ kind: v.picklist(harmKinds), steps: list(v.string()) })),
   service: v.optional(serviceSchema),
   library: v.optional(v.string()),
 });

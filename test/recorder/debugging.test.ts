@@ -25,6 +25,7 @@ import {
   type DebugLaunch,
   type DebugPlace,
 } from "../../src/sources/go-tests/index.ts";
+import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { TraceEvent } from "../../src/trace/index.ts";
 import { DebugDriver, recordedSeed, type SeenStop } from "../support/debug-driver.ts";
 import { until } from "../support/until.ts";
@@ -393,4 +394,20 @@ test("a loop without statements can be paused, and if we are killed in it, nothi
   assert((await leftovers()).some((line) => line.includes(".test -test.")));
   child.kill("SIGKILL");
   await nothingIsLeft();
+});
+
+test("the debugger stops at the line of a mistake in a seed of our own short test", async (t) => {
+  const environment = { RAFT_BREAK: "one-vote-per-term" };
+  const short = { ...launch, environment, seed: shortSeed(1, "N3vL2ww") };
+  const { history, diagnoses } = await recordedSeed(short, builds);
+  const [diagnosis = assert.fail("no diagnosis")] = diagnoses;
+  const place = placeOfDiagnosis(history, diagnosis) ?? assert.fail("no place");
+  const driver = new DebugDriver({ ...short, place });
+  t.after(() => driver.close());
+  await driver.launch();
+  const { frames, difference } = driver.stop;
+  assert.deepEqual(
+    [frames[0]?.name, frames[0]?.line, difference],
+    ["RequestVote", diagnosis.cause?.places[0]?.line, null],
+  );
 });

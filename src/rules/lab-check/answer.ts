@@ -3,6 +3,7 @@ import { bugsIn, type LabBug } from "./bugs.ts";
 import {
   partOf,
   runsIn,
+  shortTest,
   trueFailures,
   undecidedTests,
   unwrittenFor,
@@ -10,19 +11,28 @@ import {
   type LabCheck,
   type PastBug,
   type RunWay,
+  type ShortNotes,
   type TriedTest,
   type UnwrittenPart,
 } from "./lab-check.ts";
 import { fateOf, type BugFate } from "./past-bugs.ts";
+import { shortScopeOf } from "./short-test.ts";
 
 /** Answers "Am I done?". Every host shows this one answer. */
 export interface LabAnswer extends Pick<LabCheck, "notes" | "unjudged" | "unread"> {
   readonly parts: readonly PartAnswer[];
+  /** Our own short test decides no part. Null if the lab has none. */
+  readonly short: ShortAnswer | null;
   readonly bugs: readonly (LabBug & { readonly isNew: boolean | null })[];
   /** The bugs of earlier code that have not shown again. */
   readonly absent: readonly (PastBug & { readonly fate: Exclude<BugFate, "remains"> })[];
   /** The steps that are left. Empty until all parts hold. */
   readonly lastSteps: readonly Extract<RunWay, "race" | "real">[];
+}
+
+/** `failed` counts the runs that show harm. */
+export interface ShortAnswer extends WayCount, ShortNotes {
+  readonly scope: ReturnType<typeof shortScopeOf>;
 }
 
 export interface PartAnswer {
@@ -56,14 +66,24 @@ export interface WayCount {
 
 export function labAnswerOf(check: LabCheck): LabAnswer {
   const failures = new Set(trueFailures(check));
-  const { before, notes, unjudged, unread } = check;
+  const { before, notes, unjudged } = check;
+  const unread = check.unread.filter(
+    ({ test }) => test !== shortTest || check.short?.misfit === "",
+  );
   const inDoubt = new Set([
     ...undecidedTests(check),
     ...unread.filter(({ way }) => way !== "harsh").map(({ test }) => test),
   ]);
-  const tests = check.tests.map((each) => {
+  const all = check.tests.map((each) => {
     return testAnswer(each, check.failures, failures, inDoubt.has(each.name));
   });
+  const tests = all.filter(({ name }) => name !== shortTest);
+  const ofShort = all.filter(({ name }) => name === shortTest).map(({ harsh }) => harsh);
+  const short = check.short && {
+    ...check.short,
+    ...sumOfCounts(ofShort),
+    scope: shortScopeOf(check),
+  };
   const parts = [...grouped(tests, ({ name }) => partOf(name))].map(([name, own]) =>
     partAnswer(name, own, unwrittenFor(own[0]?.name ?? "", check) ?? null),
   );
@@ -79,7 +99,7 @@ export function labAnswerOf(check: LabCheck): LabAnswer {
   const left = (["race", "real"] as const).filter((way) => {
     return tests.some((each) => each[way].runs === each[way].doubtful);
   });
-  return { parts, bugs, absent, lastSteps: isHolding ? left : [], notes, unjudged, unread };
+  return { parts, short, bugs, absent, lastSteps: isHolding ? left : [], notes, unjudged, unread };
 }
 
 /** Whether nothing is left to write or to fix, as far as the check has seen. */
@@ -89,13 +109,19 @@ export function isLabSound({ parts, bugs, unread }: LabAnswer): boolean {
 }
 
 /** The same for some of the tests. */
-export function areTestsSound(names: readonly string[], { parts, unread }: LabAnswer): boolean {
+export function areTestsSound(
+  names: readonly string[],
+  { parts, short, unread }: LabAnswer,
+): boolean {
   const chosen = parts.flatMap(({ tests }) => tests).filter(({ name }) => names.includes(name));
   const isSound = ({ name, state, harsh }: TestAnswer) =>
     state === "passed" &&
     harsh.failed + harsh.broken === 0 &&
     unread.every(({ test }) => test !== name);
-  return chosen.length > 0 && chosen.every(isSound);
+  const hasShort = names.includes(shortTest) && short?.misfit === "" && short.runs > 0;
+  const isShortWrong =
+    hasShort && (passedRunsIn(short) < short.runs || unread.some(({ test }) => test === shortTest));
+  return (chosen.length > 0 || hasShort) && chosen.every(isSound) && !isShortWrong;
 }
 
 /** The tests that could run, but have no result. */

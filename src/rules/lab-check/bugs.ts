@@ -3,6 +3,7 @@ import type { Cause } from "../diagnosis.ts";
 import { importedFinding, type SourcePlace } from "../finding.ts";
 import { isOnlyEffect, isPanic } from "../observed/index.ts";
 import {
+  harmOfBug,
   runsIn,
   trueFailures,
   type CheckedFailure,
@@ -14,7 +15,7 @@ import {
 export interface LabBug extends PastBug {
   /** Null if it is not known. */
   readonly cause: Cause | null;
-  /** `hidden`: the tester has not noticed it. `harsh`: it shows only under harsh faults. */
+  /** `hidden`: the tester has not noticed it. `harsh`: it shows only under harsh faults, or in our short test. */
   readonly reach: "fails" | "hidden" | "harsh";
   /** The key of an earlier bug from which the evidence does not tell this one apart. It then does not count. */
   readonly mayBe: string | null;
@@ -27,13 +28,12 @@ interface Sighting {
   readonly isEarlier: boolean;
 }
 
-/** Each bug once: first those that fail a test, by the order of the tests, and then the hidden ones. */
+/** Each bug once: first those that fail a test, by the order of the tests, then those with a proof, then the rest. */
 export function bugsIn(check: LabCheck): readonly LabBug[] {
   const sightings = trueFailures(check).flatMap(sightingsIn);
   const keys = keysOf(sightings);
   const order = check.tests.map(({ name }) => name);
-  const rank = ({ reach, tests }: LabBug) =>
-    reaches.indexOf(reach) * order.length + order.indexOf(tests[0] ?? "");
+  const rank = (bug: LabBug) => urgencyOf(bug) * order.length + order.indexOf(bug.tests[0] ?? "");
   const bugs = [...grouped(sightings, (each) => keys.get(each) ?? "")]
     .flatMap(([key, same]) => bugOf(key, same, check) ?? [])
     .toSorted((one, other) => rank(one) - rank(other) || other.shown - one.shown);
@@ -41,6 +41,12 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
 }
 
 const reaches: readonly LabBug["reach"][] = ["fails", "hidden", "harsh"];
+
+function urgencyOf(bug: LabBug): number {
+  if (bug.reach === "fails") return 0;
+  if (harmOfBug(bug) === undefined) return 2 + reaches.indexOf(bug.reach);
+  return isMistake(bug.cause) ? 1 : 2;
+}
 
 /** Names a cause and its place, without the number of a line, which the next edit would change. */
 export function bugKeyOf(code: string, [place]: readonly SourcePlace[]): string {
@@ -69,7 +75,18 @@ function keysOf(sightings: readonly Sighting[]): ReadonlyMap<Sighting, string> {
     const [first = "", ...others] = same.map((key) => keys.get(key) ?? key);
     for (const [own, key] of keys) if (others.includes(key)) keys.set(own, first);
   }
-  return new Map(sightings.map((each) => [each, keys.get(ownKeyOf(each.cause)) ?? ""]));
+  const keyOf = (each: Sighting): string => {
+    if (each.cause !== null || harmOfBug(each) === undefined)
+      return keys.get(ownKeyOf(each.cause)) ?? "";
+    // Not every run shows the cause of a harm.
+    const { symptom } = each.failure;
+    const explained = sightings.find(
+      (other) =>
+        other.cause !== null && harmOfBug(other) !== undefined && other.failure.symptom === symptom,
+    );
+    return explained === undefined ? symptom : keyOf(explained);
+  };
+  return new Map(sightings.map((each) => [each, keyOf(each)]));
 }
 
 /** Lists of keys that stand for one bug. The first key of a list names it. */
@@ -100,12 +117,14 @@ function reachOf({ failure, isEarlier }: Sighting): LabBug["reach"] {
 
 function bugOf(key: string, all: readonly Sighting[], check: LabCheck): LabBug | undefined {
   const reach = reaches.find((each) => all.some((one) => reachOf(one) === each));
-  const own = all.filter((each) => reachOf(each) === reach);
+  const reaching = all.filter((each) => reachOf(each) === reach);
+  const proofs = all.filter((each) => harmOfBug(each) !== undefined);
+  const own = proofs.length > 0 ? proofs : reaching;
   // Only a run with a seed can be made again.
   const length = ({ failure }: Sighting) => (failure.seed === null ? Infinity : failure.seconds);
-  const telling = own.filter(({ cause }) => isMistake(cause));
-  const [shortest] = (telling.length > 0 ? telling : own).toSorted(
-    (one, other) => length(one) - length(other) || 0,
+  const vagueness = ({ cause }: Sighting) => Number(cause === null) + Number(!isMistake(cause));
+  const [shortest] = own.toSorted(
+    (one, other) => vagueness(one) - vagueness(other) || length(one) - length(other) || 0,
   );
   if (reach === undefined || shortest === undefined) return undefined;
   const failures = [...new Set(own.map(({ failure }) => failure))];
@@ -117,7 +136,9 @@ function bugOf(key: string, all: readonly Sighting[], check: LabCheck): LabBug |
     ...shortest,
     key,
     reach,
-    tests: tried.map(({ name }) => name),
+    tests: check.tests
+      .map(({ name }) => name)
+      .filter((name) => [...reaching, ...own].some(({ failure }) => failure.test === name)),
     shown: runsIn(failures),
     runs: runs.reduce((sum, each) => sum + each, 0),
     mayBe: null,

@@ -8,15 +8,18 @@ export {
   sumOfCounts,
   type LabAnswer,
   type PartAnswer,
+  type ShortAnswer,
   type TestAnswer,
   type WayCount,
 } from "./answer.ts";
 export { bugKeyOf, type LabBug } from "./bugs.ts";
 export {
   emptyCheck,
+  harmOfBug,
   partOf,
   runsIn,
   serviceOfBug,
+  shortTest,
   undecidedTests,
   unwrittenFor,
   withNotes,
@@ -32,3 +35,4 @@ export {
   type UnwrittenPart,
 } from "./lab-check.ts";
 export { bugsToFollow } from "./past-bugs.ts";
+export { shortScopeOf, withShortRuns, withShortTest, type ShortRuns } from "./short-test.ts";

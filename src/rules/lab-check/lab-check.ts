@@ -1,21 +1,37 @@
 import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
+import type { Harm } from "../harm.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
 export interface LabCheck {
   readonly version: 2;
   /** Changes with each edit of the code or of the tests. */
   readonly digest: string;
-  /** In the lab's order. */
+  /** In the lab's order. Our own short test is the last, and all its runs count as harsh. */
   readonly tests: readonly TriedTest[];
   readonly failures: readonly CheckedFailure[];
   /** They count as runs only after the next check has made them again. */
   readonly unread: readonly UnreadSeed[];
   readonly unjudged: readonly (UnjudgedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
+  /** Null unless a check has built the short test. */
+  readonly short: ShortNotes | null;
   /** The bugs before the last edit; null if no earlier code was checked. */
   readonly before: readonly PastBug[] | null;
   /** What kept the check from its usual way, in whole sentences. */
   readonly notes: readonly string[];
+}
+
+/** The name of our own short test. */
+export const shortTest = "TestRaftLabShort";
+
+export interface ShortNotes {
+  /** The letters of the parts that are not written, or that this edition does not have. */
+  readonly lacking: readonly string[];
+  /** Why the test does not fit this lab; empty if it does. */
+  readonly misfit: string;
+  /** The runs that made no progress long after their last fault, and the shortest of them. */
+  readonly stalls: number;
+  readonly stalledSeed: string | null;
 }
 
 /** How a test has run: in virtual time with the tester's `own` or with `harsh` faults, with `-race`, or in `real` time. */
@@ -87,6 +103,14 @@ export function serviceOfBug({ failure, isEarlier }: PastBug): ServiceDiagnosis 
   return isEarlier ? undefined : failure.diagnosis.service;
 }
 
+/** The harm that proves a bug. An earlier mistake in the same run need not have led to it. */
+export function harmOfBug({
+  failure: { diagnosis },
+  isEarlier,
+}: Pick<PastBug, "failure" | "isEarlier">): Harm | undefined {
+  return isEarlier && diagnosis.earlier?.isOrigin !== true ? undefined : diagnosis.harm;
+}
+
 /** A run that has ended. `failure` lacks its diagnosis if an earlier run has the same symptom. */
 export interface EndedRun {
   readonly test: string;
@@ -106,7 +130,7 @@ export function emptyCheck(digest: string, names: readonly string[]): LabCheck {
   const none = { own: 0, harsh: 0, race: 0, real: 0 };
   const tests = names.map((name) => ({ name, runs: none, judged: none }));
   const nothing = { failures: [], unread: [], unjudged: [], unwritten: [], notes: [] };
-  return { version: 2, digest, tests, before: null, ...nothing };
+  return { version: 2, digest, tests, short: null, before: null, ...nothing };
 }
 
 /** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */

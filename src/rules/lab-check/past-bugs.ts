@@ -1,5 +1,6 @@
 import { bugsIn } from "./bugs.ts";
-import { runsIn, type LabCheck, type PastBug } from "./lab-check.ts";
+import { harmOfBug, runsIn, shortTest, type LabCheck, type PastBug } from "./lab-check.ts";
+import { shortScopeOf } from "./short-test.ts";
 
 /** `unsure`: it has not shown again, but too few runs have passed to say that it is gone. */
 export type BugFate = "gone" | "remains" | "unsure";
@@ -9,14 +10,25 @@ const mostChanceOfMissing = 0.05;
 
 export function fateOf(past: PastBug, check: LabCheck, found: ReadonlySet<string>): BugFate {
   if (found.has(past.key)) return "remains";
+  if (past.failure.test === shortTest && !couldShortTestShow(past, check)) return "unsure";
   // A bug that has shown in 3 of 3 runs need not show in every run.
   const rate = past.shown / (past.runs + 1);
   return (1 - rate) ** tellingRuns(past, check) < mostChanceOfMissing ? "gone" : "unsure";
 }
 
+/** The short test leaves out failing parts, and does not ask for the cause of each run with the same harm. */
+function couldShortTestShow({ failure }: PastBug, check: LabCheck): boolean {
+  const { mayRun, isHindered } = shortScopeOf(check);
+  const hasSameSymptom = check.failures.some(
+    ({ test, symptom }) => test === shortTest && symptom === failure.symptom,
+  );
+  return mayRun && !isHindered && !hasSameSymptom;
+}
+
 /** The runs in which the bug could have shown. Another failure may end a run first, or hide a broken rule. */
 function tellingRuns({ tests, failure, isEarlier }: PastBug, check: LabCheck): number {
-  const isHidden = isEarlier || !failure.isRefused;
+  const isHidden =
+    (isEarlier || !failure.isRefused) && harmOfBug({ failure, isEarlier }) === undefined;
   const telling = check.tests
     .filter(({ name }) => tests.includes(name))
     .map(({ name, runs, judged }) => {

@@ -62,3 +62,4 @@ export type { LogOf } from "./model/observed-cluster.ts";
 export { harshFaults, isAboutSafety } from "./safety.ts";
 export { twoAnswers } from "./two-answers.ts";
 export { isSameCommand } from "./model/log-mistakes.ts";
+export { answersForHarm } from "./harm-causes.ts";

@@ -20,7 +20,8 @@
 // against the findings about Raft.
 //
 // Check My Lab is `check/`: it runs many seeds of all tests, and keeps their diagnoses. `rules/lab-check` makes
-// one answer from them.
+// one answer from them. It also plays our own short test: `short/` draws and shrinks scripts of faults, and
+// `virtual/go/short` plays them.
 //
 // The debugger is `debugging/`, an adapter in front of `dlv dap` that knows no editor. A stop is the number of
 // a statement: the program counts its probes and stops itself (`virtual/go/debugging`), and Delve only shows

@@ -1,3 +1,4 @@
+import { shortTest } from "../../rules/lab-check/index.ts";
 import type { RunInput, RunSource } from "../../run/index.ts";
 import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
@@ -33,6 +34,7 @@ import {
   otherGoNotice,
   realTimeNotice,
   seedPassedNotice,
+  shortTestNotice,
 } from "./search/virtual-notices.ts";
 import { testsMatching, wholeSeedOf } from "./running/virtual-program.ts";
 import { memoryTestsAmong } from "./virtual/index.ts";
@@ -126,7 +128,10 @@ class VirtualRun {
     const ofMemory = await memoryTestsAmong(tests, lab);
     if (aim.kind === "seed") {
       const { seed } = aim;
-      const [test, other] = tests.filter((each) => each === (seed.test ?? each));
+      const isShort = seed.script !== undefined && program.short?.kind === "built";
+      const [test, other] = isShort
+        ? [shortTest]
+        : tests.filter((each) => each === (seed.test ?? each));
       if (test === undefined || other !== undefined) return { kind: "whichTest", tests };
       if (ofMemory.includes(test)) return this.#forMemory([test]);
       if ((seed.identity ?? program.identity) !== program.identity) this.#say(otherGoNotice);
@@ -225,7 +230,8 @@ class VirtualRun {
     const isAskedFor = this.#task.aim.kind === "seed";
     const earlier = this.#notices.length;
     const hasGivenUp = recorded.tests.some(({ outcome }) => outcome === "unfinished");
-    if (seed.faults === "harsh") this.#say(harshNotice(hasGivenUp));
+    if (seed.script !== undefined) this.#say(shortTestNotice);
+    else if (seed.faults === "harsh") this.#say(harshNotice(hasGivenUp));
     if (now.hasFailed && recorded.exitCode === 0) this.#say(brokenRuleNotice);
     const counted = countedNotice(recorded.diagnoses[0]?.complaint ?? "");
     if (counted !== undefined) this.#say(counted);

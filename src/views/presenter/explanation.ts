@@ -11,6 +11,7 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  harmTexts,
   hasFact,
   placeText,
   reasonsTexts,
@@ -127,7 +128,11 @@ function diagnosedText(
   };
   const second = earlier === undefined ? [] : told(earlierLabel(earlier, say), earlier);
   const facts = listOf(evidenceTexts(diagnosis, say));
-  const calls = [...symptomTexts(diagnosis, say), ...serviceTexts(diagnosis)].map(inLine);
+  const calls = [
+    ...harmTexts(diagnosis, say),
+    ...symptomTexts(diagnosis, say),
+    ...serviceTexts(diagnosis),
+  ].map(inLine);
   const evidence = [...calls, ...(facts.length === 0 ? [] : [evidenceHeading(say), ...facts])];
   if (cause === null || !hasFact(cause)) {
     const unknown = `**${causeHeading(diagnosis, say)}**`;

@@ -48,6 +48,7 @@ export {
   type WordedAnswer,
   type WordedPart,
 } from "./lab-answer/worded-answer.ts";
+export { harmTexts, harmTitle } from "./harm-words.ts";
 export type { WordedBug } from "./lab-answer/worded-bugs.ts";
 export { ownNodesSummary } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";

@@ -1,6 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import {
   areTestsSound,
+  harmOfBug,
   isLabSound,
   openTestsOf,
   serviceOfBug,
@@ -30,13 +31,13 @@ const oldSentence = "Your code has changed during the check, so this answer is o
 
 /** The answer of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
 export function labAnswerText(answer: LabAnswer, folder: string, call: CheckCall = {}): string {
-  const { sentence, parts, bugs, absent, limits, last } = wordedAnswer(answer, inEnglish);
+  const { sentence, parts, short, bugs, absent, limits, last } = wordedAnswer(answer, inEnglish);
   const command = (...words: readonly string[]) =>
     `  raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
   const seed = bugs.find((each) => each.seed !== null)?.seed ?? null;
   const steps = nextFlags(answer).map((flags) => command("--check", ...flags));
   const results = [
-    parts.flatMap(partLines),
+    [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])],
     ...bugs.map(bugLines),
     absent.map(({ label, fact }) => `${label}: ${fact}`),
     limits,
@@ -83,14 +84,17 @@ function partLines({ name, text, tests }: WordedPart): readonly string[] {
   const shown = wrong.slice(0, wrong.length > mostTests ? mostTests - 1 : mostTests);
   const more = wrong.length > shown.length ? [`and ${wrong.length - shown.length} more`] : [];
   const rows = [...aligned(shown.map((each) => [each.name, each.text])), ...more];
-  return [`${name}  ${text}`, ...rows.map((row) => `      ${row}`)];
+  return [rowLine({ name, text }), ...rows.map((row) => `      ${row}`)];
 }
 
 function bugLines(bug: WordedBug) {
-  const { heading, age, whose, fact, reasons, place, calls, often, doubt } = bug;
+  const { heading, age, whose, harm, fact, risk, reasons, place, calls, often, doubt } = bug;
   const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
   const lines = [
-    ...(whose === "" ? [] : [whose]),
+    whose,
+    ...(harm === null
+      ? []
+      : [harm.title, ...harm.steps.map((step, at) => `${String(at + 1).padStart(3)}. ${step}`)]),
     fact,
     ...reasons,
     ...(place === null ? [] : [code === "" ? place.text : `${place.text}: ${code}`]),
@@ -99,15 +103,21 @@ function bugLines(bug: WordedBug) {
       ...steps.map((step) => `- ${step.text}`),
     ]),
     ...(calls?.notes ?? []),
+    risk,
     often,
-    ...(doubt === "" ? [] : [doubt]),
-  ];
+    doubt,
+  ].filter((line) => line !== "");
   return [age === "" ? heading : `${heading} (${age})`, ...lines.map((line) => `    ${line}`)];
 }
 
 /** The parts, while the check runs. */
 export function tableLines(answer: LabAnswer): readonly string[] {
-  return wordedAnswer(answer, inEnglish).parts.map(({ name, text }) => `${name}  ${text}`);
+  const { parts, short } = wordedAnswer(answer, inEnglish);
+  return [...parts, ...(short === null ? [] : [short])].map(rowLine);
+}
+
+function rowLine({ name, text }: Pick<WordedPart, "name" | "text">): string {
+  return `${name}  ${text}`;
 }
 
 export function progressText(answer: LabAnswer, millis: number): string {
@@ -128,10 +138,16 @@ export function labAnswerJson(answer: LabAnswer, call: CheckCall = {}): object {
     chosen:
       chosen === undefined ? null : { tests: chosen.tests, isSound: isCheckPassed(answer, call) },
     parts: answer.parts,
+    short: answer.short,
     bugs: answer.bugs.map((bug, at) => {
       const { reach, cause, tests, shown, runs, failure, isNew, mayBe } = bug;
       const { seed, seconds } = failure;
-      const about = { fact: bugs[at]?.fact, reach, isNew, mayBeBug: numberOf(mayBe) || null };
+      const about = {
+        fact: bugs[at]?.fact || bugs[at]?.harm?.title,
+        reach,
+        isNew,
+        mayBeBug: numberOf(mayBe) || null,
+      };
       return {
         ...about,
         cause,
@@ -140,6 +156,7 @@ export function labAnswerJson(answer: LabAnswer, call: CheckCall = {}): object {
         runs,
         seed,
         seconds,
+        harm: harmOfBug(bug) ?? null,
         service: serviceOfBug(bug) ?? null,
       };
     }),

@@ -25,7 +25,7 @@ export interface CheckAsked extends Pick<RecordAsked, "folder" | "isJson"> {
   readonly way: CheckTask["way"];
   readonly minutes: number;
   /** Undefined if all tests run. */
-  readonly run: RegExp | undefined;
+  readonly run: TestPattern | undefined;
 }
 
 export const recordOptions = {
@@ -63,14 +63,20 @@ export function readCheckArguments(parsed: RecordWords): CheckAsked {
   return { folder: folderIn(parsed), way: isReal ? "real" : way, minutes, run, isJson };
 }
 
-function testPatternIn(run: string): RegExp {
-  // What follows a slash names subtests. A check always runs a whole test.
-  const [pattern = ""] = run.split("/", 1);
-  try {
-    return new RegExp(pattern);
-  } catch {
-    throw new UsageError(`--run needs a pattern such as 3B or 'Persist|Figure8', not ${run}`);
+export interface TestPattern {
+  readonly text: string;
+  matches(test: string): boolean;
+}
+
+/** The tests are chosen before Go has built them, so only the plainest of its patterns are read. */
+function testPatternIn(text: string): TestPattern {
+  const parts = text.split("|");
+  if (!parts.every((part) => /^\^?[\p{L}\p{N}_]+\$?$/u.test(part))) {
+    throw new UsageError(
+      `with --check, --run takes parts of names, such as 3B or 'Persist|Figure8', not ${text}`,
+    );
   }
+  return { text, matches: (test) => parts.some((part) => `^${test}$`.includes(part)) };
 }
 
 function folderIn({ positionals }: RecordWords): string {

@@ -1,5 +1,5 @@
 import { resolve } from "node:path";
-import { labAnswerOf } from "../../../rules/lab-check/index.ts";
+import { labAnswerOf, shortTest } from "../../../rules/lab-check/index.ts";
 import { checkLab, testsInSource, type CheckNews } from "../../../sources/go-tests/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
@@ -12,7 +12,7 @@ import {
   tableLines,
 } from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
-import type { CheckAsked } from "./record-arguments.ts";
+import type { CheckAsked, TestPattern } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
 
 /** Runs `raft-lab record --check`, and prints the answer. True if the chosen tests hold and show no bug. */
@@ -23,7 +23,7 @@ export async function recordCheck(
   signal: AbortSignal,
 ): Promise<boolean> {
   const { folder, way, minutes, run, isJson } = asked;
-  const chosen = run && { pattern: run.source, tests: await testsChosenBy(run, folder) };
+  const chosen = run && { pattern: run.text, tests: await testsChosenBy(run, folder) };
   const progress = new ProgressLine(terminal);
   const show = (news: CheckNews): void => {
     if (news.kind === "building") return progress.show(buildingLine(news));
@@ -58,9 +58,9 @@ export async function recordCheck(
   return isCheckPassed(answer, call);
 }
 
-async function testsChosenBy(run: RegExp, folder: string): Promise<readonly string[]> {
+async function testsChosenBy(run: TestPattern, folder: string): Promise<readonly string[]> {
   const all = await testsInSource(folder);
-  const chosen = all.filter((test) => run.test(test));
+  const chosen = [...all, shortTest].filter((test) => run.matches(test));
   if (chosen.length > 0) return chosen;
   throw new UsageError(`--run matches no test of this lab. Its first test is ${all[0]}`);
 }

@@ -41,12 +41,13 @@ a key/value lab on top of Raft. You may also name a test file, or a folder above
 The command changes no file in FOLDER, and nothing leaves this machine.
 
   --check            say which parts of the lab hold, and list each bug once. All tests run
-                     in virtual time, seed after seed. The answer is kept: another check adds
-                     to it, and after an edit it says which bugs are gone
+                     in virtual time, seed after seed, and so do short tests of our own. The
+                     answer is kept: another check adds to it, and after an edit it says which
+                     bugs are gone
   --minutes N        with --check, how long the seeds run; 5 by default
   --real-time        with --check, run each test once in real time
-  --run NAME         the tests to run, as for go test -run, such as 3B. With --check, the
-                     other tests keep their results
+  --run NAME         the tests to run, as for go test -run, such as 3B. With --check, only
+                     names, |, ^ and $ count, and the other tests keep their results
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
   --virtual          run in virtual time: nobody waits, and a seed gives the same run again.

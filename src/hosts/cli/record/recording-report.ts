@@ -17,6 +17,7 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  harmTexts,
   headlineOf,
   laterEndingTexts,
   placeText,
@@ -89,6 +90,12 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
+  const [title, ...steps] = harmTexts(diagnosis, inEnglish);
+  const story = title === undefined ? [] : [title, ...steps.map(indented)];
+  return [...story, ...explanationLines(diagnosis, isOnlyRule)];
+}
+
+function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, cause, earlier, lastEvents } = diagnosis;
   const ending = [
     ...laterEndingTexts(diagnosis, inEnglish),

@@ -59,6 +59,7 @@ function nextSteps(
   }
   const again = ["To run this seed again:", command("--virtual", "--seed", seedText(seed))];
   if (isWrong(recorded)) return again;
+  if (seed.script !== undefined) return ["To search:", command("--check")];
   const test = ["--run", `^${seed.test}$`, ...race];
   return ["To search:", command(...test, "--virtual", "--until-failure", offeredSeeds)];
 }

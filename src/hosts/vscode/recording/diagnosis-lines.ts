@@ -6,6 +6,7 @@ import {
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
+  harmTexts,
   laterEndingTexts,
   placeText,
   serviceTexts,
@@ -22,6 +23,7 @@ export function diagnosisLines(diagnosis: Diagnosis): readonly string[] {
   return [
     ...labelled(causeHeading(diagnosis, say), diagnosisTexts(diagnosis, say), isOfService),
     ...(cause?.places ?? []).map((place) => placeText(place, say)),
+    ...harmTexts(diagnosis, say),
     ...symptomTexts(diagnosis, say),
     ...serviceTexts(diagnosis),
     ...lastEvents,

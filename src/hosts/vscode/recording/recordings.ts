@@ -221,10 +221,13 @@ export class Recordings implements Disposable {
     if ("refused" in seed) return seed;
     if (this.#labs.length === 0) await this.refresh();
     const { test } = seed;
-    const folder = this.tests.find(({ name }) => name === test)?.lab.uri.toString();
+    const among = () => (seed.script === undefined ? this.tests : this.#tree.shortTests);
+    const folder = among()
+      .find(({ name }) => name === test)
+      ?.lab.uri.toString();
     const named = { folder, ...fieldsOf(meant), ...(test !== null && { test }) };
     const way = { ...mode, isRace: seed.isRace, repeat: null, seed };
-    return await this.#runNamed(named, title, () => Promise.resolve(way));
+    return await this.#runNamed(named, title, () => Promise.resolve(way), among);
   }
 
   /** Runs the tests that a command's arguments name. If they name none, asks the user under this title. */
@@ -232,10 +235,11 @@ export class Recordings implements Disposable {
     raw: unknown,
     title: string,
     ask: (areNamed: boolean) => Promise<TestMode | Refused | undefined>,
+    among = () => this.tests,
   ): Answer {
     const obstacle = await this.#lookFor(raw);
     if (obstacle !== undefined) return refuse(obstacle);
-    const named = testsNamed(raw, this.tests);
+    const named = testsNamed(raw, among());
     const tests = named ?? (await chosenTests(this.tests, title));
     if (tests === undefined) return undefined;
     const [first, ...others] = tests;
@@ -283,7 +287,8 @@ export class Recordings implements Disposable {
     for (const tests of this.#tree.requested(request)) {
       const [first] = tests;
       if (first === undefined || token.isCancellationRequested) return;
-      const only = tests.map(({ name }) => name);
+      const isWholeLab = this.tests.filter(({ lab }) => lab === first.lab).length === tests.length;
+      const only = isWholeLab ? undefined : tests.map(({ name }) => name);
       await this.#checks.check(first.lab, { ...usualCheck, only }, token);
     }
   }

@@ -7,7 +7,7 @@ import {
   type TestRunRequest,
 } from "vscode";
 import { grouped } from "../../../platform/index.ts";
-import { partOf } from "../../../rules/lab-check/index.ts";
+import { partOf, shortTest } from "../../../rules/lab-check/index.ts";
 import { testsOfFile } from "./go-tests.ts";
 import { goFilesOf, type StudentLab } from "./labs.ts";
 
@@ -29,6 +29,25 @@ export class TestTree {
   /** All tests, in the order of their files. */
   get tests(): readonly LabTest[] {
     return this.#tests;
+  }
+
+  /** Our own short test of each Raft lab. It runs only from a seed, so the Test Explorer does not list it. */
+  get shortTests(): readonly LabTest[] {
+    const firsts = groupsOf(this.#tests, ({ lab }) => lab.folder).flatMap((tests) =>
+      tests.slice(0, 1),
+    );
+    return firsts
+      .filter(({ lab }) => lab.folder === lab.raftFolder)
+      .map(({ lab, item: { uri } }) => {
+        // A problem without a line of its own is shown at the top of the course's tests.
+        const item = this.controller.createTestItem(
+          `${lab.uri.toString()}#${shortTest}`,
+          shortTest,
+          uri,
+        );
+        item.range = new Range(0, 0, 0, 0);
+        return { lab, name: shortTest, item };
+      });
   }
 
   /** Shows the tests of these labs, and no others. */

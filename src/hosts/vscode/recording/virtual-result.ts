@@ -61,7 +61,9 @@ export function tellVirtualResult(
   }
   if (hasSeedPassed(recorded)) {
     const sentences = textsAbout("otherGo", search === null ? "seedPassed" : "otherRun");
-    return notify("information", sentences.join(" "), [offerSearch(same)]);
+    return notify("information", sentences.join(" "), [
+      seed.script === undefined ? offerSearch(same) : offerCheck(again),
+    ]);
   }
   const [sameRun] = textsAbout("sameRun");
   if (search === null && sameRun !== undefined) return sayDone(sameRun);
@@ -122,6 +124,10 @@ export function offerAgain(argument: Pick<LabSeed, "seed">): Offer {
 
 export function offerSearch(argument?: object): Offer {
   return { label: l10n.t("Find a Failure"), command: "raftLab.findFailure", argument };
+}
+
+function offerCheck({ folder }: LabSeed): Offer {
+  return { label: l10n.t("Check My Lab"), command: "raftLab.checkLab", argument: { folder } };
 }
 
 function offerRealRun(argument: object): Offer {

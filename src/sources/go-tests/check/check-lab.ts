@@ -9,20 +9,23 @@ import { sleep } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
   emptyCheck,
+  shortTest,
   withNotes,
+  withShortRuns,
+  withShortTest,
   type LabCheck,
   type RunWay,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly, testHeads } from "../lab/go-source.ts";
-import { isPlainInRealTime, labIn } from "../lab/lab.ts";
+import { isPlainInRealTime, labIn, type GoLab } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
-import { testsMatching } from "../running/virtual-program.ts";
+import { testsMatching, type ShortBuild } from "../running/virtual-program.ts";
 import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
@@ -31,10 +34,10 @@ import { checkLaneJob, type CheckBench, type LaneNews } from "./check-lane.ts";
 import { CheckPlan, type CheckOrder } from "./check-plan.ts";
 import { Dispatcher, type LaneLine } from "./dispatcher.ts";
 import { SharedCheck } from "./shared-check.ts";
-import { unwrittenPartsOf } from "./unwritten-parts.ts";
+import { unwrittenLettersOf, unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
-  /** `own` has harsh seeds, too. `real` runs each test once, however long that takes. */
+  /** `own` has harsh seeds and our short test, too. `real` runs each test once, however long that takes. */
   readonly way: Exclude<RunWay, "harsh">;
   /** The time for the seeds, after the build. A failure is still followed to its end after that. */
   readonly millis: Millis;
@@ -106,7 +109,10 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     const shared = await SharedCheck.open(lab.folder, { ...emptyCheck(digest, tests), unwritten });
     shared.change((check) => withNotes(check, notes));
     const isRealTime = program === null;
-    const chosen = tests.filter((test) => task.only?.includes(test) !== false);
+    if (program?.short) await addShortTest(shared, lab, program.short);
+    const chosen = [...tests, ...(program?.short ? [shortTest] : [])].filter(
+      (test) => task.only?.includes(test) !== false,
+    );
     const plan = new CheckPlan(
       shared.check,
       chosen,
@@ -129,6 +135,13 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     await builds.close();
     await rm(folder, { recursive: true, force: true });
   }
+}
+
+async function addShortTest(shared: SharedCheck, lab: GoLab, build: ShortBuild): Promise<void> {
+  const lacksSnapshots = build.kind === "built" && !build.hasSnapshots;
+  const lacking = [...(await unwrittenLettersOf(lab)), ...(lacksSnapshots ? ["D"] : [])];
+  shared.change((check) => withShortTest(check, lacking));
+  if (build.kind === "unfit") shared.change((check) => withShortRuns(check, build));
 }
 
 /** What Go says if it cannot build the tests; undefined if it can. */

@@ -1,15 +1,26 @@
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
 import type { ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
-import { withoutCause, type EndedRun, type UnreadSeed } from "../../../rules/lab-check/index.ts";
+import {
+  withoutCause,
+  type EndedRun,
+  type RunWay,
+  type ShortRuns,
+  type UnreadSeed,
+} from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { TesterOutput } from "../output/tester-output.ts";
 import { recordTests } from "../recording/record-tests.ts";
-import { seedText } from "../request/seed.ts";
+import { seedText, type WholeSeed } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
+import { roundPlayer } from "../short/play-rounds.ts";
+import type { ScriptScope } from "../short/script-scope.ts";
 import type { CheckOrder } from "./check-plan.ts";
 import { endedRunIn, unjudgedRulesIn } from "./ended-runs.ts";
+import { ShortHunt, type HuntTools } from "./short-hunt.ts";
 
 /** What one core needs for its part of a check. */
 export interface CheckBench extends Omit<SeedBench, "program"> {
@@ -29,6 +40,7 @@ export type LaneOutcome = { readonly test: string; readonly millis: Millis } & O
 
 type OrderEnd =
   | { readonly kind: "ended"; readonly run: EndedRun }
+  | { readonly kind: "hunted"; readonly runs: ShortRuns }
   /** This loop has stopped virtual time. */
   | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
@@ -64,7 +76,6 @@ export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<v
 async function obeyerOf(bench: CheckBench, link: LaneLink) {
   const { signal } = link;
   const { lab, go, program, environment, digest } = bench;
-  const trySeed = program && (await seedTrier({ ...bench, program }, signal));
   const options = { folder: lab.folder, go, environment, signal, largestRecording };
   const isSameCode = async () => !signal.aborted && (await digestOfLab(lab)) === digest;
 
@@ -91,14 +102,32 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     return run && (await isSameCode()) ? { kind: "ended", run } : { kind: "void" };
   };
 
-  return async (order: CheckOrder): Promise<OrderEnd> => {
-    const { test, way, isRealTime, number, known } = order;
-    if (isRealTime || program === null || trySeed === null) return await inRealTime(order);
-    const faults = way === "harsh" ? "harsh" : "own";
-    const seed = wholeSeedOf(program, { test, number, faults }, way === "race");
-    const sayFailed = () =>
-      link.say({ kind: "failed", failed: { test, way, seed: seedText(seed) } });
-    const tried = await trySeed(seed, sayFailed);
+  if (program === null) return inRealTime;
+  const trySeed = await seedTrier({ ...bench, program }, signal);
+  const play = roundPlayer(
+    { ...bench, program, folder: await mkdtemp(join(bench.folder, "rounds-")) },
+    signal,
+  );
+  const sayFailed = (seed: WholeSeed, way: RunWay) =>
+    link.say({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
+
+  const diagnose = async (seed: WholeSeed, way: RunWay): Promise<EndedRun | undefined> => {
+    const built = { kind: "ready", program, notices: [] } as const;
+    const recorded = await recordTests(
+      { ...options, run: "", seed, isRace: seed.isRace },
+      { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
+    );
+    const { millis = 0 } = recorded.tests.at(-1) ?? {};
+    return endedRunIn(
+      { name: seed.test, millis, outcome: "failed" },
+      recorded,
+      way,
+      seedText(seed),
+    );
+  };
+
+  const withSeed = async (seed: WholeSeed, { test, way, known }: CheckOrder): Promise<OrderEnd> => {
+    const tried = await trySeed(seed, () => sayFailed(seed, way));
     if (tried === undefined) return { kind: "void" };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
     if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
@@ -108,18 +137,33 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     if (!hasFailed) return ended(null);
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
-    sayFailed();
-    const built = { kind: "ready", program, notices: [] } as const;
-    const recorded = await recordTests(
-      { ...options, run: "", seed, isRace: seed.isRace },
-      { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
-    );
+    sayFailed(seed, way);
+    const again = await diagnose(seed, way);
     if (!(await isSameCode())) return { kind: "void" };
-    const { millis = tried.millis } = recorded.tests.at(-1) ?? {};
-    const again = endedRunIn({ name: test, millis, outcome: "failed" }, recorded, way, seen.seed);
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
     // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
     const diagnosis = withoutCause(test, symptom);
-    return ended({ ...seen, seconds: millis / 1000, diagnosis });
+    return ended({ ...seen, seconds: tried.millis / 1000, diagnosis });
+  };
+
+  const hunt = async (order: CheckOrder, scope: ScriptScope): Promise<OrderEnd> => {
+    const tools: HuntTools = {
+      identity: program.identity,
+      play,
+      read: (seed) =>
+        withSeed(seed, order).then((end) => (end.kind === "ended" ? end.run : undefined)),
+      diagnose: (seed) => diagnose(seed, order.way),
+      sayFailed: (seed) => sayFailed(seed, order.way),
+    };
+    const runs = await new ShortHunt({ ...order, scope }, tools).run();
+    return (await isSameCode()) ? { kind: "hunted", runs } : { kind: "void" };
+  };
+
+  return (order: CheckOrder): Promise<OrderEnd> => {
+    const { test, way, isRealTime, number, scope } = order;
+    if (isRealTime) return inRealTime(order);
+    if (scope !== undefined) return hunt(order, scope);
+    const faults = way === "harsh" ? "harsh" : "own";
+    return withSeed(wholeSeedOf(program, { test, number, faults }, way === "race"), order);
   };
 }

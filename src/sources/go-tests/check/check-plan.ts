@@ -2,11 +2,16 @@ import type { Millis } from "../../../raft/index.ts";
 import {
   labAnswerOf,
   runsIn,
+  shortScopeOf,
+  shortTest,
   unwrittenFor,
   type LabCheck,
   type RunWay,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
+import { Turns } from "../search/turns.ts";
+import { mostRounds } from "../short/play-rounds.ts";
+import type { ScriptScope } from "../short/script-scope.ts";
 
 /** One run that a lane must make. */
 export interface CheckOrder {
@@ -16,12 +21,15 @@ export interface CheckOrder {
   readonly isRealTime: boolean;
   /** The number of the seed. Real time has none. */
   readonly number: number;
-  /** A run that the tester passes needs no diagnosis if it breaks one of these rules. */
+  /** A run that the tester passes needs no diagnosis if it breaks one of these rules. Nor does such a harm. */
   readonly known: readonly string[];
+  /** Only for the short test, which makes many runs from one order. `HuntOrder` explains these two. */
+  readonly scope?: ScriptScope;
+  readonly script?: string | undefined;
 }
 
 type Planned = Pick<CheckOrder, "test" | "way"> &
-  Partial<Pick<CheckOrder, "isRealTime" | "number">>;
+  Partial<Pick<CheckOrder, "isRealTime" | "number" | "script">>;
 
 /** What the program that Go has built can do. */
 export interface PlanGround {
@@ -39,8 +47,11 @@ const enoughIfAlways = 3;
 /** Two runs of a test get a diagnosis for each broken rule, because one rule can be broken in two places. */
 const diagnosesOfRule = 2;
 
-/** Tests that are quicker than this get the same number of seeds. Slower ones get the same time. */
-const turnMillis: Millis = 250;
+/** A frequent harm must not end the search for a rarer one too soon. */
+const enoughHarm = 200;
+
+/** The short test finds far more in a second, so it gets this many times as much time as all others together. */
+const shortWeight = 2;
 
 /** Most rare bugs need lost messages or crashes. */
 const searching = /unreliable|figure8|crash/i;
@@ -50,9 +61,8 @@ export class CheckPlan {
   readonly #way: Exclude<RunWay, "harsh">;
   readonly #hasHarshFaults: boolean;
   #first: Planned[];
-  /** The time that each test has had. A test that cannot run in virtual time is taken out. */
-  readonly #spent: Map<string, Millis>;
-  readonly #turns = new Map<string, number>();
+  /** A test that cannot run in virtual time is taken out. */
+  readonly #turns: Turns;
   #number: number;
 
   constructor(
@@ -67,45 +77,49 @@ export class CheckPlan {
     const seeds = past.flatMap(({ failure: { test, way: ofSeed, seed } }): readonly Planned[] => {
       const fits = tests.includes(test) && (ofSeed === "harsh" ? "own" : ofSeed) === way;
       const read = fits && !isRealTime && seed !== null ? seedIn(seed) : undefined;
-      return read === undefined ? [] : [{ test, way: ofSeed, number: read.number }];
+      return read === undefined
+        ? []
+        : [{ test, way: ofSeed, number: read.number, script: read.script }];
     });
     const isTried = (test: string) =>
       check.tests.some(({ name, runs }) => name === test && runs[way] > 0) ||
       seeds.some((each) => each.test === test && each.way === way);
     const failed = tests.filter((test) => past.some((bug) => bug.tests.includes(test)));
-    const all = [...new Set([...failed, ...tests])];
+    const all = [...new Set([...failed, ...tests])].filter((test) => test !== shortTest);
     const untried = all.filter((test) => !isTried(test));
     // Real time has only this one round. If it is complete, the user wants another.
     const round = isRealTime && untried.length === 0 ? all : untried;
     const distinct = new Map(seeds.map((each) => [JSON.stringify(each), each]));
-    this.#first = [...distinct.values(), ...round.map((test) => ({ test, way, isRealTime }))];
-    this.#spent = new Map(isRealTime ? [] : tests.map((test) => [test, 0]));
+    const first = [...distinct.values(), ...round.map((test) => ({ test, way, isRealTime }))];
+    // The course's tests show which parts the short test must leave out.
+    this.#first = first.toSorted(
+      (one, other) => Number(one.test === shortTest) - Number(other.test === shortTest),
+    );
+    this.#turns = new Turns(isRealTime ? [] : tests);
   }
 
   /** Undefined if no further run would tell anything. */
   next(check: LabCheck): CheckOrder | undefined {
     const planned = this.#first.shift() ?? this.#mostTelling(check);
     if (planned === undefined) return undefined;
-    const { test, way, isRealTime = false, number = this.#number++ } = planned;
-    // Another lane must not take the same slow test, only because this run has not ended.
-    this.spend(test, turnMillis);
-    const hidden = check.failures
-      .filter((each) => each.test === test && each.way === way && !each.isRefused)
-      .map(({ symptom }) => symptom);
-    const isKnown = (rule: string) =>
-      hidden.filter((each) => each === rule).length >= diagnosesOfRule;
-    return { test, way, isRealTime, number, known: hidden.filter(isKnown) };
+    const { test, way, isRealTime = false, number = this.#nextNumber(test), script } = planned;
+    const order = { test, way, isRealTime, number, known: knownSymptoms(test, way, check) };
+    this.#turns.begin(test);
+    if (test !== shortTest) return order;
+    const scope = shortScopeOf(check);
+    if (!scope.mayRun) return this.next(check);
+    // Two bugs may do the same harm, and each has its own script.
+    return script === undefined ? { ...order, scope } : { ...order, scope, script, known: [] };
   }
 
   spend(test: string, millis: Millis): void {
-    const spent = this.#spent.get(test);
-    if (spent !== undefined) this.#spent.set(test, spent + millis);
+    this.#turns.spend(test, millis);
   }
 
   /** Virtual time cannot run this test. It runs once in real time, and gets no more seeds. */
   leaveVirtualTime(test: string): void {
     const way = this.#way === "race" ? "race" : "real";
-    if (!this.#spent.delete(test)) return;
+    if (!this.#turns.remove(test)) return;
     const others = this.#first.filter((each) => each.test !== test);
     this.#first = [...others, { test, way, isRealTime: true }];
   }
@@ -116,21 +130,43 @@ export class CheckPlan {
       .flatMap(({ tests }) => tests);
     const weightOf = (test: string) =>
       (searching.test(test) ? 3 : 1) * (suspects.includes(test) ? 4 : 1);
-    const [test] = [...this.#spent]
-      .filter(([name]) => !hasToldEnough(name, this.#way, check))
-      .map(([name, spent]) => [name, spent / weightOf(name)] as const)
-      .toSorted((one, other) => one[1] - other[1])
-      .map(([name]) => name);
-    if (test === undefined) return undefined;
-    const turn = this.#turns.get(test) ?? 0;
-    this.#turns.set(test, turn + 1);
+    const { tests } = this.#turns;
+    const hasShort = tests.includes(shortTest) && shortScopeOf(check).mayRun;
+    const open = tests.filter(
+      (test) => test !== shortTest && !hasToldEnough(test, this.#way, check),
+    );
+    const weights = new Map(open.map((test) => [test, weightOf(test)]));
+    if (hasShort && !hasToldEnough(shortTest, "harsh", check)) {
+      weights.set(shortTest, shortWeight * open.reduce((sum, test) => sum + weightOf(test), 1));
+    }
+    const turn = this.#turns.neediest((test) => weights.get(test) ?? 0);
+    if (turn === undefined) return undefined;
+    const { test, count } = turn;
     const hasFailed = check.failures.some((each) => {
       return each.test === test && each.isRefused && each.way !== "harsh";
     });
+    // Harsh seeds still find bugs that the short test misses, such as a deposed leader that sends once more.
     const mayBeHarsh = this.#way === "own" && this.#hasHarshFaults && !hasFailed;
-    const isHarsh = mayBeHarsh && turn % 3 === 1 && !hasToldEnough(test, "harsh", check);
-    return { test, way: isHarsh ? "harsh" : this.#way };
+    const isHarsh = mayBeHarsh && count % 3 === 2 && !hasToldEnough(test, "harsh", check);
+    return { test, way: isHarsh || test === shortTest ? "harsh" : this.#way };
   }
+
+  #nextNumber(test: string): number {
+    const number = this.#number;
+    this.#number += test === shortTest ? mostRounds : 1;
+    return number;
+  }
+}
+
+function knownSymptoms(test: string, way: RunWay, { failures }: LabCheck): readonly string[] {
+  const symptoms = failures
+    .filter(
+      (each) => each.test === test && each.way === way && (!each.isRefused || test === shortTest),
+    )
+    .map(({ symptom }) => symptom);
+  return symptoms.filter(
+    (one) => symptoms.filter((each) => each === one).length >= diagnosesOfRule,
+  );
 }
 
 function hasToldEnough(test: string, way: RunWay, { tests, failures }: LabCheck): boolean {
@@ -138,5 +174,6 @@ function hasToldEnough(test: string, way: RunWay, { tests, failures }: LabCheck)
   const failed = runsIn(
     failures.filter((each) => each.test === test && each.way === way && each.isRefused),
   );
+  if (test === shortTest) return failed >= enoughHarm;
   return failed >= (failed === runs ? enoughIfAlways : enoughFailures);
 }

@@ -1,7 +1,9 @@
 import {
+  shortScopeOf,
   undecidedTests,
   withNotes,
   withRun,
+  withShortRuns,
   type LabCheck,
   type RunWay,
   type UnreadSeed,
@@ -97,6 +99,8 @@ export class Dispatcher {
     }
     if (outcome.kind === "ended")
       return this.#shared.change((check) => withRun(check, outcome.run));
+    if (outcome.kind === "hunted")
+      return this.#shared.change((check) => withShortRuns(check, outcome.runs));
     this.#plan.leaveVirtualTime(outcome.test);
     this.#shared.change((check) => withStuckNote(check, outcome.loop, outcome.seed));
   }
@@ -112,7 +116,9 @@ export class Dispatcher {
     lane.failed = this.#unread.shift();
     if (lane.failed === undefined) return undefined;
     const { test, way, seed } = lane.failed;
-    return { test, way, isRealTime: false, number: seedIn(seed)?.number ?? 0, known: [] };
+    const { number = 0, script } = seedIn(seed) ?? {};
+    const short = script === undefined ? {} : { script, scope: shortScopeOf(this.#shared.check) };
+    return { test, way, isRealTime: false, number, known: [], ...short };
   }
 
   #orderToDecide(lane: Lane): CheckOrder | undefined {

@@ -56,6 +56,14 @@ const version2 = v.object({
   version: v.literal(2),
   unread: v.array(v.object({ test: v.string(), way, seed: v.string() })),
   unjudged: v.array(unjudgedRules),
+  short: v.nullable(
+    v.object({
+      lacking: v.array(v.string()),
+      misfit: v.string(),
+      stalls: count,
+      stalledSeed: v.nullable(v.string()),
+    }),
+  ),
 });
 
 const knownVersion = v.variant("version", [version1, version2]);
@@ -119,7 +127,7 @@ function migrated(old: v.InferOutput<typeof version1>): LabCheck {
     .reduce((sum, each) => sum + each, 0);
   const text = "An earlier version of Raft Lab did not note which rules could judge.";
   const unjudged = read === 0 ? [] : [{ rules: [], text, runs: read }];
-  return { ...old, version: 2, unread: [], unjudged };
+  return { ...old, version: 2, unread: [], unjudged, short: null };
 }
 
 async function pathFor(folder: string): Promise<string> {

@@ -13,14 +13,28 @@ export async function unwrittenPartsOf(
   return unwrittenServiceParts(raft, service, tests, lab.groups.length > 0);
 }
 
+/** The letters of the unwritten parts of a Raft, even if no test has them in its name. */
+export async function unwrittenLettersOf(lab: GoLab): Promise<readonly string[]> {
+  return idleFunctionsIn(await readStudentCode([lab.raftFolder], lab.folder)).map(
+    ({ letter }) => letter,
+  );
+}
+
 /**
  * The parts of the Raft lab that are plainly not written, in their order. A part that is only begun is not
  * among them: its tests say what it lacks.
  */
 export function unwrittenParts(
-  { declared }: StudentCode,
+  raft: StudentCode,
   tests: readonly string[],
 ): readonly UnwrittenPart[] {
+  return idleFunctionsIn(raft).flatMap(({ letter, name }) => {
+    const part = tests.map(partOf).find((each) => each.endsWith(letter));
+    return part === undefined ? [] : [{ part, function: name }];
+  });
+}
+
+function idleFunctionsIn({ declared }: StudentCode) {
   const own = declared.filter(({ type }) => type === "Raft");
   // A student may have left the skeleton's function empty, and do its work in another one.
   const hasHandler = own.some((each) => isHandler(each) && !isEmpty(each));
@@ -35,10 +49,9 @@ export function unwrittenParts(
     },
     { letter: "D", name: "Snapshot", isUnwritten: isEmpty },
   ];
-  return signs.flatMap(({ letter, name, isUnwritten }) => {
-    const part = tests.map(partOf).find((each) => each.endsWith(letter));
+  return signs.filter(({ name, isUnwritten }) => {
     const found = own.find((each) => each.name === name);
-    return part !== undefined && found && isUnwritten(found) ? [{ part, function: name }] : [];
+    return found !== undefined && isUnwritten(found);
   });
 }
 

@@ -4,8 +4,10 @@ import {
   type Cause,
   type Diagnosis,
   type Finding,
+  type Harm,
 } from "../../../rules/index.ts";
 import {
+  answersForHarm,
   firstCause,
   isOnlyEffect,
   isPanicOnIndex,
@@ -144,6 +146,14 @@ export class Diagnoses {
 
   findingsOf(test: string): readonly Finding[] {
     return this.#tests.findLast(({ began }) => began.name === test)?.findings ?? [];
+  }
+
+  /** The diagnosis of our own short test. Its story takes the place of the last events. */
+  ofHarm(harm: Harm): readonly Diagnosis[] {
+    return this.#tests.map((test) => {
+      const chosen = answersForHarm(harm.kind, test.findings, test.events.restarts);
+      return { ...diagnosisOf(test, harm.steps.at(-1) ?? "", chosen), lastEvents: [], harm };
+    });
   }
 
   /** A diagnosis for each test that has broken a rule, if the tester has had no complaint that counts. */

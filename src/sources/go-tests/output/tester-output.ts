@@ -24,6 +24,8 @@ const unsafeWords = [
   /\(>1\) leaders|committed values do not match|apply error|apply out of order|commit index=\d/i,
   /nil snapshot|snapshot decode|snapshot doesn't match/i,
   /not linearizable|in Append result|get wrong value/i,
+  // Our own short test.
+  /: harm: /,
 ];
 
 /**

@@ -28,6 +28,7 @@ import { readerFor, ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
 import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
+import { harmIn, storiesIn } from "../short/story.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
 /** The recording on the disk may have this many bytes. After that, the tests go on without being recorded. */
@@ -192,7 +193,10 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
         }),
     };
     options.onBrokenRules?.(diagnoses.ofBrokenRules());
-    return seed === undefined ? recorded : verdictOnSeed(seed, recorded, output, diagnoses);
+    if (seed === undefined) return recorded;
+    const [story] = seed.script === undefined || exitCode === null ? [] : await storiesIn(folder);
+    const harm = story && faults.endlessLoop === null ? harmIn(story, lastWords) : undefined;
+    return verdictOnSeed(seed, recorded, output, diagnoses, harm);
   } finally {
     await own?.close();
     await rm(folder, { recursive: true, force: true });

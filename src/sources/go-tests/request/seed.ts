@@ -1,8 +1,11 @@
 import { createHash } from "node:crypto";
+import { shortTest } from "../../../rules/lab-check/index.ts";
+import { scriptIn } from "./script.ts";
 
 /**
  * Names one run of one test in virtual time. Its text is like `4711hr-k3f9-Figure8Unreliable3C`: the number,
  * `h` for harsh faults, `r` for `-race`, the mark of the Go, and the test. A user may leave out the end.
+ * A seed of our own short test ends with its script: `4711-k3f9-RaftLabShort-N3vL2ww`.
  */
 export interface Seed {
   readonly number: number;
@@ -13,6 +16,8 @@ export interface Seed {
   readonly identity: string | null;
   /** Such as `TestFigure8Unreliable3C`. Null if it is left out. */
   readonly test: string | null;
+  /** Only for the short test, whose faults count as harsh. */
+  readonly script?: string | undefined;
 }
 
 /** A seed of which nothing is left out. */
@@ -22,20 +27,32 @@ export interface WholeSeed extends Seed {
 }
 
 /** What a program that is already built must know of a seed. */
-export type RunnableSeed = Pick<WholeSeed, "faults" | "number" | "test">;
+export type RunnableSeed = Pick<WholeSeed, "faults" | "number" | "script" | "test">;
 
-export function seedText({ number, faults, isRace, identity, test }: Seed): string {
-  const head = `${number}${faults === "harsh" ? "h" : ""}${isRace ? "r" : ""}`;
+export function seedText({ number, faults, isRace, identity, test, script }: Seed): string {
+  const head = `${number}${faults === "harsh" && script === undefined ? "h" : ""}${isRace ? "r" : ""}`;
   if (identity === null) return head;
-  return test === null ? `${head}-${identity}` : `${head}-${identity}-${test.slice("Test".length)}`;
+  if (test === null) return `${head}-${identity}`;
+  return [
+    head,
+    identity,
+    test.slice("Test".length),
+    ...(script === undefined ? [] : [script]),
+  ].join("-");
 }
 
-const seedForm = /^(\d{1,15})(h?)(r?)(?:-([\da-z]{4})(?:-([\p{L}\p{N}_]{0,200}))?)?$/u;
+const seedForm =
+  /^(\d{1,15})(h?)(r?)(?:-([\da-z]{4})(?:-([\p{L}\p{N}_]{0,200})(?:-(\w{1,1000}))?)?)?$/u;
 
 /** Reads the text of a seed; undefined if it is none. */
 export function seedIn(text: string): Seed | undefined {
-  const [, number, harsh, race, identity = null, test] = seedForm.exec(text.trim()) ?? [];
+  const [, number, harsh, race, identity = null, test, script] = seedForm.exec(text.trim()) ?? [];
   if (number === undefined) return undefined;
+  if (script !== undefined) {
+    const isOfShortTest =
+      `Test${test}` === shortTest && race === "" && scriptIn(script) !== undefined;
+    return isOfShortTest ? { ...shortSeed(Number(number), script), identity } : undefined;
+  }
   return {
     number: Number(number),
     faults: harsh === "h" ? "harsh" : "own",
@@ -43,6 +60,10 @@ export function seedIn(text: string): Seed | undefined {
     identity,
     test: test === undefined ? null : `Test${test}`,
   };
+}
+
+export function shortSeed(number: number, script: string): Omit<WholeSeed, "identity"> {
+  return { number, faults: "harsh", isRace: false, test: shortTest, script };
 }
 
 /** No two of these look alike. */

@@ -1,5 +1,7 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
+import { shortTest } from "../../../rules/lab-check/index.ts";
+import { readPackage } from "../lab/go-package.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
 import { probedCode, type ProbedCode } from "../lines/probed-code.ts";
@@ -8,7 +10,11 @@ import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
 import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
-import { identityMark, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
+import { identityMark, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
+import { sharesLocks } from "../short/shared-locks.ts";
+import { shortOverlayFor } from "../short/short-overlay.ts";
+import { storyName } from "../short/story.ts";
+import { contractText, testerContractOf } from "../short/tester-contract.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
   clientPaceFor,
@@ -30,7 +36,14 @@ export interface VirtualProgram extends Pick<TestProgram, "missing" | "packageNa
   readonly environment: Readonly<Record<string, string>>;
   /** The statements that have probes; none if the lab cannot be built with them. */
   readonly statements: readonly ProbedStatement[];
+  /** Our own short test. Null in a lab on top of Raft, and with `-race`. */
+  readonly short: ShortBuild | null;
 }
+
+export type ShortBuild =
+  | { readonly kind: "built"; readonly hasSnapshots: boolean }
+  /** `why` completes a sentence. */
+  | { readonly kind: "unfit"; readonly why: string };
 
 export type VirtualBuild =
   | {
@@ -92,9 +105,11 @@ export async function buildVirtual(
     return { isBuilt: exitCode === 0, output };
   };
   const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
+  const wantsShort = lab.folder === lab.raftFolder && isRace !== true;
+  let ofShort = wantsShort ? await shortOverlayFor(lab, overlay.replaced, folder) : {};
   const compileWith = async ({ replaced }: ProbedCode) => {
     const file = join(folder, "virtual.json");
-    const all = { ...overlay.replaced, ...replaced, ...added.replaced };
+    const all = { ...overlay.replaced, ...ofShort, ...replaced, ...added.replaced };
     await writeFile(file, JSON.stringify({ Replace: all }));
     const { isBuilt, output } = await compile(file, found.environment);
     return { isBuilt, output: withLabPaths(output, all, lab) };
@@ -104,9 +119,17 @@ export async function buildVirtual(
   if (!hasOtherTypes && /^# \S*tester1\/sockrpc\b/m.test(built.output)) {
     return await buildVirtual(lab, folder, options, added, true);
   }
+  if (!built.isBuilt && !(await compile(await writePlainOverlay(lab, folder), {})).isBuilt) {
+    return { kind: "failed" };
+  }
+  const contract = await testerContractOf(lab.folder);
+  let short: ShortBuild = { kind: "built", hasSnapshots: contract.takesSnapshots };
+  if (!built.isBuilt && wantsShort) {
+    short = { kind: "unfit", why: `it cannot be built (${reasonIn(built.output)})` };
+    ofShort = {};
+    built = await compileWith(probed);
+  }
   if (!built.isBuilt) {
-    if (!(await compile(await writePlainOverlay(lab, folder), {})).isBuilt)
-      return { kind: "failed" };
     const why = `The lines that ran are not recorded: your code cannot be built with the probes for them (${reasonIn(built.output)}).`;
     probed = { ...noProbes, missing: [why] };
     built = await compileWith(probed);
@@ -123,8 +146,13 @@ export async function buildVirtual(
     identity: identityMark(found.identity + (await goFile("network/harsh.go")) + pace),
     hasHarshFaults: overlay.missing.length === 0,
     missing: [...ofRecorder, ...overlay.missing, ...probed.missing],
-    environment: found.environment,
+    environment: {
+      ...found.environment,
+      RAFTLAB_CONTRACT: contractText(contract),
+      RAFTLAB_SHARES_LOCKS: String(sharesLocks((await readPackage(lab.folder)).text)),
+    },
     statements: probed.statements,
+    short: wantsShort ? short : null,
   };
   return { kind: "ready", program, notices: edition.notices };
 }
@@ -167,7 +195,7 @@ async function joined(
 }
 
 /**
- * The tests that `run` matches, in their order. Go reads the pattern, because its expressions are not ours.
+ * The course's tests that `run` matches, in their order. Go reads the pattern, because its expressions are not ours.
  * Undefined if the pattern is wrong, or if the program fails before its first test.
  */
 export async function testsMatching(
@@ -186,7 +214,9 @@ export async function testsMatching(
     onOutput: (text) => void (output += text),
   });
   if (ended?.code !== 0) return undefined;
-  return output.split(/\r?\n/).filter((line) => /^Test[\p{L}\p{N}_]*$/u.test(line));
+  return output
+    .split(/\r?\n/)
+    .filter((line) => /^Test[\p{L}\p{N}_]*$/u.test(line) && line !== shortTest);
 }
 
 /** The seed as this program runs it. */
@@ -195,6 +225,8 @@ export function wholeSeedOf(
   seed: RunnableSeed,
   isRace: boolean,
 ): WholeSeed {
+  if (seed.script !== undefined)
+    return { ...shortSeed(seed.number, seed.script), identity: program.identity };
   const faults = program.hasHarshFaults ? seed.faults : "own";
   return { number: seed.number, faults, isRace, identity: program.identity, test: seed.test };
 }
@@ -221,7 +253,7 @@ export async function runSeed(
 /** How the program is started for a seed. It then writes its fingerprint to the file `schedule` in `folder`. */
 export async function startOfSeed(
   program: VirtualProgram,
-  { number, faults, test }: RunnableSeed,
+  { number, faults, test, script }: RunnableSeed,
   folder: string,
 ) {
   const schedule = join(folder, "schedule");
@@ -231,6 +263,10 @@ export async function startOfSeed(
     RAFTLAB_SEED: String(number),
     RAFTLAB_FAULTS: faults,
     RAFTLAB_SCHEDULE: schedule,
+    ...(script !== undefined && {
+      RAFTLAB_ROUNDS: `${number}:${script}`,
+      RAFTLAB_STORY: join(folder, storyName),
+    }),
   };
   // The timeout is in virtual time, so it stands still at a debugger's stop.
   const parameters = ["-test.paniconexit0", "-test.timeout=10m0s", `-test.run=^${test}$`];

@@ -46,6 +46,11 @@ export function harshNotice(hasGivenUp: boolean): VirtualNotice {
   return { about: "harsh", text: hasGivenUp ? faults + tester : faults };
 }
 
+export const shortTestNotice: VirtualNotice = {
+  about: "harsh",
+  text: "This is a short test of Raft Lab, and not one of the course. It has only faults that the paper allows, and only safety is judged.",
+};
+
 export const brokenRuleNotice: VirtualNotice = {
   about: "brokenRule",
   text: "The tester did not notice it, but this run breaks a rule of Raft. That counts as a failure.",

@@ -49,12 +49,14 @@ export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult 
 }
 
 function resultsView(
-  { parts, bugs, absent, limits }: WordedAnswer,
+  { parts, short, bugs, absent, limits }: WordedAnswer,
   update: AnswerUpdate,
   send: Send,
 ) {
   return html`<div class="results ${update.isOld ? "is-old" : ""}">
-    <div class="parts">${repeat(parts, ({ name }) => name, partView)}</div>
+    <div class="parts">
+      ${repeat(parts, ({ name }) => name, partView)}${short && shortTestView(short)}
+    </div>
     ${absent.map(
       ({ isGone, label, fact }) =>
         html`<p class="absent ${isGone ? "is-passed" : ""}">
@@ -87,6 +89,15 @@ function partView({ name, state, text, tests }: WordedPart) {
   </details>`;
 }
 
+function shortTestView({ name, state, text, about }: NonNullable<WordedAnswer["short"]>) {
+  return html`<details class="part">
+    <summary class="is-${state}">
+      ${iconView("chevron-right")}${iconView(icons[state])}<b>${name}</b><span>${text}</span>
+    </summary>
+    <p class="text">${about}</p>
+  </details>`;
+}
+
 function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
   const { key, heading, age, reach, whose, fact, reasons, place, calls, often, doubt, seed } = bug;
   const link = (kind: "debug" | "open" | "show", label: string) =>
@@ -94,10 +105,11 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
   const code = place === null || place.precision === "function" ? "" : place.code;
   return html`<section class="bug reaches-${reach}">
     <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
-    ${whose === "" ? nothing : html`<p>${whose}</p>`}
-    <p class="fact">${fact}</p>
+    ${whose === "" ? nothing : html`<p>${whose}</p>`} ${bug.harm && harmView(bug.harm)}
+    ${fact && html`<p class="fact">${fact}</p>`}
     ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
-    <p class="text">${often} ${doubt}</p>
+    ${bug.risk && html`<p>${bug.risk}</p>`}
+    <p class="text">${doubt} ${often}</p>
     ${
       reasons.length === 0
         ? nothing
@@ -113,6 +125,13 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
         : html`<div class="links">${link("debug", labels.debug)}${link("show", labels.show)}</div>`
     }
   </section>`;
+}
+
+function harmView({ title, steps }: NonNullable<WordedBug["harm"]>) {
+  return html`<p class="fact"><b>${title}</b></p>
+    <ol class="story">
+      ${steps.map((step) => html`<li>${step}</li>`)}
+    </ol>`;
 }
 
 function callsView({ heading, stories, notes }: NonNullable<WordedBug["calls"]>) {

@@ -13,11 +13,13 @@ import type { Say } from "../say.ts";
 import { answerSentence, partName } from "./answer-sentence.ts";
 import { absentTexts, wordedBugs, type WordedBug } from "./worded-bugs.ts";
 import { wordedLimits } from "./worded-limits.ts";
+import { wordedShortTest, type WordedShortTest } from "./worded-short-test.ts";
 
 /** The answer of Check My Lab in the words that the terminal and VS Code both show. */
 export interface WordedAnswer {
   readonly sentence: string;
   readonly parts: readonly WordedPart[];
+  readonly short: WordedShortTest | null;
   readonly bugs: readonly WordedBug[];
   readonly absent: ReturnType<typeof absentTexts>;
   /** What the runs do and do not show. */
@@ -43,6 +45,7 @@ export function wordedAnswer(answer: LabAnswer, say: Say): WordedAnswer {
   return {
     sentence: answerSentence(answer, say),
     parts,
+    short: answer.short && wordedShortTest(answer.short, say),
     bugs: wordedBugs(answer, say),
     absent: absentTexts(answer, say),
     limits: wordedLimits(answer, say),

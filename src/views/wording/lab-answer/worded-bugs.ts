@@ -1,7 +1,14 @@
 import { unreachable } from "../../../raft/index.ts";
-import type { SourcePlace } from "../../../rules/index.ts";
-import { partOf, type LabAnswer, type PastBug } from "../../../rules/lab-check/index.ts";
+import { book, importedFinding, type SourcePlace } from "../../../rules/index.ts";
+import {
+  harmOfBug,
+  partOf,
+  shortTest,
+  type LabAnswer,
+  type PastBug,
+} from "../../../rules/lab-check/index.ts";
 import { causeTexts, diagnosisTexts, hasFact, placeText } from "../diagnosis-words.ts";
+import { harmTitle } from "../harm-words.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
 import { wordedService, type WordedService } from "./worded-service.ts";
@@ -15,7 +22,12 @@ export interface WordedBug extends WordedService {
   /** Whether the bug is new, or has remained after an edit; empty in the first check. */
   readonly age: string;
   readonly reach: Bug["reach"];
+  /** What our short test has seen it do. It is told before the fact. */
+  readonly harm: { readonly title: string; readonly steps: readonly string[] } | null;
+  /** Empty if only the harm is known. */
   readonly fact: string;
+  /** What a broken rule can lead to, if no run has shown that; otherwise empty. */
+  readonly risk: string;
   /** The cause, the advice and the guesses. */
   readonly reasons: readonly string[];
   readonly place: (SourcePlace & { readonly text: string }) | null;
@@ -32,11 +44,14 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
   return bugs.map((bug, at) => {
     const { key, reach, cause, tests, failure, isNew, mayBe } = bug;
     const [fact = "", ...reasons] = textsOf(bug, say);
+    const harm = harmOfBug(bug);
     const place = cause?.places[0];
     const number = bugs.slice(0, at + 1).filter((each) => each.mayBe === null).length;
+    const hint =
+      harm === undefined ? say("This is only a hint.") : say("Its cause is only a hint.");
     const doubts = [
       ...(hasFact(cause) ? [] : [say("The cause is not known.")]),
-      ...(hasFact(cause) && cause?.isHint ? [say("This is only a hint.")] : []),
+      ...(hasFact(cause) && cause?.isHint ? [hint] : []),
       ...(mayBe === null ? [] : [say("The runs do not show whether this is a further bug.")]),
     ];
     return {
@@ -44,7 +59,9 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
       heading: mayBe === null ? headingOf(bug, number, say) : uncountedHeadingOf(bug, say),
       age: isNew === null ? "" : isNew ? say("new") : say("remains"),
       reach,
-      fact,
+      harm: harm === undefined ? null : { title: harmTitle(harm, say), steps: harm.steps },
+      fact: harm === undefined ? fact : factBehindHarm(bug, fact, say),
+      risk: riskText(bug, say),
       reasons,
       place: place === undefined ? null : { ...place, text: placeText(place, say) },
       often: oftenText(bug, say),
@@ -61,7 +78,12 @@ export function absentTexts({ absent }: LabAnswer, say: Say) {
   return absent.map((bug) => {
     const [fact = ""] = textsOf(bug, say);
     const label = bug.fate === "gone" ? say("Gone") : say("Not seen again, in too few runs to say");
-    return { isGone: bug.fate === "gone", label, fact };
+    const harm = hasFact(bug.failure.diagnosis.cause) ? undefined : harmOfBug(bug);
+    return {
+      isGone: bug.fate === "gone",
+      label,
+      fact: harm === undefined ? fact : harmTitle(harm, say),
+    };
   });
 }
 
@@ -74,7 +96,23 @@ function textsOf({ failure: { diagnosis }, isEarlier }: PastBug, say: Say): read
       );
 }
 
-function headingOf({ reach, tests }: Bug, number: number, say: Say): string {
+function factBehindHarm({ cause }: Bug, fact: string, say: Say): string {
+  return hasFact(cause) ? say("In this run, {0}", fact) : "";
+}
+
+function riskText(bug: Bug, say: Say): string {
+  const { cause, reach, failure, isEarlier } = bug;
+  const hasDoneHarm =
+    reach === "fails" || harmOfBug(bug) !== undefined || (failure.isRefused && !isEarlier);
+  const rule = cause === null || hasDoneHarm ? null : importedFinding(cause, null, []).rule;
+  return rule === null
+    ? ""
+    : say("No harm was traced to it. Why the rule matters: {0}", book[rule].otherwise);
+}
+
+function headingOf({ reach, tests, failure }: Bug, number: number, say: Say): string {
+  if (failure.test === shortTest && reach !== "fails")
+    return say("Bug {0} is hidden: the course's tests may not notice it", number);
   const parts = [...new Set(tests.map(partOf))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
@@ -90,7 +128,8 @@ function headingOf({ reach, tests }: Bug, number: number, say: Say): string {
   }
 }
 
-function uncountedHeadingOf({ reach, tests }: Bug, say: Say): string {
+function uncountedHeadingOf({ reach, tests, failure }: Bug, say: Say): string {
+  if (failure.test === shortTest) return say("Another finding in the short tests");
   if (reach === "harsh") return say("Another finding under harsh faults");
   const parts = [...new Set(tests.map((test) => partOf(test) || test))];
   return reach === "fails"
@@ -101,6 +140,8 @@ function uncountedHeadingOf({ reach, tests }: Bug, say: Say): string {
 const mostNamed = 3;
 
 function oftenText({ shown, runs, tests, failure }: Bug, say: Say): string {
+  if (failure.test === shortTest)
+    return say("In {0} of {1} short runs. Seed: {2}", shown, runs, failure.seed ?? "");
   const names =
     tests.length > mostNamed
       ? [...tests.slice(0, mostNamed - 1), say("{0} more tests", tests.length - mostNamed + 1)]

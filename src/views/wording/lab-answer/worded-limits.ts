@@ -7,18 +7,20 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
+import { shortTestLimits } from "./worded-short-test.ts";
 
 /** What the runs of a check do and do not show. */
 export function wordedLimits(answer: LabAnswer, say: Say): readonly string[] {
-  const { parts, bugs, unread, unjudged, notes } = answer;
+  const { parts, short, bugs, unread, unjudged, notes } = answer;
   const tests = parts.flatMap((part) => part.tests);
   return [
     ...(bugs.length > 0 ? [say("One bug can hide the next, so check again after each fix.")] : []),
     ...unread.map((each) => unreadText(each, say)),
     ...tests.flatMap((test) => excuseTexts(test, say)),
     ...reachTexts(tests, say),
-    ...judgedTexts(tests, unjudged.length === 0, say),
+    ...judgedTexts(tests, short, unjudged.length === 0, say),
     ...unjudgedTexts(unjudged, say),
+    ...(short === null ? [] : shortTestLimits(short, say)),
     ...notes,
   ];
 }
@@ -77,6 +79,7 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
 /** Each run is in exactly one of the numbers after the colon. */
 function judgedTexts(
   tests: readonly TestAnswer[],
+  short: LabAnswer["short"],
   haveAllRulesJudged: boolean,
   say: Say,
 ): readonly string[] {
@@ -102,7 +105,10 @@ function judgedTexts(
     runs === 1
       ? say("The tester judged 1 run: {0}.", shares)
       : say("The tester judged {0} runs: {1}.", runs, shares);
-  const read = judged === runs ? say("every run") : say("{0} of {1}", judged, runs);
+  const ofCourse = judged === runs ? say("every run") : say("{0} of {1}", judged, runs);
+  const read = short?.runs
+    ? say("{0}, and {1} of the {2} short runs", ofCourse, short.judged, short.runs)
+    : ofCourse;
   const ofRules = haveAllRulesJudged
     ? say("The rules of Raft judged {0}.", read)
     : say("The rules of Raft read {0}, with these gaps:", read);

@@ -1,6 +1,7 @@
-import type { Cause, ServiceDiagnosis } from "../../../../src/rules/index.ts";
+import type { Cause, Harm, ServiceDiagnosis } from "../../../../src/rules/index.ts";
 import {
   emptyCheck,
+  shortTest,
   withRun,
   type EndedRun,
   type LabCheck,
@@ -43,6 +44,7 @@ export interface Failing {
   readonly isDoubtful?: boolean;
   readonly earlier?: Cause;
   readonly service?: ServiceDiagnosis;
+  readonly harm?: Harm;
   readonly seconds?: number;
   readonly seed?: string;
 }
@@ -56,9 +58,23 @@ export function failing(test: string, cause: Cause | null, how: Failing = {}): E
     complaint: "one(1) failed to reach agreement",
     lastEvents: [],
     ...(how.service && { service: how.service }),
+    ...(how.harm && { harm: how.harm }),
     ...(earlier && { earlier: { ...earlier, seq: 1 } }),
   };
   const seed = way === "real" ? null : (how.seed ?? `7-k3f9-${test.slice(4)}`);
-  const failure = { seed, isRefused, isDoubtful, symptom: cause?.check ?? "", seconds, diagnosis };
+  const failure = {
+    seed,
+    isRefused,
+    isDoubtful,
+    symptom: how.harm?.kind ?? cause?.check ?? "",
+    seconds,
+    diagnosis,
+  };
   return { test, way, isJudged: true, failure };
+}
+
+/** A run of our own short test with two leaders. */
+export function harmed(cause: Cause | null): EndedRun {
+  const harm = { kind: "twoLeaders", steps: ["Node 1 crashes.", "Two lead."] } as const;
+  return failing(shortTest, cause, { way: "harsh", harm, seed: "7-k3f9-RaftLabShort-N3wR1" });
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { cite, type Finding, type RuleFoundIn } from "../../../../src/rules/index.ts";
-import { firstCause, repeatsIn } from "../../../../src/rules/observed/index.ts";
+import { answersForHarm, firstCause, repeatsIn } from "../../../../src/rules/observed/index.ts";
 
 function found(rule: RuleFoundIn<"observed">, time: number, more: Partial<Finding> = {}): Finding {
   const at = { seq: time, time, node: null, kind: "testBegan", name: "" } as const;
@@ -152,4 +152,26 @@ test("a commit of an old term does not explain why a cluster stands still, even 
   assert.equal(firstCause([unsafe, stall], noRestarts), stall);
   assert.equal(firstCause([unsafe], noRestarts), undefined);
   assert.equal(firstCause([unsafe, found("state-machine-safety", 3000)], noRestarts), unsafe);
+});
+
+test("a cleared vote explains two leaders, but not two commands under one leader", () => {
+  const cleared = found("vote-is-kept", 1000, likely);
+  assert.equal(
+    answersForHarm("twoLeaders", [found("conflict-is-removed", 500), cleared], noRestarts).cause,
+    cleared,
+  );
+  assert.equal(
+    answersForHarm("twoCommands", [cleared, found("state-machine-safety", 2000)], noRestarts).cause,
+    undefined,
+  );
+});
+
+test("an unsaved vote is the cause of a second vote only after its node's restart", () => {
+  const findings = [
+    found("vote-is-saved", 1000, { node: 1 }),
+    found("one-vote-per-term", 1050, { node: 1 }),
+  ];
+  const ruleWith = (node: number) =>
+    answersForHarm("twoLeaders", findings, new Map([[node, 1000]])).cause?.rule;
+  assert.deepEqual([ruleWith(1), ruleWith(2)], ["vote-is-saved", "one-vote-per-term"]);
 });

@@ -17,13 +17,14 @@ export async function bugProblems(
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
   const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
-    const { key, heading, reach, fact, place, doubt } = bug;
+    const { key, heading, reach, harm, place, doubt } = bug;
+    const fact = harm === null ? bug.fact : `${harm.title} ${bug.fact}`;
     const own = tests.filter(({ name }) => bug.tests.includes(name));
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
       uri && range ? [new DiagnosticRelatedInformation(new Location(uri, range), name)] : [],
     );
     const find = isOld ? movedLocationOf : locationOf;
-    const location = place && own[0] ? await find(place, own[0].lab) : ofTests[0]?.location;
+    const location = place && tests[0] ? await find(place, tests[0].lab) : ofTests[0]?.location;
     if (location === undefined) return [];
     const text = [isOld ? l10n.t("Before your edit: {0}", fact) : fact, doubt].join("\n").trim();
     const { Error: ofFailure, Warning: ofHidden, Information: ofOld } = DiagnosticSeverity;

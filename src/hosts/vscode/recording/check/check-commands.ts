@@ -109,7 +109,8 @@ export class CheckCommands implements Disposable {
   ): Promise<LabChecked | Refused> {
     const ready = await readyFor(lab);
     if ("refused" in ready) return ready;
-    this.#problems.forget(this.#testsOf(lab));
+    const ofShort = this.#tree.shortTests.filter((test) => test.lab.folder === lab.folder);
+    this.#problems.forget([...this.#testsOf(lab), ...ofShort]);
     const stopping = new AbortController();
     const listening = token?.onCancellationRequested(() => stopping.abort());
     // The editor has the progress and the button that stops. A notification would only cover it.

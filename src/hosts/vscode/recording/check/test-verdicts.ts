@@ -49,6 +49,8 @@ export function endedRunsOf(
 ): readonly EndedRun[] {
   const { seed = null, search = null } = result.virtual ?? {};
   if (seed === null && search !== null) return [];
+  // Only a check knows whether the short test fits the lab.
+  if (seed?.script !== undefined) return [];
   const ofSeed = seed?.faults === "harsh" ? "harsh" : isRace ? "race" : "own";
   // A test may make several clusters, one after the other. The last one ends it.
   const tests = new Map(result.tests.map((test) => [test.name, test]));

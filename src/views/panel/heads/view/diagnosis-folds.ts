@@ -38,12 +38,28 @@ export function diagnosisFolds(
   diagnosis: Diagnosis,
   scene: DiagnosisScene,
 ): readonly DiagnosisFold[] {
-  return [why, calls, earlierMistake, ending, otherTests, warnings, notJudged, aboutRun].flatMap(
-    (foldOf) => foldOf(diagnosis, scene) ?? [],
-  );
+  return [
+    story,
+    why,
+    calls,
+    earlierMistake,
+    ending,
+    otherTests,
+    warnings,
+    notJudged,
+    aboutRun,
+  ].flatMap((foldOf) => foldOf(diagnosis, scene) ?? []);
 }
 
 type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | undefined;
+
+const story: FoldOf = ({ harm }, { say }) => {
+  if (harm === undefined) return undefined;
+  const content = html`<ol>
+    ${harm.steps.map((step) => html`<li>${step}</li>`)}
+  </ol>`;
+  return { name: "story", title: say("What happened"), content };
+};
 
 const why: FoldOf = ({ cause }, scene) => {
   if (cause === null) return undefined;

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import type { Diagnosis } from "../../../../rules/index.ts";
-import { causeHeading, headlineOf, type Say } from "../../../wording/index.ts";
+import { causeHeading, harmTitle, headlineOf, type Say } from "../../../wording/index.ts";
 import { isMomentKept } from "../../cluster/failure.ts";
 import type { PanelAction } from "../../cluster/panel-action.ts";
 import { closeButton } from "../../drawing/view/close-button.ts";
@@ -49,13 +49,15 @@ export function diagnosisHead(
   </section>`;
 }
 
-function titleOf({ test }: Diagnosis, { file, about, group }: Source, say: Say): string {
+function titleOf({ test, harm }: Diagnosis, { file, about, group }: Source, say: Say): string {
+  if (harm !== undefined) return file?.name ?? say("Short test");
   return file?.name ?? (about?.kind === "ownNodes" ? about.name : testTitle(test, group, say));
 }
 
 /** The words after the title. In virtual time, a broken rule has a diagnosis even if the tester passes. */
-function outcomeOf({ test }: Diagnosis, source: Source, say: Say): string {
+function outcomeOf({ test, harm }: Diagnosis, source: Source, say: Say): string {
   if (isOfOwnNodes(source)) return "·";
+  if (harm !== undefined) return `· ${harmTitle(harm, say)}`;
   if (source.file !== undefined) return `· ${say("{0} failed.", test)}`;
   return source.verdict?.outcome === "passed" ? say("passed, but broke a rule.") : say("failed.");
 }

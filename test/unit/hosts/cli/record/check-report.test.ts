@@ -1,5 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { parseArgs } from "node:util";
+import {
+  readCheckArguments,
+  recordOptions,
+} from "../../../../../src/hosts/cli/record/record-arguments.ts";
 import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
 import {
   isCheckPassed,
@@ -99,7 +104,7 @@ test("a table of progress erases all its rows", () => {
 
 for (const [words, message] of [
   ["--check --seed 7", "--check cannot be used with --seed"],
-  ["--check --run 3B(", "--run needs a pattern"],
+  ["--check --run 3B(", "--run takes parts of names"],
   ["--check --minutes soon", "--minutes needs a number above 0"],
   ["--check --real-time --race", "--real-time runs each test once"],
   ["--virtual --minutes 3", "--minutes needs --check"],
@@ -111,3 +116,19 @@ for (const [words, message] of [
     assert(printed.join("").includes(message), printed.join(""));
   });
 }
+
+test("--run chooses tests by parts of their names, and refuses other patterns", () => {
+  const chosenBy = (run: string) => {
+    const words = parseArgs({
+      args: ["raft", "--check", "--run", run],
+      options: recordOptions,
+      allowPositionals: true,
+    });
+    return ["TestAgree3B", "TestFailAgree3B", "TestPersist3C"].filter((name) =>
+      readCheckArguments(words).run?.matches(name),
+    );
+  };
+  assert.deepEqual(chosenBy("^TestAgree3B$|3C"), ["TestAgree3B", "TestPersist3C"]);
+  assert.deepEqual(chosenBy("^Agree|Agree$"), []);
+  assert.throws(() => chosenBy("3[BC]"), /takes parts of names/);
+});

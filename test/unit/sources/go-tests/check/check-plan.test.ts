@@ -1,19 +1,31 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bugsToFollow, type LabCheck } from "../../../../../src/rules/lab-check/index.ts";
+import {
+  bugsToFollow,
+  shortTest,
+  withRun,
+  withShortRuns,
+  withShortTest,
+  type LabCheck,
+} from "../../../../../src/rules/lab-check/index.ts";
 import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
-import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
+import { causeIn, checkOf, failing, harmed, passing } from "../../../rules/lab-check/checks.ts";
 
 const [a, b, c] = ["TestA3A", "TestB3B", "TestUnreliable3C"] as const;
 const tests = [a, b, c];
 const cause = causeIn("f", "vote-is-saved");
 
 function planFor(check: LabCheck, way: "own" | "race" | "real" = "own"): CheckPlan {
-  return new CheckPlan(check, tests, way, {
-    number: 100,
-    hasHarshFaults: true,
-    isRealTime: way === "real",
-  });
+  return new CheckPlan(
+    check,
+    check.tests.map(({ name }) => name),
+    way,
+    {
+      number: 100,
+      hasHarshFaults: true,
+      isRealTime: way === "real",
+    },
+  );
 }
 
 function ordersOf(check: LabCheck, count: number, plan = planFor(check)) {
@@ -102,4 +114,27 @@ test("a test that virtual time cannot run gets no seed, not even its first one",
     orders.map(({ way, isRealTime }) => [way, isRealTime]),
     [["real", true]],
   );
+});
+
+test("the short test comes after the course's tests, and gets two thirds of the time", () => {
+  const orders = ordersOf(withShortTest(checkOf(tests, []), ["D"]), 303);
+  assert.deepEqual(
+    orders.slice(0, 4).map(({ test: name }) => name),
+    [...tests, shortTest],
+  );
+  const short = orders.filter(({ test: name }) => name === shortTest);
+  assert(short.every(({ scope }) => scope?.hasSnapshots === false));
+  assert.equal((short.length / orders.length).toFixed(1), "0.7");
+});
+
+test("a short test that does not fit gets no time", () => {
+  const unfit = withShortRuns(withShortTest(checkOf(tests, []), []), { kind: "unfit", why: "x" });
+  const harsh = ordersOf(unfit, 30).filter(({ way }) => way === "harsh");
+  assert.deepEqual(new Set(harsh.map(({ test: name }) => name)), new Set(tests));
+});
+
+test("after an edit, the short test begins with the script that did harm", () => {
+  const before = bugsToFollow(withRun(withShortTest(checkOf(tests, []), []), harmed(cause)));
+  const order = ordersOf(withShortTest(checkOf(tests, [], { before }), []), 4).at(-1);
+  assert.deepEqual([order?.test, order?.number, order?.script], [shortTest, 7, "N3wR1"]);
 });

@@ -1,0 +1,70 @@
+import { unreachable, type Millis } from "../../raft/index.ts";
+import type { Finding } from "../finding.ts";
+import type { HarmKind } from "../harm.ts";
+import type { NodeNumber } from "./model/facts.ts";
+import { twoAnswers, type TwoAnswers } from "./two-answers.ts";
+
+/** Chooses among the findings of a run that has ended in harm. `restarts` has the time of each node's last restart. */
+export function answersForHarm(
+  harm: HarmKind,
+  findings: readonly Finding[],
+  restarts: ReadonlyMap<NodeNumber, Millis>,
+): TwoAnswers {
+  const suspects = findings.filter((each) => mayCauseHarm(each, harm));
+  const { cause, earlier } = twoAnswers(suspects, restarts, []);
+  // The run may end before the second leader has sent anything, so that no finding shows the effect.
+  if (cause === undefined)
+    return { cause: suspects.find(({ rule }) => rule === "vote-is-kept"), earlier };
+  const isUnsaved = earlier?.rule === "vote-is-saved";
+  const isForgotten =
+    isUnsaved &&
+    [...restarts].some(([node, time]) => node === earlier.node && time >= earlier.at.time);
+  return isForgotten && cause.rule === "one-vote-per-term"
+    ? { cause: earlier, earlier: undefined }
+    : { cause, earlier };
+}
+
+type Rules = readonly Finding["rule"][];
+
+/** These mistakes do harm only by a second leader in a term, and the short test ends as soon as it sees one. */
+const ofOneVote: Rules = [
+  "one-vote-per-term",
+  "vote-is-kept",
+  "vote-is-saved",
+  "candidate-votes-for-itself",
+];
+
+const ofElections: Rules = [
+  ...ofOneVote,
+  "terms-never-go-back",
+  "term-never-falls",
+  "old-terms-are-refused",
+  "leader-elected-by-quorum",
+  "election-safety",
+];
+
+const ofApplying: Rules = [
+  "applied-in-order",
+  "save-keeps-snapshot",
+  "snapshot-matches-index",
+  "received-snapshot-is-applied",
+  "snapshot-is-newer",
+];
+
+/** Whether a broken rule can lead to this harm. A Raft often breaks another rule in the same run. */
+function mayCauseHarm({ rule }: Pick<Finding, "rule">, harm: HarmKind): boolean {
+  switch (harm) {
+    case "twoLeaders":
+      return ofElections.includes(rule);
+    case "outOfOrder":
+    case "wrongSnapshot":
+      return ofApplying.includes(rule);
+    case "twoCommands":
+    case "panic":
+      return !ofOneVote.includes(rule);
+    case "hang":
+      return rule === "no-deadlock";
+    default:
+      return unreachable(harm);
+  }
+}

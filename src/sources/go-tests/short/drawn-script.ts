@@ -1,0 +1,228 @@
+import { draw, invariant, type Millis } from "../../../raft/index.ts";
+import type { PlayedRound } from "./play-rounds.ts";
+import { plotsIn } from "./plots.ts";
+import { isInScope, type ScriptScope } from "./script-scope.ts";
+import { scriptStep as step, type Script, type StepKind } from "../request/script.ts";
+
+/**
+ * The script of a seed. Two of three seeds vary a plot. The third is a free row of reigns: a node wins, gets
+ * commands, meets trouble, and is deposed.
+ */
+export function drawnScript(number: number, scope: ScriptScope): Script {
+  const fitting = plotsIn(scope);
+  const plot =
+    number % 3 === 0 ? undefined : fitting[Math.floor((2 * number) / 3) % fitting.length];
+  const playwright = new Playwright(number, scope, plot?.[0]?.value);
+  return plot === undefined ? playwright.whole() : playwright.varied(plot);
+}
+
+/** A script that is the same as `played` up to this moment, and has its next faults right then. */
+export function aimedScript(
+  { script, story }: PlayedRound,
+  moment: Millis,
+  number: number,
+  scope: ScriptScope,
+): Script {
+  const begun = story.lines.findLast(({ time }) => time <= moment)?.steps ?? 0;
+  // The step that has begun last is the one that waits at that moment.
+  const kept = script.slice(
+    0,
+    Math.max(1, script[begun - 1]?.kind === "submit" ? begun : begun - 1),
+  );
+  const healed = begun > script.length ? [step("heal"), step("release")] : [];
+  const ending = new Playwright(number, scope, script[0]?.value).ending();
+  return [...kept, ...healed, step("untilTime", Math.ceil(moment)), ...ending];
+}
+
+const [subject, leader] = [0, 1];
+
+class Playwright {
+  #generator: number;
+  readonly #scope: ScriptScope;
+  readonly #nodes: number;
+  readonly #hasSnapshots: boolean;
+  /** Each seed leaves out most kinds of faults. All of them at once would only stop the cluster. */
+  readonly #troubles: readonly StepKind[];
+  readonly #deposals: readonly StepKind[];
+  readonly #troubleRate: number;
+  readonly #holds: boolean;
+
+  constructor(number: number, scope: ScriptScope, nodes?: number) {
+    this.#generator = Math.floor(draw(number).value * 2 ** 32);
+    this.#scope = scope;
+    this.#nodes = nodes ?? this.#oneOf(3, 3, 3, 5);
+    this.#hasSnapshots = scope.hasSnapshots && this.#chance(0.4);
+    this.#troubles = this.#someOf(
+      "cutFromLeader",
+      "loseReplies",
+      "holdReplies",
+      "holdNextRequest",
+      "holdNextReply",
+      "slowPartition",
+      "restart",
+      "restart",
+    );
+    this.#deposals = this.#someOf(
+      "partition",
+      "partition",
+      "slowPartition",
+      "crash",
+      "cutFromLeader",
+    );
+    this.#troubleRate = this.#oneOf(0, 0.3, 0.6, 0.9);
+    this.#holds = [...this.#troubles, ...this.#deposals].some((kind) =>
+      /^(?:hold|slow)/.test(kind),
+    );
+  }
+
+  whole(): Script {
+    return [
+      step("cluster", this.#nodes),
+      ...this.#weather(),
+      ...this.#reigns(this.#oneOf(1, 2, 3, 4, 5)),
+    ];
+  }
+
+  /** A Raft may need another moment than the plot's, and most bugs are not in the paper. */
+  varied(plot: Script): Script {
+    const rate = this.#oneOf(0, 0, 1, 3) / plot.length;
+    const addition = () => this.#oneOf(this.#trouble(), this.#commands(), this.#moment());
+    return [
+      ...plot.slice(0, 1),
+      ...(rate > 0 ? this.#weather() : []),
+      ...plot
+        .slice(1)
+        .flatMap((each) => [
+          ...this.#maybe(1 - rate / 3, () => [each]),
+          ...this.#maybe(rate, addition),
+        ]),
+    ];
+  }
+
+  ending(): Script {
+    const restart = this.#scope.hasCrashes ? [step("restart", this.#anyNodes())] : [];
+    return [
+      ...this.#maybe(0.3, () => this.#moment()),
+      ...this.#maybe(0.5, () => restart),
+      ...this.#deposal(),
+      ...this.#reigns(this.#oneOf(0, 0, 1, 2)),
+    ];
+  }
+
+  #weather(): Script {
+    return [
+      ...(this.#hasSnapshots ? [step("snapshots", this.#oneOf(2, 2, 3, 4))] : []),
+      ...this.#maybe(0.3, () => [step("travel", this.#oneOf(5, 30))]),
+    ];
+  }
+
+  /** The last leader commits one more command, which may replace a lost one. */
+  #reigns(count: number): Script {
+    const reigns = this.#times(count, () => [
+      ...this.#election(),
+      ...this.#work(),
+      ...this.#deposal(),
+    ]);
+    return [...reigns, ...this.#election(), step("submit", 1), step("untilCommit")];
+  }
+
+  #election(): Script {
+    const troubled = () => [
+      step("untilCandidate"),
+      ...this.#maybe(0.6, () => [step("untilReplies", 1)]),
+      step(this.#oneOf(...this.#troubles), this.#oneOf(subject, subject, this.#anyNodes())),
+      ...this.#maybe(this.#holds ? 0.5 : 0, () => [step("untilCandidate"), step("release")]),
+    ];
+    return [...this.#maybe(this.#troubleRate / 3, troubled), step("untilWin")];
+  }
+
+  #work(): Script {
+    return this.#times(this.#oneOf(0, 1, 1, 2, 3), () => [
+      ...this.#maybe(0.15, () => [step("heal")]),
+      ...this.#maybe(this.#troubleRate, () => this.#trouble()),
+      ...this.#maybe(0.7, () => this.#commands()),
+      ...this.#moment(),
+      ...this.#maybe(this.#holds ? 0.3 : 0, () => [step("release"), ...this.#moment()]),
+    ]);
+  }
+
+  #trouble(): Script {
+    const kind = this.#oneOf(...this.#troubles);
+    return [
+      step(kind, kind === "restart" ? this.#oneOf(subject, this.#anyNodes()) : this.#followers()),
+    ];
+  }
+
+  #commands(): Script {
+    return [step("submit", this.#hasSnapshots ? this.#oneOf(1, 2, 3, 5) : this.#oneOf(1, 1, 2, 3))];
+  }
+
+  #moment(): Script {
+    const commit = step("untilCommit");
+    return [
+      this.#oneOf(
+        commit,
+        commit,
+        commit,
+        step("untilAllApplied"),
+        step("untilReplies", this.#oneOf(1, 1, 2, 3)),
+        step("untilNewReply"),
+        step("pause", this.#oneOf(3, 30, 150)),
+      ),
+    ];
+  }
+
+  /** A leader that is cut off still accepts commands, which later conflict with those of the next one. */
+  #deposal(): Script {
+    const kind = this.#oneOf(...this.#deposals);
+    const ally = this.#nodes === 5 && this.#chance(0.7) ? this.#follower() : 0;
+    const fault = step(kind, kind === "cutFromLeader" ? this.#followers() : leader | ally);
+    const commands = this.#maybe(0.6, () => this.#commands());
+    const restarts = this.#troubles.includes("restart") ? this.#troubleRate : 0;
+    return [
+      ...(kind === "crash" ? [...commands, fault] : [fault, ...commands]),
+      ...this.#maybe(restarts, () => [step("restart", this.#anyNodes())]),
+    ];
+  }
+
+  #follower(): number {
+    return 2 << this.#below(this.#nodes - 1);
+  }
+
+  #followers(): number {
+    return 2 * (1 + this.#below(2 ** (this.#nodes - 1) - 1));
+  }
+
+  #anyNodes(): number {
+    return 1 + this.#below(2 ** this.#nodes - 1);
+  }
+
+  #someOf(...kinds: readonly StepKind[]): readonly StepKind[] {
+    const allowed = kinds.filter((kind) => isInScope(kind, this.#scope));
+    return this.#times(this.#oneOf(1, 2, 3), () => [this.#oneOf(...allowed)]);
+  }
+
+  #times<Item>(count: number, make: () => readonly Item[]): readonly Item[] {
+    return Array.from({ length: count }, make).flat();
+  }
+
+  #maybe(rate: number, make: () => Script): Script {
+    return this.#chance(rate) ? make() : [];
+  }
+
+  #oneOf<Item>(...items: readonly Item[]): Item {
+    const item = items[this.#below(items.length)];
+    invariant(item !== undefined, "there is a choice");
+    return item;
+  }
+
+  #chance(rate: number): boolean {
+    return this.#below(1000) < 1000 * rate;
+  }
+
+  #below(limit: number): number {
+    const { value, next } = draw(this.#generator);
+    this.#generator = next;
+    return Math.floor(value * limit);
+  }
+}

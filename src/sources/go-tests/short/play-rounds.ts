@@ -1,0 +1,94 @@
+import { rm } from "node:fs/promises";
+import { basename, dirname, join } from "node:path";
+import { runProcess } from "../lab/run-process.ts";
+import { framesIn, goroutineHead } from "../output/goroutines.ts";
+import { standstillIn } from "../output/standstill.ts";
+import { shortTest } from "../../../rules/lab-check/index.ts";
+import type { SeedBench } from "../search/try-seed.ts";
+import { scriptText, type Script } from "../request/script.ts";
+import { storiesIn, storyName, type RoundStory } from "./story.ts";
+
+/** One run of the short test. The number decides the timeouts, the delays and the order of the goroutines. */
+export interface Round {
+  readonly number: number;
+  readonly script: Script;
+}
+
+export interface PlayedRound extends Round {
+  readonly story: RoundStory;
+  /** The kind of harm, and for a panic its line. Empty if the round shows none. */
+  readonly harm: string;
+  /** Why the test does not fit this Raft; empty if it does. */
+  readonly misfit: string;
+}
+
+/** Plays rounds until one shows harm, and answers those that it has played. It answers none if it was stopped. */
+export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
+
+/** A process plays at most this many rounds. The tickers of ended rounds go on, and slow the later ones down. */
+export const mostRounds = 64;
+
+/** A panic and its stack are at the end of the output. */
+const keptOutput = 64 * 1024;
+
+/** Each call plays in one process, without a recording. `bench.folder` must be the player's own. */
+export function roundPlayer(
+  { lab, program, environment, folder }: SeedBench,
+  signal: AbortSignal,
+): RoundPlayer {
+  const path = join(folder, storyName);
+  return async (all) => {
+    const rounds = all.slice(0, mostRounds);
+    let output = "";
+    await rm(path, { force: true });
+    const ended = await runProcess({
+      program: program.path,
+      parameters: [`-test.run=^${shortTest}$`],
+      folder: lab.folder,
+      environment: {
+        ...environment,
+        ...program.environment,
+        RAFTLAB_ROUNDS: rounds
+          .map(({ number, script }) => `${number}:${scriptText(script)}`)
+          .join(),
+        // A package may draw chance before the first round, and the replay of a seed sets this, too.
+        RAFTLAB_SEED: String(rounds[0]?.number),
+        RAFTLAB_STORY: path,
+        RAFTLAB_QUIET: "1",
+      },
+      signal,
+      onOutput: (text) => void (output = (output + text).slice(-keptOutput)),
+    });
+    if (ended === null) return [];
+    const stories = await storiesIn(folder);
+    return rounds.flatMap((round, at) => {
+      const story = stories[at];
+      return story === undefined
+        ? []
+        : [{ ...round, story, ...verdictOn(story, output, ended.code, lab.folder) }];
+    });
+  };
+}
+
+function verdictOn(
+  { end, lines }: RoundStory,
+  output: string,
+  exitCode: number | null,
+  folder: string,
+) {
+  if (end === "unfit") return { harm: "", misfit: lines.at(-1)?.text ?? "" };
+  if (end === "passed" || end === "stalled") return { harm: "", misfit: "" };
+  if (end !== "open") return { harm: end, misfit: "" };
+  const printed = output.split("\n");
+  if (standstillIn(printed) !== undefined)
+    return { harm: "", misfit: "a loop that never waits stops virtual time" };
+  const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
+  const own = framesIn(printed.slice(stack + 1)).find(
+    ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
+  );
+  if (own !== undefined) return { harm: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
+  // A call of `log.Fatal` has no stack.
+  return exitCode === 1
+    ? { harm: "panic", misfit: "" }
+    : { harm: "", misfit: "its program has ended outside your code" };
+}

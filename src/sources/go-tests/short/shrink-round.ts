@@ -1,0 +1,96 @@
+import type { Millis } from "../../../raft/index.ts";
+import type { PlayedRound, Round, RoundPlayer } from "./play-rounds.ts";
+import { scriptStep, type Script, type ScriptStep } from "../request/script.ts";
+import { sentencesOf } from "./story.ts";
+
+/** Without a step, another node may win an election. So each smaller script gets this many seeds. */
+const seedsOfScript = 10;
+
+/**
+ * Takes steps away while the same harm remains, for at most `millis`. Answers a round that shows the harm in a
+ * process of its own; undefined if there is none, because the harm rests on what earlier rounds have left behind.
+ *
+ * A long script may show by luck what one of the `plots` shows in a few steps.
+ */
+export async function shrunkRound(
+  found: PlayedRound,
+  play: RoundPlayer,
+  millis: Millis,
+  plots: readonly Script[] = [],
+): Promise<PlayedRound | undefined> {
+  const end = performance.now() + millis;
+  const firstAmong = async (
+    rounds: readonly Round[],
+    isWanted: (round: PlayedRound) => boolean,
+  ) => {
+    const fits = (round?: PlayedRound) => round?.harm === found.harm && isWanted(round);
+    for (let left = rounds; left.length > 0;) {
+      const played = await play(left);
+      const [last] =
+        played.length > 1 && fits(played.at(-1)) ? await play(played.slice(-1)) : played.slice(-1);
+      if (last === undefined || fits(last)) return last && withoutRest(last);
+      left = performance.now() < end ? left.slice(played.length) : [];
+    }
+    return undefined;
+  };
+  let best = await firstAmong(
+    withSeeds([found.script], found.number, 4 * seedsOfScript),
+    () => true,
+  );
+  while (best !== undefined && performance.now() < end) {
+    const known: PlayedRound = best;
+    const shorter = plots.filter(({ length }) => length < known.script.length);
+    const rounds = withSeeds(
+      [...shorter, ...smallerScripts(known.script), known.script],
+      known.number,
+      seedsOfScript,
+    );
+    const smaller = await firstAmong(rounds, (round) => sizeOf(round) < sizeOf(known));
+    if (smaller === undefined) break;
+    best = smaller;
+  }
+  return best;
+}
+
+/** The first number keeps the run as it was, up to the step that has changed. */
+function withSeeds(scripts: readonly Script[], first: number, count: number): readonly Round[] {
+  return Array.from({ length: count }, (_, at) =>
+    scripts.map((script) => ({ script, number: first + at })),
+  ).flat();
+}
+
+function withoutRest(round: PlayedRound): PlayedRound {
+  return { ...round, script: round.script.slice(0, round.story.lines.at(-1)?.steps) };
+}
+
+/** How much a student must read: a fault weighs most, then a sentence, then a message. */
+function sizeOf({ script, story }: PlayedRound): number {
+  return 100 * story.faults + 10 * sentencesOf(story).length + 5 * script.length + story.requests;
+}
+
+/** The boldest cuts come first. The first step makes the cluster, and stays. */
+function smallerScripts(script: Script): readonly Script[] {
+  const cuts = [16, 8, 4, 3, 2, 1].flatMap((length) => {
+    const stride = Math.ceil(length / 3);
+    const count = Math.max(0, Math.ceil((script.length - length) / stride));
+    return Array.from({ length: count }, (_, at) =>
+      script.toSpliced(script.length - length - at * stride, length),
+    );
+  });
+  const milder = script.flatMap((step, at) =>
+    milderSteps(step).map((each) => script.with(at, each)),
+  );
+  return [...cuts, ...milder];
+}
+
+function milderSteps({ kind, value }: ScriptStep): readonly ScriptStep[] {
+  if (kind === "cluster") return value > 3 ? [scriptStep(kind, 3)] : [];
+  if (kind === "submit") return value > 1 ? [scriptStep(kind, value - 1)] : [];
+  if (kind === "snapshots") return value > 2 ? [scriptStep(kind, 2)] : [];
+  // If no node wins, the script waits long.
+  if (kind === "untilWin") return [scriptStep("pause", 300)];
+  if (kind === "slowPartition") return [scriptStep("partition", value)];
+  if (kind !== "restart" && kind !== "holdNextRequest" && kind !== "holdNextReply") return [];
+  const nodes = [1, 2, 4, 8, 16].filter((bit) => (value & bit) !== 0 && value !== bit);
+  return nodes.map((bit) => scriptStep(kind, value - bit));
+}

@@ -1,0 +1,71 @@
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import type { Millis } from "../../../raft/index.ts";
+import type { Harm, HarmKind } from "../../../rules/index.ts";
+import { harmKinds } from "../../../trace/index.ts";
+
+/** The name of the file into which `virtual/go/short` writes what happens. */
+export const storyName = "story";
+
+/** What has happened in one round of the short test. */
+export interface RoundStory {
+  /**
+   * `stalled`: the nodes made no progress, long after the last fault. `unfit`: the test cannot use this Raft.
+   * `open`: the program has ended in the middle of the round.
+   */
+  readonly end: Exclude<HarmKind, "panic"> | "passed" | "stalled" | "unfit" | "open";
+  readonly lines: readonly StoryLine[];
+  readonly faults: number;
+  readonly requests: number;
+}
+
+export interface StoryLine {
+  readonly kind: string;
+  readonly time: Millis;
+  /** How many steps of the script had begun. */
+  readonly steps: number;
+  /** Empty for a line that only marks a moment. */
+  readonly text: string;
+}
+
+const ends = [
+  ...harmKinds.filter((kind) => kind !== "panic"),
+  "passed",
+  "stalled",
+  "unfit",
+] as const;
+
+/** The rounds that a program has written into this folder. If it has ended before the first, that one is `open`. */
+export async function storiesIn(folder: string): Promise<readonly RoundStory[]> {
+  const text = await readFile(join(folder, storyName), "utf8").catch(() => "");
+  return text.split(/^(?=round\t)/m).map(storyOf);
+}
+
+/** Undefined if the round shows no harm. `lastWords` are those of a program that has ended by itself. */
+export function harmIn(story: RoundStory, lastWords: string): Harm | undefined {
+  const steps = sentencesOf(story);
+  if (story.end === "open")
+    return { kind: "panic", steps: [...steps, `The program ends: ${lastWords}`] };
+  const kind = harmKinds.find((each) => each === story.end);
+  return kind && { kind, steps };
+}
+
+export function sentencesOf({ lines }: RoundStory): readonly string[] {
+  return lines.map(({ text }) => text).filter((text) => text !== "");
+}
+
+function storyOf(text: string): RoundStory {
+  const rows = text
+    .split("\n")
+    .slice(0, -1)
+    .map((line) => line.split("\t"));
+  const lines = rows.map(([kind = "", time, , steps, sentence = ""]) => {
+    return { kind, time: Number(time), steps: Number(steps), text: sentence };
+  });
+  return {
+    end: ends.find((each) => each === lines.at(-1)?.kind) ?? "open",
+    lines,
+    faults: lines.filter(({ kind }) => kind === "fault").length,
+    requests: Number(rows.at(-1)?.[2] ?? 0),
+  };
+}

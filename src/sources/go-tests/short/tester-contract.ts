@@ -1,0 +1,54 @@
+import { readdir } from "node:fs/promises";
+import { join } from "node:path";
+import { goFileText } from "../lab/go-package.ts";
+import { codeOnly } from "../lab/go-source.ts";
+
+/** How the student's own tester uses a Raft. A service that asks for more would see harm in a correct one. */
+export interface TesterContract {
+  /** The capacity of applyCh. */
+  readonly buffer: number;
+  readonly takesSnapshots: boolean;
+  /** It calls `Snapshot` in a goroutine of its own. */
+  readonly snapshotsAside: boolean;
+  /** It calls `CondInstallSnapshot` before it takes a snapshot from applyCh. */
+  readonly asksToInstall: boolean;
+  /** With snapshots, it accepts only the very next entry. Until 2021, it ignores a repeated one. */
+  readonly isStrict: boolean;
+}
+
+export async function testerContractOf(folder: string): Promise<TesterContract> {
+  const names = (await readdir(folder)).filter((name) => name.endsWith(".go"));
+  const texts = await Promise.all(names.map((name) => goFileText(join(folder, name))));
+  // In each edition, the file that makes the nodes also reads their applyCh.
+  return testerContractIn(
+    texts.filter((text) => /= ?(?:raft\.)?Make\(/.test(codeOnly(text))).join("\n"),
+  );
+}
+
+export function testerContractIn(tester: string): TesterContract {
+  const code = codeOnly(tester);
+  const capacity = /\bmake\(chan [\w.]{0,40}ApplyMsg, ?(\w{1,40})/.exec(code)?.[1] ?? "0";
+  return {
+    buffer: /^\d{1,3}$/.test(capacity) ? Number(capacity) : largeBuffer,
+    takesSnapshots: code.includes(".Snapshot("),
+    snapshotsAside: /\bgo [\w.[\]]{1,60}\.Snapshot\(/.test(code),
+    asksToInstall: code.includes(".CondInstallSnapshot("),
+    isStrict: code
+      .replaceAll(" ", "")
+      .split("\n")
+      .some((line) => line.includes(".CommandIndex!=") && line.includes("+1")),
+  };
+}
+
+/** The form in which `go/short/service.go` reads it. */
+export function contractText({
+  buffer,
+  asksToInstall,
+  isStrict,
+  snapshotsAside,
+}: TesterContract): string {
+  return [buffer, asksToInstall, isStrict, snapshotsAside].join(" ");
+}
+
+/** No script has this many commands. */
+const largeBuffer = 1000;

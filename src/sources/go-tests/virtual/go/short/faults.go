@@ -1,0 +1,153 @@
+package labrpc
+
+// The faults of a script. The paper allows them all: messages are lost, delayed or reordered, and nodes crash.
+
+import "fmt"
+
+// What a link does with a message.
+type raftlabPassage int
+
+const (
+	raftlabPasses raftlabPassage = iota
+	raftlabIsLost
+	raftlabIsHeld
+	// The link holds one message, and lets the later ones overtake it.
+	raftlabNextIsHeld
+)
+
+// The way from a caller to a node, and back.
+type raftlabWire struct {
+	requests, replies raftlabPassage
+	lastMethod        string
+}
+
+func (round *raftlabRound) fault(letter byte, nodes raftlabNodes) {
+	all := round.allNodes()
+	if nodes == 0 {
+		return
+	}
+	switch letter {
+	case 'P':
+		round.restartAllBut(0)
+		if round.mendLinks() {
+			round.tell("fault", "Now the network cuts only %v off.", nodes)
+		} else {
+			round.tell("fault", "The network cuts %v off.", nodes)
+		}
+		round.separate(nodes, all&^nodes, raftlabIsLost)
+	case 'Z':
+		round.heal(0)
+		round.tell("fault", "The network holds back all messages between %v and the others.", nodes)
+		round.separate(nodes, all&^nodes, raftlabIsHeld)
+	case 'L':
+		if leader := round.nodesOf(1); nodes&^leader != 0 {
+			round.tell("fault", "The network cuts %v off from %v.", leader, nodes&^leader)
+			round.separate(leader, nodes&^leader, raftlabIsLost)
+		}
+	case 'X':
+		round.tell("fault", "The network loses the replies of %v.", nodes)
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabIsLost) })
+	case 'Y':
+		round.tell("fault", "The network holds back the replies of %v.", nodes)
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabIsHeld) })
+	case 'Q':
+		round.eachWire(round.nodesOf(1), nodes, func(wire *raftlabWire) { wire.requests.worsen(raftlabNextIsHeld) })
+	case 'A':
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabNextIsHeld) })
+	case 'R':
+		round.eachNode(nodes, round.crashAndRestart)
+	case 'D':
+		round.heal(nodes)
+		round.eachNode(nodes, round.crashAndStayDown)
+	case 'H':
+		round.heal(0)
+	}
+	round.recordLinks()
+}
+
+func (passage *raftlabPassage) worsen(to raftlabPassage) {
+	if *passage == raftlabPasses {
+		*passage = to
+	}
+}
+
+func (passage raftlabPassage) isBlocked() bool {
+	return passage == raftlabIsLost || passage == raftlabIsHeld
+}
+
+func (round *raftlabRound) separate(some raftlabNodes, others raftlabNodes, passage raftlabPassage) {
+	block := func(wire *raftlabWire) { wire.requests, wire.replies = passage, passage }
+	round.eachWire(some, others, block)
+	round.eachWire(others, some, block)
+}
+
+// Makes all links whole, and restarts all nodes but those that stay down. Held messages are still held.
+func (round *raftlabRound) heal(stayDown raftlabNodes) {
+	if round.mendLinks() {
+		round.tell("step", "The network works again.")
+	}
+	round.restartAllBut(stayDown)
+}
+
+func (round *raftlabRound) mendLinks() (wasBlocked bool) {
+	round.eachWire(round.allNodes(), round.allNodes(), func(wire *raftlabWire) {
+		wasBlocked = wasBlocked || wire.requests.isBlocked() || wire.replies.isBlocked()
+		wire.requests, wire.replies = raftlabPasses, raftlabPasses
+	})
+	return wasBlocked
+}
+
+func (round *raftlabRound) restartAllBut(stayDown raftlabNodes) {
+	round.eachNode(round.allNodes()&^stayDown, func(node *raftlabPeer) {
+		if node.isDown {
+			round.tell("step", "Node %d restarts.", node.number)
+			round.start(node.number, node)
+		}
+	})
+}
+
+func (round *raftlabRound) endFaults() {
+	round.heal(0)
+	round.release(round.allNodes())
+	round.recordLinks()
+}
+
+func (round *raftlabRound) crashAndRestart(node *raftlabPeer) {
+	if !node.isDown {
+		round.tell("fault", "Node %d crashes%s and restarts.", node.number, round.justAfter(node))
+		round.crash(node)
+		round.start(node.number, node)
+	}
+}
+
+func (round *raftlabRound) crashAndStayDown(node *raftlabPeer) {
+	if !node.isDown {
+		round.tell("fault", "Node %d crashes.", node.number)
+		round.crash(node)
+	}
+}
+
+func (round *raftlabRound) justAfter(node *raftlabPeer) string {
+	if round.answered == nil || round.answered.to != node {
+		return ""
+	}
+	return fmt.Sprintf(" just after its reply to node %d's %s,", round.answered.from.number, round.answered.method)
+}
+
+func (round *raftlabRound) eachNode(nodes raftlabNodes, act func(*raftlabPeer)) {
+	for number := range round.nodes {
+		if nodes.has(number) {
+			act(round.nodes[number])
+		}
+	}
+}
+
+func (round *raftlabRound) eachWire(callers raftlabNodes, called raftlabNodes, act func(*raftlabWire)) {
+	for from := range round.nodes {
+		for to := range round.nodes {
+			if from != to && callers.has(from) && called.has(to) {
+				act(&round.links[from][to])
+			}
+		}
+	}
+}

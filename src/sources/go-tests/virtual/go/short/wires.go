@@ -1,0 +1,259 @@
+package labrpc
+
+// Carries the calls of the short test, in place of the lab's network. It keeps that network's promises: no
+// message is duplicated or changed, every call returns, and no request reaches a later life of its node.
+
+import (
+	"bytes"
+	"encoding/gob"
+	"reflect"
+	"runtime"
+	"strings"
+	"time"
+)
+
+const (
+	raftlabMostNodes = 5
+	// A Raft that sends without any pause would never end its round.
+	raftlabMostRequests = 20000
+)
+
+type raftlabWires struct {
+	// Only the recorder uses it, to know the round.
+	network *Network
+	links   [raftlabMostNodes][raftlabMostNodes]raftlabWire
+	// A message takes a millisecond, and up to this many more.
+	travelMillis int
+	requests     int
+	held         []*raftlabErrand
+	// The call whose handler returns at this moment.
+	answered *raftlabErrand
+}
+
+// The name of a ClientEnd in the short test.
+type raftlabPort struct {
+	from *raftlabPeer
+	to   int
+	name string
+	// What the recording says about its link.
+	isEnabled bool
+}
+
+func (port *raftlabPort) String() string { return port.name }
+
+// One call on its way.
+type raftlabErrand struct {
+	from, to    *raftlabPeer
+	method      string
+	args, reply reflect.Value
+	// The call as the recorder knows it. Its channel gets the result.
+	request reqMsg
+	// The debugger steps back from the handler to this step of the caller.
+	mark int
+	// Delivers its request or its reply, while the network holds that.
+	arrive func()
+}
+
+// Is the body of the lab's Call while a round is played.
+func (round *raftlabRound) call(end *ClientEnd, method string, args interface{}, reply interface{}) bool {
+	port := end.endname.(*raftlabPort)
+	if port.from.isDown || round.isOver {
+		select {}
+	}
+	errand := &raftlabErrand{from: port.from, to: round.nodes[port.to], method: method[strings.LastIndex(method, ".")+1:]}
+	errand.request = reqMsg{endname: port, svcMeth: method, replyCh: raftlabMadeInStep(make(chan replyMsg, 1))}
+	errand.args = reflect.New(reflect.Indirect(reflect.ValueOf(args)).Type())
+	round.copy(args, errand.args.Interface())
+	errand.request.args = raftlabRecordedBytes(args)
+	own := runtime.RaftLabMark()
+	raftlabCall(round.network, errand.request)
+	errand.mark = runtime.RaftLabMark()
+	runtime.RaftLabSetMark(own)
+	if round.requests++; round.requests > raftlabMostRequests {
+		round.end("stalled", "The nodes send 20,000 requests, and not all of them apply a command.")
+	}
+	round.lookAt(port.from)
+	round.carry(errand, &round.wireOf(errand).requests, func() { round.handle(errand) })
+	result := <-errand.request.replyCh
+	if result.ok {
+		round.copy(errand.reply.Interface(), reply)
+	}
+	return result.ok
+}
+
+func (round *raftlabRound) wireOf(errand *raftlabErrand) *raftlabWire {
+	return &round.links[errand.from.number][errand.to.number]
+}
+
+// A link that is cut also loses the messages that are on their way.
+func (round *raftlabRound) carry(errand *raftlabErrand, passage *raftlabPassage, arrive func()) {
+	if *passage == raftlabIsLost {
+		round.lose(errand)
+		return
+	}
+	round.after(round.travelTime(), func() {
+		switch *passage {
+		case raftlabPasses:
+			arrive()
+		case raftlabIsLost:
+			round.lose(errand)
+		case raftlabNextIsHeld:
+			*passage = raftlabPasses
+			round.tellHeld(errand)
+			fallthrough
+		case raftlabIsHeld:
+			errand.arrive, round.held = arrive, append(round.held, errand)
+		}
+	})
+}
+
+func (round *raftlabRound) travelTime() time.Duration {
+	return time.Millisecond + raftlabMillisBelow(round.travelMillis+1)
+}
+
+func (round *raftlabRound) tellHeld(errand *raftlabErrand) {
+	from, to := errand.from.number, errand.to.number
+	if errand.reply.IsValid() {
+		round.tell("fault", "The network holds back node %d's reply to node %d's %s.", to, from, errand.method)
+	} else {
+		round.tell("fault", "The network holds back node %d's %s to node %d.", from, errand.method, to)
+	}
+}
+
+// The held requests to these nodes arrive, and so do their held replies, in any order.
+func (round *raftlabRound) release(nodes raftlabNodes) {
+	var kept []*raftlabErrand
+	count := 0
+	for _, errand := range round.held {
+		if !nodes.has(errand.to.number) {
+			kept = append(kept, errand)
+			continue
+		}
+		round.after(round.travelTime()/2, errand.arrive)
+		if !errand.addressee().isDown {
+			count++
+		}
+	}
+	switch {
+	case count > 0 && len(kept) > 0:
+		round.tell("step", "The late messages to and from %v arrive.", nodes)
+	case count > 1:
+		round.tell("step", "The late messages arrive.")
+	case count == 1:
+		round.tell("step", "The late message arrives.")
+	}
+	round.held = kept
+}
+
+func (errand *raftlabErrand) addressee() *raftlabPeer {
+	if errand.reply.IsValid() {
+		return errand.from
+	}
+	return errand.to
+}
+
+func (round *raftlabRound) lose(errand *raftlabErrand) {
+	round.after(raftlabMillisBelow(100), func() { errand.finish(false) })
+}
+
+func (errand *raftlabErrand) finish(isOk bool) {
+	errand.request.replyCh <- raftlabReply(errand.request, replyMsg{ok: isOk})
+}
+
+func (round *raftlabRound) handle(errand *raftlabErrand) {
+	node := errand.to
+	if node.isDown || node.raft == nil {
+		round.lose(errand)
+		return
+	}
+	handler := round.handlerOf(node, errand.method)
+	args, reply := errand.args, reflect.New(handler.Type().In(2).Elem())
+	if wanted := handler.Type().In(1); wanted != args.Type() {
+		args = reflect.New(wanted).Elem()
+		round.copy(errand.args.Interface(), args.Addr().Interface())
+	}
+	// If the node crashes in the handler, this goroutine ends with it.
+	runtime.RaftLabSetProcess(node.process)
+	runtime.RaftLabSetMark(errand.mark)
+	node.handled = append(node.handled, errand)
+	raftlabHandle(errand.request, func() replyMsg {
+		handler.Call([]reflect.Value{reflect.ValueOf(node.raft), args, reply})
+		errand.reply = reflect.New(reply.Type().Elem())
+		round.copy(reply.Interface(), errand.reply.Interface())
+		return replyMsg{ok: true, reply: raftlabRecordedBytes(reply.Interface())}
+	})
+	round.answer(errand)
+}
+
+func (round *raftlabRound) answer(errand *raftlabErrand) {
+	wire := round.wireOf(errand)
+	round.carry(errand, &wire.replies, func() { errand.finish(true) })
+	event := raftlabReplies
+	if wire.lastMethod != errand.method && round.awaited == raftlabRepliesAnew {
+		event = raftlabRepliesAnew
+	}
+	wire.lastMethod, round.answered = errand.method, errand
+	round.happen(event, errand.to.number)
+	round.answered = nil
+}
+
+// To find a method by its name takes long.
+var raftlabHandlers = map[string]reflect.Value{}
+
+func (round *raftlabRound) handlerOf(node *raftlabPeer, name string) reflect.Value {
+	if _, isKnown := raftlabHandlers[name]; !isKnown {
+		method, exists := reflect.TypeOf(node.raft).MethodByName(name)
+		if !exists || method.Type.NumIn() != 3 || method.Type.In(2).Kind() != reflect.Ptr {
+			round.giveUp("your Raft has no handler " + name)
+		}
+		raftlabHandlers[name] = method.Func
+	}
+	return raftlabHandlers[name]
+}
+
+// One stream carries all messages, so gob describes each type only once.
+var (
+	raftlabStream  bytes.Buffer
+	raftlabEncoder = gob.NewEncoder(&raftlabStream)
+	raftlabDecoder = gob.NewDecoder(&raftlabStream)
+)
+
+// Copies as the lab's network does: fields in lower case are left out, and a zero overwrites nothing.
+func (round *raftlabRound) copy(from interface{}, to interface{}) {
+	var err error
+	runtime.RaftLabAside(func() {
+		if err = raftlabEncoder.Encode(from); err == nil {
+			err = raftlabDecoder.Decode(to)
+		}
+	})
+	if err != nil {
+		round.giveUp("it cannot carry a message (" + err.Error() + ")")
+	}
+}
+
+// The test does not fit this Raft. The caller never runs again.
+func (round *raftlabRound) giveUp(why string) {
+	round.end("unfit", why)
+	select {}
+}
+
+// The message as the recorder expects it; nil without a recording.
+func raftlabRecordedBytes(message interface{}) []byte {
+	if raftlab.file == nil {
+		return nil
+	}
+	var encoded bytes.Buffer
+	runtime.RaftLabAside(func() { gob.NewEncoder(&encoded).Encode(message) })
+	return encoded.Bytes()
+}
+
+func (round *raftlabRound) recordLinks() {
+	for _, node := range round.nodes {
+		for _, port := range node.ports {
+			if isWhole := round.links[node.number][port.to].requests != raftlabIsLost; isWhole != port.isEnabled {
+				port.isEnabled = isWhole
+				raftlabControl(round.network, "Enable", port, isWhole)
+			}
+		}
+	}
+}

@@ -1,0 +1,253 @@
+/** Our own short test, on the stand-in lab. Each test plays fixed seeds. */
+import assert from "node:assert/strict";
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
+import { labAnswerOf, shortTest, type LabAnswer } from "../../src/rules/lab-check/index.ts";
+import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
+import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
+import { aimedScript, drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
+import {
+  roundPlayer,
+  type PlayedRound,
+  type Round,
+} from "../../src/sources/go-tests/short/play-rounds.ts";
+import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
+import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { changedLab, inRaft } from "./changed-lab.ts";
+
+const builds = new Builds();
+const scope = { hasCrashes: true, hasSnapshots: true };
+const { signal } = new AbortController();
+let [go, root] = ["", ""];
+let bench: SeedBench;
+
+const variants = inRaft([
+  ["Start(command interface{})", "Start(command Command)"],
+  ["// Entry is an", "type Command interface{}\n\n$&"],
+  ["heartbeat = 20", "heartbeat = 60"],
+  ["rand.Intn(80)", "rand.Intn(300)"],
+  ["rf.snapshot = args.Data", '$&\nif broken == "empty-snapshot" { rf.snapshot = nil }'],
+  [
+    "rf.commitIndex, rf.lastApplied = rf.start, rf.start",
+    '$&\nif broken == "skips" { rf.lastApplied = rf.last() }\nif broken == "sleeps" { rf.isDead = true }\nif broken == "is-killed" { own, _ := os.FindProcess(os.Getpid()); own.Kill() }',
+  ],
+  ["\t\tapplyCh <- message\n\t\trf.mu.Lock()", 'if broken == "repeats" { applyCh <- message }\n$&'],
+  [
+    "func min(",
+    'func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return broken != "empty-snapshot" }\n$&',
+  ],
+]);
+
+before(async () => {
+  go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  root = await changedLab(
+    [...variants, ["raft/config.go", "Start(command interface{})", "Start(command Command)"]],
+    [],
+  );
+  const lab = await labIn(join(root, "raft"));
+  const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
+  assert(build.kind === "ready");
+  assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
+  bench = { lab, program: build.program, environment: {}, folder: root };
+});
+
+after(async () => {
+  await builds.close();
+  await rm(root, { recursive: true, force: true });
+});
+
+function playerWith(bug: string, contract?: string) {
+  const environment = {
+    ...bench.program.environment,
+    ...(contract && { RAFTLAB_CONTRACT: contract }),
+  };
+  return roundPlayer(
+    { ...bench, program: { ...bench.program, environment }, environment: { RAFT_BREAK: bug } },
+    signal,
+  );
+}
+
+function drawnRounds(first: number): readonly Round[] {
+  return Array.from({ length: 64 }, (_, at) => ({
+    number: first + at,
+    script: drawnScript(first + at, scope),
+  }));
+}
+
+function roundOf(text: string): Round {
+  return { number: 1, script: scriptIn(text) ?? assert.fail(text) };
+}
+
+async function firstHarm(bug: string): Promise<PlayedRound> {
+  for (let first = 0; first < 2000; first += 64) {
+    const last = (await playerWith(bug)(drawnRounds(first))).at(-1);
+    if (last?.harm) return last;
+  }
+  return assert.fail(`${bug} does no harm`);
+}
+
+function recorded({ number, script }: Round, bug: string) {
+  const seed = shortSeed(number, scriptText(script));
+  return recordTests(
+    { folder: bench.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
+    builds,
+  );
+}
+
+test("a correct Raft passes, and a round is the same alone as after others in one process", async () => {
+  const all = await playerWith("")(drawnRounds(0));
+  assert.deepEqual([all.length, ...new Set(all.map(({ story }) => story.end))], [64, "passed"]);
+  for (const round of all.slice(-3)) {
+    assert.deepEqual(await playerWith("")([round]), [round]);
+    const { exitCode, findings, messages } = await recorded(round, "");
+    assert.deepEqual([exitCode, findings, messages], [0, [], round.story.requests]);
+  }
+});
+
+for (const [bug, kind, rule] of [
+  ["vote-is-saved", "twoLeaders", "one-vote-per-term"],
+  ["entries-are-saved", "twoCommands", "entries-are-saved"],
+  ["leader-commits-own-term", "twoCommands", "leader-commits-own-term"],
+  ["reads-below-the-snapshot", "panic", "snapshot-entries-are-not-read"],
+  ["applies-under-the-lock", "hang", "no-deadlock"],
+  ["empty-snapshot", "wrongSnapshot", undefined],
+  ["skips", "outOfOrder", undefined],
+] as const) {
+  test(`the bug ${bug} does the harm ${kind}, and its recording tells the same story`, async () => {
+    const round = await firstHarm(bug);
+    const [diagnosis] = (await recorded(round, bug)).diagnoses;
+    const told = sentencesOf(round.story);
+    assert.deepEqual(
+      [diagnosis?.harm?.kind, diagnosis?.harm?.steps.slice(0, told.length)],
+      [kind, told],
+    );
+    const rules = [diagnosis?.cause?.check, diagnosis?.earlier?.check];
+    assert(rule === undefined || rules.includes(rule), rules.join());
+  });
+}
+
+test("the service asks no more than the student's tester", async () => {
+  const endOf = async (bug: string, script: string, contract: string) =>
+    (await playerWith(bug, contract)([roundOf(script)]))[0]?.story.end;
+  const [lenient, strict, asking] = [
+    "0 false false false",
+    "0 false true false",
+    "0 true false false",
+  ];
+  assert.equal(await endOf("repeats", "N3E2wS3a", strict), "outOfOrder");
+  assert.equal(await endOf("repeats", "N3E2wS3a", lenient), "passed");
+  assert.equal(await endOf("repeats", "N3wS3a", strict), "passed");
+  assert.equal(await endOf("empty-snapshot", "N3E2wD4S2a", lenient), "wrongSnapshot");
+  assert.notEqual(await endOf("empty-snapshot", "N3E2wD4S2a", asking), "wrongSnapshot");
+  assert.equal(await endOf("applies-under-the-lock", "N3E2wS4a", "99 false false false"), "passed");
+  assert.equal(await endOf("applies-under-the-lock", "N3E2wS4a", "0 false false true"), "passed");
+  // The node has saved the snapshot, but has crashed before it could apply it.
+  assert.equal(await endOf("", "N3E2wD4S2aHnRS1a", lenient), "passed");
+});
+
+test("no progress is no harm", async () => {
+  const [round] = await playerWith("sleeps")([roundOf("N3wS1aR2")]);
+  assert.deepEqual([round?.story.end, round?.harm], ["stalled", ""]);
+});
+
+test("a call that does not return is no harm if the nodes share a lock", async () => {
+  const environment = {
+    ...bench.program.environment,
+    RAFTLAB_SHARES_LOCKS: "true",
+    RAFT_BREAK: "applies-under-the-lock",
+  };
+  const play = roundPlayer({ ...bench, program: { ...bench.program, environment } }, signal);
+  const [round] = await play([await firstHarm("applies-under-the-lock")]);
+  assert.equal(round?.story.end, "stalled");
+});
+
+test("a program that is killed has not panicked", async () => {
+  const [round] = await playerWith("is-killed")([roundOf("N3wS1aR2")]);
+  assert.deepEqual([round?.harm, round?.misfit], ["", "its program has ended outside your code"]);
+});
+
+test("shrinking takes away the faults and commands that the harm does not need", async () => {
+  const play = playerWith("skips");
+  const [found] = await play([roundOf("N5wS3aP1wS2aHp900S1aS1R31")]);
+  assert(found?.harm === "outOfOrder" && found.story.faults === 6);
+  const shrunk = (await shrunkRound(found, play, Infinity)) ?? assert.fail("no harm is left");
+  assert.deepEqual([shrunk.harm, shrunk.story.faults], ["outOfOrder", 1]);
+  assert(shrunk.script.length <= 6, scriptText(shrunk.script));
+});
+
+test("faults that are aimed at a broken rule leave the run as it is until then, and bring its harm", async () => {
+  const play = playerWith("entries-are-saved");
+  const [round = assert.fail("not played")] = await play([roundOf("N3wp200S1a")]);
+  const [diagnosis] = (await recorded(round, "entries-are-saved")).diagnoses;
+  assert(diagnosis?.cause && diagnosis.harm === undefined);
+  const moment = 1000 * diagnosis.cause.seconds;
+  const aimed = await play(
+    Array.from({ length: 64 }, (_, at) => ({
+      ...round,
+      script: aimedScript(round, moment, at, scope),
+    })),
+  );
+  const until = ({ story }: PlayedRound) =>
+    story.lines.filter(({ time, text }) => time < moment - 1 && text !== "");
+  for (const each of aimed) assert.deepEqual(until(each), until(round));
+  assert.equal(aimed.at(-1)?.harm, "twoCommands");
+});
+
+async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): Promise<LabAnswer> {
+  const { folder } = bench.lab;
+  const code = await readFile(join(folder, "raft.go"), "utf8");
+  await writeFile(
+    join(folder, "raft.go"),
+    code.replace(/"RAFT_BREAK"\).*/, `"RAFT_BREAK") + "${bug}"`),
+  );
+  const stopping = new AbortController();
+  const end = await checkLab(
+    { folder, go, way: "own", millis: 120_000, only: ["TestBasicAgree2B", shortTest] },
+    {
+      signal: stopping.signal,
+      say(news) {
+        if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stopping.abort();
+      },
+    },
+  );
+  assert(end.kind === "checked");
+  return labAnswerOf(end.check);
+}
+
+test("a check proves a bug that the course's test passes, its seed runs again, and after the fix it is gone", async () => {
+  const { bugs, parts } = await checked(
+    "leader-commits-own-term",
+    (answer) => answer.bugs[0]?.failure.diagnosis.harm !== undefined,
+  );
+  assert.equal(parts[1]?.tests[0]?.state, "passed");
+  let out = "";
+  const terminal = {
+    out: (text: string) => void (out += text),
+    err() {},
+    version: () => Promise.resolve(""),
+  };
+  const code = await runCommandLine(
+    ["record", bench.lab.folder, "--virtual", "--seed", bugs[0]?.failure.seed ?? ""],
+    terminal,
+  );
+  assert.equal(code, 1);
+  for (const step of bugs[0]?.failure.diagnosis.harm?.steps ?? assert.fail("no harm"))
+    assert(out.includes(step), out);
+  const mended = await checked("", ({ absent }) => absent[0]?.fate === "gone");
+  assert.deepEqual([mended.bugs, mended.absent[0]?.fate], [[], "gone"]);
+});
+
+test("a lab with which the short test cannot be built keeps its other tests", async () => {
+  await writeFile(join(root, "labrpc", "own.go"), "package labrpc\n\nvar raftlabPlaying int\n");
+  const { short, parts, bugs } = await checked(
+    "",
+    (answer) => answer.parts[1]?.tests[0]?.state === "passed",
+  );
+  assert.match(short?.misfit ?? "", /^it cannot be built \(.*raftlabPlaying/);
+  assert.deepEqual([parts[1]?.tests[0]?.state, bugs], ["passed", []]);
+});

@@ -1,0 +1,67 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { scriptIn, scriptText } from "../../../../../src/sources/go-tests/request/script.ts";
+import { seedIn, seedText } from "../../../../../src/sources/go-tests/request/seed.ts";
+import { drawnScript } from "../../../../../src/sources/go-tests/short/drawn-script.ts";
+import { sharesLocks } from "../../../../../src/sources/go-tests/short/shared-locks.ts";
+import { testerContractIn } from "../../../../../src/sources/go-tests/short/tester-contract.ts";
+
+function scriptsWith(hasCrashes: boolean, hasSnapshots: boolean) {
+  return Array.from({ length: 500 }, (_, number) =>
+    drawnScript(number, { hasCrashes, hasSnapshots }),
+  );
+}
+
+test("a seed carries its whole script", () => {
+  for (const script of scriptsWith(true, true)) {
+    const text = `17-k3f9-RaftLabShort-${scriptText(script)}`;
+    const seed = seedIn(text) ?? assert.fail(text);
+    assert.deepEqual(
+      [seedText(seed), seed.faults, scriptIn(seed.script ?? "")],
+      [text, "harsh", script],
+    );
+  }
+});
+
+test("a seed with a script that cannot be played is refused", () => {
+  for (const script of ["wS1", "N4w", "N33", "N3wN5", "N3x", "N3S999999", "N3_"]) {
+    assert.equal(seedIn(`17-k3f9-RaftLabShort-${script}`), undefined, script);
+  }
+  assert.equal(seedIn("17-k3f9-Rejoin3B-N3w"), undefined);
+  assert.equal(seedIn("17r-k3f9-RaftLabShort-N3w"), undefined);
+});
+
+test("scripts have no crash and no snapshot while these parts are not written", () => {
+  const used = (hasCrashes: boolean, hasSnapshots: boolean) => {
+    const kinds = new Set<string>(
+      scriptsWith(hasCrashes, hasSnapshots)
+        .flat()
+        .map(({ kind }) => kind),
+    );
+    return ["crash", "restart", "snapshots"].filter((kind) => kinds.has(kind));
+  };
+  assert.deepEqual(used(false, false), []);
+  assert.deepEqual(used(true, false), ["crash", "restart"]);
+  assert.deepEqual(used(true, true), ["crash", "restart", "snapshots"]);
+});
+
+test("the contract is read from the tester's code, and not from its comments", () => {
+  const code = [
+    "ch := make(chan raftapi.ApplyMsg, 20)",
+    "if node.CondInstallSnapshot(term, index, data) {}",
+    "if m.CommandIndex != c.applied[i]+1 {}",
+    "go c.nodes[i].Snapshot(index, data)",
+  ];
+  assert.deepEqual(Object.values(testerContractIn(code.join("\n"))), [20, true, true, true, true]);
+  const comments = code.map((line) => `// ${line}\n`).join("");
+  assert.deepEqual(Object.values(testerContractIn(comments)), [0, false, false, false, false]);
+});
+
+test("only a lock or a channel of the whole package is shared between the nodes", () => {
+  const texts = [
+    "var once sync.Once",
+    "var (\n\tlines = make(chan string)\n)",
+    "var n int\nfunc f() {\n\tvar mu sync.Mutex\n}",
+  ];
+  assert.deepEqual(texts.map(sharesLocks), [true, true, false]);
+});

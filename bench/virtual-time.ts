@@ -7,9 +7,6 @@
  * of processor time, its first seeds included. The tester alone takes turns with it, and so does the search of
  * another checkout with `--before`. These two cost the same for each seed, so they get a third of the time.
  *
- * With `--find TEST=BUG`, it measures the processor time until a search fails, as the median of `--runs` searches.
- * The lab gets BUG in the variable RAFT_BREAK, as test/recorder/lab does. The option may be repeated.
- *
  * With `--seeds N`, it makes a table for the labs on top of Raft: for each test that `--run` matches, the processor
  * time of one plain test, and of one of N seeds: in a search, and with the tester alone. Each `--bug BUG`
  * makes rows with that RAFT_BREAK. Failures are counted for each minute of the processor, so a folder with a planted
@@ -18,20 +15,18 @@
  * With `--failures [--suites N] [--churn N]`, the tester alone runs all tests with N seeds, and the failures are
  * listed. Only the first `--churn` seeds have the churn tests, which take most of the time.
  */
-import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";
 import { addToGroup } from "../src/platform/index.ts";
 import { findLab, goFor, type GoLab } from "../src/sources/go-tests/index.ts";
-import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { isUnsafeVerdict } from "../src/sources/go-tests/output/tester-output.ts";
-import { goTest, runGo } from "../src/sources/go-tests/running/run-tests.ts";
-import { prepareServers } from "../src/sources/go-tests/running/server-processes.ts";
 import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
 import type * as Trying from "../src/sources/go-tests/search/try-seed.ts";
 import { median } from "./median.ts";
+import { plainRun, processorSeconds } from "./processor-time.ts";
 
 type Solution = Awaited<ReturnType<typeof built>>;
 type Build = Solution["own"];
@@ -54,7 +49,6 @@ const { values, positionals } = parseArgs({
     before: { type: "string" },
     seconds: { type: "string", default: "60" },
     runs: { type: "string", default: "3" },
-    find: { type: "string", multiple: true },
     seeds: { type: "string" },
     bug: { type: "string", multiple: true, default: [""] },
     failures: { type: "boolean", default: false },
@@ -64,7 +58,7 @@ const { values, positionals } = parseArgs({
 });
 const [seconds, runs] = [countIn(values.seconds), countIn(values.runs)];
 const [suites, withChurn] = [countIn(values.suites), countIn(values.churn)];
-const run = values.run ?? (values.failures || values.find ? "" : "Figure8Unreliable");
+const run = values.run ?? (values.failures ? "" : "Figure8Unreliable");
 if (positionals.length === 0) refuse("name a FOLDER that holds the tests of a solution");
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const environment = { GOTOOLCHAIN: "local", TMPDIR: scratch };
@@ -74,7 +68,6 @@ try {
   const solutions: Solution[] = [];
   for (const folder of positionals) solutions.push(await built(folder, solutions.length + 1));
   if (values.failures) for (const each of solutions) await listFailures(each);
-  else if (values.find) await findBugs(solutions, values.find);
   else if (values.seeds !== undefined) await tabulate(solutions, countIn(values.seeds));
   else await compare(solutions);
 } finally {
@@ -139,36 +132,6 @@ async function tabulate(solutions: readonly Solution[], seeds: number): Promise<
   }
 }
 
-async function findBugs(solutions: readonly Solution[], asked: readonly string[]): Promise<void> {
-  console.log("seconds of the processor (seeds) until a search fails, by the median");
-  const medians = new Map<string, number[]>();
-  for (const { own, others } of solutions) {
-    for (const [test = "", bug = ""] of asked.map((each) => each.split("="))) {
-      if (!own.tests.includes(test)) refuse(`the lab has no test ${test}`);
-      await warmUp([own, ...others], test);
-      const searches = new Map<string, Way[]>();
-      for (let at = 0; at < runs; at++) {
-        // The later one finds the machine warm, so the order changes.
-        for (const build of at % 2 === 0 ? [own, ...others] : [...others, own]) {
-          const way = await searchWay(build, test, { RAFT_BREAK: bug });
-          while (way.outcomes.at(-1)?.hasFailed !== true && way.seconds < seconds)
-            await step(way, 1000 * at);
-          addToGroup(searches, way.name, way);
-        }
-      }
-      const cells = [...searches].map(([name, ways]) => {
-        const spent = median(ways.map((way) => way.seconds));
-        const seeds = median(ways.map(({ outcomes }) => outcomes.length));
-        const missed = ways.filter(({ outcomes }) => outcomes.at(-1)?.hasFailed !== true).length;
-        addToGroup(medians, name, spent);
-        return `${name} ${spent.toFixed(2)} (${seeds})${missed === 0 ? "" : `, ${missed} in vain`}`;
-      });
-      console.log(`${test} ${bug}: ${cells.join("; ")}`);
-    }
-  }
-  for (const [name, all] of medians) console.log(`${median(all).toFixed(2)} ${name}`);
-}
-
 async function listFailures({ number, lab, own }: Solution): Promise<void> {
   const { runSeed, program, folder, tests } = own;
   const failed: string[] = [];
@@ -206,29 +169,9 @@ async function built(named: string, number: number) {
   return { number, lab, options, own, others };
 }
 
-function plainRuns(solution: Solution, test: string, more = {}) {
-  return Promise.all(Array.from({ length: runs }, () => plainRun(solution, test, more)));
-}
-
-/** The processor time of one plain test. Go starts the test program through a script that notes it. */
-async function plainRun({ lab, options }: Solution, test: string, more: object) {
-  const order = { ...options, environment: { ...environment, ...more }, onOutput() {} };
-  const plain = await mkdtemp(join(scratch, "plain-"));
-  const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
-  for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, order);
-  const timer = join(plain, "timer");
-  const move = servers === undefined ? "" : `cd '${servers.testFolder}'`;
-  const script = `#!/usr/bin/env bash\n${move}\n"$@"\ncode=$?\nLC_ALL=C\ntimes > "$0.out"\nexit $code\n`;
-  await writeFile(timer, script, { mode: 0o755 });
-  const overlay = await writePlainOverlay(lab, plain);
-  const flags = overlay === undefined ? [] : ["-overlay", overlay];
-  flags.push("-vet=off", "-timeout=20m", "-exec", timer);
-  const exitCode = await goTest(lab, { ...options, run: `^${test}$` }, flags, order);
-  // The shell writes the time of the programs in its second line, like `0m1.250s 0m0.310s`.
-  const [, line = ""] = (await readFile(`${timer}.out`, "utf8")).split("\n");
-  const times = line.split(" ").map((time) => time.split("m").map(Number.parseFloat));
-  const spent = times.reduce((sum, [minutes = 0, rest = 0]) => sum + 60 * minutes + rest, 0);
-  return { seconds: spent, hasFailed: exitCode !== 0 };
+function plainRuns({ lab, options }: Solution, test: string, more = {}) {
+  const order = { ...options, run: `^${test}$`, environment: { ...environment, ...more } };
+  return Promise.all(Array.from({ length: runs }, () => plainRun(lab, order, scratch)));
 }
 
 /** As in a search, every second seed has harsh faults. */
@@ -265,17 +208,10 @@ function aloneWay(build: Build, test: string, more = {}): Way {
   return { name: "tester alone", attempt, outcomes: [], seconds: 0 };
 }
 
-/** Tries the next seed after `first`. */
-async function step(way: Way, first = 0): Promise<void> {
-  const before = await processorSeconds();
-  way.outcomes.push(await way.attempt(first + way.outcomes.length + 1));
-  way.seconds += (await processorSeconds()) - before;
-}
-
-/** The time of this process and of the programs that have ended. */
-async function processorSeconds(): Promise<number> {
-  const fields = (await readFile("/proc/self/stat", "utf8")).split(") ").at(-1)?.split(" ") ?? [];
-  return fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0) / 100;
+async function step(way: Way): Promise<void> {
+  const before = processorSeconds();
+  way.outcomes.push(await way.attempt(way.outcomes.length + 1));
+  way.seconds += processorSeconds() - before;
 }
 
 function countIn(text: string): number {

@@ -34,6 +34,7 @@ export const namedPrograms = {
     "logs:first": program("bench/first-finding.ts", "the time to the first finding in a large log"),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),
+    bugs: program("bench/bugs.ts", "the processor time until a bug in a Go lab is found"),
     virtual: program("bench/virtual-time.ts", "seeds of a search, beside the plain Go test"),
     router: program("bench/router.ts", "the router between a student's own nodes"),
   },
@@ -64,6 +65,7 @@ export const namedPrograms = {
       "test/recorder/planted/main.ts",
       "plants mistakes in finished labs",
     ),
+    "recorder:short": program("test/recorder/short-seeds.ts", "plays N seeds of the short test"),
     "recorder:stalls": {
       purpose: "records bugs that stop progress; needs a quiet machine",
       command: ["--test", "test/recorder/stalls.ts"],

@@ -1,0 +1,121 @@
+/**
+ * `npm run trial -- recorder:short [FOLDER…]` plays seeds of our own short test, on the stand-in lab unless folders
+ * are named. It shrinks each kind of harm, and prints its story. The exit code is 1 unless all seeds pass.
+ *
+ *   --seeds N       for each lab (1000)
+ *   --planted FILE  plants the mistakes that the tests of `recorder:planted --out FILE` have passed, and counts
+ *                   those that show harm. A solution that shows harm without a mistake is left out.
+ */
+import { readFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { parseArgs } from "node:util";
+import { grouped } from "../../src/platform/index.ts";
+import { findGo } from "../../src/sources/go-tests/index.ts";
+import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
+import {
+  mostRounds,
+  roundPlayer,
+  type PlayedRound,
+} from "../../src/sources/go-tests/short/play-rounds.ts";
+import { plotsIn } from "../../src/sources/go-tests/short/plots.ts";
+import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
+import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import type { PlantedResult } from "./planted/plant.ts";
+import { withBuild, withCopyOf, withMistake, type BuiltSolution } from "./planted/solution-copy.ts";
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: { seeds: { type: "string", default: "1000" }, planted: { type: "string" } },
+});
+const seeds = Number(values.seeds);
+if (!Number.isInteger(seeds) || seeds < 1) throw new Error("--seeds takes a number, such as 1000");
+const { path: go = "go" } = (await findGo()) ?? {};
+const { signal } = new AbortController();
+
+if (values.planted === undefined) {
+  for (const folder of positionals.length > 0
+    ? positionals
+    : [join(import.meta.dirname, "lab/raft")]) {
+    const failed = await withBuild(await labIn(resolve(folder)), go, tellFailures);
+    console.log(
+      `${folder}: ${failed === undefined ? "not built" : `${failed} of ${seeds} seeds failed`}`,
+    );
+    if (failed !== 0) process.exitCode = 1;
+  }
+} else await countHarm(values.planted);
+
+function scopeOf({ program: { short } }: BuiltSolution) {
+  if (short?.kind !== "built") throw new Error(`this lab has no short test: ${short?.why}`);
+  return { hasCrashes: true, hasSnapshots: short.hasSnapshots };
+}
+
+async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, undefined> {
+  for (let first = 0; first < seeds;) {
+    const numbers = Array.from(
+      { length: Math.min(mostRounds, seeds - first) },
+      (_, at) => first + at,
+    );
+    const played = await roundPlayer(
+      built,
+      signal,
+    )(numbers.map((number) => ({ number, script: drawnScript(number, scopeOf(built)) })));
+    first += played.length;
+    yield* played.filter(({ story }) => story.end !== "passed");
+  }
+}
+
+function kindOf({ harm, misfit, story }: PlayedRound): string {
+  return harm || misfit || story.end;
+}
+
+async function tellFailures(built: BuiltSolution): Promise<number> {
+  const failures: PlayedRound[] = [];
+  for await (const each of failuresOf(built)) failures.push(each);
+  for (const [kind, [first, ...others]] of grouped(failures, kindOf)) {
+    const told = first?.harm
+      ? await shrunkRound(first, roundPlayer(built, signal), 8000, plotsIn(scopeOf(built)))
+      : first;
+    const story =
+      told &&
+      `${told.story.faults} faults, ${told.story.requests} requests. ${sentencesOf(told.story).join(" ")}`;
+    console.log(`${others.length + 1} × ${kind}: ${story ?? "it does not come again"}`);
+  }
+  return failures.length;
+}
+
+/** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */
+async function outcomeOf(built: BuiltSolution): Promise<string> {
+  let others = 0;
+  for await (const { harm } of failuresOf(built)) {
+    if (harm !== "") return "harm";
+    if (++others === 3) break;
+  }
+  return others === 0 ? "nothing" : "no progress, or no fit";
+}
+
+async function countHarm(file: string): Promise<void> {
+  const results = readFileSync(file, "utf8")
+    .trim()
+    .split("\n")
+    .map((line): PlantedResult => JSON.parse(line));
+  const passed = results.filter(({ verdicts }) =>
+    Object.values(verdicts).every((each) => each === "passed"),
+  );
+  const counts: Record<string, number> = {};
+  for (const [folder, own] of grouped(passed, (each) => each.folder)) {
+    await withCopyOf(folder, async (lab) => {
+      if ((await withBuild(lab, go, outcomeOf)) === "harm")
+        return console.log(`${folder} is left out`);
+      for (const { mistake } of own) {
+        const outcome =
+          (await withMistake(lab, mistake, () => withBuild(lab, go, outcomeOf))) ?? "not built";
+        counts[outcome] = (counts[outcome] ?? 0) + 1;
+        console.log(
+          `${outcome}: ${folder}/${mistake.file}:${mistake.line} ${mistake.before} → ${mistake.after}`,
+        );
+      }
+    });
+  }
+  console.table(counts);
+}

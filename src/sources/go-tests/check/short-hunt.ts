@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import { shortTest, type EndedRun, type ShortRuns } from "../../../rules/lab-check/index.ts";
-import { scriptIn, scriptText, type Script } from "../request/script.ts";
+import { scriptIn, scriptText, type FaultScript } from "../request/script.ts";
 import { seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
 import { aimedScript, drawnScript } from "../short/drawn-script.ts";
 import {
@@ -70,7 +70,7 @@ export class ShortHunt {
     return { kind: "ran", harmless: Math.max(played.length - 1, 0), stalled, ended, hasLostHarm };
   }
 
-  async #harmed(round: PlayedRound, plots: readonly Script[]): Promise<Proof> {
+  async #harmed(round: PlayedRound, plots: readonly FaultScript[]): Promise<Proof> {
     if (!this.#order.known.includes(round.harm)) return await this.#proved(round, plots);
     const seed = seedText(this.#seedOf(round));
     const failure = {
@@ -85,7 +85,7 @@ export class ShortHunt {
   }
 
   /** Harm counts only if a recorded run of its own shows it again. */
-  async #proved(round: PlayedRound, plots: readonly Script[]): Promise<Proof> {
+  async #proved(round: PlayedRound, plots: readonly FaultScript[]): Promise<Proof> {
     const { play, diagnose, sayFailed } = this.#tools;
     sayFailed(this.#seedOf(round));
     const shrunk = await shrunkRound(round, play, shrinkMillis, plots);

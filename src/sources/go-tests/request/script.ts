@@ -2,14 +2,14 @@
  * The commands and faults of one run of the short test. `virtual/go/short` plays them. A seed carries its script
  * as text, such as `N3wS1cR2P1`, so a letter must keep its meaning.
  */
-export type Script = readonly ScriptStep[];
+export type FaultScript = readonly ScriptStep[];
 
 export interface ScriptStep {
-  readonly kind: StepKind;
+  readonly kind: ScriptStepKind;
   readonly value: number;
 }
 
-export type StepKind = keyof typeof letters;
+export type ScriptStepKind = keyof typeof letters;
 
 /**
  * The value of a fault names nodes by bits: 1 is the newest leader or awaited candidate, 2 the one before it, and so on. With 0, it
@@ -56,16 +56,16 @@ const letters = {
   release: "G",
 } as const;
 
-export function scriptStep(kind: StepKind, value = 0): ScriptStep {
+export function scriptStep(kind: ScriptStepKind, value = 0): ScriptStep {
   return { kind, value };
 }
 
-export function scriptText(script: Script): string {
+export function scriptText(script: FaultScript): string {
   return script.map(({ kind, value }) => `${letters[kind]}${value === 0 ? "" : value}`).join("");
 }
 
 /** Undefined if the text is no script. */
-export function scriptIn(text: string): Script | undefined {
+export function scriptIn(text: string): FaultScript | undefined {
   const script = [...text.matchAll(/([a-z])(\d{0,5})/gi)].flatMap(([, letter, value]) => {
     const kind = Object.keys(letters)
       .filter(isKind)
@@ -76,6 +76,6 @@ export function scriptIn(text: string): Script | undefined {
   return hasOneCluster && scriptText(script) === text ? script : undefined;
 }
 
-function isKind(name: string): name is StepKind {
+function isKind(name: string): name is ScriptStepKind {
   return name in letters;
 }

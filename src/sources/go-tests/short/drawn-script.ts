@@ -2,13 +2,13 @@ import { draw, invariant, type Millis } from "../../../raft/index.ts";
 import type { PlayedRound } from "./play-rounds.ts";
 import { plotsIn } from "./plots.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
-import { scriptStep as step, type Script, type StepKind } from "../request/script.ts";
+import { scriptStep as step, type FaultScript, type ScriptStepKind } from "../request/script.ts";
 
 /**
  * The script of a seed. Two of three seeds vary a plot. The third is a free row of reigns: a node wins, gets
  * commands, meets trouble, and is deposed.
  */
-export function drawnScript(number: number, scope: ScriptScope): Script {
+export function drawnScript(number: number, scope: ScriptScope): FaultScript {
   const fitting = plotsIn(scope);
   const plot =
     number % 3 === 0 ? undefined : fitting[Math.floor((2 * number) / 3) % fitting.length];
@@ -22,7 +22,7 @@ export function aimedScript(
   moment: Millis,
   number: number,
   scope: ScriptScope,
-): Script {
+): FaultScript {
   const begun = story.lines.findLast(({ time }) => time <= moment)?.steps ?? 0;
   // The step that has begun last is the one that waits at that moment.
   const kept = script.slice(
@@ -42,8 +42,8 @@ class Playwright {
   readonly #nodes: number;
   readonly #hasSnapshots: boolean;
   /** Each seed leaves out most kinds of faults. All of them at once would only stop the cluster. */
-  readonly #troubles: readonly StepKind[];
-  readonly #deposals: readonly StepKind[];
+  readonly #troubles: readonly ScriptStepKind[];
+  readonly #deposals: readonly ScriptStepKind[];
   readonly #troubleRate: number;
   readonly #holds: boolean;
 
@@ -75,7 +75,7 @@ class Playwright {
     );
   }
 
-  whole(): Script {
+  whole(): FaultScript {
     return [
       step("cluster", this.#nodes),
       ...this.#weather(),
@@ -84,7 +84,7 @@ class Playwright {
   }
 
   /** A Raft may need another moment than the plot's, and most bugs are not in the paper. */
-  varied(plot: Script): Script {
+  varied(plot: FaultScript): FaultScript {
     const rate = this.#oneOf(0, 0, 1, 3) / plot.length;
     const addition = () => this.#oneOf(this.#trouble(), this.#commands(), this.#moment());
     return [
@@ -99,7 +99,7 @@ class Playwright {
     ];
   }
 
-  ending(): Script {
+  ending(): FaultScript {
     const restart = this.#scope.hasCrashes ? [step("restart", this.#anyNodes())] : [];
     return [
       ...this.#maybe(0.3, () => this.#moment()),
@@ -109,7 +109,7 @@ class Playwright {
     ];
   }
 
-  #weather(): Script {
+  #weather(): FaultScript {
     return [
       ...(this.#hasSnapshots ? [step("snapshots", this.#oneOf(2, 2, 3, 4))] : []),
       ...this.#maybe(0.3, () => [step("travel", this.#oneOf(5, 30))]),
@@ -117,7 +117,7 @@ class Playwright {
   }
 
   /** The last leader commits one more command, which may replace a lost one. */
-  #reigns(count: number): Script {
+  #reigns(count: number): FaultScript {
     const reigns = this.#times(count, () => [
       ...this.#election(),
       ...this.#work(),
@@ -126,7 +126,7 @@ class Playwright {
     return [...reigns, ...this.#election(), step("submit", 1), step("untilCommit")];
   }
 
-  #election(): Script {
+  #election(): FaultScript {
     const troubled = () => [
       step("untilCandidate"),
       ...this.#maybe(0.6, () => [step("untilReplies", 1)]),
@@ -136,7 +136,7 @@ class Playwright {
     return [...this.#maybe(this.#troubleRate / 3, troubled), step("untilWin")];
   }
 
-  #work(): Script {
+  #work(): FaultScript {
     return this.#times(this.#oneOf(0, 1, 1, 2, 3), () => [
       ...this.#maybe(0.15, () => [step("heal")]),
       ...this.#maybe(this.#troubleRate, () => this.#trouble()),
@@ -146,18 +146,18 @@ class Playwright {
     ]);
   }
 
-  #trouble(): Script {
+  #trouble(): FaultScript {
     const kind = this.#oneOf(...this.#troubles);
     return [
       step(kind, kind === "restart" ? this.#oneOf(subject, this.#anyNodes()) : this.#followers()),
     ];
   }
 
-  #commands(): Script {
+  #commands(): FaultScript {
     return [step("submit", this.#hasSnapshots ? this.#oneOf(1, 2, 3, 5) : this.#oneOf(1, 1, 2, 3))];
   }
 
-  #moment(): Script {
+  #moment(): FaultScript {
     const commit = step("untilCommit");
     return [
       this.#oneOf(
@@ -173,7 +173,7 @@ class Playwright {
   }
 
   /** A leader that is cut off still accepts commands, which later conflict with those of the next one. */
-  #deposal(): Script {
+  #deposal(): FaultScript {
     const kind = this.#oneOf(...this.#deposals);
     const ally = this.#nodes === 5 && this.#chance(0.7) ? this.#follower() : 0;
     const fault = step(kind, kind === "cutFromLeader" ? this.#followers() : leader | ally);
@@ -197,7 +197,7 @@ class Playwright {
     return 1 + this.#below(2 ** this.#nodes - 1);
   }
 
-  #someOf(...kinds: readonly StepKind[]): readonly StepKind[] {
+  #someOf(...kinds: readonly ScriptStepKind[]): readonly ScriptStepKind[] {
     const allowed = kinds.filter((kind) => isInScope(kind, this.#scope));
     return this.#times(this.#oneOf(1, 2, 3), () => [this.#oneOf(...allowed)]);
   }
@@ -206,7 +206,7 @@ class Playwright {
     return Array.from({ length: count }, make).flat();
   }
 
-  #maybe(rate: number, make: () => Script): Script {
+  #maybe(rate: number, make: () => FaultScript): FaultScript {
     return this.#chance(rate) ? make() : [];
   }
 

@@ -4,14 +4,13 @@ import { runProcess } from "../lab/run-process.ts";
 import { framesIn, goroutineHead } from "../output/goroutines.ts";
 import { standstillIn } from "../output/standstill.ts";
 import { shortTest } from "../../../rules/lab-check/index.ts";
-import type { SeedBench } from "../search/try-seed.ts";
-import { scriptText, type Script } from "../request/script.ts";
+import { scriptText, type FaultScript } from "../request/script.ts";
 import { storiesIn, storyName, type RoundStory } from "./story.ts";
 
 /** One run of the short test. The number decides the timeouts, the delays and the order of the goroutines. */
 export interface Round {
   readonly number: number;
-  readonly script: Script;
+  readonly script: FaultScript;
 }
 
 export interface PlayedRound extends Round {
@@ -25,15 +24,25 @@ export interface PlayedRound extends Round {
 /** Plays rounds until one shows harm, and answers those that it has played. It answers none if it was stopped. */
 export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
 
+interface PlayerBench {
+  readonly lab: { readonly folder: string };
+  readonly program: { readonly path: string; readonly environment: Variables };
+  readonly environment: Variables;
+  /** A temporary folder that no other player uses. */
+  readonly folder: string;
+}
+
+type Variables = Readonly<Record<string, string>>;
+
 /** A process plays at most this many rounds. The tickers of ended rounds go on, and slow the later ones down. */
 export const mostRounds = 64;
 
 /** A panic and its stack are at the end of the output. */
 const keptOutput = 64 * 1024;
 
-/** Each call plays in one process, without a recording. `bench.folder` must be the player's own. */
+/** Each call plays in one process, without a recording. */
 export function roundPlayer(
-  { lab, program, environment, folder }: SeedBench,
+  { lab, program, environment, folder }: PlayerBench,
   signal: AbortSignal,
 ): RoundPlayer {
   const path = join(folder, storyName);

@@ -1,8 +1,8 @@
 import { invariant } from "../../../raft/index.ts";
-import { scriptIn, type Script } from "../request/script.ts";
+import { scriptIn, type FaultScript } from "../request/script.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
 
-export function plotsIn(scope: ScriptScope): readonly Script[] {
+export function plotsIn(scope: ScriptScope): readonly FaultScript[] {
   return plots.filter((plot) => plot.every(({ kind }) => isInScope(kind, scope)));
 }
 
@@ -10,7 +10,7 @@ export function plotsIn(scope: ScriptScope): readonly Script[] {
  * The situations that the paper warns of. Blind chance needs thousands of seeds to reach the longer ones. They
  * only make trouble, and expect nothing of a Raft. `request/script.ts` explains the letters.
  */
-const plots: readonly Script[] = [
+const plots: readonly FaultScript[] = [
   // Without a fault, a failure shows that the test does not fit.
   "N3 w S2 a",
   // §5.2: a node misses an election, and asks for the votes of the same term. Meanwhile a node may restart.

@@ -1,4 +1,4 @@
-import type { StepKind } from "../request/script.ts";
+import type { ScriptStepKind } from "../request/script.ts";
 
 /** The parts of the lab that a script may use. */
 export interface ScriptScope {
@@ -6,7 +6,10 @@ export interface ScriptScope {
   readonly hasSnapshots: boolean;
 }
 
-export function isInScope(kind: StepKind, { hasCrashes, hasSnapshots }: ScriptScope): boolean {
+export function isInScope(
+  kind: ScriptStepKind,
+  { hasCrashes, hasSnapshots }: ScriptScope,
+): boolean {
   if (kind === "crash" || kind === "restart") return hasCrashes;
   return kind !== "snapshots" || hasSnapshots;
 }

@@ -1,6 +1,6 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { PlayedRound, Round, RoundPlayer } from "./play-rounds.ts";
-import { scriptStep, type Script, type ScriptStep } from "../request/script.ts";
+import { scriptStep, type FaultScript, type ScriptStep } from "../request/script.ts";
 import { sentencesOf } from "./story.ts";
 
 /** Without a step, another node may win an election. So each smaller script gets this many seeds. */
@@ -16,7 +16,7 @@ export async function shrunkRound(
   found: PlayedRound,
   play: RoundPlayer,
   millis: Millis,
-  plots: readonly Script[] = [],
+  plots: readonly FaultScript[] = [],
 ): Promise<PlayedRound | undefined> {
   const end = performance.now() + millis;
   const firstAmong = async (
@@ -53,7 +53,11 @@ export async function shrunkRound(
 }
 
 /** The first number keeps the run as it was, up to the step that has changed. */
-function withSeeds(scripts: readonly Script[], first: number, count: number): readonly Round[] {
+function withSeeds(
+  scripts: readonly FaultScript[],
+  first: number,
+  count: number,
+): readonly Round[] {
   return Array.from({ length: count }, (_, at) =>
     scripts.map((script) => ({ script, number: first + at })),
   ).flat();
@@ -69,7 +73,7 @@ function sizeOf({ script, story }: PlayedRound): number {
 }
 
 /** The boldest cuts come first. The first step makes the cluster, and stays. */
-function smallerScripts(script: Script): readonly Script[] {
+function smallerScripts(script: FaultScript): readonly FaultScript[] {
   const cuts = [16, 8, 4, 3, 2, 1].flatMap((length) => {
     const stride = Math.ceil(length / 3);
     const count = Math.max(0, Math.ceil((script.length - length) / stride));

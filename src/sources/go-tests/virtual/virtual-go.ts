@@ -5,7 +5,7 @@ import { join, sep } from "node:path";
 import { errorText, pathExists } from "../../../platform/node/index.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { keepingFolder, keepPatch, linkTo } from "./kept-patch.ts";
-import { MissingAnchor, patchLibrary, unmarkedFile } from "./library-patch.ts";
+import { markedText, MissingAnchor, patchLibrary } from "./library-patch.ts";
 import { outputOf } from "./output-of.ts";
 import { flawOfPatch, type VirtualGoProgress } from "./proof.ts";
 
@@ -77,8 +77,7 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
     return minor === newestMinor ? unavailable(withGo, flaw) : unfit(withGo, flaw);
   }
   const [fast, plain] = patches;
-  const marked = [...fast].filter(([file]) => file !== unmarkedFile);
-  const identity = `go${version}-${system}-${digestOf(JSON.stringify(marked))}`;
+  const identity = `go${version}-${system}-${digestOf(markedText(fast))}`;
   const folder = await keepingFolder(identity, { ...process.env, ...own });
   // A Go that another Go has downloaded lies among the modules, and refuses to replace files there.
   const isDownloaded = moduleCache !== "" && root.startsWith(join(moduleCache, sep));

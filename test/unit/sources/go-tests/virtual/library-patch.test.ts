@@ -6,6 +6,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import {
+  markedText,
   MissingAnchor,
   patchLibrary,
 } from "../../../../../src/sources/go-tests/virtual/library-patch.ts";
@@ -38,6 +39,7 @@ const unmoved: Files = {
   "os/tempfile.go": "func nextRandom() string {\n\treturn text(fastrand())\n}\n",
   "runtime/chan.go": functions("chansend1", "selectnbsend", "selectnbrecv"),
   "runtime/debug.go": functions("GOMAXPROCS"),
+  "runtime/extern.go": "",
   "runtime/mgc.go": functions("GC"),
   "runtime/mgcpacer.go": functions("readGOGC", "readGOMEMLIMIT"),
   "runtime/mgcscavenge.go": functions("(s *scavengerState) run"),
@@ -95,7 +97,7 @@ test("a Go that would still choose the key by chance is refused", async () => {
 });
 
 test("the patch of a Go before 1.27 stays as it was released, so its seeds keep their mark", async () => {
-  const text = JSON.stringify([...(await patched(keyInRuntime))]);
+  const text = markedText(await patched(keyInRuntime));
   assert.equal(
     createHash("sha256").update(text).digest("hex").slice(0, 12),
     "94a91ae77840",

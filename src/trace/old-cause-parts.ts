@@ -1,6 +1,6 @@
 interface OldCauseParts {
   readonly fact: string | null;
-  readonly cause?: string | undefined;
+  readonly cause?: string;
   readonly guess?: string;
   readonly remarks?: readonly string[];
 }
@@ -20,7 +20,7 @@ export function oldCauseParts(text: string, fact = text): OldCauseParts {
   const cause = rest.startsWith(":") ? sentences[0] : undefined;
   const remarks = sentences.slice(cause === undefined ? 0 : 1);
   const [first = seen, ...details] = shortenedFact(seen);
-  return { fact: first, cause, remarks: [...details, ...remarks] };
+  return { fact: first, ...(cause !== undefined && { cause }), remarks: [...details, ...remarks] };
 }
 
 /**

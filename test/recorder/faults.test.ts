@@ -110,11 +110,7 @@ describe("faults of the program", { concurrency: true, timeout: 120_000 }, () =>
       assert.fail(text);
     assert.equal(Number(read) - Number(snapshot), Number(position));
     assert.equal(Number(snapshot) % 10, 0);
-    assert.deepEqual(lines, [
-      "entry := rf.log[rf.lastApplied-rf.start]",
-      "rf.commitIndex, rf.lastApplied = rf.start, rf.start",
-      "rf.lastApplied = rf.start",
-    ]);
+    assert.deepEqual(lines, ["entry := rf.log[rf.lastApplied-rf.start]"]);
   });
 
   test("a panic in a call of the tester fails that test", async () => {

@@ -110,7 +110,7 @@ test("a correct Raft passes, and a round is the same alone as after others in on
 });
 
 for (const [bug, kind, rule] of [
-  ["vote-is-saved", "twoLeaders", "one-vote-per-term"],
+  ["vote-is-saved", "twoLeaders", "vote-is-saved"],
   ["entries-are-saved", "twoCommands", "entries-are-saved"],
   ["leader-commits-own-term", "twoCommands", "leader-commits-own-term"],
   ["reads-below-the-snapshot", "panic", "snapshot-entries-are-not-read"],

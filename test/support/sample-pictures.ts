@@ -354,8 +354,9 @@ function diagnosed(): SampleRun {
   const condition = { ...at, line: 304, code: "if copies >= 1 {", role: "condition" } as const;
   const place = { ...at, line: 305, code: "rf.commitIndex = n", precision: "exact" } as const;
   const known = diagnosis.cause ?? assert.fail();
-  const text = `${fact}. Perhaps it counts itself twice`;
-  const cause = { ...known, fact, text, node: 0, places: [{ ...place, related: [condition] }] };
+  const remark = "Perhaps it counts itself twice";
+  const words = { fact, text: `${fact}. ${remark}`, parts: { fact, remarks: [remark] } };
+  const cause = { ...known, ...words, node: 0, places: [{ ...place, related: [condition] }] };
   const earlier = { ...known, seq: seq - 40 };
   const evidence = [{ text: "node 1 holds its lock, which it took", place }];
   const own = { ...diagnosis, test: "TestBackup3B", seq, cause, earlier, evidence };

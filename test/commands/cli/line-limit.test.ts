@@ -35,7 +35,8 @@ for (const [name, files] of Object.entries(inputs)) {
     const within = await findInFolder(folder, { budget: new LineBudget(vaultLines.length) });
     assert.notDeepEqual(within.logs, []);
     assert.deepEqual(within.notices, []);
-    for (const limit of [1, vaultLines.length - 1]) {
+    // Below a tenth of its lines, an export meets its limit of rows first.
+    for (const limit of [Math.ceil(vaultLines.length / 10), vaultLines.length - 1]) {
       const past = await findInFolder(folder, { budget: new LineBudget(limit) });
       assert.deepEqual([past.logs, past.skipped], [[], []]);
       assert.deepEqual(

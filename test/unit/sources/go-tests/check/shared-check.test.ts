@@ -90,7 +90,9 @@ test("an answer of version 1 opens whole, but does not claim that all rules have
   const text = await readFile(released, "utf8");
   await writeFile(file, text);
   const { unread, unjudged, ...rest } = await kept();
-  assert.deepEqual(rest, { ...JSON.parse(text), version: 2 });
+  // The reader adds the parts of each cause.
+  const read = JSON.stringify(rest, (key, value: unknown) => (key === "parts" ? undefined : value));
+  assert.deepEqual(JSON.parse(read), { ...JSON.parse(text), version: 2, short: null });
   assert.deepEqual([unread, unjudged.map(({ runs }) => runs)], [[], [91]]);
   await finish(await open(rest.digest), passing("TestInitialElection2A", 1));
   const { version, tests } = JSON.parse(await readFile(file, "utf8"));

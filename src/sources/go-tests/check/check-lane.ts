@@ -43,6 +43,8 @@ type OrderEnd =
   | { readonly kind: "hunted"; readonly runs: ShortRuns }
   /** This loop has stopped virtual time. */
   | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
+  /** The check has ended before this seed. */
+  | { readonly kind: "unended"; readonly seed: string }
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
   | { readonly kind: "void" };
 
@@ -128,7 +130,7 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
 
   const withSeed = async (seed: WholeSeed, { test, way, known }: CheckOrder): Promise<OrderEnd> => {
     const tried = await trySeed(seed, () => sayFailed(seed, way));
-    if (tried === undefined) return { kind: "void" };
+    if (tried === undefined) return { kind: "unended", seed: seedText(seed) };
     const { hasFailed, isRefused, isJudged, symptom, endlessLoop } = tried;
     if (endlessLoop !== null) return { kind: "stuck", loop: endlessLoop, seed: seedText(seed) };
     const unjudged = unjudgedRulesIn(tried.coverage);

@@ -1,3 +1,4 @@
+import type { Millis } from "../../../raft/index.ts";
 import {
   shortScopeOf,
   undecidedTests,
@@ -36,6 +37,9 @@ interface Scope {
   readonly tests: readonly string[];
   readonly ways: readonly RunWay[];
 }
+
+/** The end of a check cuts one seed short in each lane. That is worth a note only if it has run longer than this. */
+const usualMillis: Millis = 60_000;
 
 /**
  * Gives the lanes their orders, and books what they report. It follows each failure to its end, before the plan's
@@ -92,7 +96,10 @@ export class Dispatcher {
 
   #book(lane: Lane, outcome: LaneOutcome): void {
     this.#plan.spend(outcome.test, outcome.millis);
-    if (outcome.kind === "void") return this.#leaveUnread(lane);
+    if (outcome.kind === "unended" && outcome.millis > usualMillis && lane.failed === undefined) {
+      this.#shared.change((check) => withUnendedNote(check, outcome.seed));
+    }
+    if (outcome.kind === "void" || outcome.kind === "unended") return this.#leaveUnread(lane);
     const { failed } = lane;
     if (failed !== undefined) {
       this.#shared.change((check) => ({ ...check, unread: unreadBesides(failed, check) }));
@@ -132,6 +139,12 @@ export class Dispatcher {
 
 function unreadBesides({ seed }: UnreadSeed, { unread }: LabCheck): readonly UnreadSeed[] {
   return unread.filter((each) => each.seed !== seed);
+}
+
+function withUnendedNote(check: LabCheck, seed: string): LabCheck {
+  return withNotes(check, [
+    `Seed ${seed} had run for more than a minute when the check ended, so it has no result. Run it alone to see whether it ends.`,
+  ]);
 }
 
 function withStuckNote(check: LabCheck, loop: string, seed: string): LabCheck {

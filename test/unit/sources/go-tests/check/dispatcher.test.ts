@@ -60,3 +60,14 @@ test("an excused failure gets one run in real time, even after the time is over"
   assert.equal(end({ test: name, way: "real", isJudged: true, failure: null }), null);
   assert.equal(state(), "holds");
 });
+
+test("a seed that has run long without an end is named, but not one that has just begun", () => {
+  const notesAfter = (millis: number) => {
+    const { shared, dispatcher, lane } = running();
+    dispatcher.endTime();
+    lane.hear({ kind: "unended", seed: failed.seed, test: name, millis });
+    return shared.check.notes.join();
+  };
+  assert.equal(notesAfter(2000), "");
+  assert.match(notesAfter(200_000), /^Seed 7-k3f9-B3B .* has no result/);
+});

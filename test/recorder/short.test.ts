@@ -36,6 +36,11 @@ const variants = inRaft([
     "rf.commitIndex, rf.lastApplied = rf.start, rf.start",
     '$&\nif broken == "skips" { rf.lastApplied = rf.last() }\nif broken == "sleeps" { rf.isDead = true }\nif broken == "is-killed" { own, _ := os.FindProcess(os.Getpid()); own.Kill() }',
   ],
+  ["rf.snapshot = snapshot", 'if broken == "saves-twice" { rf.persist() }\n$&'],
+  [
+    "if i != rf.me {\n",
+    '$&if broken == "sends-later" { go func(i int) { rf.mu.Lock(); rf.send(i); rf.mu.Unlock() }(i); continue }\n',
+  ],
   ["\t\tapplyCh <- message\n\t\trf.mu.Lock()", 'if broken == "repeats" { applyCh <- message }\n$&'],
   [
     "func min(",
@@ -83,10 +88,11 @@ function roundOf(text: string): Round {
   return { number: 1, script: scriptIn(text) ?? assert.fail(text) };
 }
 
-async function firstHarm(bug: string): Promise<PlayedRound> {
+/** One bug may do several kinds of harm. */
+async function firstHarm(bug: string, kind = ""): Promise<PlayedRound> {
   for (let first = 0; first < 2000; first += 64) {
     const last = (await playerWith(bug)(drawnRounds(first))).at(-1);
-    if (last?.harm) return last;
+    if (last?.harm && last.harm.startsWith(kind)) return last;
   }
   return assert.fail(`${bug} does no harm`);
 }
@@ -119,7 +125,7 @@ for (const [bug, kind, rule] of [
   ["skips", "outOfOrder", undefined],
 ] as const) {
   test(`the bug ${bug} does the harm ${kind}, and its recording tells the same story`, async () => {
-    const round = await firstHarm(bug);
+    const round = await firstHarm(bug, kind);
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
     const told = sentencesOf(round.story);
     assert.deepEqual(
@@ -130,6 +136,21 @@ for (const [bug, kind, rule] of [
     assert(rule === undefined || rules.includes(rule), rules.join());
   });
 }
+
+test("a node crashes between two saves, and the story names their lines", async () => {
+  const round = await firstHarm("saves-twice");
+  const [diagnosis] = (await recorded(round, "saves-twice")).diagnoses;
+  const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
+  const line = 1 + code.findIndex((each) => each.includes('"saves-twice"'));
+  const story = diagnosis?.harm?.steps.join(" ") ?? "";
+  assert(story.includes(`between its saves at raft.go:${line} and raft.go:${line + 2},`), story);
+});
+
+test("a leader is deposed between its requests to two nodes", async () => {
+  const { harm, story } = await firstHarm("sends-later");
+  assert.equal(harm, "twoCommands");
+  assert.match(sentencesOf(story).join(" "), /reach node \d just as it sends AppendEntries/);
+});
 
 test("the service asks no more than the student's tester", async () => {
   const endOf = async (bug: string, script: string, contract: string) =>

@@ -145,7 +145,7 @@ export class CheckPlan {
     const hasFailed = check.failures.some((each) => {
       return each.test === test && each.isRefused && each.way !== "harsh";
     });
-    // Harsh seeds still find bugs that the short test misses, such as a deposed leader that sends once more.
+    // Harsh seeds still find bugs that the short test misses, such as a race between a check and a lock.
     const mayBeHarsh = this.#way === "own" && this.#hasHarshFaults && !hasFailed;
     const isHarsh = mayBeHarsh && count % 3 === 2 && !hasToldEnough(test, "harsh", check);
     return { test, way: isHarsh || test === shortTest ? "harsh" : this.#way };

@@ -351,8 +351,12 @@ func RaftLabNode(ends []*ClientEnd, me int, persister interface{}) {
 	raftlabEnd()
 }
 
+// The short test may crash a node here.
+var raftlabBeforeSave = func(persister interface{}) {}
+
 // RaftLabSave is called where the persister receives the state of a node.
 func RaftLabSave(persister interface{}, state []byte) {
+	raftlabBeforeSave(persister)
 	raftlab.Lock()
 	defer raftlab.Unlock()
 	if node, ok := raftlab.nodes[persister]; ok && raftlab.file != nil {

@@ -12,8 +12,8 @@ export interface ScriptStep {
 export type ScriptStepKind = keyof typeof letters;
 
 /**
- * The value of a fault names nodes by bits: 1 is the newest leader or awaited candidate, 2 the one before it, and so on. With 0, it
- * is the node of the event that the script has just waited for.
+ * The value of a fault names nodes by bits: 1 is the newest leader or awaited candidate, 2 the one before it, and
+ * so on. With 0, it is the node of the event that the script has just waited for.
  */
 const letters = {
   /** The first step: the number of nodes. */
@@ -50,10 +50,14 @@ const letters = {
   holdNextRequest: "Q",
   holdNextReply: "A",
   restart: "R",
+  /** Waits until a node saves twice in a row. The value counts such moments. */
+  restartBetweenSaves: "K",
 
   heal: "H",
   /** The held messages of these nodes arrive; with 0, all of them. */
   release: "G",
+  /** Waits until one of these nodes sends a request. The messages that are held for it arrive at once. */
+  releaseAtSend: "J",
 } as const;
 
 export function scriptStep(kind: ScriptStepKind, value = 0): ScriptStep {

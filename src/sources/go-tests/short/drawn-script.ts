@@ -142,12 +142,17 @@ class Playwright {
       ...this.#maybe(this.#troubleRate, () => this.#trouble()),
       ...this.#maybe(0.7, () => this.#commands()),
       ...this.#moment(),
-      ...this.#maybe(this.#holds ? 0.3 : 0, () => [step("release"), ...this.#moment()]),
+      ...this.#maybe(this.#holds ? 0.3 : 0, () => [
+        this.#chance(0.3) ? step("releaseAtSend", this.#anyNodes()) : step("release"),
+        ...this.#moment(),
+      ]),
     ]);
   }
 
   #trouble(): FaultScript {
     const kind = this.#oneOf(...this.#troubles);
+    if (kind === "restart" && this.#chance(0.2))
+      return [step("restartBetweenSaves", this.#oneOf(1, 1, 2, 3))];
     return [
       step(kind, kind === "restart" ? this.#oneOf(subject, this.#anyNodes()) : this.#followers()),
     ];

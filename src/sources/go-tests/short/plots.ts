@@ -28,6 +28,8 @@ const plots: readonly FaultScript[] = [
   "N3 w p30 Q6 S1 p120 S1 c P1 G w S1 c",
   // A deposed leader returns with entries that were never committed.
   "N3 w S1 c P1 S3 w S2 a H a",
+  // A deposed leader learns the new term just as it sends those entries.
+  "N3 w P1 S1 w S1 c P1 A4 r1 p3 J2 p5 w S1 c",
   // Figure 8: two leaders each keep an entry to themselves, and then both lead again.
   "N3 w P1 S1 w P1 S1 w c P1 w S1 c",
   // A leader's entries are replaced. It leads again, and then gets the replies of its first term.
@@ -40,6 +42,9 @@ const plots: readonly FaultScript[] = [
   "N3 E2 w P1 S5 w S2 c H n P1 w S1 c",
   // A node restarts just after it has got a snapshot.
   "N3 E2 w D4 S3 a H n R S1 a R7 w S1 c",
+  // A node restarts while it takes a snapshot, or while it installs one.
+  "N3 E2 w S2 c K1 w S1 a",
+  "N3 E2 w L4 S3 c p20 H K1 S1 a",
   // Old snapshots and entries reach a node together with new ones.
   "N3 E2 w Y4 S3 c Z4 S2 a p120 H S1 n G a",
 ].map((text) => {

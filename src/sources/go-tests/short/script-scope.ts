@@ -10,6 +10,6 @@ export function isInScope(
   kind: ScriptStepKind,
   { hasCrashes, hasSnapshots }: ScriptScope,
 ): boolean {
-  if (kind === "crash" || kind === "restart") return hasCrashes;
+  if (kind === "crash" || kind === "restart" || kind === "restartBetweenSaves") return hasCrashes;
   return kind !== "snapshots" || hasSnapshots;
 }

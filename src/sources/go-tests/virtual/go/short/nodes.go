@@ -33,6 +33,8 @@ type raftlabPeer struct {
 	handled []*raftlabErrand
 	// The last index that its service has, and the highest that it has had in any life.
 	applied, highest int
+	// Is noted only while the script waits for two saves in a row.
+	saving raftlabSaving
 }
 
 type raftlabOpenCall struct {

@@ -22,6 +22,8 @@ const (
 	raftlabRepliesAnew
 	raftlabCommits
 	raftlabAllApplied
+	raftlabRequests
+	raftlabSavesAgain
 )
 
 type raftlabScript struct {
@@ -34,6 +36,8 @@ type raftlabScript struct {
 	timer        *time.Timer
 	// The node of the last event that was awaited.
 	subject int
+	// The nodes whose next request is awaited.
+	senders raftlabNodes
 	// The nodes, with the newest leader or awaited candidate first, and the one before it next.
 	ranks []int
 	// When the last fault ended, and how many entries were committed by then.
@@ -105,6 +109,11 @@ func (round *raftlabRound) step(letter byte, value int) {
 		round.await(raftlabNoEvent, 1, time.Duration(value)*time.Millisecond)
 	case 'u':
 		round.await(raftlabNoEvent, 1, time.Duration(value)*time.Millisecond-round.now())
+	case 'K':
+		round.await(raftlabSavesAgain, value, raftlabMessageWait)
+	case 'J':
+		round.senders = round.nodesOf(value)
+		round.await(raftlabRequests, 1, raftlabMessageWait)
 	case 'S':
 		round.submit(round.nodes[round.ranks[0]], value)
 	case 'G':

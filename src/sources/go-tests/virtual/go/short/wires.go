@@ -74,6 +74,7 @@ func (round *raftlabRound) call(end *ClientEnd, method string, args interface{},
 	}
 	round.lookAt(port.from)
 	round.carry(errand, &round.wireOf(errand).requests, func() { round.handle(errand) })
+	round.interruptSender(errand)
 	result := <-errand.request.replyCh
 	if result.ok {
 		round.copy(errand.reply.Interface(), reply)

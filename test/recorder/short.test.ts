@@ -152,6 +152,15 @@ test("a leader is deposed between its requests to two nodes", async () => {
   assert.match(sentencesOf(story).join(" "), /reach node \d just as it sends AppendEntries/);
 });
 
+test("the story says if a node has forgotten its term", async () => {
+  const storyOf = async (bug: string) => {
+    const played = await playerWith(bug)([roundOf("N3wR1")]);
+    return played.flatMap(({ story }) => sentencesOf(story)).join(" ");
+  };
+  assert.match(await storyOf("term-survives-crash"), /is now in term 0, but it was in term \d/);
+  assert.doesNotMatch(await storyOf(""), /is now in term/);
+});
+
 test("the service asks no more than the student's tester", async () => {
   const endOf = async (bug: string, script: string, contract: string) =>
     (await playerWith(bug, contract)([roundOf(script)]))[0]?.story.end;

@@ -69,10 +69,10 @@ func (round *raftlabRound) start(number int, before *raftlabPeer) {
 	}
 	RaftLabNode(ends, number, node.disk.Interface())
 	raftlabControl(round.network, "AddServer", number)
-	raftlabWithin(node.process, func() { go round.live(node, ends) })
+	raftlabWithin(node.process, func() { go round.live(node, ends, before.term) })
 }
 
-func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd) {
+func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd, termBefore int) {
 	message := round.makeNode.Type().In(3).Elem()
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), raftlabContract.buffer)
 	round.restore(node)
@@ -87,6 +87,19 @@ func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd) {
 		round.giveUp("your Start or GetState has other types than the lab's")
 	}
 	close(node.made)
+	round.compareTerm(node, termBefore)
+}
+
+// A forgotten term is no harm, but it explains a second leader. No message needs to show it.
+func (round *raftlabRound) compareTerm(node *raftlabPeer, before int) {
+	if before == 0 {
+		return
+	}
+	round.watch(node, "GetState", func() {
+		if term, _ := node.raft.GetState(); term < before {
+			round.tell("step", "Node %d is now in term %d, but it was in term %d before its crash.", node.number, term, before)
+		}
+	})
 }
 
 func (round *raftlabRound) crash(node *raftlabPeer) {

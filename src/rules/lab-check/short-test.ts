@@ -3,7 +3,6 @@ import {
   partOf,
   runsIn,
   shortTest,
-  trueFailures,
   withNotes,
   withRun,
   type EndedRun,
@@ -71,8 +70,13 @@ export function shortScopeOf(check: LabCheck) {
 }
 
 function failingParts(check: LabCheck): readonly string[] {
-  const refused = trueFailures(check).filter(({ way, isRefused }) => way === "own" && isRefused);
-  const failing = check.tests.filter(({ name, runs }) => {
+  // A Raft that only sends too many messages still works.
+  const refused = check.failures.filter(
+    ({ way, isRefused, isDoubtful }) => way === "own" && isRefused && !isDoubtful,
+  );
+  // Where the course's tests have parts, the others are the student's own.
+  const ofParts = check.tests.filter(({ name }) => partOf(name) !== "");
+  const failing = (ofParts.length > 0 ? ofParts : check.tests).filter(({ name, runs }) => {
     return 2 * runsIn(refused.filter(({ test }) => test === name)) > runs.own;
   });
   return failing.map(({ name }) => partOf(name).slice(-1));

@@ -9,8 +9,12 @@ type Verdict = PartAnswer["state"] | "failsSometimes" | "breaksRuleSoFar" | "und
 /** Such as "3A and 3B hold. 3C fails. 3D is not written yet. Two different bugs." */
 export function answerSentence({ parts, bugs, unread }: LabAnswer, say: Say): string {
   if (parts.length === 0) return say("The lab has no tests.");
-  const verdicts = grouped(parts, (part) => verdictOn(part, unread));
-  const ofParts = [...verdicts].map(([verdict, same]) => {
+  const byVerdict = (some: readonly PartAnswer[]) =>
+    grouped(some, (part) => verdictOn(part, unread));
+  const verdicts = byVerdict(parts);
+  const named = byVerdict(parts.filter(({ name }) => name !== ""));
+  const rest = byVerdict(parts.filter(({ name }) => name === ""));
+  const ofParts = [...named, ...rest].map(([verdict, same]) => {
     const names = joined(
       same.map((part) => partName(part, parts, say)),
       say,

@@ -117,6 +117,20 @@ test("the short test leaves out a part that is not written, or that mostly fails
   assert.equal(scopeOf([failing(b, null)])[0], false);
 });
 
+test("the short test waits neither for a count of messages nor for a test that the student has added", () => {
+  const mayRun = (tests: readonly string[], ...runs: readonly EndedRun[]) =>
+    shortScopeOf(withShortTest(checkOf(tests, runs), [])).mayRun;
+  const tooMany = failing(b, null, { isDoubtful: true });
+  assert(mayRun([b], tooMany, tooMany, tooMany));
+  assert(mayRun(["TestMine", b], failing("TestMine", null)));
+  assert(!mayRun(["TestAgree"], failing("TestAgree", null)));
+});
+
+test("the tests without a part get the last sentence", () => {
+  const check = checkOf(["TestMine", b], [...passing("TestMine", 1), ...passing(b, 1)]);
+  assert.match(textOf(check), /^\dB holds\. The rest holds\./);
+});
+
 test("a proved bug is gone only after enough runs that could have shown it", () => {
   const before = bugsToFollow(checkWith(allPass, [harmed(unsaved)]));
   const fateAfter = (runs: number, ofCourse = allPass, ended: readonly EndedRun[] = []) =>

@@ -332,7 +332,7 @@ function extraEntry(
 
 /** Why the log lacks an entry that it should have; undefined if its past gives no reason. */
 function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake | undefined {
-  const { short, extended, hasRestarted } = suspect.history;
+  const { short, extended, hasRestarted, mayBeEmptied } = suspect.history;
   if (hasRestarted) return lostAtRestart(suspect, index, shown);
   if (short !== undefined && short.index < index) {
     const { call } = short;
@@ -344,7 +344,10 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
   const { call, first, index: last } = extended;
   const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
   const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}`;
-  return wrongStore(call, { text, cause: `it has not stored entry ${index}` });
+  const cause = `it has not stored entry ${index}`;
+  if (!mayBeEmptied) return wrongStore(call, { text, cause });
+  const cut = maybe("a heartbeat has cut its log although no entry conflicts");
+  return wrongStore(call, { text, possibleCauses: [cut, maybe(cause)] });
 }
 
 function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {

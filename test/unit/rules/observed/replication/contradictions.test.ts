@@ -106,6 +106,14 @@ test("a follower that says success and then lacks the entries is named, but only
   assert.deepEqual(sentences(steps, false), []);
 });
 
+test("a late heartbeat that may have emptied a log is the first suspect for a lost entry", () => {
+  const steps = [...begin, append([0, 1], 1, [0, 0], []), vote(1, 2, 2, [0, 0])];
+  assert.match(
+    sentences(steps).join(),
+    /Perhaps a heartbeat has cut its log .*, or it has not stored/,
+  );
+});
+
 test("a panic at the end of a log that should be longer is blamed on the handler", () => {
   const at = { file: "raft.go", line: 1, name: "apply" };
   const panic = {

@@ -34,7 +34,7 @@ const variants = inRaft([
   ["rf.snapshot = args.Data", '$&\nif broken == "empty-snapshot" { rf.snapshot = nil }'],
   [
     "rf.commitIndex, rf.lastApplied = rf.start, rf.start",
-    '$&\nif broken == "skips" { rf.lastApplied = rf.last() }\nif broken == "sleeps" { rf.isDead = true }\nif broken == "is-killed" { own, _ := os.FindProcess(os.Getpid()); own.Kill() }',
+    '$&\nif broken == "skips" { rf.lastApplied = rf.last() }\nif broken == "sleeps" { rf.isDead = true }\nif broken == "exits" { os.Exit(12) }\nif broken == "is-killed" { own, _ := os.FindProcess(os.Getpid()); own.Kill() }',
   ],
   ["rf.snapshot = snapshot", 'if broken == "saves-twice" { rf.persist() }\n$&'],
   [
@@ -123,6 +123,7 @@ for (const [bug, kind, rule] of [
   ["applies-under-the-lock", "hang", "no-deadlock"],
   ["empty-snapshot", "wrongSnapshot", undefined],
   ["skips", "outOfOrder", undefined],
+  ["exits", "panic", undefined],
 ] as const) {
   test(`the bug ${bug} does the harm ${kind}, and its recording tells the same story`, async () => {
     const round = await firstHarm(bug, kind);

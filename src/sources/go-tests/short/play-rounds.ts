@@ -96,8 +96,9 @@ function verdictOn(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),
   );
   if (own !== undefined) return { harm: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
-  // A call of `log.Fatal` has no stack.
-  return exitCode === 1
+  // A call of `log.Fatal` or `os.Exit` has no stack. Go itself ends with 2, and Windows with far larger codes.
+  const isOwnExit = exitCode !== null && exitCode > 0 && exitCode < 256 && exitCode !== 2;
+  return isOwnExit
     ? { harm: "panic", misfit: "" }
     : { harm: "", misfit: "its program has ended outside your code" };
 }

@@ -45,7 +45,10 @@ export async function storiesIn(folder: string): Promise<readonly RoundStory[]> 
 export function harmIn(story: RoundStory, lastWords: string): Harm | undefined {
   const steps = sentencesOf(story);
   if (story.end === "open")
-    return { kind: "panic", steps: [...steps, `The program ends: ${lastWords}`] };
+    return {
+      kind: "panic",
+      steps: [...steps, lastWords === "" ? "The program ends." : `The program ends: ${lastWords}`],
+    };
   const kind = harmKinds.find((each) => each === story.end);
   return kind && { kind, steps };
 }

@@ -103,6 +103,7 @@ func RaftLabCondInstall(persister interface{}, index int, isInstalled *bool) {
 
 // RaftLabSaveSnapshot is called where the persister receives a snapshot. Most saves repeat the last one.
 func RaftLabSaveSnapshot(persister interface{}, snapshot []byte) {
+	raftlabBeforeSave(persister)
 	digest := raftlabDigestOf(snapshot)
 	raftlab.Lock()
 	defer raftlab.Unlock()

@@ -140,9 +140,8 @@ async function hunted({ lab, folder, program }: Build, bug: string) {
       }
       number += mostRounds;
       const isOver = hasHarm || runs?.kind === "unfit" || spent > limit;
-      return send(
-        isOver ? null : { test: shortTest, way: "harsh", isRealTime: false, number, known, scope },
-      );
+      const turn = { number, known, scope, isOpening: news.kind === "ready" };
+      return send(isOver ? null : { test: shortTest, way: "harsh", isRealTime: false, ...turn });
     },
   });
   const story = { seconds: processorSeconds() - begin, hasFailed: hasHarm };

@@ -23,9 +23,10 @@ export interface CheckOrder {
   readonly number: number;
   /** A run that the tester passes needs no diagnosis if it breaks one of these rules. Nor does such a harm. */
   readonly known: readonly string[];
-  /** Only for the short test, which makes many runs from one order. `HuntOrder` explains these two. */
+  /** Only for the short test, which makes many runs from one order. `HuntOrder` explains these three. */
   readonly scope?: ScriptScope;
   readonly script?: string | undefined;
+  readonly isOpening?: boolean;
 }
 
 type Planned = Pick<CheckOrder, "test" | "way"> &
@@ -64,6 +65,7 @@ export class CheckPlan {
   /** A test that cannot run in virtual time is taken out. */
   readonly #turns: Turns;
   #number: number;
+  #hasOpened = false;
 
   constructor(
     check: LabCheck,
@@ -109,7 +111,10 @@ export class CheckPlan {
     const scope = shortScopeOf(check);
     if (!scope.mayRun) return this.next(check);
     // Two bugs may do the same harm, and each has its own script.
-    return script === undefined ? { ...order, scope } : { ...order, scope, script, known: [] };
+    if (script !== undefined) return { ...order, scope, script, known: [] };
+    const isOpening = !this.#hasOpened;
+    this.#hasOpened = true;
+    return { ...order, scope, isOpening };
   }
 
   spend(test: string, millis: Millis): void {

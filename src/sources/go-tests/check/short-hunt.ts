@@ -20,6 +20,8 @@ export interface HuntOrder {
   readonly scope: ScriptScope;
   /** A script that has failed before. Without it, each seed draws its own. */
   readonly script?: string | undefined;
+  /** The first turn of a check plays the plots unchanged. They cost least, and their stories are the clearest. */
+  readonly isOpening?: boolean;
   /** The harms and the broken rules that need no further diagnosis. */
   readonly known: readonly string[];
 }
@@ -51,16 +53,18 @@ export class ShortHunt {
   }
 
   async run(): Promise<ShortRuns> {
-    const { number: first, scope, script: text = "" } = this.#order;
+    const { number: first, scope, script: text = "", isOpening = false } = this.#order;
     const given = scriptIn(text);
+    const plots = given === undefined ? plotsIn(scope) : [];
+    const scriptAt = (at: number) =>
+      given ?? (isOpening ? plots[at % plots.length] : undefined) ?? drawnScript(first + at, scope);
     const played = await this.#tools.play(
-      roundsOf((at) => ({ number: first + at, script: given ?? drawnScript(first + at, scope) })),
+      roundsOf((at) => ({ number: first + at, script: scriptAt(at) })),
     );
     const misfit = played.map(misfitIn).find((each) => each !== "");
     if (misfit !== undefined) return { kind: "unfit", why: misfit };
     // Only the first round of a process is surely the same when it runs alone.
     const chosen = played.find(({ harm }) => harm !== "") ?? played[0];
-    const plots = given === undefined ? plotsIn(scope) : [];
     const ended = chosen?.harm ? await this.#harmed(chosen, plots) : await this.#read(chosen);
     if (typeof ended === "string") return { kind: "unfit", why: ended };
     const stalled = played

@@ -123,6 +123,10 @@ test("the short test comes after the course's tests, and gets two thirds of the 
     [...tests, shortTest],
   );
   const short = orders.filter(({ test: name }) => name === shortTest);
+  assert.deepEqual(
+    short.filter(({ isOpening }) => isOpening),
+    short.slice(0, 1),
+  );
   assert(short.every(({ scope }) => scope?.hasSnapshots === false));
   assert.equal((short.length / orders.length).toFixed(1), "0.7");
 });

@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { shortTest } from "../../../../../src/rules/lab-check/index.ts";
 import { ShortHunt, type HuntTools } from "../../../../../src/sources/go-tests/check/short-hunt.ts";
 import type { Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
+import { plotsIn } from "../../../../../src/sources/go-tests/short/plots.ts";
 import { causeIn, failing, harmed, passing } from "../../../rules/lab-check/checks.ts";
 
 /** Hunts in a pretended Raft. `doesHarm` also gets the round's place in its process. */
@@ -88,3 +89,19 @@ test("a broken rule stays a finding, and aimed faults try for its proof", async 
   assert.deepEqual(await hunted(() => false, { read }), [63, "vote-is-saved"]);
   assert.deepEqual(await hunted(has("untilTime"), { read }), [63, "vote-is-saved", "outOfOrder"]);
 });
+
+test("the opening turn plays each plot, and nothing else", async () => {
+  const scope = { hasCrashes: true, hasSnapshots: true };
+  const asked: Round[] = [];
+  const play = (rounds: readonly Round[]) => {
+    asked.push(...rounds);
+    return Promise.resolve([]);
+  };
+  const tools = { identity: "", play, read: unused, diagnose: unused, sayFailed: unused };
+  await new ShortHunt({ number: 1, scope, known: [], isOpening: true }, tools).run();
+  assert.deepEqual([...new Set(asked.map(({ script }) => script))], plotsIn(scope));
+});
+
+function unused(): never {
+  assert.fail("no round was played");
+}

@@ -25,16 +25,28 @@ export async function runStandardSeries(
     assert.equal(ending, "done");
     unreached.push(...aims.flatMap(({ id, isReached }) => (isReached ? [] : id)));
     const key = "1000000";
-    await until("a write that is read back", async () => {
+    const confirmed = await until("a write that is read back", async () => {
       const leader = control.leader();
       if (leader === null) return undefined;
       const value = String(1_000_000 + nodes.events.length);
       const written = await nodes.ask(leader, { kind: "write", key, value });
       const read = await nodes.ask(leader, { kind: "read", key });
-      return (written.kind === "ok" && read.kind === "ok" && read.value === value) || undefined;
+      return written.kind === "ok" && read.kind === "ok" && read.value === value
+        ? value
+        : undefined;
     });
-    const has = (node: string) => nodes.linesOf(node).some((line) => line.includes(key));
+    const has = (node: string) => nodes.linesOf(node).some((line) => line.includes(confirmed));
     await nodes.until("the last write on all nodes", () => ids.every(has));
+    // A request that the series has given up may reach the leader even after the read.
+    const lastApplied = (node: string) =>
+      nodes
+        .linesOf(node)
+        .findLast((line) => line.startsWith("applies entry "))
+        ?.split(":")[0];
+    await nodes.until(
+      "the same last entry on all nodes",
+      () => new Set(ids.map(lastApplied)).size === 1,
+    );
   };
   return { ...(await runNodes(setup, script, seed)), unreached };
 }

@@ -76,15 +76,15 @@ export interface SourcePlace {
   /** Counted from 1. */
   readonly line: number;
   /**
-   * `exact`: the program itself has named the line. `probable`: the line is a guess. `function`: the mistake
-   * is mostly in the function that begins in this line.
+   * `exact`: the program itself has named the line. `function`: the whole function that begins in this line,
+   * which is a guess unless it has `did`. `probable`: a guessed line, only of own nodes and in older saved runs.
    */
   readonly precision: "exact" | "probable" | "function";
   /** The name of the function around the line; empty if it is not known. */
   readonly function: string;
   /** The text of the line, without the spaces around it; empty if it is not known. */
   readonly code: string;
-  /** What the line was seen to do, if it is `exact` but from no stack. The mistake may be in another line. */
+  /** What the line or function was seen to do, if it is from no stack. The mistake may be elsewhere. */
   readonly did?:
     | { readonly kind: "wrote"; readonly name: string; readonly value: string }
     | { readonly kind: "returned" | "applied" };
@@ -119,7 +119,7 @@ export type Clue =
     }
   /** The code that has this job in every Raft. */
   | {
-      readonly kind: "start" | "snapshot" | "save" | "restart" | "apply" | "commit";
+      readonly kind: "start" | "save" | "restart" | "apply" | "commit";
       readonly variables?: readonly IndexVariable[];
     };
 

@@ -80,7 +80,7 @@ test("record prints the diagnosis and the places of each finding as JSON", async
   assert.deepEqual([name, cause.isHint, others], ["TestRejoin2B", false, []]);
   assert.match(complaint, /^config\.go:\d+: /);
   const [place] = cause.places;
-  assert.deepEqual(Object.keys(place), ["file", "line", "precision", "function", "code"]);
+  assert.deepEqual(Object.keys(place), ["file", "line", "precision", "function", "code", "did"]);
   const source = await readFile(join(lab, place.file), "utf8");
   assert.equal(source.split("\n")[place.line - 1]?.trim(), place.code);
   const listed = findings.find(({ text }: { text: string }) => text === cause.text);

@@ -44,6 +44,38 @@ test("a place counts once for each mistake, and is near only within three lines"
   assert.deepEqual(table["guessed line"], { said: 3, "within 3 lines": 1, "in the function": 2 });
 });
 
+test("a guessed function is counted apart from one that was seen to answer", () => {
+  const guessed = {
+    file: "raft.go",
+    line: 9,
+    precision: "function",
+    function: "vote",
+    code: "",
+  } as const;
+  const seen = { ...guessed, function: "tick", did: { kind: "returned" } } as const;
+  const cause = causeIn("vote", "a rule", { places: [guessed, seen] });
+  const table = placesTable([resultOf(failing("TestA3A", cause))]);
+  assert.deepEqual(table["guessed function"], {
+    said: 1,
+    "within 3 lines": 0,
+    "in the function": 1,
+  });
+  assert.equal(table["function seen to answer"]?.["in the function"], 0);
+});
+
+test("a mistake is named if one of its places is in the function, and has misled if none is", () => {
+  const [own, other] = [failureAt("vote", 10), failureAt("tick", 90)];
+  const table = answersTable([
+    resultOf(other, own),
+    resultOf(other),
+    resultOf(failing("TestA3A", null)),
+  ]);
+  assert.deepEqual(
+    [table["a diagnosis names the right function"], table["they name only other functions"]],
+    [1, 1],
+  );
+});
+
 test("a part that holds against the tester is false, and two bugs are not one", () => {
   const own = failureAt("vote", 10);
   const table = answersTable([

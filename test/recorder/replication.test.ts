@@ -98,14 +98,14 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
     /^node 0 .* only up to entry 3,/,
     "AppendEntries",
   ],
+  // This rule names no function. The source has all bugs at once, so one guess fits each wrong request.
   WrongPrevLogTerm: [
     "request-describes-own-log",
-    /PrevLogTerm 3, but that entry is of term 1\. A guess from the source: send .* wrong variable/,
+    /PrevLogTerm 3, but that entry is of term 1\. A guess from the source: send seems to use the wrong variable/,
     "send",
   ],
   WrongPrevLogIndex: [
     "request-describes-own-log",
-    // The source has all bugs at once, so the guess is about the one above.
     /PrevLogIndex 1 .* its log is empty\. A guess from the source: /,
     "send",
   ],
@@ -128,7 +128,7 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
   ],
   WrongLastLogTerm: ["request-describes-own-log", /^node 2 .* with LastLogTerm 2,/, "elect"],
   WrongLastLogIndex: ["request-describes-own-log", /^node 2 .* with LastLogIndex 4,/, "elect"],
-  RestartsWithoutLog: ["log-survives-restart", /^node 2 .* it has saved nothing$/, "persist"],
+  RestartsWithoutLog: ["log-survives-restart", /^node 2 .* it has saved nothing$/],
 };
 
 let root = "";

@@ -78,12 +78,13 @@ test("the trace has the nodes and the clients of one group, and no group has a f
   assert.equal(new Set(nodesOf("saved")).size, 3);
 });
 
-test("a broken rule is found in every group", async () => {
+test("a broken rule is found in every group, at its handler in Raft's folder", async () => {
   const groups = new Set<string>();
   const { findings, events } = await record(undefined, "vote-is-saved");
-  for (const { text, at } of findings.filter(({ code }) => code === "vote-is-saved")) {
+  for (const { text, at, places } of findings.filter(({ code }) => code === "vote-is-saved")) {
     groups.add(text.slice(0, text.indexOf(":")));
     assert.equal(events[at.seq], at);
+    assert.equal(places?.[0]?.file, "../raft/raft.go");
   }
   assert.deepEqual([...groups].toSorted(), ["Group 100", "Group 101", "Group controller"]);
 });

@@ -53,12 +53,10 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
   SaveErasesSnapshot: [
     "save-keeps-snapshot",
     /^node 2 .* erases its saved snapshot up to entry 10;/,
-    "persist",
   ],
   InstallsOldSnapshot: [
     "snapshot-is-newer",
     /^node 2 applies the snapshot up to entry 20 .* must ignore/,
-    "InstallSnapshot",
   ],
   RestartsAtZero: [
     "applied-in-order",
@@ -67,7 +65,6 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
   NeverTrims: [
     "snapshot-trims-log",
     /up to entry 20, but its saved log still begins with entry 1\./,
-    "Snapshot",
   ],
   StartReturnsNext: [
     "start-returns-index",

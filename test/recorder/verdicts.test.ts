@@ -42,12 +42,12 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   "wrong-prev-term-and-a-template-request": [
     "TestBasicAgree2B",
     /PrevLogTerm -1, but that entry is of term 1$/,
-    /^send: func /,
+    /^$/,
   ],
   "wrong-forgets-the-snapshot-at-start": [
     "TestAllRestart2D",
-    /Make \(raft\.go:\d+\) does not read the saved snapshot/,
-    /^Make: rf\.readPersist/,
+    /Make does not read the saved snapshot/,
+    /^Make: func /,
   ],
   "wrong-applies-the-snapshot-it-had-before": [
     "TestSnapshot2D",

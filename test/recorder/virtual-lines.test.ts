@@ -34,6 +34,7 @@ $&	if isNews {
 	}
 `,
   ],
+  ["\t\tif reply.Success {", 'if broken == "steps down" {\nrf.role = follower\n}\n$&'],
   ["func (rf *Raft) wait() {", "func (rf *Raft) forget() { rf.votedFor = -1 }\n\n$&"],
 ]);
 
@@ -223,6 +224,23 @@ test("two votes in a term lead to the line that cleared the first", async () => 
     places.includes("set votedFor to -1 at raft, in RequestVote: rf.forget()"),
     places.join("\n"),
   );
+});
+
+test("an unsaved vote leads to the line that noted it", async () => {
+  const [first = ""] = await placesOf("vote-is-saved", "vote-is-saved", "TestRestart2C");
+  assert.match(first, /^set votedFor to \d at raft, in RequestVote: rf\.votedFor = args/);
+});
+
+test("an unsaved entry leads to the line that appended it", async () => {
+  const [first = ""] = await placesOf("entries-are-saved", "entries-are-saved", "TestRestart2C");
+  assert.match(first, /^set log to 2 items at raft, in AppendEntries: rf\.log = append/);
+});
+
+test("a leader that falls silent leads to the line at which it stepped down", async () => {
+  assert.deepEqual(await placesOf("steps down", "leader-sends-heartbeats", "TestBasicAgree2B"), [
+    "set role to follower at raft, in send: rf.role = follower",
+    'under the condition at raft: if broken == "steps down" {',
+  ]);
 });
 
 test("a panic on an index has the lines of its stack, and no guess at where the index comes from", async () => {

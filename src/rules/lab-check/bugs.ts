@@ -92,7 +92,7 @@ function keysOf(sightings: readonly Sighting[]): ReadonlyMap<Sighting, string> {
 /** Lists of keys that stand for one bug. The first key of a list names it. */
 function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[])[] {
   const causes = sightings.flatMap(({ cause }) => cause ?? []);
-  const withLine = causes.filter(({ places: [place] }) => place && place.precision !== "function");
+  const withLine = causes.filter(hasLine);
   const byLine = grouped(withLine, ({ places: [place] }) => `${place?.file}:${place?.line}`);
   // One wrong line may break several rules.
   const atOneLine = [...byLine.values()].map((same) => same.map(ownKeyOf).toSorted());
@@ -101,12 +101,23 @@ function sameBugsIn(sightings: readonly Sighting[]): readonly (readonly string[]
     const placed = same.find(({ places }) => places.length > 0);
     return placed === undefined ? [] : [[ownKeyOf(placed), check]];
   });
+  // One run may show the line, and another only its function.
+  const byFunction = grouped(causes, ({ check, places }) => `${check} ${places[0]?.function}`);
+  const withoutLine = [...byFunction.values()].flatMap((same) => {
+    const line = same.find(hasLine);
+    const whole = same.find((each) => !hasLine(each));
+    return line && whole ? [[line, whole].map(ownKeyOf)] : [];
+  });
   // Not every run shows the origin of a panic.
   const withOrigin = sightings.flatMap(({ isEarlier, failure: { diagnosis } }) => {
     const { earlier, cause } = diagnosis;
     return isEarlier && earlier?.isOrigin === true ? [[earlier, cause].map(ownKeyOf)] : [];
   });
-  return [...atOneLine, ...withoutPlace, ...withOrigin];
+  return [...atOneLine, ...withoutPlace, ...withoutLine, ...withOrigin];
+}
+
+function hasLine({ places: [place] }: Cause): boolean {
+  return place !== undefined && place.precision !== "function";
 }
 
 function reachOf({ failure, isEarlier }: Sighting): LabBug["reach"] {

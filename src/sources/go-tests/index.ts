@@ -10,8 +10,9 @@
 //    as "the handler of RequestVote". Those in `rules/observed/variables` also get the variables of
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
 // 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it. Without one, `diagnosis/source-places.ts`
-//    may name a function. `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one
-//    form, whatever their layout (`lab/student-function.ts`).
+//    may guess a function, or `diagnosis/answering-places.ts` names the one that has answered.
+//    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
+//    their layout (`lab/student-function.ts`).
 // 5. `diagnosis/diagnoses.ts` makes one diagnosis for each failed test, from the finding that
 //    `rules/observed/first-cause.ts` chooses. `views/wording/diagnosis-words.ts` words it for every host.
 //

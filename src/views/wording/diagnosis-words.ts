@@ -144,7 +144,11 @@ export function repeatsText(repeats: number, say: Say): string {
 export function placeText(place: SourcePlace, say: Say): string {
   const { file, line, precision, did, function: name } = place;
   const at = `${file}:${line}`;
-  if (did?.kind === "returned") return say("returned at {0}, in {1}", at, name);
+  if (did?.kind === "returned") {
+    return precision === "function"
+      ? say("answered in {0}, which begins at {1}", name, at)
+      : say("returned at {0}, in {1}", at, name);
+  }
   if (did?.kind === "applied") return say("sent to the service at {0}, in {1}", at, name);
   if (did?.kind === "wrote")
     return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);

@@ -52,7 +52,8 @@ function pointersOf({ check, isHint, places }: Cause): readonly Pointer[] {
 }
 
 function kindOf({ precision, did }: SourcePlace): string {
-  if (did !== undefined) return "line seen to run";
+  if (did !== undefined)
+    return precision === "function" ? "function seen to answer" : "line seen to run";
   return { exact: "line of a stack", probable: "guessed line", function: "guessed function" }[
     precision
   ];

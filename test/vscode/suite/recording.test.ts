@@ -101,6 +101,7 @@ suite("recording a student's own Raft", () => {
     const problem = await until("the problem", votesTwice);
     const { document } = await vscode.window.showTextDocument(uri);
     assert.equal(document.getText(problem.range), "RequestVote");
+    assert.match(problem.message, /answered in RequestVote/);
     if (hasWindow) {
       await vscode.commands.executeCommand("workbench.actions.view.problems");
       await screenshot("recording-problems");

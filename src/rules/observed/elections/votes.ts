@@ -133,10 +133,7 @@ export const voteIsSaved: ObservedDetector = {
       const arePlacesConfirmed = explained.size > 1;
       const certainty = arePlacesConfirmed || isClear ? "proved" : "likely";
       const because = [call.requestEvent];
-      const handler = handlerClue(call);
-      const save = { kind: "save" } as const;
-      // If other votes were saved, the code that saves is right, and the handler has not called it.
-      const clues = arePlacesConfirmed ? [handler] : [handler, save];
+      const clues = [handlerClue(call)];
       found({
         about: `${to} ${request.term}`,
         text,

@@ -1,7 +1,5 @@
 import type { TraceEvent } from "../../../trace/index.ts";
-import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call } from "../model/facts.ts";
 import { withoutMessages } from "../model/needs.ts";
 import { faultsIn, isFailedTest } from "../model/test-end.ts";
 import { blameOnLines } from "./blamed-lines.ts";
@@ -12,15 +10,12 @@ export const callFitsHandler: ObservedDetector = {
   id: "call-fits-handler",
   needs: withoutMessages(),
   watch() {
-    let answered: Call | undefined;
     return (fact, found) => {
-      if (fact.kind === "answered") answered = fact.call;
       for (const { types, at } of faultsIn(fact, "misfit")) {
         if (types === undefined) {
           const text =
             "a node passes its reply to Call by value, so Call cannot fill it in and ends the program: pass a pointer, as in &reply";
-          const clues = answered === undefined ? [] : [callerClue(answered)];
-          found({ about: "", text, call: null, clues });
+          found({ about: "", text, call: null });
           continue;
         }
         const { passed, taken } = types;

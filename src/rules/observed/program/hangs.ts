@@ -96,8 +96,8 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
       const details = [
         `${durationText(heldFor)} later the lock is still held, and ${functionText(waiter)} waits for it`,
       ];
-      const exits = ways.map(({ left }) => ({ ...left, isGuess: leaks.length > 1 }));
-      return { text, details, lines: leaks.length > 1 ? [taken, ...exits] : [...exits, taken] };
+      const onlyExit = leaks.length === 1 ? leaks.map(({ left }) => left) : [];
+      return { text, details, lines: [...onlyExit, taken] };
     }
     case "unread": {
       const { sender, call } = blockage;

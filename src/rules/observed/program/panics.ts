@@ -79,7 +79,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
     kind === "unsaved"
       ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
       : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
-  return `the node has just restarted, and ${functionText(at)} ${mistake}`;
+  return `the node has just restarted, and ${at.name} ${mistake}`;
 }
 
 function placeOf({ at, callers }: Pick<Panic, "at" | "callers">): string {

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import { callerClue, handlerClue, maybe } from "../model/clues.ts";
+import { maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { exchangesOf, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
@@ -51,17 +51,15 @@ export const leaderSendsHeartbeats = stallDetector(
     const waits = elections.filter((each) => awaitedBy(each).length > 0);
     const [wait] = waits;
     const blame = { call, node: leadership.node, at: election.call.requestEvent };
-    const sleeps = callerClue(call);
     const isWaitingTheCause = awaited.length > 0 || mostlyWait(waits, elections, interval);
     if (wait !== undefined && isWaitingTheCause) {
       const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election`;
       const cause = `it waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off`;
-      const clue = callerClue(call);
       // Unless heartbeats come often enough at other times, the open call may be chance.
       const comeOftenEnough = interval !== undefined && interval <= longestInterval;
       const why = comeOftenEnough
-        ? { cause, clues: [clue] }
-        : { possibleCauses: [maybe(cause, clue), maybe("it sends heartbeats too rarely", sleeps)] };
+        ? { cause }
+        : { possibleCauses: [maybe(cause), maybe("it sends heartbeats too rarely")] };
       const advice = `A leader must not wait for any reply before its next ${call.method}`;
       return {
         text,
@@ -75,7 +73,7 @@ export const leaderSendsHeartbeats = stallDetector(
     const advice = "A leader must repeat its heartbeat several times within an election timeout";
     const details =
       interval === undefined ? [] : [`heartbeats usually come every ${durationText(interval)}`];
-    return { ...blame, text: gap, details, advice, clues: [sleeps] };
+    return { ...blame, text: gap, details, advice };
   },
 );
 
@@ -135,7 +133,7 @@ export const heartbeatResetsTimer = stallDetector(
     const text = `node ${follower} starts an election only ${durationText(quiet)} after ${call.method} of its leader, node ${leadership.node}, has arrived (this happens ${elections.length} times)`;
     const request = isRefused ? "a request whose log does not match" : "the leader's request";
     const possibleCauses = [
-      maybe(`${request} does not reset its election timer`, handlerClue(call)),
+      maybe(`${request} does not reset its election timer`),
       maybe("its election timeout is too short"),
     ];
     const at = election.call.requestEvent;

@@ -41,19 +41,14 @@ export const newerTermIsAdopted = stallDetector(
     const { node, term } = current;
     const { call } = seenTerm;
     const { from, method } = call;
-    const [kind, source, message] =
+    const [source, message] =
       from === node
-        ? (["reply", `a reply to its ${method}`, "every reply"] as const)
-        : ([
-            "handler",
-            `${method} of node ${from}`,
-            "a request, even if it refuses the request",
-          ] as const);
+        ? ([`a reply to its ${method}`, "every reply"] as const)
+        : ([`${method} of node ${from}`, "a request, even if it refuses the request"] as const);
     const goesOn = isLeader ? "goes on leading" : "later starts an election for";
     const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}`;
     const advice = `A node must first take over the newer term of ${message}`;
-    const clues = [{ kind, method }];
-    return { text, advice, call, node, at: call.replyEvent, clues };
+    return { text, advice, call, node, at: call.replyEvent };
   },
 );
 

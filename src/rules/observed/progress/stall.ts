@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { PossibleCause } from "../../finding.ts";
-import { callerClue, maybe } from "../model/clues.ts";
+import { maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber, Request, TesterComplaint } from "../model/facts.ts";
 import { ofMessages } from "../model/needs.ts";
@@ -138,7 +138,6 @@ export function openCallOf(
 export function waitsForReply({ call }: ObservedExchange): PossibleCause {
   return maybe(
     `node ${call.from} waits for the reply of node ${call.to}, which the tester has cut off`,
-    callerClue(call),
   );
 }
 

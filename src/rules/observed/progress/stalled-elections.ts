@@ -1,6 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import { majorityOf, type Millis } from "../../../raft/index.ts";
-import { callerClue, handlerClue, maybe, replyClue } from "../model/clues.ts";
+import { callerClue, maybe, replyClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
@@ -128,8 +128,7 @@ export const votesAreAskedAtOnce = stallDetector(
     const { call, left, waited } = first;
     const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile`;
     const advice = `Each call of ${call.method} needs a goroutine of its own`;
-    const clues = [{ kind: "caller", method: call.method }] as const;
-    return { text, advice, call, node: call.from, at: call.requestEvent, clues };
+    return { text, advice, call, node: call.from, at: call.requestEvent };
   },
 );
 
@@ -163,11 +162,9 @@ export const refusalKeepsTimer = stallDetector(
       ? `only ${observedNodesText(passive.map((each) => each.node))} can win, because the other logs are older, but node ${node} never starts an election`
       : `no node leads, but node ${node} never starts an election`;
     const text = `${who}, while it refuses ${counted(refused.length, "request")} for its vote in ${durationText(duration)}`;
-    const resets = handlerClue(call);
     const possibleCauses = [
       maybe(
         "each request or its newer term resets the election timer, which only a granted vote may do",
-        resets,
       ),
       open === undefined ? maybe("its election timer does not run") : waitsForReply(open),
     ];
@@ -220,16 +217,14 @@ export const timeoutStartsElection = stallDetector(
     const silence = calm.until - (last?.sent ?? calm.from);
     const isLong = silence >= Math.max(1.5 * patience, (calm.until - calm.from) / 3);
     if (!isLong) return undefined;
-    const asked = exchangesOf(cluster.past.exchanges, "RequestVote").at(-1)?.call;
-    const timeout = callerClue({ method: asked?.method ?? "RequestVote" });
     const long = durationText(silence);
     /** A node that waits for a call does not look at its timer, however right the timer is. */
     const whySilent = (nodes: readonly NodeNumber[]) => {
       const open = nodes.map((node) => openCallOf(node, calm.until - silence, calm.until, cluster));
       const [first] = open;
-      if (first === undefined || open.includes(undefined)) return { clues: [timeout] };
+      if (first === undefined || open.includes(undefined)) return {};
       return {
-        possibleCauses: [waitsForReply(first), maybe("the timeout starts no election", timeout)],
+        possibleCauses: [waitsForReply(first), maybe("the timeout starts no election")],
       };
     };
     if (last?.call.request.kind === "RequestVote") {
@@ -270,7 +265,7 @@ export const leaderSaysSo = stallDetector(
     const blame = { call: null, node, at: last.call.requestEvent };
     if (complaints.some(({ kind }) => kind === "noLeader")) {
       const text = `${leads}, but its GetState does not say that it is the leader`;
-      return { ...blame, text, clues: [handlerClue({ method: "GetState" })] };
+      return { ...blame, text };
     }
     const { refused = 0 } = services.of(node);
     const hasAccepted = services.lastStarts.some(({ time }) => time > first.sent);
@@ -278,6 +273,6 @@ export const leaderSaysSo = stallDetector(
       first.sent + patience <= refused && refused <= last.sent + patience / 2;
     if (hasAccepted || !refusesWhileLeading) return undefined;
     const text = `${leads}, but its Start says that it is not the leader`;
-    return { ...blame, text, clues: [{ kind: "start" }] };
+    return { ...blame, text };
   },
 );

@@ -4,7 +4,6 @@ import type { Allegation } from "../model/allegation.ts";
 import { isHeartbeat } from "../model/calls.ts";
 import { callerClue, handlerClue, maybe, replyClue } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
-import { hasCommand } from "../model/log-mistakes.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/quotes.ts";
 import {
@@ -43,7 +42,7 @@ export const startedEntryIsSent = stallDetector(
   ["noAgreement"],
   (calm, cluster) =>
     cluster.services.lastStarts
-      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm, cluster)))
+      .flatMap((start) => lacking(calm, cluster).map((node) => unsent(start, node, calm)))
       .find(Boolean),
 );
 
@@ -51,7 +50,6 @@ function unsent(
   start: Start,
   follower: NodeNumber,
   calm: CalmPeriod,
-  cluster: ObservedCluster,
 ): ReturnType<StallExplanation> {
   const { node, term, index, command, time } = start;
   const sent = calm.exchanges.filter(({ call }) => {
@@ -71,9 +69,7 @@ function unsent(
   if (mayHold || duration < longestStep) return undefined;
   const why = whatIsSent(answered);
   const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry`;
-  const sends = callerClue(call, ["nextIndex"]);
-  const isAppended = hasCommand(cluster.logOf(node)?.entryAt(index), command);
-  const clues = isAppended ? [sends] : [sends, { kind: "start" } as const];
+  const clues = [callerClue(call, ["nextIndex"])];
   return { text, ...why, call, node, at: call.requestEvent, clues };
 }
 
@@ -123,12 +119,7 @@ export const majorityCommits = stallDetector(
     if (cluster.services.of(node).lastApplied >= index) {
       const text = `node ${node} has committed and applied entry ${index}, but ${stays}`;
       const advice = `Each ${method} must carry the leader's commitIndex`;
-      return {
-        ...blame,
-        text,
-        advice,
-        clues: [{ kind: "caller", method }],
-      };
+      return { ...blame, text, advice };
     }
     const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
     return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };

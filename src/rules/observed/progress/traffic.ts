@@ -1,7 +1,6 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
-import { callerClue } from "../model/clues.ts";
 import type { ObservedDetector } from "../model/detector.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
@@ -57,14 +56,12 @@ export const messagesAreFew: ObservedDetector = {
       const empty = heartbeats === 0 ? "" : `, ${heartbeats} of them without entries`;
       const text = `node ${call.from} sent the most messages: ${counted(count, "call")} of ${call.method}${empty}`;
       const blame = { about: "", call, certainty: "likely", node: call.from } as const;
-      if (rate === undefined)
-        return found({ ...blame, text, clues: [{ kind: "caller", method: call.method }] });
+      if (rate === undefined) return found({ ...blame, text });
       found({
         ...blame,
         text,
         details: [`each follower gets about ${rate} heartbeats a second`],
         advice: "The lab allows ten, so the leader must wait longer between them",
-        clues: [callerClue(call)],
       });
     };
   },

@@ -244,7 +244,7 @@ function firstBreakOf(
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
     const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}`;
     const advice = `The snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
-    return { text, advice, clues: [{ kind: "save" }] };
+    return { text, advice };
   }
   if (saved > 0) {
     const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first`;

@@ -1,6 +1,5 @@
 import { addToGroup } from "../../../platform/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
-import { handlerClue } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import { complaint, ofMessages } from "../model/needs.ts";
@@ -45,9 +44,8 @@ export const receivedSnapshotIsApplied: ObservedDetector = {
           const isEmpty = snapshot?.size === 0;
           const text = `node ${node} receives the snapshot up to entry ${endOf(newer)} from node ${newer.from}, but then applies a snapshot with SnapshotIndex ${index}${isEmpty ? " and no data" : ""}`;
           const advice = "The ApplyMsg must have the index, the term and the data of the request";
-          const clues = [handlerClue(newer), { kind: "apply" } as const];
           const because = [newer.requestEvent];
-          const finding = { about: `${node}`, text, advice, call: newer, node, at, because, clues };
+          const finding = { about: `${node}`, text, advice, call: newer, node, at, because };
           suspects.set(node, { finding, isEmpty });
         }
       }

@@ -33,8 +33,7 @@ export const saveKeepsSnapshot: ObservedDetector = {
         else if (index > 0) {
           const text = `node ${node} saves its state with an empty snapshot, which erases its saved snapshot up to entry ${index}`;
           const advice = "Every save must pass the current snapshot";
-          const clues = [{ kind: "save" }] as const;
-          erased.set(node, { about: "", text, advice, call: null, node, at, clues });
+          erased.set(node, { about: "", text, advice, call: null, node, at });
         }
       }
       if (fact.kind === "appeared") miss(fact.node, "the node later restarts without it");
@@ -83,8 +82,7 @@ function mismatch(
   const call = rightSize === undefined ? undefined : lastInstall(node, index, cluster);
   if (call === undefined) {
     const text = `node ${node} applies a snapshot with SnapshotIndex ${index}, but with ${data}`;
-    const clues = [{ kind: "apply" }] as const;
-    return { about: "", text, call: null, node, clues };
+    return { about: "", text, call: null, node };
   }
   const { from, method, request, requestEvent } = call;
   const blame = { about: "", call, because: [requestEvent] };
@@ -92,15 +90,13 @@ function mismatch(
   if (wasSentWrong) {
     const text = `node ${from} sends ${method} with ${sentFieldText(call, "lastIncludedIndex")}, but with ${data}, and node ${node} applies it`;
     const advice = "The index and the data must be of the same snapshot, also after a restart";
-    const clues = [{ kind: "caller", method }, { kind: "restart" }] as const;
-    return { ...blame, text, advice, node: from, clues };
+    return { ...blame, text, advice, node: from };
   }
   const isOwn = own !== undefined && own <= cluster.services.of(node).snapshotIndex;
   const applied = isOwn ? `its own snapshot, which ends with entry ${own}` : data;
   const text = `node ${node} receives the snapshot up to entry ${index} from node ${from}, but under this index it applies ${applied}`;
   const advice = "It must apply the data of the request";
-  const clues = [{ kind: "handler", method }, { kind: "apply" }] as const;
-  return { ...blame, text, advice, node, clues };
+  return { ...blame, text, advice, node };
 }
 
 /** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */
@@ -177,17 +173,15 @@ function setback(
 ): ObservedFinding {
   const { to: node, from, method, requestEvent } = call;
   const text = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
-  const handles = { kind: "handler", method } as const;
-  const applies = { kind: "apply" } as const;
   const blame = { about: `${node}`, text, call, node, because: [requestEvent] };
   if (isOld) {
     const advice = `${method} must ignore a snapshot that is not newer than commitIndex`;
-    return { ...blame, advice, clues: [handles] };
+    return { ...blame, advice };
   }
   // The node had not applied the index when the request arrived, but it may have committed it.
   const possibleCauses = [
-    maybe("later entries have overtaken the snapshot on the way to applyCh", applies),
-    maybe(`${method} takes a snapshot that is not newer than commitIndex`, handles),
+    maybe("later entries have overtaken the snapshot on the way to applyCh"),
+    maybe(`${method} takes a snapshot that is not newer than commitIndex`),
   ];
   return { ...blame, possibleCauses };
 }
@@ -215,8 +209,7 @@ export const snapshotTrimsLog: ObservedDetector = {
         if (index === undefined || !keepsReplacedEntries) continue;
         const text = `node ${node} was told to take a snapshot up to entry ${index}, but its saved log still begins with entry ${log.start + 1}`;
         const advice = "Snapshot must keep only the entries after the index, and save the log";
-        const clues = [{ kind: "snapshot" }] as const;
-        found({ about: "", text, advice, call: null, node, clues, certainty: "likely" });
+        found({ about: "", text, advice, call: null, node, certainty: "likely" });
       }
     };
   },

@@ -1,41 +1,23 @@
-import { unreachable } from "../../../raft/index.ts";
 import type { Clue } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
 
-export type JobClue = Exclude<Clue, { readonly kind: "line" | "write" }>;
-
 /** The function that does the job which a clue names; undefined if it is not known. */
-export function functionFor(clue: JobClue, code: StudentCode): StudentFunction | undefined {
-  switch (clue.kind) {
-    case "handler":
-      return workingHandlerOf(clue.method, code);
-    case "caller":
-    case "reply":
-      return callerOf(clue.method, code);
-    case "start":
-      return code.start;
-    case "snapshot":
-      return code.named("Snapshot")[0];
-    case "save":
-      return saverIn(code);
-    case "restart":
-      return code.make;
-    case "commit":
-      return committers(code)[0];
-    case "apply":
-      // If entries are not applied, the mistake is hardly ever in the function that sends them.
-      return undefined;
-    default:
-      return unreachable(clue);
-  }
+export function functionFor(clue: Clue, code: StudentCode): StudentFunction | undefined {
+  if (clue.kind === "handler") return workingHandlerOf(clue.method, code);
+  return clue.kind === "commit" ? committers(code)[0] : undefined;
+}
+
+/** The function that the lab's network calls. */
+export function handlerNamed(method: string, code: StudentCode): StudentFunction | undefined {
+  return code.named(method).find(({ type }) => type !== undefined);
 }
 
 const setsCommitIndex = /\.(?:last)?commit\w{0,12}(?:=[^=]|\+\+)/i;
 
 /** Some handlers only wrap the request and pass it through a channel. Another function then does the work. */
 function workingHandlerOf(method: string, code: StudentCode): StudentFunction | undefined {
-  const handler = code.named(method).find(({ type }) => type !== undefined);
+  const handler = handlerNamed(method, code);
   if (handler === undefined || !handler.code.includes("<-") || /\bif\b/.test(handler.code)) {
     return handler;
   }
@@ -45,21 +27,6 @@ function workingHandlerOf(method: string, code: StudentCode): StudentFunction | 
     .flatMap((type) => takersOf(type, code))
     .filter((each) => each !== handler && !sending.includes(each));
   return workers[0] ?? handler;
-}
-
-function callerOf(method: string, code: StudentCode): StudentFunction | undefined {
-  const [sender] = sendersOf(method, code);
-  // The lab's skeleton wraps each call in a function that looks at no term.
-  if (sender === undefined || /term\b/i.test(sender.code)) return sender;
-  return code.callersOf(sender)[0] ?? sender;
-}
-
-function saverIn(code: StudentCode): StudentFunction | undefined {
-  const savers = code.functions.filter((each) =>
-    /\.Save(?:RaftState|StateAndSnapshot)?\(/.test(each.code),
-  );
-  // The lab's skeleton has a `persist` that saves nothing yet.
-  return savers[0] ?? code.named("persist")[0];
 }
 
 /** The functions that name the method in a string, as in `Call("Raft.RequestVote", …)`. */

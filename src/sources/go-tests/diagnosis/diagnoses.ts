@@ -20,6 +20,7 @@ import {
   wordedCause,
 } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
+import { answeringPlaces } from "./answering-places.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
 import { witnessedPlaces } from "./witnessed-places.ts";
@@ -27,7 +28,7 @@ import { sceneOf } from "./witnesses.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
 import { Mistakes, type Circumstances, type FoundMistake } from "./mistakes.ts";
-import { distinctPlaces, sourcePlaceAt, sourcePlacesOf } from "./source-places.ts";
+import { distinctPlaces, functionPlace, sourcePlacesOf } from "./source-places.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { plainCode } from "../lab/student-function.ts";
 import { goStatementsIn } from "../lab/statements.ts";
@@ -98,7 +99,8 @@ export class Diagnoses {
     });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
     const seen = witnessedPlaces(found, this.#lines, this.#code);
-    const places = seen.length > 0 ? seen : sourcePlacesOf(found, this.#code, this.#withService);
+    const named = seen.length > 0 ? seen : sourcePlacesOf(found, this.#code, this.#withService);
+    const places = named.length > 0 ? named : answeringPlaces(found, this.#code);
     const placed = { ...found, places };
     // A guess from the source must not stand beside a cause or a write that the run itself has shown.
     const isShown =
@@ -224,16 +226,13 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
   ]);
 }
 
-/** The finding's own places stay first, unless the mistake breaks its very rule in the same function. */
 function withMistake(finding: Finding, mistake: FoundMistake): Finding {
-  const [own, guessed] = [finding.places ?? [], placesOf(mistake)];
-  const isBetter = mistake.rule === finding.rule && guessed[0]?.function === own[0]?.function;
-  const places = isBetter ? [...guessed, ...own] : [...own, ...guessed];
-  return { ...withParts(finding, { guess: mistake.text }), places: distinctPlaces(places) };
+  const places = distinctPlaces([...(finding.places ?? []), ...placesOf(mistake)]);
+  return { ...withParts(finding, { guess: mistake.text }), places };
 }
 
-function placesOf({ statements }: FoundMistake) {
-  return statements.map(({ owner, line }) => sourcePlaceAt(owner, line, "probable"));
+function placesOf({ owner }: FoundMistake) {
+  return owner === undefined ? [] : [functionPlace(owner)];
 }
 
 function diagnosisOf(

@@ -23,8 +23,11 @@ export interface Mistake {
   readonly symptoms: readonly Symptom[];
   /** It does no harm until all of these have happened in the test. `success` is an accepted AppendEntries, `absence` a crash or a cut link. */
   readonly needs?: readonly ("restart" | "snapshot" | "success" | "absence")[];
-  /** What the first of the lines does wrong. The name of its function comes before these words. */
+  /** What the function does wrong. Its name comes before these words. */
   readonly text: string;
+  /** A statement is missing that several functions could have, so none is named. */
+  readonly mayBeAnywhere?: boolean;
+  /** The lines that show it. The first that may have run gives the function. */
   find(code: StudentCode): readonly OwnedLine[];
 }
 

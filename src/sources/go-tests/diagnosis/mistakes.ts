@@ -3,12 +3,13 @@ import { replicationMistakes } from "./replication-mistakes.ts";
 import type { Mistake, OwnedLine, Symptom } from "./mistake.ts";
 import { stateMistakes } from "./state-mistakes.ts";
 import type { StudentCode } from "../lab/student-code.ts";
+import type { StudentFunction } from "../lab/student-function.ts";
 
 export interface FoundMistake {
   readonly rule: Mistake["rule"];
-  /** A sentence that begins with the function and its line. */
   readonly text: string;
-  readonly statements: readonly OwnedLine[];
+  /** The function with which the text begins, if it names one. */
+  readonly owner: StudentFunction | undefined;
 }
 
 /** What has happened in a test so far. */
@@ -20,9 +21,6 @@ const mistakes: readonly Mistake[] = [
   ...electionMistakes,
   ...replicationMistakes,
 ];
-
-/** A student may have made one mistake in several places. More places than this are not read. */
-const mostLines = 3;
 
 /** Looks for well-known mistakes in the source, each at most once, and only when a symptom asks for it. */
 export class Mistakes {
@@ -49,12 +47,10 @@ export class Mistakes {
     for (const mistake of fitting) {
       const found = this.#found.get(mistake) ?? mistake.find(this.#code);
       this.#found.set(mistake, found);
-      const statements = found.filter((each) => !this.#isSkipped(each)).slice(0, mostLines);
-      const [first] = statements;
+      const first = found.find((each) => !this.#isSkipped(each));
       if (first === undefined) continue;
-      const { owner, line } = first;
-      const text = `${owner.name} (${owner.file.split("/").at(-1)}:${line.number}) ${mistake.text}`;
-      return { rule: mistake.rule, text, statements };
+      const owner = mistake.mayBeAnywhere === true ? undefined : first.owner;
+      return { rule: mistake.rule, text: `${owner?.name ?? "the code"} ${mistake.text}`, owner };
     }
     return undefined;
   }

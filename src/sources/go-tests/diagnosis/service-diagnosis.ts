@@ -29,7 +29,7 @@ import type { StudentCode } from "../lab/student-code.ts";
 import { goroutinesIn } from "../output/goroutines.ts";
 import { serviceComplaintIn } from "../output/service-complaint.ts";
 import type { RequestLedger } from "../records/request-ledger.ts";
-import { namedPlace, sourcePlaceAt } from "./source-places.ts";
+import { functionPlace, namedPlace } from "./source-places.ts";
 
 /** What is known about a failed test of a lab on top of Raft. */
 export interface ServiceEvidence {
@@ -192,7 +192,7 @@ function placesOf({ job, exit, goroutine }: ServiceExplanation, evidence: Servic
     (goroutine && goroutinesIn(ledger.stacks).find(({ id }) => id === goroutine)) || {};
   const [wait] = stackSource.own(frames).filter((frame) => !stackSource.isWrapper(frame));
   // The line that has passed a wrong value on is innocent if the value was made elsewhere.
-  if (doer) return [sourcePlaceAt(doer, doer.line, "function")];
+  if (doer) return [functionPlace(doer)];
   return [
     ...(exit ? [exitPlace(exit, all)] : []),
     ...(wait ? [namedPlace({ kind: "line", ...wait }, all)] : []),
@@ -205,5 +205,5 @@ function exitPlace({ file, line }: CodeExit, code: StudentCode): SourcePlace {
   const owner = code.functionAt(place.file, line);
   if (/\breturn\b/.test(place.code) || owner === undefined)
     return { ...place, did: { kind: "returned" } };
-  return sourcePlaceAt(owner, owner.line, "function");
+  return functionPlace(owner);
 }

@@ -128,6 +128,7 @@ export const stateMistakes: readonly Mistake[] = [
     symptoms: [...ofOldEntry, "committed-is-applied", "noAgreement"],
     needs: ["restart", "snapshot"],
     text: "leaves lastApplied at 0 after a restart, but it must begin at the last index of the snapshot",
+    mayBeAnywhere: true,
     find(code) {
       // A program that ignores snapshots has all its entries from the first one on.
       if (code.named("Snapshot").some(({ statements }) => statements.length === 0)) return [];

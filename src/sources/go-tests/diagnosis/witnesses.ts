@@ -6,6 +6,7 @@ import { changesVariable, goStatementsIn } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { plainCode } from "../lab/student-function.ts";
 import type { RawHandling, RawWrite } from "../records/insight-records.ts";
+import { nodeNumberOf } from "./last-events.ts";
 import { isWriteOf, type Applying, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
 
 /** A statement that has provably done what a finding states. The mistake may still be in another one. */
@@ -35,7 +36,8 @@ const witnessRules: Partial<Record<BookRuleId, readonly FindWitness[]>> = {
   "old-terms-are-refused": [consent],
   "previous-entry-is-checked": [consent],
   "conflict-is-removed": [successWithoutEntries],
-  "entries-are-saved": [successWithoutEntries],
+  "entries-are-saved": [successWithoutEntries, grownLog],
+  "vote-is-saved": [notedVote],
   "late-request-keeps-log": [shortenedLog],
   "follower-commits-what-matches": [followersCommit],
   "quorum-holds-committed": [leadersCommit],
@@ -53,9 +55,10 @@ export function witnessesOf(
 ): readonly Witness[] {
   const { rule, clues = [], at } = finding;
   if (clues[0]?.kind === "apply") return applyingSend(lines.applyingOf(at), lines, code);
+  if (rule === "leader-sends-heartbeats") return givenUpLead(finding, lines);
   const written = namedWrites(finding, lines);
   // After a restart, a node may act wrongly because it did not save or read something.
-  const isAboutDisk = clues.some(({ kind }) => kind === "save" || kind === "restart");
+  const isAboutDisk = clues[0]?.kind === "save" || clues[0]?.kind === "restart";
   if (written.length > 0 || isAboutDisk || rule === null) return written;
   const scene = sceneOf(finding, lines, code);
   return witnessRules[rule]?.flatMap((find) => (scene && find(scene)) ?? []) ?? [];
@@ -159,21 +162,35 @@ function successWithoutEntries({ handling, isLogUntouched }: WitnessedScene): Wi
   return { kind: "returned", site: handling.lastSite };
 }
 
+const nameOfVote = /voted?_?for$/i;
+
+/** The write with which the handler has noted the vote that it grants. */
+function notedVote(scene: WitnessedScene): Witness | undefined {
+  const write = writesOfHandler(scene).findLast(({ name }) => nameOfVote.test(name));
+  return write?.text === `${nodeNumberOf(scene.sent.message.to)}` ? wrote(write) : undefined;
+}
+
 /** The write that has taken back the first of two votes in one term. */
 function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undefined {
   const first = finding.because.find((event) => event.kind === "sent" && event.node === node);
   const write = writes.find(({ seq, name, text }) => {
-    return first !== undefined && seq > first.seq && /voted?_?for$/i.test(name) && text === "-1";
+    return first !== undefined && seq > first.seq && nameOfVote.test(name) && text === "-1";
   });
   return wrote(write);
 }
 
 function shortenedLog(scene: WitnessedScene): Witness | undefined {
-  const lengthIn = (text = "") => Number(/^(\d{1,15}) items?$/.exec(text)?.[1]);
-  const cut = writesOfHandler(scene).find(({ name, before, text }) => {
-    return /log|entr/i.test(name) && lengthIn(text) < lengthIn(before);
-  });
-  return wrote(cut);
+  return wrote(writesOfHandler(scene).find((write) => growthOfLog(write) < 0));
+}
+
+function grownLog(scene: WitnessedScene): Witness | undefined {
+  return wrote(writesOfHandler(scene).findLast((write) => growthOfLog(write) > 0));
+}
+
+/** How many entries a write has added; NaN unless it has changed a log. */
+function growthOfLog({ name, before, text }: NodeWrite): number {
+  const lengthIn = (value = "") => Number(/^(\d{1,15}) items?$/.exec(value)?.[1]);
+  return /log|entr/i.test(name) ? lengthIn(text) - lengthIn(before) : Number.NaN;
 }
 
 function followersCommit(scene: WitnessedScene): Witness | undefined {
@@ -192,8 +209,24 @@ function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
 /** The write that has made the node the leader of the request's term. */
 function takenLead({ sent, writes }: WitnessedScene): Witness | undefined {
   const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
-  const term = write && recogniseVariables(write.variables).currentTerm?.value;
+  const term = write && termAfter(write);
   return term === sent.message.term ? wrote(write) : undefined;
+}
+
+/** The write with which a silent leader has stepped down, although its term has stayed the same. */
+function givenUpLead({ node, at }: Finding, lines: LinesThatRan): readonly Witness[] {
+  const writes = node === undefined ? [] : lines.writesOf(idOf(node));
+  const [won, lost] = writes
+    .filter((each) => each.seq < at.seq && isWriteOf("role", each))
+    .slice(-2);
+  if (won === undefined || lost === undefined) return [];
+  const hasSteppedDown = isOfLeader(won) === true && isOfLeader(lost) === false;
+  const isSameTerm = termAfter(won) !== undefined && termAfter(won) === termAfter(lost);
+  return hasSteppedDown && isSameTerm ? [{ kind: "wrote", name: lost.name, write: lost }] : [];
+}
+
+function termAfter({ variables }: NodeWrite): number | undefined {
+  return recogniseVariables(variables).currentTerm?.value;
 }
 
 function isOfLeader({ variables }: NodeWrite): boolean | undefined {

@@ -144,6 +144,15 @@ test("one rule at two guessed places may be one bug, and without a place it is",
   assert.match(sentenceWith({ ...unsaved, places: [] }), / One bug\.$/);
 });
 
+test("a hang is one bug if one run shows its line, and another only its function", () => {
+  const at = (precision: "exact" | "function", line: number) => {
+    const place = { file: "raft.go", line, precision, function: "Start", code: "return" };
+    return causeIn("Start", "no-deadlock", { places: [place] });
+  };
+  const runs = [failing(c, at("function", 1)), failing(c2, at("exact", 5))];
+  assert.match(worded(checked(runs)).sentence, / One bug\.$/);
+});
+
 test("a hang whose stack leads to the function of another bug may be that bug", () => {
   const own = causeIn("apply", "no-deadlock");
   const hang = { ...own, places: [...own.places, ...cutLog.places] };

@@ -132,14 +132,14 @@ const comparesLengths = `func (n *Node) Vote(in *Ballot, out *Answer) {
 	out.Granted = in.LastLogTerm >= term && in.LastLogIndex >= last
 }`;
 
-test("a mistake in the source gives a finding its line, and is called a guess", () => {
+test("a mistake in the source gives a finding its function, but no line, and is called a guess", () => {
   const { begin, reply, find, end, list } = recording(comparesLengths);
   begin(0, "TestFailed");
   find(reply(10, "n1"), "up-to-date-log-gets-vote");
   end(20, "failed");
   const { text, places } = list()[0]?.cause ?? assert.fail();
-  assert.match(text, /^at 10\. A guess from the source: Vote \(raft\.go:2\) compares the lengths/);
-  assert.deepEqual([places[0]?.line, places[0]?.precision], [2, "probable"]);
+  assert.match(text, /^at 10\. A guess from the source: Vote compares the lengths/);
+  assert.deepEqual([places[0]?.line, places[0]?.precision], [1, "function"]);
 });
 
 test("a suspect that never ran is dropped", () => {
@@ -156,7 +156,7 @@ test("a suspect that never ran is dropped", () => {
     begin(0, "TestFailed");
     return find(reply(10, "n1"), "up-to-date-log-gets-vote").places?.map(({ line }) => line);
   };
-  assert.deepEqual([guessedAfter(0, 1), guessedAfter(0)], [[2], []]);
+  assert.deepEqual([guessedAfter(0, 1), guessedAfter(0)], [[1], []]);
 });
 
 test("without a finding, a mistake is guessed only if it fits the tester's complaint", () => {
@@ -167,7 +167,7 @@ test("without a finding, a mistake is guessed only if it fits the tester's compl
     return list()[0]?.cause;
   });
   assert.match(fitting?.text ?? "", /^the recording does not show the cause, so this is a guess/);
-  assert.deepEqual([fitting?.isHint, fitting?.places[0]?.line, other], [true, 2, null]);
+  assert.deepEqual([fitting?.isHint, fitting?.places[0]?.line, other], [true, 1, null]);
   const guessed = { test: "", cause: fitting ?? null, seq: 0, complaint: "none", lastEvents: [] };
   assert.match(
     [causeHeading(guessed, inEnglish), ...diagnosisTexts(guessed, inEnglish)].join("\n"),

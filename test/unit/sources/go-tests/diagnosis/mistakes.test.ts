@@ -37,7 +37,7 @@ const applying = `func (n *Raft) apply() {
 
 /**
  * Each case has a symptom, words of the sentence, and a program in which `«wrong¦right»` marks the mistake.
- * `// here` marks the line that must be named first.
+ * `// here` is in the function that must be named; without it, none may be.
  */
 const cases: readonly (readonly [Symptom, string, string])[] = [
   [
@@ -121,9 +121,9 @@ func (n *Raft) lead() {
   ],
   [
     "lowIndex",
-    "leaves lastApplied at 0",
+    "the code leaves lastApplied at 0",
     `${applying}func Make() *Raft {
-	n.lastApplied = «0¦n.base» // here
+	n.lastApplied = «0¦n.base»
 	go n.apply()
 	return n
 }`,
@@ -372,7 +372,8 @@ for (const [symptom, words, source] of cases) {
         const text = source.replaceAll(/«([^«¦]*)¦([^«»]*)»/g, side);
         return mistakesOf(text, layout).behind([symptom], everything);
       });
-    assert.match(found()[0]?.statements[0]?.line.text ?? "", /\/\/ here$/);
+    const marked = source.split(/^func /m).find((text) => text.includes("// here")) ?? "";
+    assert.equal(found()[0]?.owner?.name, /^(?:\([^)]*\) )?(\w+)/.exec(marked)?.[1]);
     for (const [name, layout] of [["as it is", undefined] as const, ...Object.entries(layouts)]) {
       const [wrong, right] = found(layout);
       assert(wrong?.text.includes(words), `${name}: ${wrong?.text ?? "nothing is found"}`);
@@ -383,10 +384,7 @@ for (const [symptom, words, source] of cases) {
 
 test("a mistake is not mentioned without its symptom, or before it can do harm", () => {
   const mistakes = mistakesOf(`${saving}func (n *Raft) stand() {\n\tn.currentTerm++\n}`);
-  assert.match(
-    mistakes.behind(["vote-is-saved"], everything)?.text ?? "",
-    /^stand \(raft\.go:12\) /,
-  );
+  assert.match(mistakes.behind(["vote-is-saved"], everything)?.text ?? "", /^stand changes /);
   assert.equal(mistakes.behind(["no-deadlock"], everything), undefined);
   assert.equal(mistakes.behind(["vote-is-saved"], new Set()), undefined);
 });

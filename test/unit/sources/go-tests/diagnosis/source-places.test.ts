@@ -8,7 +8,7 @@ import { parsedFiles } from "../../../../support/parsed-go.ts";
 const files = {
   "config.go": `package raft
 func (cfg *config) applier(applyCh chan ApplyMsg) {
-	if (<-applyCh).CommandValid { cfg.disk.Save() }
+	if (<-applyCh).CommandValid { cfg.commitIndex = match }
 }`,
   "node.go": `package raft
 func (n *Node) Replicate(in *Batch, out *Ack) {
@@ -24,13 +24,11 @@ func (n *Node) pump() {
 	n.last_applied++
 	n.out <- ApplyMsg{CommandValid: true}
 }
-func (n *Node) store() { n.disk.Save(n.encoded(), nil) }
 func Make() *Node {
 	n := &Node{last_applied: 0}
 	go n.pump()
 	go n.decide(<-n.asked)
 	go n.push(1)
-	n.store()
 	return n
 }`,
   "loop.go": `package raft
@@ -69,7 +67,7 @@ function places(
   texts: Readonly<Record<string, string>> = files,
 ): readonly string[] {
   const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
-  const cited = cite("observed", "log-matching");
+  const cited = cite("observed", "log-is-what-was-accepted");
   const finding: Finding = {
     ...cited,
     certainty: "proved",
@@ -98,12 +96,10 @@ function placesIn(clues: readonly Clue[], functions: string): readonly string[] 
   return places(clues, {}, { "raft.go": `package raft\n${functions}` });
 }
 
-const ofCommits = { rule: "majority-commits" } as const;
-
 test("a function is named only if all clues lead to it", () => {
   const handler = { kind: "handler", method, variables: ["commitIndex"] } as const;
   assert.deepEqual(places([handler, handler]), ["function node.go:2 Replicate"]);
-  assert.deepEqual(places([handler, { kind: "save" }]), []);
+  assert.deepEqual(places([handler, { kind: "commit" }]), []);
   assert.deepEqual(places([handler, { kind: "caller", method }]), []);
 });
 
@@ -111,23 +107,14 @@ test("a handler that only passes the request through a channel leads to the code
   assert.deepEqual(places([{ kind: "handler", method: "Vote" }]), ["function loop.go:6 decide"]);
 });
 
-test("a caller is found through the wrapper of the call", () => {
-  assert.deepEqual(places([{ kind: "reply", method }], ofCommits), ["function peers.go:8 push"]);
+test("the code that commits is found by what it does, and never in the tester", () => {
+  assert.deepEqual(places([{ kind: "commit" }]), ["function peers.go:14 heard"]);
 });
 
-test("the code for a job is found by what it does, and never in the tester", () => {
-  assert.deepEqual(places([{ kind: "restart" }]), ["function node.go:16 Make"]);
-  assert.deepEqual(places([{ kind: "commit" }], ofCommits), ["function peers.go:14 heard"]);
-  assert.deepEqual(places([{ kind: "save" }]), ["function node.go:15 store"]);
-});
-
-test("a rule names no function that the trial has often found innocent", () => {
-  assert.deepEqual(places([{ kind: "caller", method }], { rule: "timeout-starts-election" }), []);
-  assert.deepEqual(
-    places([{ kind: "handler", method }], { rule: "snapshot-reaches-follower" }),
-    [],
-  );
-  assert.deepEqual(places([{ kind: "apply" }], { rule: "committed-is-applied" }), []);
+test("no function is guessed for a rule or a job that has not earned it in the trial", () => {
+  assert.deepEqual(places([{ kind: "handler", method }], { rule: "heartbeat-resets-timer" }), []);
+  assert.deepEqual(places([{ kind: "reply", method }], { rule: "majority-commits" }), []);
+  assert.deepEqual(places([{ kind: "restart" }]), []);
 });
 
 test("a rule that blames no code gets no place from its call", () => {
@@ -135,54 +122,48 @@ test("a rule that blames no code gets no place from its call", () => {
 });
 
 test("a job that the program lacks has no place", () => {
-  assert.deepEqual(places([{ kind: "snapshot" }]), []);
+  assert.deepEqual(placesIn([{ kind: "commit" }], "func Make() {}"), []);
   assert.deepEqual(places([{ kind: "handler", method: "None" }]), []);
 });
 
 test("no place is guessed in code that nobody calls, but a function that is passed on counts", () => {
   const of = (use: string) =>
     placesIn(
-      [{ kind: "save" }],
-      `func (n *Node) Store() { n.disk.Save() }\nfunc Make() { ${use} }`,
+      [{ kind: "commit" }],
+      `func (n *Node) Count() { n.commitIndex++ }\nfunc Make() { ${use} }`,
     );
-  assert.deepEqual(of("/* n.Store() */"), []);
-  assert.deepEqual(of("time.AfterFunc(1, n.Store)"), ["function raft.go:2 Store"]);
+  assert.deepEqual(of("/* n.Count() */"), []);
+  assert.deepEqual(of("time.AfterFunc(1, n.Count)"), ["function raft.go:2 Count"]);
 });
 
 test("a function that only a test calls can be a place, and the test cannot", () => {
   const texts = {
-    "own_test.go": "package raft\nfunc TestA() { n.disk.Save(); n.store() }",
-    "raft.go": "package raft\nfunc (n *Node) store() { n.disk.Save() }\nfunc Make() {}",
+    "own_test.go": "package raft\nfunc TestA() { n.commitIndex++; n.count() }",
+    "raft.go": "package raft\nfunc (n *Node) count() { n.commitIndex++ }\nfunc Make() {}",
   };
-  assert.deepEqual(places([{ kind: "save" }], {}, texts), ["function raft.go:2 store"]);
-});
-
-test("Make and Start are known by their signatures", () => {
-  const functions = `func (n *Node) Submit(command any) (int, int, bool) {}
-func New(ends []*labrpc.ClientEnd, me int, disk *Persister, out chan ApplyMsg) *Node {}`;
-  assert.deepEqual(placesIn([{ kind: "start" }], functions), ["function raft.go:2 Submit"]);
-  assert.deepEqual(placesIn([{ kind: "restart" }], functions), ["function raft.go:3 New"]);
+  assert.deepEqual(places([{ kind: "commit" }], {}, texts), ["function raft.go:2 count"]);
 });
 
 test("a generic function is followed like any other", () => {
-  for (const call of ["ask(n.log)", "ask[Entry](n.log)", "ask[Entry](n.log, 1)", "n.log.ask()"]) {
-    const text = `package raft
-func ${call.includes(".ask") ? "(l *Log[T]) ask" : "ask[T any]"}(list []T) { peer.Call("Node.Replicate") }
-func (n *Node) push() { ok = ${call} }`;
-    const found = places([{ kind: "reply", method }], ofCommits, { "raft.go": text });
-    assert.deepEqual(found, ["function raft.go:3 push"], call);
+  for (const call of ["set(n.log)", "set[Entry](n.log)", "set[Entry](n.log, 1)", "n.log.set()"]) {
+    const functions = `func ${call.includes(".set") ? "(l *Log[T]) set" : "set[T any]"}(list []T) { n.commitIndex++ }
+func (n *Node) count() { ok = isMajority && ${call} }`;
+    assert.deepEqual(placesIn([{ kind: "commit" }], functions), ["function raft.go:3 count"], call);
   }
 });
 
-test("at most two lines are guessed, and no whole function after a line", () => {
-  const lines = [6, 7, 9].map((line): Clue => ({
-    kind: "line",
-    file: "node.go",
-    line,
-    isGuess: true,
-  }));
-  assert.deepEqual(places([...lines, { kind: "save" }]), [
-    "probable node.go:6 Replicate",
-    "probable node.go:7 Replicate",
+test("of a guessed line only the function is named, unless a stack has a line in it", () => {
+  const seen = { kind: "line", file: "node.go", line: 9 } as const;
+  const guessed = [6, 7, 12].map((line) => ({ ...seen, line, isGuess: true }));
+  assert.deepEqual(places(guessed), ["function node.go:2 Replicate", "function node.go:11 pump"]);
+  assert.deepEqual(places([seen, ...guessed]), [
+    "exact node.go:9 Replicate",
+    "function node.go:11 pump",
   ]);
+});
+
+test("Make is known by its signature, so what it never calls is no place", () => {
+  const functions = `func (n *Node) count() { n.commitIndex++ }
+func New(ends []*labrpc.ClientEnd, me int, disk *Persister, out chan ApplyMsg) *Node {}`;
+  assert.deepEqual(placesIn([{ kind: "commit" }], functions), []);
 });

@@ -454,7 +454,7 @@ test("a panic just after a restart from a snapshot names what the restart has lo
   const outside = "index out of range [25] with length 6";
   assert.match(
     textOf(outside, facts, [crashed]),
-    /entry 20\. A guess from the source: the node has just restarted, and Make .* overwrites the restored start: /,
+    /entry 20\. A guess from the source: the node has just restarted, and Make overwrites the restored start: /,
   );
   assert.doesNotMatch(textOf(outside, facts, []), /restarted/);
   assert.doesNotMatch(textOf(outside, [], [crashed]), /restarted/);

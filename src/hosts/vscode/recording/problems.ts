@@ -221,9 +221,10 @@ function keyOf({ item }: LabTest, code: string, [place]: readonly SourcePlace[])
 }
 
 function textOf({ text, certainty, places: [place] = [] }: Finding): string {
-  const what = certainty === "likely" ? l10n.t("Likely, not certain: {0}", text) : text;
+  const what = certainty === "likely" ? l10n.t("A hint: {0}", text) : text;
   // The underlined line may be innocent, so the text says why it is underlined.
-  const needsReason = place?.precision === "probable" || place?.did !== undefined;
+  const needsReason =
+    place !== undefined && (place.precision !== "exact" || place.did !== undefined);
   return needsReason ? `${what} (${placeText(place, say)})` : what;
 }
 

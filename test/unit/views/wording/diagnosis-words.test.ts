@@ -58,6 +58,15 @@ test("an old guess has a line of its own, with all its sentences", () => {
   ]);
 });
 
+test("an old guess without a fact is not shown as a fact", () => {
+  const text =
+    "the recording does not show the cause, so this is a guess from the source: vote is empty";
+  assert.deepEqual(partsOf(text), [
+    "The test ended with: expected one leader",
+    "A guess from the source: vote is empty.",
+  ]);
+});
+
 test("in an old diagnosis, only a long fact loses its details, and never a part of a quote or its But", () => {
   const [panic, long] = ['it panics with "no; never. Why"', "x".repeat(140)];
   const cases: readonly (readonly [string, readonly string[]])[] = [

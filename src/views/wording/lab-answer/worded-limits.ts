@@ -20,6 +20,7 @@ export function wordedLimits(answer: LabAnswer, say: Say): readonly string[] {
     ...reachTexts(tests, say),
     ...judgedTexts(tests, short, unjudged.length === 0, say),
     ...unjudgedTexts(unjudged, say),
+    ...(bugs.length === 0 ? blindSpotTexts(tests, say) : []),
     ...(short === null ? [] : shortTestLimits(short, say)),
     ...notes,
   ];
@@ -72,6 +73,16 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
       usual,
       least,
       Math.floor(usual / 3),
+    ),
+  ];
+}
+
+/** Without this, "the rules judged every run" would read as if they covered all of the paper. */
+function blindSpotTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
+  if (!tests.some(({ state }) => state === "passed")) return [];
+  return [
+    say(
+      "Not known: whether your timers are right, and whether InstallSnapshot drops conflicting entries. Such a mistake shows only if it makes something else go wrong.",
     ),
   ];
 }

@@ -69,6 +69,12 @@ test("with no failure, the answer says what so many seeds do not show", () => {
   assert.match(worded(checkOf([a], passing(a, 2))).limits[0] ?? "", /even a frequent bug/);
 });
 
+test("an answer without a bug says what no rule looks at", () => {
+  const blindSpot = /Not known: .*InstallSnapshot drops conflicting entries/;
+  assert.match(worded(checked([])).limits.join(), blindSpot);
+  assert.doesNotMatch(worded(checked([failing(c, unsaved)])).limits.join(), blindSpot);
+});
+
 test("failures with the same cause in the same function are one bug, with its tests and its shortest seed", () => {
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 14);
   const short = failing(d, moved, { seconds: 2, seed: "9-k3f9-D3D" });

@@ -2,7 +2,7 @@ import type { BookRuleId, Finding, SourcePlace } from "../../../rules/index.ts";
 import { idOf } from "../../translation/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
-import { handlerNamed } from "./code-jobs.ts";
+import { handlerNamed } from "./handlers.ts";
 import { functionPlace } from "./source-places.ts";
 
 /** The rules that one answer breaks by itself. For any other, an answer only shows an earlier mistake. */

@@ -1,4 +1,4 @@
-import { namesMethod } from "./code-jobs.ts";
+import { namesMethod } from "./handlers.ts";
 import { nameLineOf, ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from "./mistake.ts";
 import {
   anyMatches,

@@ -1,7 +1,7 @@
 import type { BookRuleId, Clue, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
-import { functionFor } from "./code-jobs.ts";
+import { functionFor } from "./handlers.ts";
 
 /**
  * The rules that may guess a function. Each has done so at least five times in `npm run trial -- recorder:planted`

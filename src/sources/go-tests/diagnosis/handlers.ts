@@ -1,22 +1,13 @@
-import type { Clue } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { GoStatement, StudentFunction } from "../lab/student-function.ts";
-
-/** The function that does the job which a clue names; undefined if it is not known. */
-export function functionFor(clue: Clue, code: StudentCode): StudentFunction | undefined {
-  if (clue.kind === "handler") return workingHandlerOf(clue.method, code);
-  return clue.kind === "commit" ? committers(code)[0] : undefined;
-}
 
 /** The function that the lab's network calls. */
 export function handlerNamed(method: string, code: StudentCode): StudentFunction | undefined {
   return code.named(method).find(({ type }) => type !== undefined);
 }
 
-const setsCommitIndex = /\.(?:last)?commit\w{0,12}(?:=[^=]|\+\+)/i;
-
 /** Some handlers only wrap the request and pass it through a channel. Another function then does the work. */
-function workingHandlerOf(method: string, code: StudentCode): StudentFunction | undefined {
+export function workingHandlerOf(method: string, code: StudentCode): StudentFunction | undefined {
   const handler = handlerNamed(method, code);
   if (handler === undefined || !handler.code.includes("<-") || /\bif\b/.test(handler.code)) {
     return handler;
@@ -49,17 +40,4 @@ function takersOf(type: string | undefined, code: StudentCode): readonly Student
 
 function bare(type: string): string {
   return type.replace("*", "");
-}
-
-/** The code in which a leader advances its commit index. A follower does so without counting. */
-function committers(code: StudentCode): readonly StudentFunction[] {
-  const setters = code.functions.filter((each) => {
-    return each !== code.make && setsCommitIndex.test(each.code);
-  });
-  const counts = ({ code: body }: StudentFunction) => /match|\/2\b|majority|quorum/i.test(body);
-  const isLeaders = (each: StudentFunction) =>
-    counts(each) && !/leaderCommit\b[^:]/i.test(each.code);
-  const callers = setters.flatMap((setter) => code.callersOf(setter));
-  const choices = [setters.filter(isLeaders), callers.filter(isLeaders), setters.filter(counts)];
-  return choices.find(({ length }) => length > 0) ?? setters;
 }

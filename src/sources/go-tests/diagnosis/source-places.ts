@@ -1,17 +1,16 @@
 import type { BookRuleId, Clue, Finding, SourcePlace } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { StudentFunction } from "../lab/student-function.ts";
-import { functionFor } from "./handlers.ts";
+import { workingHandlerOf } from "./handlers.ts";
 
 /**
- * The rules that may guess a function. Each has done so at least five times in `npm run trial -- recorder:planted`
+ * The rules that may guess a handler. Each has done so at least five times in `npm run trial -- recorder:planted`
  * and for real fixes, and was right in 80 % of them. No rule has earned a guessed line.
  */
 const guessingRules: readonly (BookRuleId | null)[] = [
   "committed-is-applied",
   "follower-commits-what-matches",
   "log-is-what-was-accepted",
-  "majority-commits",
   "next-index-finds-match",
   "previous-entry-is-checked",
   "refusal-has-reason",
@@ -35,7 +34,7 @@ export function sourcePlacesOf(
   if (!guessingRules.includes(rule)) return [];
   const [owner, ...others] = clues
     .filter(({ kind }) => kind !== "write")
-    .map((clue) => functionFor(clue, code));
+    .map((clue) => (clue.kind === "handler" ? workingHandlerOf(clue.method, code) : undefined));
   // If the evidence leaves several functions open, the first is right only every second time.
   const isOnlyOne = owner !== undefined && others.every((each) => each === owner);
   return isOnlyOne ? [functionPlace(owner)] : [];

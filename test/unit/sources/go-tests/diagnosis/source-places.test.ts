@@ -6,10 +6,6 @@ import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-cod
 import { parsedFiles } from "../../../../support/parsed-go.ts";
 
 const files = {
-  "config.go": `package raft
-func (cfg *config) applier(applyCh chan ApplyMsg) {
-	if (<-applyCh).CommandValid { cfg.commitIndex = match }
-}`,
   "node.go": `package raft
 func (n *Node) Replicate(in *Batch, out *Ack) {
 	// A comment is no statement.
@@ -28,7 +24,6 @@ func Make() *Node {
 	n := &Node{last_applied: 0}
 	go n.pump()
 	go n.decide(<-n.asked)
-	go n.push(1)
 	return n
 }`,
   "loop.go": `package raft
@@ -43,28 +38,12 @@ func (n *Node) decide(q question) {
   "peers.go": `package raft
 func (n *Node) fits(in *Batch) bool {
 	return n.log[in.PrevLogIndex].Term == in.PrevLogTerm
-}
-func (n *Node) send(to int, in *Batch, out *Ack) bool {
-	return n.peers[to].Call("Node.Replicate", in, out)
-}
-func (n *Node) push(to int) {
-	in, out := Batch{PrevLogIndex: n.next_idx[to] - 1}, Ack{}
-	if n.send(to, &in, &out) {
-		n.heard(to, &out)
-	}
-}
-func (n *Node) heard(to int, out *Ack) {
-	n.next_idx[to]--
-	if n.holders() > len(n.peers)/2 {
-		n.commit_idx = n.match[to]
-	}
 }`,
 };
 
 function places(
   clues: readonly Clue[] | undefined,
   more: Partial<Finding> = {},
-  texts: Readonly<Record<string, string>> = files,
 ): readonly string[] {
   const at = { seq: 0, time: 0, node: null, kind: "testBegan", name: "" } as const;
   const cited = cite("observed", "log-is-what-was-accepted");
@@ -78,7 +57,7 @@ function places(
   };
   return sourcePlacesOf(
     { ...finding, ...more },
-    new StudentCode(parsedFiles(Object.entries(texts))),
+    new StudentCode(parsedFiles(Object.entries(files))),
   ).map((place) => `${place.precision} ${place.file}:${place.line} ${place.function}`);
 }
 
@@ -92,14 +71,10 @@ test("a line of a stack is exact, whatever path leads to its file", () => {
   assert.deepEqual(places(clues), ["exact peers.go:3 fits", "exact other.go:7 "]);
 });
 
-function placesIn(clues: readonly Clue[], functions: string): readonly string[] {
-  return places(clues, {}, { "raft.go": `package raft\n${functions}` });
-}
-
 test("a function is named only if all clues lead to it", () => {
   const handler = { kind: "handler", method, variables: ["commitIndex"] } as const;
   assert.deepEqual(places([handler, handler]), ["function node.go:2 Replicate"]);
-  assert.deepEqual(places([handler, { kind: "commit" }]), []);
+  assert.deepEqual(places([handler, { kind: "handler", method: "Vote" }]), []);
   assert.deepEqual(places([handler, { kind: "caller", method }]), []);
 });
 
@@ -107,13 +82,9 @@ test("a handler that only passes the request through a channel leads to the code
   assert.deepEqual(places([{ kind: "handler", method: "Vote" }]), ["function loop.go:6 decide"]);
 });
 
-test("the code that commits is found by what it does, and never in the tester", () => {
-  assert.deepEqual(places([{ kind: "commit" }]), ["function peers.go:14 heard"]);
-});
-
 test("no function is guessed for a rule or a job that has not earned it in the trial", () => {
   assert.deepEqual(places([{ kind: "handler", method }], { rule: "heartbeat-resets-timer" }), []);
-  assert.deepEqual(places([{ kind: "reply", method }], { rule: "majority-commits" }), []);
+  assert.deepEqual(places([{ kind: "reply", method }], { rule: "next-index-finds-match" }), []);
   assert.deepEqual(places([{ kind: "restart" }]), []);
 });
 
@@ -121,35 +92,8 @@ test("a rule that blames no code gets no place from its call", () => {
   assert.deepEqual([places([], { method }), places(undefined, { method })], [[], []]);
 });
 
-test("a job that the program lacks has no place", () => {
-  assert.deepEqual(placesIn([{ kind: "commit" }], "func Make() {}"), []);
+test("a handler that the program lacks has no place", () => {
   assert.deepEqual(places([{ kind: "handler", method: "None" }]), []);
-});
-
-test("no place is guessed in code that nobody calls, but a function that is passed on counts", () => {
-  const of = (use: string) =>
-    placesIn(
-      [{ kind: "commit" }],
-      `func (n *Node) Count() { n.commitIndex++ }\nfunc Make() { ${use} }`,
-    );
-  assert.deepEqual(of("/* n.Count() */"), []);
-  assert.deepEqual(of("time.AfterFunc(1, n.Count)"), ["function raft.go:2 Count"]);
-});
-
-test("a function that only a test calls can be a place, and the test cannot", () => {
-  const texts = {
-    "own_test.go": "package raft\nfunc TestA() { n.commitIndex++; n.count() }",
-    "raft.go": "package raft\nfunc (n *Node) count() { n.commitIndex++ }\nfunc Make() {}",
-  };
-  assert.deepEqual(places([{ kind: "commit" }], {}, texts), ["function raft.go:2 count"]);
-});
-
-test("a generic function is followed like any other", () => {
-  for (const call of ["set(n.log)", "set[Entry](n.log)", "set[Entry](n.log, 1)", "n.log.set()"]) {
-    const functions = `func ${call.includes(".set") ? "(l *Log[T]) set" : "set[T any]"}(list []T) { n.commitIndex++ }
-func (n *Node) count() { ok = isMajority && ${call} }`;
-    assert.deepEqual(placesIn([{ kind: "commit" }], functions), ["function raft.go:3 count"], call);
-  }
 });
 
 test("of a guessed line only the function is named, unless a stack has a line in it", () => {
@@ -160,10 +104,4 @@ test("of a guessed line only the function is named, unless a stack has a line in
     "exact node.go:9 Replicate",
     "function node.go:11 pump",
   ]);
-});
-
-test("Make is known by its signature, so what it never calls is no place", () => {
-  const functions = `func (n *Node) count() { n.commitIndex++ }
-func New(ends []*labrpc.ClientEnd, me int, disk *Persister, out chan ApplyMsg) *Node {}`;
-  assert.deepEqual(placesIn([{ kind: "commit" }], functions), []);
 });

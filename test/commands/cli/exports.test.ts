@@ -265,11 +265,28 @@ test("without labels, only the lines that name their node are used, and the user
   const answer = await answerOn(t, { "e.txt": write(vaultLines.toReversed()) });
   assert.match(answer, /09:00:06 10\.4\.0\.1:8201 leads[\s\S]*09:01:30 10\.4\.0\.2:8201 leads/);
   assert.match(answer, /does not say which one printed each line/);
-  assert.doesNotMatch(answer, /start(?:s|ed) again/);
+  assert.doesNotMatch(answer, /start(?:s|ed) again|left out/);
   const ofOneNode = await answerOn(t, {
     "e.txt": write(vaultLines.filter(({ node }) => node === "n1")),
   });
   assert.doesNotMatch(ofOneNode, /does not say which/);
+});
+
+test("the lines that continue a row are named, also if they are most of the export", async (t) => {
+  const trace = `\n\nCaused by: disk full${"\n\tat write (store.go:7)".repeat(29)}`;
+  const lines = vaultLines.map((line, at) =>
+    at === 1 ? { ...line, text: line.text + trace } : line,
+  );
+  const named = /left out 30 lines without the export's time in front, first line 4\./;
+  for (const name of ["logcli.txt", "aws-logs-tail.log"]) {
+    const answer = await answerOn(t, { [name]: forms[name]?.(lines) ?? "" });
+    assert.match(answer, /n1 leads term 2 [\s\S]*n2 leads term 3 /, name);
+    assert.match(answer, named, name);
+  }
+  const withoutLabels = rows([], (line) => `${line.time.getTime()}\t${line.text}`);
+  const answer = await answerOn(t, { "e.txt": withoutLabels(lines) });
+  assert.match(answer, named);
+  assert.match(answer, /does not say which one printed each line/);
 });
 
 test("an export that breaks off is read up to there, and the user is told", async (t) => {

@@ -67,6 +67,7 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
     missed: sumOf("missed"),
   };
   const { ownFile: _, ...common } = first;
+  const ofPart = read.find((each) => each.notice !== null)?.notice ?? null;
   return {
     document: {
       ...common,
@@ -84,6 +85,6 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
         holes,
       })),
     },
-    notice: notice ?? read.find((each) => each.notice !== null)?.notice ?? null,
+    notice: notice && ofPart ? { kind: "several", notices: [notice, ofPart] } : (notice ?? ofPart),
   };
 }

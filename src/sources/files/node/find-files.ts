@@ -475,6 +475,8 @@ const refusals: ReadonlySet<FileNotice["kind"]> = new Set([
   "export",
   "largeExport",
   "unknownColumns",
+  "looseLines",
+  "several",
 ]);
 
 /** `isWanted` is true if one understood line is enough. */

@@ -38,6 +38,10 @@ export type FileNotice =
   | { readonly kind: "unknownColumns"; readonly names: readonly string[] }
   /** `count` rows of a table have too few or too many cells. `line` is the first of them, counted from 1. */
   | { readonly kind: "unfitRows"; readonly line: number; readonly count: number }
+  /** `count` lines of an export lack the store's time and labels. `line` is the first of them, counted from 1. */
+  | { readonly kind: "looseLines"; readonly line: number; readonly count: number }
+  /** An export has lost lines for several reasons. */
+  | { readonly kind: "several"; readonly notices: readonly FileNotice[] }
   | { readonly kind: "empty" }
   /** The file is a lab report, whatever its name says. */
   | { readonly kind: "report" }
@@ -74,6 +78,8 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   largeExport: "unreadable",
   unknownColumns: "unreadable",
   unfitRows: "unreadable",
+  looseLines: "unreadable",
+  several: "unreadable",
   empty: "empty-log",
   report: "unreadable",
   earlierRun: "not-compared",
@@ -126,6 +132,10 @@ export function fileNoticeText(notice: FileNotice): string {
     }
     case "unfitRows":
       return `The reading left out ${counted(notice.count, "row")} with more or fewer cells than the header, first in line ${notice.line}.`;
+    case "looseLines":
+      return `The reading left out ${counted(notice.count, "line")} without the export's time in front, first line ${notice.line}. Such a line may continue the row above it.`;
+    case "several":
+      return notice.notices.map(fileNoticeText).join(" ");
     case "empty":
       return "This file is empty.";
     case "report":

@@ -4,7 +4,9 @@ import { mostRowBytes, type ExportRow, type ReadRows, type TextPieces } from "./
 
 /** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
 export function lineRowsReaderFor(name: string, lines: readonly string[]): ReadRows | null {
-  const rows = lines.map(withoutColours).filter((line) => !besideRows.test(line));
+  const all = lines.map(withoutColours).filter((line) => !besideRows.test(line));
+  // Each row begins with its time. Its text may go on for many lines, as a stack trace does.
+  const rows = /^\d/.test(all[0] ?? "") ? all.filter((line) => /^\d/.test(line)) : all;
   // An export to S3 has a folder for each stream, with files such as 000000.gz. Their lines are not sorted.
   const form = (/\b\d{6}(?:\.gz)?$/.test(name) ? [ofS3, ...lineForms] : lineForms).find((each) => {
     const found = rows.flatMap((line) => each.exec(line)?.groups?.["message"] ?? []);
@@ -31,15 +33,22 @@ const hasOwnFrame = /^(?:\{ ?"|(?:\[\d{1,10}\] |raft|\[| {1,8})?\d{4}[-/]\d\d[-/
 /** Grafana and logcli say what was asked before they print the rows. */
 const besideRows = /^(?:\s{0,2}$|[A-Z][a-z ]{1,40}: |[\d/: ]{0,20}(?:https?:|Common labels))/;
 
+/** A line without the frame may continue the row above, or be a damaged row of another node. So it is only named. */
 async function readLineRows(
   form: RegExp,
   pieces: TextPieces,
   take: (row: ExportRow) => void,
 ): Promise<FileNotice | null> {
   let line = 0;
-  const handleLine = (text: string) => {
-    const fields = form.exec(withoutColours(text))?.groups;
+  let hasRows = false;
+  const loose = { count: 0, line: 0 };
+  const handleLine = (coloured: string) => {
+    const text = withoutColours(coloured);
+    const fields = form.exec(text)?.groups;
+    hasRows ||= fields !== undefined;
+    const isTitle = !hasRows && besideRows.test(text);
     if (fields !== undefined) take({ line, fields });
+    else if (!isTitle && text.trim() !== "" && loose.count++ === 0) loose.line = line + 1;
     line++;
   };
   let rest = "";
@@ -51,5 +60,5 @@ async function readLineRows(
     if (rest.length > mostRowBytes) return { kind: "export", why: "longRow" };
   }
   handleLine(rest);
-  return null;
+  return loose.count === 0 ? null : { kind: "looseLines", ...loose };
 }

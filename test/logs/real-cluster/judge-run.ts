@@ -121,16 +121,13 @@ function matched(
     const [nearest] = truth
       .filter((each) => !rows.has(each) && distanceTo(each) <= 1000)
       .toSorted((one, other) => distanceTo(one) - distanceTo(other));
-    // A paused node speaks of a leadership long after its end.
-    const own = truth.filter(
-      ({ node, names }) => basename(row.leader) === node || names.includes(row.leader),
+    // A paused leader acts as leader when it runs again, long after its successor's win.
+    const own = truth.findLast(
+      (each) =>
+        (basename(row.leader) === each.node || each.names.includes(row.leader)) &&
+        each.from <= (from ?? -Infinity) - Math.min(...offsets),
     );
-    const real =
-      basis === "win" || own.length === 0
-        ? nearest
-        : own.findLast(
-            (each) => each.from <= (from ?? Infinity) + tolerance - Math.min(...offsets),
-          );
+    const real = basis === "leaderWork" && own?.fault === "paused" ? own : nearest;
     if (real === undefined || rows.has(real)) invented.push(row);
     else rows.set(real, row);
   }
@@ -173,7 +170,8 @@ function* mistakesInEnd(
     return;
   }
   // A paused leader says this itself. Without its earlier lines, nothing shows the pause.
-  const isOwnReason = ending.kind === "lostMajority" && real.fault === "paused" && basis !== "win";
+  const isOwnReason =
+    ending.kind === "lostMajority" && real.fault === "paused" && basis === "leaderWork";
   if (!isRightKind(ending.kind, real) && !isOwnReason)
     yield { kind: "kind", text: `is told as ${ending.kind}` };
   if (ending.isHandover && !mayBeHandover(real, timeoutMillis)) {

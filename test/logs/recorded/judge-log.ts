@@ -1,3 +1,4 @@
+import type { Millis } from "../../../src/raft/index.ts";
 import { numberOfNode, type TrueLeader, type TrueTest } from "./true-tests.ts";
 
 /** The parts of the JSON of `leaders` and of `check` that are judged. */
@@ -20,10 +21,14 @@ interface ToldLeader {
 }
 
 /** Holds the answer for a log against its recording. "There may be more" does not excuse a false statement. */
-export function judgeLog({ answer, runs, findings }: ToldAboutLog, tests: readonly TrueTest[]) {
+export function judgeLog(
+  { answer, runs, findings }: ToldAboutLog,
+  log: string,
+  tests: readonly TrueTest[],
+) {
   const rows = runs.flatMap(({ leaders }) => leaders);
   const truth = tests.flatMap(({ leaders }) => leaders);
-  const pairs = paired(rows, truth);
+  const pairs = paired(rows, truth, timesOfLines(log, tests));
   const listed = runs.filter(({ leaders }) => leaders.length > 0);
   const hasPassed = tests.every((test) => test.hasPassed);
   const hasTwoLeaders = tests.some(({ leaders }) =>
@@ -48,22 +53,48 @@ export function judgeLog({ answer, runs, findings }: ToldAboutLog, tests: readon
     hasTwoLeaders,
     findsTwoLeaders: findings.some(({ code }) => code === "election-safety"),
     rows: rows.length,
+    rowsWithoutTerm: rows.filter(({ term }) => term === null).length,
     trueRows: pairs.size,
     leaderships: truth.filter(({ isSure }) => isSure).length,
   };
 }
 
-/** The largest set of rows that fit true leaderships in the same order. */
+/** Between two recorded prints, Go and the tester add at most this many lines. */
+const mostOtherLines = 50;
+
+/** The recorded time of each line, counted from 1. The recording lacks the date that Go's logger puts in front. */
+function timesOfLines(log: string, tests: readonly TrueTest[]): ReadonlyMap<number, Millis> {
+  const lines = log.split("\n");
+  const times = new Map<number, Millis>();
+  let read = 0;
+  for (const { text, time } of tests.flatMap(({ prints }) => prints)) {
+    const skipped = lines
+      .slice(read, read + mostOtherLines)
+      .findIndex((line) => line.includes(text));
+    if (skipped === -1) continue;
+    read += skipped + 1;
+    times.set(read, time);
+  }
+  return times;
+}
+
+/**
+ * The largest set of rows that fit true leaderships in the same order. Most nodes lead at some time, so a row
+ * without a term fits no leadership that begins after its line.
+ */
 function paired(
   rows: readonly ToldLeader[],
   truth: readonly TrueLeader[],
+  times: ReadonlyMap<number, Millis>,
 ): ReadonlySet<ToldLeader> {
   /** For each number of true leaderships, the best set among the rows so far. */
   let best: (readonly ToldLeader[])[] = [];
   for (const row of rows) {
     const next: typeof best = [[]];
-    for (const [at, { node, term }] of truth.entries()) {
-      const fits = numberOfNode(row.node) === node && (row.term ?? term) === term;
+    for (const [at, { node, term, since }] of truth.entries()) {
+      const isInTime = since <= (times.get(row.line) ?? Infinity);
+      const fits =
+        numberOfNode(row.node) === node && (row.term === null ? isInTime : row.term === term);
       const choices = [best[at + 1] ?? [], next[at] ?? [], fits ? [...(best[at] ?? []), row] : []];
       next.push(choices.reduce((one, other) => (other.length > one.length ? other : one)));
     }

@@ -39,14 +39,19 @@ for (const { parentPath: solution, name } of readdirSync(store, {
 })) {
   if (!name.endsWith(".log")) continue;
   const log = join(solution, name);
+  const printed = readFileSync(log, "utf8");
   const recording = log.replace(/log$/, "rafttrace");
   const tests = existsSync(recording) ? trueTestsIn(recording) : [];
   if (!tests.some(({ leaders }) => leaders.some(({ isSure }) => isSure)))
     console.log(`${log}: left out, no leader was recorded`);
-  else if (!hasPrints(readFileSync(log, "utf8"))) console.log(`${log}: left out, no prints`);
+  else if (!hasPrints(printed)) console.log(`${log}: left out, no prints`);
   else {
     const findings = JSON.parse((await jsonOf("check", log)) || "[]");
-    const verdict = judgeLog({ ...JSON.parse(await jsonOf("leaders", log)), findings }, tests);
+    const verdict = judgeLog(
+      { ...JSON.parse(await jsonOf("leaders", log)), findings },
+      printed,
+      tests,
+    );
     for (const text of verdict.falsehoods) console.log(`${log}: ${text}`);
     for (const code of verdict.falseErrors) console.log(`${log}: false error ${code}`);
     judged.push({ ...verdict, solution });
@@ -72,6 +77,7 @@ const figures = {
   ),
   "recorded leaderships": sum(({ leaderships }) => leaderships),
   "listed leaderships": sum(({ rows }) => rows),
+  "… without a term": sum(({ rowsWithoutTerm }) => rowsWithoutTerm),
   "… that are true": sum(({ trueRows }) => trueRows),
 };
 console.log(

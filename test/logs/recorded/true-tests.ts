@@ -1,5 +1,6 @@
 import { readFileSync } from "node:fs";
 import { getOrInsert } from "../../../src/platform/index.ts";
+import type { Millis } from "../../../src/raft/index.ts";
 import type { TraceEvent } from "../../../src/trace/index.ts";
 
 /** What the recording of one test shows. */
@@ -7,11 +8,15 @@ export interface TrueTest {
   readonly hasPassed: boolean;
   /** In the order of their terms. */
   readonly leaders: readonly TrueLeader[];
+  /** Only a run in virtual time records them. */
+  readonly prints: readonly { readonly text: string; readonly time: Millis }[];
 }
 
 export interface TrueLeader {
   readonly node: number;
   readonly term: number;
+  /** When the node has got its majority, or has first acted as leader. */
+  readonly since: Millis;
   /** False if the node has got a majority, but has sent nothing as leader. To name it is right, and so is silence. */
   readonly isSure: boolean;
 }
@@ -44,8 +49,15 @@ function trueTestOf(events: readonly TraceEvent[]): TrueTest {
     if (event.node === null) continue;
     const node = numberOfNode(event.node);
     if (event.kind === "crashed") crashes.set(event.node, event.seq);
-    if (event.kind === "roleChanged" && event.role === "leader")
-      leaders.set(keyOf(event.node, event.term), { node, term: event.term, isSure: true });
+    if (event.kind === "roleChanged" && event.role === "leader") {
+      const key = keyOf(event.node, event.term);
+      leaders.set(key, {
+        node,
+        term: event.term,
+        since: leaders.get(key)?.since ?? event.time,
+        isSure: true,
+      });
+    }
     if (
       event.kind === "sent" &&
       event.message.kind === "RequestVoteReply" &&
@@ -57,10 +69,11 @@ function trueTestOf(events: readonly TraceEvent[]): TrueTest {
     const key = keyOf(event.node, grant.term);
     const votes = 1 + getOrInsert(voters, key, () => new Set()).add(grant.from).size;
     if (2 * votes > size && !leaders.has(key))
-      leaders.set(key, { node, term: grant.term, isSure: false });
+      leaders.set(key, { node, term: grant.term, since: event.time, isSure: false });
   }
   return {
     hasPassed: events.some((event) => event.kind === "testEnded" && event.outcome === "passed"),
+    prints: events.filter((event) => event.kind === "printed"),
     leaders: [...leaders.values()].toSorted((one, other) => one.term - other.term),
   };
 }

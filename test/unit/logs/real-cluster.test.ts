@@ -145,6 +145,18 @@ test("the judge finds a leadership that is missing, invented, or given to anothe
   );
 });
 
+test("only a paused leader may be told long after its successor's win", () => {
+  const withLate = (late: number, basis: Leadership["basis"]) =>
+    withRows((rows) =>
+      rows.map((row, index) =>
+        index === late ? { ...row, basis, from: (rows[index + 1]?.from ?? NaN) + 2000 } : row,
+      ),
+    );
+  assert.deepEqual(withLate(paused, "leaderWork"), []);
+  assert.deepEqual(withLate(paused, "namedByOthers"), ["invented", "missing"]);
+  assert.deepEqual(withLate(killed, "leaderWork"), ["invented", "missing"]);
+});
+
 test("the second line must contain the longest time", () => {
   for (const text of ["28 to 31 s", "29 s", "at least 20 s", "unknown, because of a gap"]) {
     assert.deepEqual(withLongest(text), [], text);

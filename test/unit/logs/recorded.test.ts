@@ -1,21 +1,35 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { judgeLog, type ToldAboutLog } from "../../logs/recorded/judge-log.ts";
+import type { TrueTest } from "../../logs/recorded/true-tests.ts";
 
 // The judge of `npm run trial -- logs:recorded` must notice each kind of false statement.
 
-const leaders = [1, 2, 0].map((node, at) => ({ node, term: at + 1, isSure: true }));
+const leaders = [1, 2, 0].map((node, at) => ({
+  node,
+  term: at + 1,
+  since: 1000 * at,
+  isSure: true,
+}));
 
 /** `S1@1 S2@2 | S0@3` is two runs. */
-function judged(told: string, findings: ToldAboutLog["findings"] = []) {
+function judged(
+  told: string,
+  findings: ToldAboutLog["findings"] = [],
+  prints: TrueTest["prints"] = [],
+) {
   const runs = told.split(" | ").map((run) => ({
     name: "",
     doubt: null,
-    leaders: run
-      .split(" ")
-      .map((row, line) => ({ node: row.slice(0, 2), term: Number(row.slice(3)) || null, line })),
+    leaders: run.split(" ").map((row, at) => ({
+      node: row.slice(0, 2),
+      term: Number(row.slice(3)) || null,
+      line: at + 1,
+    })),
   }));
-  return judgeLog({ answer: [], runs, findings }, [{ hasPassed: true, leaders }]);
+  return judgeLog({ answer: [], runs, findings }, "10:00:00 a win", [
+    { hasPassed: true, leaders, prints },
+  ]);
 }
 
 test("a list may leave out leaders and terms", () => {
@@ -27,6 +41,11 @@ test("a wrong node, term, order or border is false, and so is a row that comes t
   for (const told of ["S2@1", "S1@4", "S0@? S1@?", "S1@1 | S2@2", "S1@1 S1@1"]) {
     assert.equal(judged(told).falsehoods.length, 1, told);
   }
+});
+
+test("a row without a term is false if its node leads only later", () => {
+  const falseAt = (time: number) => judged("S2@?", [], [{ text: "a win", time }]).falsehoods.length;
+  assert.deepEqual([falseAt(0), falseAt(1000)], [1, 0]);
 });
 
 test("an error about two leaders is false if each term has one", () => {

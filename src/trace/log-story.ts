@@ -16,6 +16,8 @@ const logClockSchema = v.object({
   first: v.pipe(v.number(), v.finite()),
   at: millisSchema,
   length: millisSchema,
+  /** Set if the lines are played without times. Then each takes one millisecond of the run. */
+  countsLines: v.exactOptional(v.literal(true)),
 });
 
 const logStorySchema = v.object({

@@ -5,7 +5,7 @@ import { dialects, sparseDialects, WrittenLog } from "./dialects.ts";
 
 /**
  * Writes two or three correct runs into one log, as a program does that appends to its file. Each run is ended at
- * a random time. The clock goes on after a pause; a counter may also begin again. Every error in such a log is false.
+ * a random time. The clock goes on after a pause, or begins again, as in virtual time. Every error in such a log is false.
  */
 export function appendedRuns(seed: number) {
   const chance = new Chance(seed ^ 0xa99e);
@@ -24,8 +24,7 @@ export function appendedRuns(seed: number) {
       { isFixed: true, checks: [] },
     );
     text += log.text;
-    const isTimeOfDay = /\d\d:\d\d:\d\d/.test(text);
-    start = pause == null && !isTimeOfDay ? 0 : start + length + (pause ?? 1_000);
+    start = pause == null ? 0 : start + length + pause;
   }
   return { dialect: dialect.name, text };
 }

@@ -2,7 +2,7 @@ import type { Finding } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { LabFolder } from "./lab-folder.ts";
 import type { TextPlace } from "../text/index.ts";
-import { clustersInSteps, traceOf, type LoggedTrace } from "../logs/index.ts";
+import { clustersInSteps, lineKey, traceOf, type LoggedTrace } from "../logs/index.ts";
 
 /** The run that the logs of a folder describe, with the errors that were found in it. */
 export interface LoggedRun extends LoggedTrace {
@@ -12,10 +12,15 @@ export interface LoggedRun extends LoggedTrace {
 /** Makes a run from the logs of a folder. Each step takes a few milliseconds. */
 export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   yield* folder.judgeInSteps();
-  const trace = yield* traceOf(yield* clustersInSteps(folder.view().labLogs));
+  // A complaint of the tester is no line of a node, and the lines that belong to it prove nothing.
+  const errors = [...folder.allProblems().values()]
+    .flat()
+    .filter(({ severity, code }) => severity === "error" && code !== "tester-complaint");
+  const proofs = new Set(errors.flatMap(({ at, because }) => [at, ...because].map(keyOf)));
+  const trace = yield* traceOf(yield* clustersInSteps(folder.view().labLogs), proofs);
   const events = new Map<string, TraceEvent>();
   for (const [seq, statement] of trace.lines.entries()) {
-    const key = statement && keyOf(statement.log.file, statement.line);
+    const key = statement && lineKey(statement.log.file, statement.line);
     // A line can have several events: a node enters a new term and then votes. The last event is the one that
     // the line is about.
     const event = trace.events[seq];
@@ -23,10 +28,10 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   }
   yield;
   const findings: Finding[] = [];
-  const eventAt = ({ file, range }: TextPlace) => events.get(keyOf(file, range.start.line));
-  for (const { severity, ...problem } of [...folder.allProblems().values()].flat()) {
+  const eventAt = (place: TextPlace) => events.get(keyOf(place));
+  for (const { severity: _, ...problem } of errors) {
     const blamed = eventAt(problem.at);
-    if (severity !== "error" || blamed === undefined) continue;
+    if (blamed === undefined) continue;
     const proof = [blamed, ...problem.because.flatMap((place) => eventAt(place) ?? [])];
     // The editor underlines the line to blame, which may be the first of two leaders. The panel must show the
     // moment in which both lead.
@@ -41,6 +46,6 @@ export function* runIn(folder: LabFolder): Generator<void, LoggedRun> {
   };
 }
 
-function keyOf(file: string, line: number): string {
-  return `${line} ${file}`;
+function keyOf({ file, range }: TextPlace): string {
+  return lineKey(file, range.start.line);
 }

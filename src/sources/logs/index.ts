@@ -21,7 +21,7 @@ export {
 } from "./answer/answer.ts";
 export type { Ending, TimeWithoutLeader } from "./answer/endings.ts";
 export { historyGapText } from "./answer/gap-text.ts";
-export { logPlaceText } from "./lines/place-text.ts";
+export { lineKey, logPlaceText } from "./lines/place-text.ts";
 export { signText, type ChangeSign } from "./answer/signs.ts";
 export { hoverOfLabLog } from "./editor/hover.ts";
 export { placeIn, receivesOf, sendOf, type LabLogs } from "./editor/messages.ts";
@@ -71,3 +71,4 @@ export {
   type WhatWasRead,
   whatWasRead,
 } from "./what-was-read.ts";
+export { unnamedProcessesIn } from "./runs/unnamed-processes.ts";

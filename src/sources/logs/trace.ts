@@ -14,7 +14,8 @@ import {
 import { accountsInSteps, type ClusterAccount } from "./answer/account.ts";
 import { answerLines, answerOf } from "./answer/answer.ts";
 import { timeToWin } from "./leaders/claims.ts";
-import { rivalLeadersIn } from "./leaders/guessed-leaders.ts";
+import { isGuessedRun } from "./leaders/guessed-leaders.ts";
+import { guessedLinesOf } from "./played/guessed-lines.ts";
 import { LinesAhead } from "./played/lines-ahead.ts";
 import { LoggedNodes, type OpenTrace } from "./played/logged-nodes.ts";
 import { unknownSpansOf } from "./played/unknown-spans.ts";
@@ -37,6 +38,10 @@ const pausePart = 0.03;
 /** The longest pause, so that the times of the timeline stay close to those since the first line. */
 const longestPause: Millis = 300;
 
+/** In a run without times, the lines are so far apart. The panel shows their numbers. */
+const step: Millis = 1;
+
+/** An old leader loses its role at the time of a win. At that event, the winner must not seem to lead yet. */
 const instant: Millis = 0.001;
 
 /** How many lines one step reads. */
@@ -44,21 +49,24 @@ const linesInStep = 500;
 
 /**
  * Makes a trace in which each cluster is a test. The trace contains only what the logs say. Each step takes a
- * few milliseconds.
+ * few milliseconds. `proofs` has the `lineKey` of each line that proves an error.
  */
-export function* traceOf(clusters: readonly LoggedCluster[]): Generator<void, LoggedTrace> {
+export function* traceOf(
+  clusters: readonly LoggedCluster[],
+  proofs: ReadonlySet<string>,
+): Generator<void, LoggedTrace> {
   const writer = new Writer();
   const accounts = yield* accountsInSteps(clusters);
-  for (const cluster of clusters) yield* writer.take(cluster, accounts.get(cluster));
+  for (const cluster of clusters) yield* writer.take(cluster, accounts.get(cluster), proofs);
   const { events, lines, gaps, ends, clocks } = writer;
   const told = [...accounts.values()];
-  const isGuessed = told.some(({ guess }) => guess !== undefined);
+  const isGuessed = clusters.some(isGuessedRun);
   const answer = [...answerLines(answerOf(told)), ...(isGuessed ? [guessedPictureText] : [])];
   return { events, lines, story: { answer, gaps, ends, clocks } };
 }
 
 const guessedPictureText =
-  'Guessed: all roles, terms and times below. To confirm your wording, run "Describe My Log Format…".';
+  'Shown: only leaders and errors, in their order. For votes, entries and times, run "Describe My Log Format…".';
 
 class Writer implements OpenTrace {
   readonly events: TraceEvent[] = [];
@@ -76,14 +84,27 @@ class Writer implements OpenTrace {
   /** For each node that is shown as leader by a guess, the hollow part of its bar. */
   readonly #openEnds = new Map<NodeId, Omit<UnsureEnd, "to"> & { to: Millis }>();
 
-  *take(cluster: LoggedCluster, account: ClusterAccount | undefined): Generator<void, void> {
-    const { test, group, statements } = cluster;
-    if (statements.length === 0) return;
+  *take(
+    whole: LoggedCluster,
+    account: ClusterAccount | undefined,
+    proofs: ReadonlySet<string>,
+  ): Generator<void, void> {
+    const { test, group } = whole;
+    if (whole.statements.length === 0) return;
+    this.#isGuessed = isGuessedRun(whole);
+    const told = account?.history.leaderships ?? [];
+    const { statements, leaderships } = this.#isGuessed
+      ? guessedLinesOf(whole, told, proofs)
+      : { statements: whole.statements, leaderships: told };
+    const cluster = { ...whole, statements };
     this.#statement = undefined;
-    this.#cluster({ kind: "testBegan", name: test?.name ?? (group || logsNameOf(statements)) });
+    this.#cluster({
+      kind: "testBegan",
+      name: test?.name ?? (group || logsNameOf(whole.statements)),
+    });
     this.#nameMembers(cluster);
     const { start, offset, length } = spanOf(statements);
-    const pause = Math.min(longestPause, length * pausePart);
+    const pause = this.#isGuessed ? step / 2 : Math.min(longestPause, length * pausePart);
     const times = timesOf(statements, this.#time + pause, start);
     const shift = start - this.#time - pause;
     this.clocks.push({
@@ -91,18 +112,16 @@ class Writer implements OpenTrace {
       first: start + offset * 60_000,
       at: start - shift,
       length,
+      ...(statements.every(({ time }) => time === null) && { countsLines: true }),
     });
     yield;
     const ahead = new LinesAhead();
-    yield* ahead.read(statements);
+    // A later line of a guessed leader is a new win. It does not show that the node has led on.
+    if (!this.#isGuessed) yield* ahead.read(statements);
     const unknown = unknownSpansOf(cluster, account, { times, shift, ahead });
     for (const gap of unknown.gaps) this.gaps.push(gap);
     for (const end of unknown.ends) this.ends.push(end);
-    this.#isGuessed = account?.guess !== undefined;
-    // A finding of two leaders in one term needs both in the picture.
-    const rivals = this.#isGuessed && !cluster.mayBeSeveralRuns ? rivalLeadersIn(cluster) : [];
-    const leaderships = [...(account?.history.leaderships ?? []), ...rivals];
-    const nodes = new LoggedNodes(this, ahead, leaderships, this.#isGuessed);
+    const nodes = new LoggedNodes(this, ahead, leaderships);
     const arrivals = arrivalsOfVotes(statements);
     const doubts = unknown.doubts.toReversed();
     for (const [at, each] of statements.entries()) {
@@ -119,6 +138,8 @@ class Writer implements OpenTrace {
       this.#carryVote(each, arrivals.get(each));
       if (at % linesInStep === 0) yield;
     }
+    // The last leader gets a bar, too.
+    if (this.#isGuessed) this.#time += pause;
     if (test?.hasPassed != null) {
       this.#statement = undefined;
       const outcome = test.hasPassed ? "passed" : "failed";
@@ -173,9 +194,7 @@ class Writer implements OpenTrace {
     if (open !== undefined) open.to = Math.max(open.from, this.#time);
     if (!leads) this.#openEnds.delete(node);
     else if (open?.term !== term) {
-      // The lines before the win may have the same time. The node must not seem to lead at those.
-      const from = this.#time + instant;
-      const end = { node, term, from, to: from };
+      const end = { node, term, from: this.#time + instant, to: this.#time + instant };
       this.#openEnds.set(node, end);
       this.ends.push(end);
     }
@@ -205,15 +224,15 @@ function timesOf(
 ): readonly Millis[] {
   let now = begin;
   return statements.map(({ time }, at) => {
-    now = Math.max(now, time === null ? now + Math.min(at, 1) : begin + time - start);
+    now = Math.max(now, time === null ? now + Math.min(at, 1) * step : begin + time - start);
     return now;
   });
 }
 
-/** The time from the first line to the last. If the lines have no times, each takes a millisecond. */
+/** The time from the first line to the last. If the lines have no times, each takes one step. */
 function spanOf(statements: readonly NodeStatement[]) {
   const { time: start, offset } = statements.find(({ time }) => time !== null) ?? { offset: 0 };
-  if (start == null) return { start: 0, offset, length: statements.length - 1 };
+  if (start == null) return { start: 0, offset, length: Math.max(0, statements.length - 1) * step };
   const last = statements.findLast(({ time }) => time !== null)?.time ?? start;
   return { start, offset, length: Math.max(0, last - start) };
 }

@@ -63,6 +63,7 @@ const lossyCases = [
   ["nomad", "warn", "a node that is known by its file and by its address"],
   ["nomad", "sort-warn", "warnings of all nodes in one file"],
   ["nats", "excerpt-8", "a node that names itself only at its next start"],
+  ["nats", "sort-excerpt-8", "processes that never name their node"],
   ["vault", "warn", "wins that are not printed"],
   ["nomad", "excerpt-5", "a paused leader that gives up late"],
   ["nomad", "sort-excerpt-1", "an excerpt that begins in an election"],

@@ -56,7 +56,8 @@ suite("logs of other programs", () => {
     const shown = async () => (await texts(".status-line")).join(" ");
     // S1 is to blame, but the panel shows the later moment in which S0 leads, too.
     assert.match(await shown(), /S0 leads/);
-    await click(".view-line:has-text('VOTE S1 starts election')");
+    // This line is not played, so the panel shows the one above it.
+    await click(".view-line:has-text('VOTE S0 starts election')");
     await until("the moment of the line that was clicked", async () => {
       return (await shown()).includes("S0 leads") ? undefined : true;
     });

@@ -60,6 +60,7 @@ export function readingText({ read, skipped }: LogsRead): string {
     failedTests.count > 0 && `The tester reports ${testerText(failedTests, "failed test")}.`,
     complaints.count > 0 && `The tester has ${testerText(complaints, "complaint")}.`,
     logs === 0 &&
+      read.ofNobody === 0 &&
       `No line of a node was understood. To teach Raft Lab your wording, run ${teaching}`,
     logs > 0 && read.leaderships === 0 && noLeaderText(missed + read.guesses > 0),
     read.isGuessed &&

@@ -104,15 +104,22 @@ export class LinesOfRun implements Disposable {
   #travelTo(editor: TextEditor): void {
     const file = this.#fileIn(editor);
     if (file === undefined || this.#panel.run !== this.#run) return;
-    const { line } = editor.selection.active;
-    const isThere = (statement: LoggedRun["lines"][number]) =>
-      statement !== undefined && statement.log.file === file && statement.line === line;
-    const seq = this.#logged.lines.findLastIndex(isThere);
+    const seq = this.#lastEventUpTo(file, editor.selection.active.line);
     if (seq === -1 || seq + 1 === this.#seq) return;
     this.#seq = seq + 1;
     this.#panel.session?.seek(seq + 1);
     this.#mark(false);
     this.#panel.refresh();
+  }
+
+  /** The last event of this line, or else of the nearest line above it that is played; -1 if there is none. */
+  #lastEventUpTo(file: string, line: number): number {
+    let nearest = { seq: -1, line: 0 };
+    for (const [seq, each] of this.#logged.lines.entries()) {
+      if (each?.log.file === file && nearest.line <= each.line && each.line <= line)
+        nearest = { seq, line: each.line };
+    }
+    return nearest.seq;
   }
 
   #fileIn({ document }: TextEditor): string | undefined {

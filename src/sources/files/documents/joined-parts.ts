@@ -2,6 +2,7 @@ import { getOrInsert } from "../../../platform/index.ts";
 import {
   isAddress,
   moment,
+  unnamedProcessesIn,
   writerOf,
   type LabLog,
   type PlacedStatement,
@@ -17,7 +18,8 @@ export function withJoinedParts(log: LabLog): LabLog {
   const blocks = blocksIn(
     [...statements, ...troubles].toSorted((one, other) => one.line - other.line),
   );
-  if (blocks.length < 2) return log;
+  // `sort` makes a block of each process, and the next block may be of any node.
+  if (blocks.length < 2 || unnamedProcessesIn(log).size > 0) return log;
   const parts = blocks.map((lines, at) => {
     const [from, to] = [lines[0]?.line ?? 0, blocks[at + 1]?.[0]?.line ?? Infinity];
     const isOwn = ({ line }: { readonly line: number }) => line >= from && line < to;

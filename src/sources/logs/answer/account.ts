@@ -10,7 +10,7 @@ import { logPlaceText } from "../lines/place-text.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
-import { hasOnlyWarnings, type NodeStatement } from "../runs/node-statement.ts";
+import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-statement.ts";
 import { lastFirstTerm } from "../runs/terms-across.ts";
 import { leadershipEndingOf, type Ending } from "./endings.ts";
 import {
@@ -212,7 +212,7 @@ function* accountOf(
     .toSorted((one, other) => one.from - other.from);
   const mayHideSpells =
     gaps.length > 0 ||
-    (spells.length === 0 && beginsInChange(statements, succession.claims[0])) ||
+    beginsInChange(statements, succession.claims[0]) ||
     restart !== undefined ||
     seen.length < searches.length ||
     changes.length < leaderships.length - 1 ||
@@ -257,10 +257,9 @@ function beginsInChange(
   first: LeaderClaim | undefined,
 ): boolean {
   if (first === undefined || (first.term ?? Infinity) <= lastFirstTerm) return false;
-  return (
-    first.basis === "win" ||
-    statements.slice(0, first.first.place).some(({ said }) => said.kind !== "starts")
-  );
+  const before = statements.slice(0, first.first.place);
+  if (before.some(isStart)) return false;
+  return first.basis === "win" || before.some(({ said }) => said.kind !== "starts");
 }
 
 const noSigns: readonly ChangeSign[] = [];

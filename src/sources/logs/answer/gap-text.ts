@@ -19,6 +19,7 @@ export function historyGapText({
     leader: `${shownText(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
     secondWin: `${shownText(node)} wins again, and no line shows that it lost in between`,
     unread: "a line seems to tell of a win, but was not understood",
+    nobody: "a node wins, and nothing shows which one",
     level: "the lines about Raft are only warnings, which do not show a win",
   };
   return `${reasons[kind]} (${logPlaceText(file, line)})`;

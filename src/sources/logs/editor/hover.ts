@@ -41,9 +41,7 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),
   ];
-  const isUntold =
-    guessed !== undefined &&
-    (guessed.doubt !== null || (said.kind === "leads" && leadership === undefined));
+  const isUntold = guessed !== undefined && leadership === undefined;
   const meaning = isUntold ? `This line may mean: ${text}` : text;
   return [meaning, ...notes].map((each) => [{ kind: "text", text: each }]);
 }

@@ -1,6 +1,6 @@
 import { addToGroup, countWhile, grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
-import { lineCountsOf } from "../runs/document.ts";
+import { lineCountsOf, type LabLog } from "../runs/document.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { GapSign, LeaderClaim } from "./leader-claim.ts";
 import { TermSurvey } from "./term-lines.ts";
@@ -55,7 +55,7 @@ export function gapsIn(
     const precedesStart = later === undefined || startsUpTo(later.first.place) > starts;
     return survey.starts.length === 0 || (followsStart && precedesStart);
   });
-  const signs = [...doubts, ...survey.signs(), ...unread];
+  const signs = [...doubts, ...survey.signs(), ...unread, ...winsOfNobodyIn(statements)];
   const ofLines = grouped(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
   const below = (term: Term) => countWhile(ofTerms, (sign) => firstTermOf(sign) < term);
@@ -133,6 +133,18 @@ function unreadWinsIn(statements: readonly NodeStatement[]): readonly GapSign[] 
     found.push({ kind: "unread", terms: null, step: { at, place }, node: "", line });
   }
   return found;
+}
+
+/** Each sign has the place of the last statement before its win. */
+function winsOfNobodyIn(statements: readonly NodeStatement[]): readonly GapSign[] {
+  const ofLogs = new Map<LabLog, NodeStatement>();
+  for (const at of statements) if (at.log.winsOfNobody !== undefined) ofLogs.set(at.log, at);
+  return [...ofLogs].flatMap(([{ winsOfNobody = [] }, at]) =>
+    winsOfNobody.map(({ line, statement: win }): GapSign => {
+      const place = countWhile(statements, ({ time }) => (time ?? 0) < (win.time ?? 0)) - 1;
+      return { kind: "nobody", terms: null, step: { at, place }, node: "", line };
+    }),
+  );
 }
 
 const firstTermOf = ({ terms }: GapSign) => terms?.from ?? 0;

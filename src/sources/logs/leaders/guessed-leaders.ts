@@ -1,8 +1,9 @@
-import { addToGroup, grouped } from "../../../platform/index.ts";
+import { addToGroup } from "../../../platform/index.ts";
 import { logPlaceText } from "../lines/place-text.ts";
 import { shownText } from "../../text/index.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LabLog } from "../runs/document.ts";
+import { leaderNamedIn } from "../runs/node-statement.ts";
 import { isUnnamed, nodeInName } from "../runs/writers.ts";
 import { successionInSteps, successionOf, type Leadership } from "./leaderships.ts";
 
@@ -21,8 +22,19 @@ export interface GuessedLeaders {
 /** False for a known program, and if the user has described a line that shows a leader. */
 export function isGuessedRun(cluster: LoggedCluster): boolean {
   const { leaderships } = successionOf(cluster);
-  const lines = leaderships.length > 0 ? leaderships : cluster.statements;
-  return lines.length > 0 && lines.every(({ isGuess }) => isGuess);
+  if (leaderships.length > 0) return leaderships.every(({ isGuess }) => isGuess);
+  const log = cluster.statements[0]?.log;
+  return (
+    log !== undefined && cluster.statements.every(({ isGuess }) => isGuess) && !hasDescribedWin(log)
+  );
+}
+
+/** A run without a leader has the same wording as the other runs of its log. */
+function hasDescribedWin({ forms, statements }: LabLog): boolean {
+  return (
+    forms.length > 0 &&
+    statements.some(({ statement: { said, isGuess } }) => said.kind === "leads" && !isGuess)
+  );
 }
 
 /** The runs of one log have the same wording. So if one of them is misread, no leader of the others is told. */
@@ -48,14 +60,6 @@ export function* guessedLeadersIn(
     for (const run of runs) found.set(run, { leaderships: flaw ? [] : toldLeadersOf(run), doubt });
   }
   return found;
-}
-
-/** The leaderships that share their term with another node. The rules decide whether that is an error. */
-export function rivalLeadersIn(run: LoggedCluster): readonly Leadership[] {
-  const withTerms = successionOf(run).leaderships.filter(({ term }) => term !== null);
-  return [...grouped(withTerms, ({ term }) => term).values()]
-    .filter((rows) => rows.some(({ leader }) => leader !== rows[0]?.leader))
-    .flat();
 }
 
 function toldLeadersOf(run: LoggedCluster): readonly Leadership[] {
@@ -121,13 +125,16 @@ function flawInNodes(run: LoggedCluster): Flaw | null {
 
 /** A number that never changes may be taken for the node. A name such as `S1`, or a node's own file, rules that out. */
 function onlyOneNode(runs: readonly LoggedCluster[]): Flaw | null {
-  const first = runs[0]?.statements[0];
-  const isAlone = runs.every(({ statements }) =>
-    statements.every(({ node }) => node === first?.node),
-  );
-  const hasOwnFile = nodeInName(first?.log.ownFile ?? first?.log.file ?? "") !== null;
-  const mayBeBareNumber = /^node \d{1,3}$/.test(first?.node ?? "");
-  return isAlone && mayBeBareNumber && !hasOwnFile
+  const names = new Set<string>();
+  for (const { statements } of runs) {
+    for (const at of statements)
+      names.add(isUnnamed(at.node) ? (leaderNamedIn(at) ?? at.node) : at.node);
+  }
+  const [name = "", other] = [...names].filter((each) => !isUnnamed(each));
+  const log = runs[0]?.statements[0]?.log;
+  const hasOwnFile = nodeInName(log?.ownFile ?? log?.file ?? "") !== null;
+  const mayBeBareNumber = /^node \d{1,3}$/.test(name);
+  return other === undefined && mayBeBareNumber && !hasOwnFile
     ? { text: "all lines seem to be from one node" }
     : null;
 }

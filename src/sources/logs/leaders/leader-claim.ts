@@ -51,9 +51,10 @@ export interface GapSign {
    * - `leader`: the line shows `node` as leader, but no line confirms it.
    * - `secondWin`: `node` wins again, and no line shows that it lost in between.
    * - `unread`: the line seems to tell of a win, but was not understood.
+   * - `nobody`: the line tells of a win, and nothing shows which node has printed it.
    * - `level`: the log has only warnings, and a win is none.
    */
-  readonly kind: "terms" | "outcome" | "leader" | "secondWin" | "unread" | "level";
+  readonly kind: "terms" | "outcome" | "leader" | "secondWin" | "unread" | "nobody" | "level";
   /** The first and the last term that may have had a leader; null if the lines do not show them. */
   readonly terms: { readonly from: Term; readonly to: Term } | null;
   readonly step: NumberedStatement;

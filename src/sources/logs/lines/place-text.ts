@@ -4,3 +4,8 @@ import { shownText } from "../../text/index.ts";
 export function logPlaceText(file: string, line: number): string {
   return `${shownText(file, 1_000)}:${line + 1}`;
 }
+
+/** The key of a line in a map or a set. */
+export function lineKey(file: string, line: number): string {
+  return `${line} ${file}`;
+}

@@ -84,3 +84,19 @@ export function sourceIn(prefix: string): string {
 export function nodeOfSource(source: string): string {
   return /^\W{0,3}(?:pod\/)?([\w.-]{1,80})/.exec(source)?.[1] ?? source;
 }
+
+/**
+ * The number of the process in a source, and the rest of its text. Both are the same wherever a reader has cut
+ * the text in front of the line: `a etcd[9]`, `a etcd[9]: raft`.
+ */
+export function processOfSource(source: string): {
+  readonly place: string;
+  readonly id: string | null;
+} {
+  const id = /\[(\d{1,10})\]/.exec(source)?.[1] ?? null;
+  const place = source
+    .replaceAll(/\[ {0,9}[\d.]{1,20}\]|\bstd(?:out|err) [FP]\b|(?<!\S)raft$|[:|[\]]/g, " ")
+    .replaceAll(/ {2,200}/g, " ")
+    .trim();
+  return { place, id };
+}

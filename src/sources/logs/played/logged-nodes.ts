@@ -17,6 +17,7 @@ import {
   type NodeView,
 } from "../../../trace/index.ts";
 import type { Leadership } from "../leaders/leaderships.ts";
+import { lineKey } from "../lines/place-text.ts";
 import type { PrintedState } from "../lines/statement.ts";
 import { termOf, type NodeStatement, type NodeStatementOf } from "../runs/node-statement.ts";
 import type { LinesAhead, OwnClaim } from "./lines-ahead.ts";
@@ -48,21 +49,13 @@ export class LoggedNodes {
   readonly #settledTerms = new Map<NodeId, Term>();
   /** The lines with which the leaderships of the history begin. */
   readonly #wins: ReadonlySet<string>;
-  /** True if the wording is guessed. Then only the leaders of the history are shown, and none steps down. */
-  readonly #isGuessed: boolean;
   /** The place of the line that is read. */
   #at = 0;
 
-  constructor(
-    trace: OpenTrace,
-    ahead: LinesAhead,
-    leaderships: readonly Leadership[],
-    isGuessed: boolean,
-  ) {
-    this.#isGuessed = isGuessed;
+  constructor(trace: OpenTrace, ahead: LinesAhead, leaderships: readonly Leadership[]) {
     this.#trace = trace;
     this.#ahead = ahead;
-    this.#wins = new Set(leaderships.map(({ file, line }) => placeOf(file, line)));
+    this.#wins = new Set(leaderships.map(({ file, line }) => lineKey(file, line)));
     this.#leaders = new Set(
       leaderships.flatMap(({ leader, term }) => [`${term} ${leader}`, `null ${leader}`]),
     );
@@ -119,13 +112,11 @@ export class LoggedNodes {
       case "stands":
         return this.#stand(statement, term);
       case "leads": {
-        if (this.#wins.has(placeOf(statement.log.file, statement.line)))
-          return this.#become(id, "leader", term);
         // Some programs print one win in several lines.
-        if (this.#has(id, "leader", term)) return;
-        return this.#isGuessed
-          ? this.#mention(id, { kind: "roleUnknown" })
-          : this.#become(id, "leader", term);
+        const isRepeat =
+          this.#has(id, "leader", term) &&
+          !this.#wins.has(lineKey(statement.log.file, statement.line));
+        return isRepeat ? undefined : this.#become(id, "leader", term);
       }
       case "actsAsLeader":
         return this.#actAs(id, "leader", term);
@@ -169,17 +160,13 @@ export class LoggedNodes {
   #become(id: NodeId, role: Role["kind"], term: Term | null): void {
     if (term !== null && role !== "candidate") this.#settledTerms.set(id, term);
     this.#doubtOthers(id, term, role === "leader");
-    // The leader may have crashed and started again, in lines that were not understood.
-    const mayHaveCrashed =
-      this.#isGuessed && role === "follower" && this.#node(id).role === "leader";
-    if (term === null || mayHaveCrashed) this.#mention(id, { kind: "role", role, term });
+    if (term === null) this.#mention(id, { kind: "role", role, term });
     else this.#trace.add(id, { kind: "roleChanged", role, term });
   }
 
   /** A line shows the role. A heartbeat of an old term may be printed after the node has stepped down. */
   #actAs(id: NodeId, role: Role["kind"], term: Term | null): void {
     if (this.#has(id, role, term) || (term !== null && term < this.#node(id).currentTerm)) return;
-    if (role === "leader" && !this.#mayLead(id, term)) return this.#reach(id, term);
     // Without terms, two leaders that send heartbeats in turn would depose each other again and again.
     if (term !== null) this.#doubtOthers(id, term, role === "leader");
     this.#mention(id, { kind: "role", role, term });
@@ -207,8 +194,7 @@ export class LoggedNodes {
       }
     }
     this.#showFollower(id, term);
-    if (this.#isMember(leader) && this.#mayLead(leader, term))
-      this.#trace.add(id, { kind: "leaderKnown", leaderId: leader });
+    if (this.#isMember(leader)) this.#trace.add(id, { kind: "leaderKnown", leaderId: leader });
   }
 
   /** Only a follower names another leader, or votes for another node (§5.2). A line of its own may differ. */
@@ -323,10 +309,6 @@ export class LoggedNodes {
     );
   }
 
-  #mayLead(id: NodeId, term: Term | null): boolean {
-    return !this.#isGuessed || this.#leaders.has(`${term} ${id}`);
-  }
-
   #isSilent(id: NodeId): boolean {
     return this.#silent.has(id) || this.#node(id).logged.isHearsay;
   }
@@ -344,8 +326,4 @@ export class LoggedNodes {
     invariant(node?.logged !== undefined, "every node of which a line tells has appeared");
     return { ...node, logged: node.logged };
   }
-}
-
-function placeOf(file: string, line: number): string {
-  return `${line} ${file}`;
 }

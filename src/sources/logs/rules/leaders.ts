@@ -47,8 +47,9 @@ export function* judgeLeaders(
     if (isStatementOf(statement, "votes")) addToGroup(votes, ownTerm, statement);
     const claim = claims.get(statement);
     const term = claim?.term ?? 0;
-    // A node's term never falls. If a line has an older term, the term is a fixed text and proves nothing.
-    if (claim === undefined || term === 0 || term < before.term) return;
+    if (claim === undefined || term === 0) return;
+    // An older term may be a fixed text. But a node that has stood for it again has lost its own term.
+    if (term < before.term && !(statement.isGuess && claim.wasElected)) return;
     const leader = { statement, before, claim };
     const [first, second] = terms.get(term) ?? [];
     if (isContested.get(term) === false && !countedOldVotes(leader, term)) plainTerms++;
@@ -95,6 +96,8 @@ function doubtAboutTwo(
   for (const leader of leaders) {
     const { claim, statement } = leader;
     if (!statement.isGuess) continue;
+    if (term < leader.before.term)
+      return `${claim.leader} was in term ${leader.before.term} before`;
     if (claim.basis !== "win") return `no line shows that ${claim.leader} wins this term`;
     // The term of a win is weak if it is taken from a line that may have been printed before the increment.
     if (!claim.isTermPrinted) return `the term of ${claim.leader} is taken from other lines`;

@@ -3,7 +3,7 @@ import { type Details, type Findings, type ProblemKind, shownText } from "../../
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
-import { stretchesBetweenBorders } from "../runs/possible-borders.ts";
+import { possibleBordersIn } from "../runs/possible-borders.ts";
 import { statementText } from "../lines/statement-text.ts";
 import { placeOfLine, related } from "./places.ts";
 
@@ -61,13 +61,11 @@ export class LogVerdicts {
   ): Generator<void, void> {
     // The tester's lines are certain borders.
     const needsBorders = kind.severity === "error" && breaches.length > 0 && cluster.test === null;
-    const stretches = yield* stretchesBetweenBorders(needsBorders ? cluster.statements : []);
+    const mayBeApart = yield* possibleBordersIn(needsBorders ? cluster.statements : []);
     const guessed = breaches.filter(restsOnGuess).length;
     const isMisread = guessed >= fewestRepeats && 3 * guessed >= chances;
     for (const breach of breaches) {
-      const crossesBorder = breach.others.some(
-        (other) => stretches.get(other) !== stretches.get(breach.at),
-      );
+      const crossesBorder = breach.others.some((other) => mayBeApart(other, breach.at));
       const mayBeMixed =
         crossesBorder ||
         cluster.mayBeSeveralRuns ||

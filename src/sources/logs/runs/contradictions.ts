@@ -41,7 +41,7 @@ export function* misreadingIn(run: Statements): Generator<void, Contradiction | 
   const ofGuesses = run.some(({ isGuess }) => isGuess)
     ? [secondWin, ...ofFields, unseenLeader]
     : [];
-  for (const check of [fallingTerm, refusalWithoutTry, unreadDate, ...ofGuesses]) {
+  for (const check of [fallingTerm, refusalWithoutTry, newsWithoutWin, unreadDate, ...ofGuesses]) {
     const found = check([run]);
     if (found !== undefined) return found;
     yield;
@@ -137,6 +137,34 @@ function refusalWithoutTry([run = []]: readonly Statements[]): Doubt | undefined
   if (found === undefined) return undefined;
   const text = `${shownText(found.at.node)} refuses ${shownText(found.candidate)} when that node asks for no vote, so their clocks may differ`;
   return { at: found.at, text };
+}
+
+/**
+ * A follower names the new leader in the moment of its win. After a start or a pause it is late. But if it names
+ * a winner after another node's win more often than it is in time, its clock differs.
+ */
+function newsWithoutWin([run = []]: readonly Statements[]): Doubt | undefined {
+  const wins = run.filter(
+    ({ said, time, isGuess }) => said.kind === "leads" && time !== null && !isGuess,
+  );
+  const winners = new Set(wins.map(({ node }) => node));
+  const inTime = new Map<string, NodeStatement[]>();
+  const misplaced = new Map<string, NodeStatement[]>();
+  for (const at of run) {
+    const { node, said, time } = at;
+    const leader = said.kind === "knowsLeader" && !at.isGuess ? newsIn(at) : null;
+    if (leader === null || time === null || !winners.has(leader)) continue;
+    const last = wins[countWhile(wins, (win) => (win.time ?? 0) <= time + moment) - 1];
+    if (last === undefined) continue;
+    if (last.node !== leader) addToGroup(misplaced, node, at);
+    else if (time - (last.time ?? 0) <= moment) addToGroup(inTime, node, at);
+  }
+  const [at] = [...misplaced].flatMap(([node, lines]) =>
+    lines.length > (inTime.get(node)?.length ?? 0) ? lines : [],
+  );
+  if (at === undefined) return undefined;
+  const text = `${shownText(at.node)} names ${shownText(newsIn(at) ?? "")} as leader when another node has won last, so their clocks may differ`;
+  return { at, text };
 }
 
 /** Between two wins, a node must be a candidate. If a follower wins at once, several nodes are taken for one. */

@@ -37,6 +37,8 @@ export interface LabLog {
   readonly ownFile?: string;
   /** True if a start belongs to nobody. Then a leader that becomes a follower may have crashed. */
   readonly hidesStarts?: boolean;
+  /** The wins that belong to nobody, and of which no other line of their process tells. */
+  readonly winsOfNobody?: readonly PlacedStatement[];
   /** The rotated parts of this log that have only troubles. */
   readonly quietParts?: readonly LabLog[];
 }

@@ -34,7 +34,7 @@ function isFullyTimed(log: Statements): boolean {
 }
 
 /** etcd 3.4 prints whole seconds in some lines, and fractions in others. Such a line keeps its place. */
-function timeAfter(before: Millis, time: Millis | null): Millis {
+export function timeAfter(before: Millis, time: Millis | null): Millis {
   return time === null || time === Math.floor(before / 1000) * 1000 ? before : time;
 }
 

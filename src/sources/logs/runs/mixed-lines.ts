@@ -1,10 +1,14 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import { everyGroup, type PlacedStatement, type Statement } from "../lines/statement.ts";
+import { moment } from "../lines/times.ts";
 import { replicaSet } from "../programs/mongodb.ts";
+import { metaGroup } from "../programs/nats.ts";
 import type { LabLog } from "./document.ts";
+import { timeAfter } from "./in-order.ts";
+import { unnamedProcessesIn } from "./unnamed-processes.ts";
 
-// Most lines of Consul, Nomad, Vault and MongoDB do not name their node. If the logs of several nodes are merged
-// without labels, as by `sort`, such a line may be from any of them. It then belongs to nobody.
+// Most lines of Consul, Nomad, Vault, MongoDB and NATS do not name their node. If the logs of several nodes are
+// merged without labels, as by `sort`, such a line may be from any of them. It then belongs to nobody.
 
 /** The lines of a known program that nothing assigns to a node. `log` is a whole file, or one of its parts. */
 export function linesOfNobody(
@@ -15,12 +19,14 @@ export function linesOfNobody(
   for (const lines of [log.statements, log.troubles]) {
     for (const placed of lines) {
       const { statement } = placed;
-      if (!isOfOneGroup(statement)) continue;
-      getOrInsert(labels, statement.source, () => new Label()).take(statement);
+      if (statement.isOfStudent) continue;
+      if (isOfOneGroup(statement))
+        getOrInsert(labels, statement.source, () => new Label()).take(statement);
       if (statement.node === null) nameless.push(placed);
     }
   }
-  const mixed = new Set([...labels].flatMap(([source, label]) => (label.isMixed() ? source : [])));
+  const mixed = new Set(unnamedProcessesIn(log));
+  for (const [source, label] of labels) if (label.isMixed()) mixed.add(source);
   return new Set(nameless.filter(({ statement }) => mixed.has(statement.source)));
 }
 
@@ -28,10 +34,9 @@ export function linesOfNobody(
 export function withoutLinesOfNobody(log: LabLog): LabLog {
   const lost = linesOfNobody(log);
   if (lost.size === 0) return log;
-  const kept = log.statements.filter((each) => !lost.has(each));
-  // `sort` puts lines of JSON in the order of their first field, which may be the level.
-  if (kept.every(({ statement }) => statement.time !== null))
-    kept.sort((one, other) => secondOf(one) - secondOf(other));
+  const kept = byTime(log.statements.filter((each) => !lost.has(each)));
+  // Under a label whose lines name nodes, another line tells of the same win.
+  const sources = new Set(kept.map(({ statement }) => statement.source));
   const [first, ...rest] = kept;
   const pairs = log.statements.flatMap(({ statement: { said } }) =>
     "aliases" in said ? (said.aliases ?? []) : [],
@@ -48,21 +53,33 @@ export function withoutLinesOfNobody(log: LabLog): LabLog {
     troubles: log.troubles.filter((each) => !lost.has(each)),
     holes: [],
     hidesStarts: [...lost].some(({ statement }) => isStart(statement)),
+    winsOfNobody: [...lost].filter(
+      ({ statement }) => isWin(statement) && !sources.has(statement.source),
+    ),
   };
 }
 
-/** Some programs print whole seconds in some lines, and fractions in others. */
-function secondOf({ statement }: PlacedStatement): number {
-  return Math.floor((statement.time ?? 0) / 1000);
+/** `sort` orders lines by their first field, which may be the level or the number of the process. */
+function byTime(lines: readonly PlacedStatement[]): readonly PlacedStatement[] {
+  if (lines.some(({ statement }) => statement.time === null)) return lines;
+  let time = 0;
+  return lines
+    .map((placed) => ({ placed, time: (time = timeAfter(time, placed.statement.time)) }))
+    .toSorted((one, other) => one.time - other.time)
+    .map(({ placed }) => placed);
 }
 
 /** In a program with many Raft groups, one process has another name in each. */
-function isOfOneGroup({ isOfStudent, group }: Statement): boolean {
-  return !isOfStudent && (group === "" || group === replicaSet || group === everyGroup);
+function isOfOneGroup({ group }: Statement): boolean {
+  return group === "" || group === replicaSet || group === metaGroup || group === everyGroup;
 }
 
 function isStart({ said }: Statement): boolean {
   return said.kind === "starts" || (said.kind === "follows" && said.term === 0);
+}
+
+function isWin({ said }: Statement): boolean {
+  return said.kind === "leads" || (said.kind === "actsAsLeader" && said.context === "announcesWin");
 }
 
 /** The lines with the same text in front, which may be none. */
@@ -74,11 +91,17 @@ class Label {
   readonly #others = new Set<string | null | undefined>();
   #hasStarted = false;
   #takeTurns = false;
+  /** The time of the last win, until a line names another node as leader. */
+  #wonAt = NaN;
+  #wins = 0;
+  /** The wins in whose moment a line names another node as leader. Most often, a follower has printed that. */
+  #echoes = 0;
 
   take(statement: Statement): void {
     const { node, program, said } = statement;
     this.#hasStarted ||= isStart(statement) || said.kind === "isCalled";
     if (node === null) {
+      this.#countWin(statement);
       if (said.kind === "refuses") this.#others.add(said.candidate);
       if (said.kind === "names") this.#others.add(said.former?.leader);
       if (said.kind === "hasTrouble") this.#others.add(said.peer);
@@ -94,7 +117,20 @@ class Label {
     this.#hasStarted = false;
   }
 
+  #countWin(statement: Statement): void {
+    const { said, time } = statement;
+    if (isWin(statement)) {
+      this.#wins++;
+      this.#wonAt = time ?? NaN;
+    }
+    if (said.kind !== "knowsLeader" || said.leader === null || said.context !== "endsLeader")
+      return;
+    if (Math.abs((time ?? NaN) - this.#wonAt) < moment) this.#echoes++;
+    this.#wonAt = NaN;
+  }
+
   isMixed(): boolean {
-    return this.#takeTurns || [...this.#writers].some((node) => this.#others.has(node));
+    const speaksOfWriter = [...this.#writers].some((node) => this.#others.has(node));
+    return this.#takeTurns || speaksOfWriter || 2 * this.#echoes > this.#wins;
   }
 }

@@ -1,6 +1,6 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { nodeOfSource } from "../lines/prefix.ts";
+import { nodeOfSource, processOfSource } from "../lines/prefix.ts";
 import {
   everyGroup,
   programs,
@@ -208,14 +208,9 @@ export class Processes {
     );
   }
 
-  /** The readers cut the text in front of a line at different places: `a etcd[9]`, `a etcd[9]: raft`. */
   #sourceOf({ source }: Statement): Source {
     return getOrInsert(this.#sources, source, () => {
-      const id = /\[(\d{1,10})\]/.exec(source)?.[1] ?? null;
-      const place = source
-        .replaceAll(/\[ {0,9}[\d.]{1,20}\]|\bstd(?:out|err) [FP]\b|(?<!\S)raft$|[:|[\]]/g, " ")
-        .replaceAll(/ {2,200}/g, " ")
-        .trim();
+      const { place, id } = processOfSource(source);
       return getOrInsert(this.#byPlaceAndId, `${place} ${id}`, () => {
         return { place, id, processes: new Map(), first: null, last: null };
       });

@@ -2,11 +2,11 @@ import type { Millis } from "../../../raft/index.ts";
 import { bareTimeText, timeText } from "../../wording/index.ts";
 import type { Source } from "../protocol/protocol.ts";
 
-/** The lines show the run's time plus `shift`: as seconds, as a time of day, or with the day, too. */
+/** The lines show the run's time plus `shift`: as seconds, as a time of day, or with the day, too. Lines without times are counted. */
 interface ShownClock {
   readonly from: Millis;
   readonly shift: Millis;
-  readonly shows: "seconds" | "time" | "day";
+  readonly shows: "seconds" | "time" | "day" | "count";
 }
 
 type Clocked = Pick<Source, "story">;
@@ -32,6 +32,7 @@ export function logClockAt({ story }: Clocked, time: Millis): ShownClock | undef
   const clock = story?.clocks?.findLast(({ from }) => from <= time) ?? story?.clocks?.[0];
   if (clock === undefined) return undefined;
   const { from, first, at, length } = clock;
+  if (clock.countsLines === true) return { from, shift: -at, shows: "count" };
   const isOneDay = Math.floor(first / day) === Math.floor((first + length) / day);
   return {
     from,
@@ -45,6 +46,8 @@ const day = 86_400_000;
 const [firstDate, firstDay] = [1e10, Date.UTC(2000, 0)];
 
 function byClock({ shift, shows }: ShownClock, time: Millis, exactness: Millis): string {
+  // A sum of fractions may lie just below a whole number.
+  if (shows === "count") return `#${Math.max(0, Math.floor(time + shift + 1e-6) + 1)}`;
   const digits = exactness >= 1000 ? 0 : exactness >= 100 ? 1 : exactness >= 10 ? 2 : 3;
   const printed = Math.max(0, Math.round(time + shift));
   if (shows === "seconds") return (printed / 1000).toFixed(digits);

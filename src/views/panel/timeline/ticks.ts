@@ -4,7 +4,7 @@ import type { Source } from "../protocol/protocol.ts";
 import { ticksIn, type TimeSpan } from "./model.ts";
 
 /** The least distance between the times below the lanes, in pixels. */
-const tickGaps = { seconds: 90, time: 90, day: 140 };
+const tickGaps = { seconds: 90, time: 90, day: 140, count: 90 };
 
 /** The times to write below the lanes, and their distance. In a played log they are round by its own clock. */
 export function roundTicks(

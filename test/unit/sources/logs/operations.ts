@@ -79,3 +79,14 @@ export const describedWins = {
 };
 
 export const { forms: formsOfWins } = readLineForms(describedWins["raft-lines.json"]);
+
+/** With these forms, all lines of a student's log are played. */
+export const { forms: formsOfPlayedWins } = readLineForms(
+  JSON.stringify({
+    lines: [
+      "becomes leader for T{term}",
+      "has a majority for T{term}, becomes leader",
+      "{node} becomes leader",
+    ].map((line) => ({ line, says: "leads" })),
+  }),
+);

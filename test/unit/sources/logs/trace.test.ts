@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { resultOf } from "../../../../src/cluster/index.ts";
 import { LabFolder, runIn } from "../../../../src/sources/files/index.ts";
 import { emptyView, viewAfter, type TraceEvent } from "../../../../src/trace/index.ts";
+import { formsOfPlayedWins } from "./operations.ts";
 
 function eventsOf(...lines: readonly string[]): readonly TraceEvent[] {
   return runOf(...lines).events;
@@ -20,6 +21,7 @@ function rolesAfter(events: readonly TraceEvent[]): Readonly<Record<string, stri
 
 function runOf(...lines: readonly string[]) {
   const folder = new LabFolder();
+  folder.forms = formsOfPlayedWins;
   folder.set("output.log", `${lines.join("\n")}\n`, "labLog");
   const steps = runIn(folder);
   for (;;) {
@@ -75,6 +77,7 @@ test("the members are known if the tester counts as many nodes as the log names"
     test3A,
     "000300 VOTE S1 starts election for T1",
     "000304 VOTE S0 grants its vote to S1 at T1",
+    "000306 LEAD S1 becomes leader for T1",
   ];
   assert.equal(areMembersKnown(eventsOf(...lines)), false);
   assert.equal(

@@ -117,7 +117,7 @@ export class LogTableFrame {
 const emptySize = "12px";
 
 function emptyText(source: Source, say: Say): string {
-  if (isPlayedLog(source)) return say("Each value is the last one that a line gave.");
+  if (isPlayedLog(source)) return say("Each value is the last one that a played line gave.");
   return isOnlyWatched(source)
     ? say("The logs are empty.")
     : say("The logs are empty. Submitted entries appear here.");

@@ -212,3 +212,39 @@ test("warnings give no end for a leader that only others name", () => {
     null,
   );
 });
+
+const losesMajority = (at: number) =>
+  consul(at, "failed to contact quorum of nodes, stepping down");
+
+test("a leader that gives up while another one leads is not told as its successor", () => {
+  const { leaders } = told({
+    "n1.log": [losesMajority(9), enters(9, "h1", "Follower")],
+    "n2.log": [enters(1, "h2", "Candidate"), enters(1.1, "h2", "Leader")],
+  });
+  assert.match(leaders, /at least 1 leadership \(n2\)/);
+});
+
+test("warnings give no time without a leader, because they name the next one late", () => {
+  const refuses = (at: number, from: string) =>
+    consul(at, `rejecting vote request since we have a leader: from=${from}:8300 leader=h2:8300`);
+  const { leaderless } = told({
+    "n1.log": [
+      losesMajority(1),
+      refuses(50, "h3"),
+      consul(90, "heartbeat timeout reached, starting election: last-leader=h2:8300"),
+    ],
+    "n3.log": [
+      refuses(60, "h4"),
+      consul(91, "heartbeat timeout reached, starting election: last-leader=h2:8300"),
+    ],
+  });
+  assert.match(leaderless, /leader: unknown/);
+});
+
+test("an excerpt that begins with a win may begin in a longer time without a leader", () => {
+  const { leaderless } = told({
+    "a.log": [...wins(1, a, 7, b), starts(70, a, 7)],
+    "b.log": [loses(60.2, "EOF"), ...wins(61.5, b, 8, c)],
+  });
+  assert.match(leaderless, /: 1\.3 to .*; another may have been longer\.$/);
+});

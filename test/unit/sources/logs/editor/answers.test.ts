@@ -23,9 +23,9 @@ test("a hover says how a line is understood", () => {
     return part?.kind === "text" ? part.text : null;
   };
   assert.deepEqual([1, 2, 3, 4, 9].map(textAt), [
-    "S1 starts an election in term 1.",
+    "This line may mean: S1 starts an election in term 1.",
     null,
-    "S0 votes for S1 in term 1.",
+    "This line may mean: S0 votes for S1 in term 1.",
     "S1 becomes leader in term 1.",
     "The test has failed.",
   ]);

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { answerLines, answerOf } from "../../../../../src/sources/logs/index.ts";
 import { hovered, lab, toldOfAll } from "../../files/lab.ts";
-import { a, b, formsOfWins, wins } from "../operations.ts";
+import { a, b, formsOfWins, foundIn, wins } from "../operations.ts";
 
 const elected = (node: number, term: number) =>
   `peer ${node} starts election for T${term}\npeer ${node} becomes leader in T${term}\n`;
@@ -74,4 +74,17 @@ test("the third leader cannot be that of term 2, also if the others have no term
     });
   assert.match(answer(2), /^Leaders: unknown, .* before term 2/);
   assert.match(answer(3), /^Leaders: S0, S1 and S2/);
+});
+
+test("a number that never changes is no leader, also if the lines have no writer", () => {
+  const answer = (...nodes: readonly number[]) =>
+    answerFor({ "out.log": nodes.map((node) => `the current leader is ${node}\n`).join("") });
+  assert.match(answer(2, 2), /^Leaders: unknown, .* one node/);
+  assert.match(answer(2, 1), /^Leaders: node 2 and node 1/);
+});
+
+test("a node that has lost its term and wins an old one again is reported", () => {
+  const lines = `${elected(0, 4)}peer 1 starts election for T5\n${elected(1, 4)}`;
+  const [found] = foundIn({ "out.log": [`Test (3C): persistence ...\n${lines}`] });
+  assert.deepEqual([found?.code, found?.severity], ["election-safety", "warning"]);
 });

@@ -187,17 +187,14 @@ test("a program that only starts and stops does not show that it uses Raft", () 
   assert.equal(tellsOfRaft(lines.join("\n")), false);
 });
 
-test("a server of NATS is called by its name or its file, and by its process only beside another one", () => {
+test("a server of NATS is called by its name or its file, and never by its process", () => {
   const wins = (second: number, process: number) =>
     nats(second, "Self is new JetStream cluster metadata leader", process);
   assert.deepEqual(told(nats(0, "  Name:     east-2"), wins(1, 1)), [
     "group _meta_: east-2 ? 1- leadsOn",
   ]);
   const loses = nats(20, "JetStream cluster no metadata leader", 70);
-  assert.deepEqual(
-    told(wins(0, 70), wins(10, 71), loses).map((row) => row.split(" ?")[0]),
-    ["group _meta_: beta", "group _meta_: beta (process 71)"],
-  );
+  assert.deepEqual(told(wins(0, 70), wins(10, 71), loses), []);
 });
 
 test("each win that Consul announces is one leadership, also after the library's own line", () => {

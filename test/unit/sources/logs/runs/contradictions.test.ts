@@ -186,3 +186,21 @@ test("a refusal at a time when its candidate does not ask shows a wrong clock", 
   assert.equal(read(files(0)).why, "");
   assert.match(read(files(37)).why, /^n2 refuses n3 when .* clocks may differ \(n2\.log:2/);
 });
+
+test("a follower that names each leader after the next win has a wrong clock", () => {
+  const nats = (second: number, text: string) =>
+    `[1] 2025/03/02 10:00:${second}.100000 [INF] ${text}`;
+  const winner = (name: string, second: number) => [
+    nats(10, `  Name:     ${name}`),
+    nats(second, "Self is new JetStream cluster metadata leader"),
+  ];
+  const files = (ahead: number) => ({
+    "n1.log": winner("n1", 11),
+    "n2.log": winner("n2", 20),
+    "n3.log": [11, 20].map((second, at) =>
+      nats(second + ahead, `JetStream cluster new metadata leader: n${at + 1}/west`),
+    ),
+  });
+  assert.equal(read(files(0)).why, "");
+  assert.match(read(files(37)).why, /^n3 names n1 as leader when another node has won last/);
+});

@@ -11,9 +11,30 @@ const elected = (node: string, clock = "") => [
   `${clock}${node} becomes leader in T1`,
 ];
 
-test("a first election that is held again seconds later may be that of another run", () => {
+test("a first election that is held again much later may be that of another run", () => {
+  const first = elected("S0", "10:00:00.000 ");
+  assert.equal(twoLeadersIn(...first, ...elected("S1", "10:00:00.900 ")), "warning");
+  assert.equal(twoLeadersIn(...first, ...elected("S1", "10:00:00.100 ")), "error");
+});
+
+test("a known program may have been set up anew at any time after its first win", () => {
   assert.equal(twoLeadersIn(...wins(0, a, 1, c), ...wins(3, b, 1, c)), "warning");
-  assert.equal(twoLeadersIn(...wins(0, a, 1, c), ...wins(0.1, b, 1, c)), "error");
+  assert.equal(twoLeadersIn(...wins(0, a, 1, c), ...wins(0.1, b, 1, c)), "warning");
+  const atOnce = ["candidate", "leader"].flatMap((role) =>
+    [a, b].map((node) => etcd(0, `${node} became ${role} at term 1`)),
+  );
+  assert.equal(twoLeadersIn(...atOnce), "error");
+  assert.equal(twoLeadersIn(...atOnce.slice(2)), "warning");
+});
+
+test("runs whose dates begin again are no error, though their times fit into each other", () => {
+  const run = (node: string) => [
+    etcd(0, `${node} became candidate at term 1`),
+    etcd(5, `${node} became candidate at term 3`),
+    etcd(5.1, `${node} became leader at term 3`),
+  ];
+  assert.equal(twoLeadersIn(...run(a), ...run(b)), "warning");
+  assert.equal(twoLeadersIn(...[...run(a), ...run(b)].toSorted()), "error");
 });
 
 test("a later term that is won again is an error", () => {

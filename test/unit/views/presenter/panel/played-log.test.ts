@@ -17,15 +17,19 @@ import { PanelSession } from "../../../../../src/views/presenter/panel/panel-ses
 import { sessionOptionsOf } from "../../../../../src/views/presenter/panel/session-options.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
 import { lab } from "../../../sources/files/lab.ts";
+import { formsOfPlayedWins } from "../../../sources/logs/operations.ts";
 
 // Tests what the panel says while it plays the log of another program.
 
 const say = sayIn({});
 const tests = join(import.meta.dirname, "../../../..");
 
-async function played(...lines: readonly string[]): Promise<Run> {
+const played = (...lines: readonly string[]) => playedWith(formsOfPlayedWins, lines);
+const guessed = (...lines: readonly string[]) => playedWith([], lines);
+
+async function playedWith(forms: typeof formsOfPlayedWins, lines: readonly string[]): Promise<Run> {
   const logs = [{ name: "output.log", text: `${lines.join("\n")}\n` }];
-  const run = new Run(logsSource({ name: "output.log", logs, forms: [] }));
+  const run = new Run(logsSource({ name: "output.log", logs, forms }));
   await run.start(new AbortController().signal);
   return run;
 }
@@ -429,13 +433,13 @@ test("a line that the summary quotes is a link, and a time or an address is none
 });
 
 test("a guessed leader has a hollow bar, and is not said to step down", async () => {
-  const run = await played(
+  const run = await guessed(
     "S1 becomes leader in T1",
     "S1 becomes follower in T2",
     "S0 becomes leader in T2",
   );
   const { answer = [], ends = [] } = endOf(run).source.story ?? {};
-  assert.match(answer.join("\n"), /^Leaders: S1 and S0, guessed .*\nGuessed: all roles/);
+  assert.match(answer.join("\n"), /^Leaders: S1 and S0, guessed .*\nShown: only leaders/);
   assert.deepEqual(
     ends.map(({ node, from, to }) => [node, from < to]),
     [
@@ -450,7 +454,7 @@ test("a guessed leader has a hollow bar, and is not said to step down", async ()
 });
 
 test("no leader is drawn if the reading fails its test", async () => {
-  const run = await played(
+  const run = await guessed(
     "S1 becomes leader in T0",
     "S0 becomes leader in T2",
     "S0 sends heartbeats in T2",
@@ -466,10 +470,50 @@ test("no leader is drawn if the reading fails its test", async () => {
 });
 
 test("no end is told for a guessed leader, also not in the second of its win", async () => {
-  const run = await played(
+  const run = await guessed(
     "10:00:01 S1 starts election for T1",
     "10:00:01 S1 becomes leader in T1",
     "10:00:05 S0 becomes leader in T2",
   );
   assert.doesNotMatch(picturesOf(run).map(sentenceIn).join(), /ends between/);
+});
+
+test("a guessed format shows its leaders in their order, and no vote, entry, other node or time", async () => {
+  const run = await guessed(...ofStudent, "090000 LEAD S2 becomes leader for T2");
+  const picture = endOf(run);
+  assert.deepEqual(labelsIn(picture), ["S1, role unknown, term 1", "S2, leader, term 2"]);
+  assert.deepEqual(laneOf(picture, "S1"), ["#1 leader", "#2 unknown"]);
+  assert.doesNotMatch(textsOf(run).join(), /vote|candidate|entry|index|S0/);
+});
+
+test("a guessed format shows the lines that prove an error, and not those of a complaint", async () => {
+  const run = await guessed(
+    ...ofStudent,
+    "S0 starts election for T1",
+    "S0 becomes leader for T1",
+    "S2 starts election for T2",
+    "S2 becomes leader for T2",
+    "    config.go:460: term 2 has 2 (>1) leaders",
+    "--- FAIL: TestReElection3A (5.00s)",
+  );
+  assert.deepEqual(labelsIn(endOf(run)), ["S0, leader, term 1", "S1, leader, term 1"]);
+  assert.deepEqual(
+    run.history.findings.map(({ code }) => code),
+    ["election-safety"],
+  );
+});
+
+test("once a win is described, a test without a leader is played in full", async () => {
+  const run = await played(
+    ...ofStudent,
+    "  ... Passed --   3.0  3   58",
+    "Test (3A): second ...",
+    "100000 VOTE S2 starts election for T1",
+  );
+  assert.match(sentenceIn(endOf(run)), /S2 is a candidate/);
+});
+
+test("a guessed leader that wins again later does not lead in between", async () => {
+  const run = await guessed("S0 becomes leader", "S1 becomes leader", "S0 becomes leader");
+  assert.deepEqual(laneOf(endOf(run), "S0"), ["#1 leader", "#2 unknown", "#3 leader"]);
 });

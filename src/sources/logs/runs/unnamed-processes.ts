@@ -1,0 +1,71 @@
+import { getOrInsert, grouped } from "../../../platform/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import { processOfSource } from "../lines/prefix.ts";
+import { moment } from "../lines/times.ts";
+import type { LabLog } from "./document.ts";
+
+/** The lines with one number of a process in front. */
+interface NumberedProcess {
+  readonly place: string;
+  readonly sources: Set<string>;
+  from: Millis;
+  to: Millis;
+  starts: boolean;
+  namesItself: boolean;
+}
+
+/**
+ * A node gets a new process with each start. If several nodes print under one label, nothing shows which process
+ * follows which. Then a process that never names itself may be of any node. Returns the sources of its lines.
+ */
+export function unnamedProcessesIn(
+  log: Pick<LabLog, "statements" | "troubles">,
+): ReadonlySet<string> {
+  const unnamed = [...grouped(processesIn(log), ({ place }) => place).values()]
+    .filter((all) => !followEachOther(all))
+    .flat()
+    .filter(({ namesItself }) => !namesItself);
+  return new Set(unnamed.flatMap(({ sources }) => [...sources]));
+}
+
+/** In the order of their first lines' times. */
+function processesIn({
+  statements,
+  troubles,
+}: Pick<LabLog, "statements" | "troubles">): readonly NumberedProcess[] {
+  const labels = new Map<string, ReturnType<typeof processOfSource>>();
+  const processes = new Map<string, NumberedProcess>();
+  for (const lines of [statements, troubles]) {
+    for (const { statement } of lines) {
+      const { source, time, node, said, isOfStudent } = statement;
+      if (isOfStudent || time === null) continue;
+      const { place, id } = getOrInsert(labels, source, () => processOfSource(source));
+      if (id === null) continue;
+      const process = getOrInsert(processes, `${place} ${id}`, () => {
+        return {
+          place,
+          sources: new Set<string>(),
+          from: time,
+          to: time,
+          starts: false,
+          namesItself: false,
+        };
+      });
+      process.sources.add(source);
+      process.from = Math.min(process.from, time);
+      process.to = Math.max(process.to, time);
+      process.starts ||= said.kind === "starts";
+      process.namesItself ||= node !== null || said.kind === "isCalled";
+    }
+  }
+  return [...processes.values()].toSorted((one, other) => one.from - other.from);
+}
+
+/** True if all may be of one node. Where starts are printed, each restart has one. Elsewhere it takes a moment. */
+function followEachOther(all: readonly NumberedProcess[]): boolean {
+  const printsStarts = all.some(({ starts }) => starts);
+  return all.slice(1).every(({ from, starts }, before) => {
+    const pause = from - (all[before]?.to ?? from);
+    return printsStarts ? starts && pause >= 0 : pause >= moment;
+  });
+}

@@ -40,15 +40,18 @@ export function termsAcross(before: LastState, lines: readonly Line[]) {
   let highest = 0;
   /** True after an election without a term, until a later term shows that it was not the first one. */
   let isUnplaced = false;
+  /** The node that has last won without a term. Its work as leader shows the term. */
+  let winner: string | null = null;
   for (const line of lines) {
     const [{ kind }, term] = [line.said, printedTerm(line)];
     if (term === null) {
       isUnplaced ||= (kind === "stands" || kind === "leads") && highest <= before.term;
+      if (kind === "leads") winner = leaderIn(line);
       continue;
     }
     const isFirstElection = electing.has(kind) && term <= 1;
-    const isWonAgain =
-      before.hasWin && (isFirstElection || (kind === "leads" && term <= before.term));
+    const isWon = kind === "leads" || (isUnplaced && winner !== null && leaderIn(line) === winner);
+    const isWonAgain = before.hasWin && (isFirstElection || (isWon && term <= before.term));
     const leader = term === before.term && before.leader !== null ? leaderIn(line) : null;
     const hasOtherLeader = leader !== null && leader !== before.leader;
     if (isWonAgain || hasOtherLeader) return "beginAgain";

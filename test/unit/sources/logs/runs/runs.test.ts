@@ -358,6 +358,14 @@ test("the name of a test begins a run if its first election may only be missing"
   assert.equal(runsOf("one begins", termless("S0", 1, "S1"), failing).length, 2);
 });
 
+test("a late heartbeat does not join two tests, if a new winner then leads an old term", () => {
+  const runsWith = (term: number) => {
+    const two = ["two begins", "S0 actsAsLeader 1", "S0 leads", `S0 actsAsLeader ${term}`];
+    return runsOf("one begins", wins("S0", 1, "S1"), two, wins("S1", 3, "S0")).length;
+  };
+  assert.deepEqual([runsWith(1), runsWith(2)], [2, 1]);
+});
+
 test("a cluster that elects a leader after the end of a test is another one", () => {
   const lines = ["one begins", ...wins("S0", 1, "S1"), "one passes", ...wins("S1", 1, "S0")];
   assert.deepEqual(runsOf(lines), ["S0@1", "S1@1"]);

@@ -64,6 +64,24 @@ suite("logs of other programs", () => {
     await screenshot("play-logs-clicked");
   });
 
+  test("a log that cannot be read with certainty gets no all-clear", async function () {
+    this.timeout(60_000);
+    const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));
+    await writeFile(
+      join(folder, "output.log"),
+      "S1 becomes leader in T0\nS0 becomes leader in T2\n",
+    );
+    const played = await vscode.commands.executeCommand<LogsPlayed>(
+      "raftLab.playLogs",
+      vscode.Uri.file(folder),
+    );
+    assert.deepEqual(played.findings, []);
+    if (!hasWindow) return;
+    await until("the chip on the panel", async () => {
+      return (await texts(".status .chip")).includes("nothing known") || undefined;
+    });
+  });
+
   test("a line that the summary quotes is opened, and no line of another file", async function () {
     this.timeout(60_000);
     const folder = await mkdtemp(join(tmpdir(), "raft-lab-play-"));

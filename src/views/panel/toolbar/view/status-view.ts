@@ -209,6 +209,8 @@ function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
     return chip("question", say("nothing to judge yet"));
   }
+  // A guessed reading that fails its test shows no node.
+  if (isPlayedLog(source) && nodes.length === 0) return chip("question", say("nothing known"));
   // The run says nothing about the files, which another program may have changed.
   if (isWithFiles(source)) return chip("check", say("no rule broken"));
   // The answer above may warn of something that breaks no rule.

@@ -17,6 +17,8 @@ export interface Finding<Place = TraceEvent, Proof = Place> extends Citation<Boo
   readonly parts?: FindingParts;
   /** The place at which the detector noticed that the rule is broken. */
   readonly at: Place;
+  /** The real event, if it is of a Raft group that the trace lacks. `at` then only gives the moment. */
+  readonly movedFrom?: TraceEvent;
   /** The other places that prove it. */
   readonly because: readonly Proof[];
   /** A longer text about the same case. */

@@ -26,10 +26,9 @@ export function answeringPlaces(finding: Finding, code: StudentCode): readonly S
   return owner === undefined ? [] : [{ ...functionPlace(owner), did: { kind: "returned" } }];
 }
 
-function answererOf(
-  { clues: [clue] = [], at, node }: Finding,
-  code: StudentCode,
-): StudentFunction | undefined {
+function answererOf(finding: Finding, code: StudentCode): StudentFunction | undefined {
+  const { clues: [clue] = [], node } = finding;
+  const at = finding.movedFrom ?? finding.at;
   if (clue?.kind === "start") return code.start;
   if (clue?.kind !== "handler" || at.kind !== "sent" || node === undefined) return undefined;
   const isOwnReply = at.node === idOf(node) && at.message.kind.endsWith("Reply");

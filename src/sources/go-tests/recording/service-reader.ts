@@ -230,7 +230,7 @@ class OtherFindings {
   /** `test` counts the tests from 1. */
   add(finding: Finding, test: number): void {
     if (this.#last !== undefined && test <= this.#tests) {
-      this.#onFinding({ ...finding, at: this.#last, because: [] });
+      this.#onFinding({ ...finding, at: this.#last, movedFrom: finding.at, because: [] });
     } else this.#waiting = [...this.#waiting, { finding, test }];
   }
 }

@@ -44,16 +44,15 @@ suite("notifications", function () {
 
     await vscode.commands.executeCommand("raftLab.readValue", { name, node: "node1" });
     await vscode.commands.executeCommand("notifications.showList");
+    // Another notification may come at any time.
+    const isAnswer = (text: string) => text.includes("linearizable");
     const said = await until("the answer", async () => {
-      const [first = ""] = await texts(message);
-      return first.includes("linearizable") ? first.replaceAll("\u2060", "") : undefined;
+      return (await texts(message)).find(isAnswer)?.replaceAll("\u2060", "");
     });
     assert(said.startsWith(`${name} is "${value}"`), said);
     await screenshot("notification-plain");
-    assert.deepEqual(
-      await texts(`${message}:not(:has(a, .codicon))`).then(({ length }) => length),
-      1,
-    );
+    const plain = await texts(`${message}:not(:has(a, .codicon))`);
+    assert.equal(plain.filter(isAnswer).length, 1, plain.join("\n"));
   });
 
   test("tell at once that no node can take an entry", async () => {

@@ -26,6 +26,7 @@ const releases = {
   "01388a2": { opened: [], isRead: true },
   bc53a7f: { opened: [], isRead: true },
   "393e0ce": { opened: ["5-crashed"], isRead: true },
+  "6086e86": { opened: [], isRead: true },
 };
 
 const here = import.meta.dirname;

@@ -6,6 +6,7 @@ import { mayBeOfEarlierRun, ofEarlierRuns, type LabLog } from "../../sources/log
 import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type Room } from "./closed-log.ts";
 import {
+  FileVersions,
   logsOfNodeFolders,
   isOtherLog,
   mostFiles,
@@ -59,6 +60,7 @@ export class ClosedLogs {
   /** The name of the log with which the others are compared; null if there is none. */
   #compared: string | null = null;
   readonly #looks = new Map<string, Look>();
+  readonly #versions: FileVersions;
   /** The files that must be read again. */
   readonly #changed = new Set<string>();
   /** The files that were not looked at, because there are too many. */
@@ -81,6 +83,7 @@ export class ClosedLogs {
     this.#folder = folder;
     this.#patience = patience;
     this.#host = host;
+    this.#versions = new FileVersions(path);
   }
 
   /** From now on the logs are compared with this one. Null: they are not needed, and are forgotten. */
@@ -100,6 +103,12 @@ export class ClosedLogs {
     if (!this.follows(file)) return;
     this.#changed.add(file);
     this.#ask(this.#pause);
+  }
+
+  /** Finds the changes that the editor has not reported. */
+  async poll(): Promise<void> {
+    if (this.#compared === null || this.#work !== undefined) return;
+    for (const file of await this.#scan()) this.changedOnDisk(file);
   }
 
   /** Reads all logs again. */
@@ -199,6 +208,7 @@ export class ClosedLogs {
     await this.#host.idle();
     const isWhole = !this.#isListed;
     if (isWhole) await this.#list();
+    for (const file of await this.#scan()) this.#changed.add(file);
     const read: LabLog[] = [];
     const gone: string[] = [];
     const changed = [...this.#changed];
@@ -215,6 +225,14 @@ export class ClosedLogs {
     this.#pause = Math.min((performance.now() - began) * pauseFactor, longestPause);
     this.#take(read, gone);
     if (isWhole) for (const file of await this.#logsBelow()) this.#changed.add(file);
+  }
+
+  async #scan(): Promise<readonly string[]> {
+    const isFollowed = (file: string) => !this.#unseen.has(file) && !this.#host.isOpen(file);
+    const changed = await this.#versions.scan((names) =>
+      [...this.#looks.keys(), ...this.#changed, ...names.filter(isOtherLog)].filter(isFollowed),
+    );
+    return changed.filter(isFollowed);
   }
 
   async #list(): Promise<void> {

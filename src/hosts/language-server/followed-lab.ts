@@ -15,15 +15,19 @@ import {
 } from "../../sources/files/index.ts";
 import { ClosedLogs } from "./closed-logs.ts";
 import {
+  FileVersions,
   type FoundLines,
   isOfLab,
   labFilesIn,
   mostFiles,
   readLabFile,
   type FileNotice,
+  type LabFile,
   inSlices,
   Slices,
 } from "../../sources/files/node/index.ts";
+import { OpenDocument, type Freshness } from "./open-document.ts";
+import { ProblemDebouncer } from "./problem-debouncer.ts";
 import { Settling, type Text } from "./settling.ts";
 import { shownProblems } from "./shown-problems.ts";
 
@@ -35,16 +39,22 @@ export interface LabTiming {
   readonly most: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
   readonly patience: number;
-  /** The editor does not say when it begins to watch a folder. So the files are read once more after this time. */
-  readonly watcherStart: number;
+  /** The time between two scans of the folder for changes that the editor has not reported. */
+  readonly poll: number;
+  /** An editor that gets file events has this long to load a changed file, before it is asked to. */
+  readonly reloadGrace: number;
 }
 
 export const usualTiming: LabTiming = {
   quiet: 150,
   most: 600,
   patience: 1_000,
-  watcherStart: 3_000,
+  poll: 400,
+  reloadGrace: 800,
 };
+
+/** FAT, the coarsest file system in use, stores times in steps of two seconds. */
+const timeResolutionMillis = 2_000;
 
 /** Finds the `raft-lines.json` that describes the log lines of a folder; null if there is none. */
 export type FindLines = (path: string) => Promise<FoundLines | null>;
@@ -56,19 +66,13 @@ export interface LabListener {
   judged(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
   /** All files were judged. A change in one file can also change the highlighting in the others. */
   judgedAll(): void;
+  /** An open document without unsaved edits lags behind its file. The editor should load it again. */
+  stale(file: string): void;
   failed(error: unknown): void;
 }
 
-interface OpenDocument {
-  readonly kind: FileKind | undefined;
-  text: string;
-  readonly settling: Settling;
-  /** Until this time, by `performance.now()`, the text counts as unfinished. */
-  waitUntil: number;
-}
-
 /**
- * Follows the files of one folder. An open document counts as the editor has it, any other file as it is on
+ * Follows the files of one folder. Unsaved edits count as the editor has them, everything else as it is on
  * disk. When a file has changed and is complete, all files are judged together.
  */
 export class FollowedLab {
@@ -83,6 +87,13 @@ export class FollowedLab {
   readonly #documents = new Map<string, OpenDocument>();
   readonly #onDisk = new Map<string, Settling>();
   readonly #notices = new Map<string, FileNotice>();
+  /** Null for unsaved documents. */
+  readonly #versions: FileVersions | null;
+  readonly #debouncer: ProblemDebouncer;
+  /** True once the editor has reported a change in this folder. */
+  #hasFileEvents = false;
+  /** True if the current look has found a file that was changed a moment ago. */
+  #hasRecentChange = false;
   /** The logs of other programs; null for unsaved documents, which have no folder. */
   readonly #closedLogs: ClosedLogs | null;
   /** True if the user asked to check the folder. Then the problems of all files are shown. */
@@ -97,7 +108,7 @@ export class FollowedLab {
   #told = new Set<string>();
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
-  readonly #secondReading: NodeJS.Timeout;
+  #pollTimer: NodeJS.Timeout | undefined;
   #timer: NodeJS.Timeout | undefined;
   /** When the next look at the files was first asked for; undefined if none is due. */
   #asked: number | undefined;
@@ -111,44 +122,51 @@ export class FollowedLab {
     this.#findLines = findLines;
     this.#listener = listener;
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
-    this.#secondReading = globalThis
-      .setTimeout(() => this.learnAnew(), timing.watcherStart)
-      .unref();
+    this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
+    this.#debouncer = new ProblemDebouncer(2 * timing.patience);
+    if (path !== null) this.#pollLater(path);
     this.#ask(0);
   }
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
-  open(file: string, text: string, kind: FileKind | undefined): void {
-    const settling = new Settling(text, this.#timing.patience);
-    this.#documents.set(file, { kind, text, settling, waitUntil: 0 });
+  open(file: string, text: string, kind: FileKind | undefined, isDirty: boolean): void {
+    this.#documents.set(file, new OpenDocument(text, kind, isDirty, this.#timing.patience));
     this.#notices.delete(file);
+    this.#changed.add(file);
     this.#lookAtCopies(file);
     this.#apply(file, text, kind);
     this.#ask(0);
   }
 
   change(file: string, text: string): void {
-    const document = this.#documents.get(file);
-    if (document === undefined) return;
-    document.text = text;
-    this.#apply(file, text, document.kind);
-    this.#wait(document, text);
-    this.#ask(this.#timing.quiet);
+    this.#edit(file, (document) => document.changedInEditor(text));
+  }
+
+  /** A document is dirty while it has unsaved edits. */
+  setDirty(file: string, isDirty: boolean): void {
+    this.#edit(file, (document) => document.setDirty(isDirty));
+  }
+
+  saved(file: string): void {
+    this.#edit(file, (document) => document.saved());
+  }
+
+  freshnessOf(file: string): Freshness {
+    return this.#documents.get(file)?.freshness ?? "current";
   }
 
   /** From now on the text on disk counts, and no longer the editor's. */
   closeDocument(file: string): void {
     this.#documents.delete(file);
     this.#onDisk.delete(file);
-    this.changedOnDisk(file);
+    this.#readAgain(file);
     this.#ask(this.#timing.quiet);
   }
 
+  /** Takes a file event of the editor. It only speeds up what the next poll would find. */
   changedOnDisk(file: string): void {
-    if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
-    if (!isOfLab(file) && !this.folder.files.includes(file)) return;
-    this.#changed.add(file);
-    this.#ask(this.#timing.quiet);
+    this.#hasFileEvents = true;
+    this.#readAgain(file);
   }
 
   /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
@@ -212,9 +230,75 @@ export class FollowedLab {
   close(): ReadonlySet<string> {
     this.#isClosed = true;
     clearTimeout(this.#timer);
-    clearTimeout(this.#secondReading);
+    clearTimeout(this.#pollTimer);
     this.#closedLogs?.close();
     return this.#told;
+  }
+
+  #edit(file: string, edit: (document: OpenDocument) => void): void {
+    const document = this.#documents.get(file);
+    if (document === undefined) return;
+    this.#update(file, document, edit);
+    if (document.needsReading) this.#changed.add(file);
+    this.#ask(this.#timing.quiet);
+  }
+
+  #update(file: string, document: OpenDocument, update: (document: OpenDocument) => void): void {
+    const before = document.text;
+    update(document);
+    if (document.text !== before) this.#applyDocument(file, document);
+  }
+
+  #applyDocument(file: string, { text, kind }: OpenDocument): void {
+    if (text === null) this.#forget(file);
+    else this.#apply(file, text, kind);
+  }
+
+  #readAgain(file: string): void {
+    if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
+    if (!isOfLab(file) && !this.folder.files.includes(file)) return;
+    this.#changed.add(file);
+    this.#ask(this.#timing.quiet);
+  }
+
+  #pollLater(path: string): void {
+    if (this.#isClosed) return;
+    this.#pollTimer = startTimer(() => {
+      this.#poll(path)
+        .catch((error: unknown) => this.#listener.failed(error))
+        .finally(() => this.#pollLater(path));
+    }, this.#timing.poll).unref();
+  }
+
+  async #poll(path: string): Promise<void> {
+    await this.#closedLogs?.poll();
+    if (this.#work !== undefined || this.#asked !== undefined) return;
+    await this.#scan();
+    for (const [file, notice] of this.#notices) {
+      // A file does not change when the program that held it lets go.
+      if (notice.kind === "unreadable" && notice.error === "EBUSY") this.#changed.add(file);
+    }
+    if (await this.#learn(path)) this.#isListed = false;
+    if (this.#changed.size > 0 || !this.#isListed) this.#ask(0);
+    else if (this.#work === undefined) this.#requestReloads();
+  }
+
+  /** Notes the files of nodes that have changed on disk since the last scan. */
+  async #scan(): Promise<void> {
+    const changed = await this.#versions?.scan((names) => [
+      ...names.filter(isOfLab).toSorted().slice(0, mostFiles),
+      ...this.#onDisk.keys(),
+      ...this.#documents.keys(),
+    ]);
+    for (const file of changed ?? []) if (isOfLab(file)) this.#changed.add(file);
+  }
+
+  #requestReloads(): void {
+    const grace = this.#hasFileEvents ? this.#timing.reloadGrace : 0;
+    for (const [file, document] of this.#documents) {
+      if (this.#isClosed || this.#changed.has(file) || this.#unfinished.has(file)) continue;
+      if (document.takeReloadRequest(this.#versions?.of(file), grace)) this.#listener.stale(file);
+    }
   }
 
   #ask(quiet: number): void {
@@ -243,7 +327,9 @@ export class FollowedLab {
   async #look(): Promise<void> {
     this.#asked = undefined;
     this.#isAskedAgain = false;
+    this.#hasRecentChange = false;
     try {
+      await this.#scan();
       if (!this.#isListed) await this.#list();
       const slices = new Slices();
       const changed = this.#changed;
@@ -252,6 +338,10 @@ export class FollowedLab {
         await this.#read(file);
         await slices.rest();
       }
+      this.#requestReloads();
+      // If no file has changed since the first scan, the texts are those of one moment.
+      await this.#scan();
+      if (this.#changed.size > 0) this.#ask(this.#timing.quiet);
       await this.#judge();
     } catch (error) {
       this.#listener.failed(error);
@@ -262,7 +352,7 @@ export class FollowedLab {
   #lookAgain(file: string, delay: number): void {
     this.#unfinished.add(file);
     startTimer(() => {
-      if (this.#unfinished.has(file)) this.changedOnDisk(file);
+      if (this.#unfinished.has(file)) this.#readAgain(file);
     }, delay).unref();
   }
 
@@ -281,17 +371,18 @@ export class FollowedLab {
     }
   }
 
-  /** Reads `raft-lines.json`. If it has changed, all logs are read again with its new forms. */
-  async #learn(path: string): Promise<void> {
+  /** Reads `raft-lines.json`. If it has changed, all logs are read again with its new forms, and the result is true. */
+  async #learn(path: string): Promise<boolean> {
     const lines = await this.#findLines(path);
-    if (this.#isClosed) return;
+    if (this.#isClosed) return false;
     if (lines !== null) this.#listener.learned(lines);
     const text = lines?.text ?? "";
-    if (text === this.#taught) return;
+    if (text === this.#taught) return false;
     this.#taught = text;
     this.folder.forms = lines?.forms ?? [];
-    for (const [file, document] of this.#documents) this.#apply(file, document.text, document.kind);
+    for (const [file, document] of this.#documents) this.#applyDocument(file, document);
     this.#closedLogs?.readAnew();
+    return true;
   }
 
   #closedLogsIn(path: string): ClosedLogs {
@@ -316,41 +407,58 @@ export class FollowedLab {
       if (!isFollowed) this.#forget(file);
       return;
     }
-    if (this.#documents.has(file) || this.#isBeyond(file) || this.#isCopy(file)) return;
+    const document = this.#documents.get(file);
+    // The log of another program only grows and may be long. Its older text contradicts no other file.
+    if (document?.kind === "labLog") return void this.#unfinished.delete(file);
+    if (document === undefined && (this.#isBeyond(file) || this.#isCopy(file))) return;
     const found = await readLabFile(join(this.#path, file));
-    // If the user has opened the file meanwhile, the editor's text counts.
-    if (this.#documents.has(file) || this.#isClosed) return;
-    if (found.kind === "notice") {
-      this.#forget(file);
-      this.#notices.set(file, found.notice);
-      return;
-    }
-    this.#notices.delete(file);
+    // If the user has opened or closed the file meanwhile, it is read again anyway.
+    if (this.#documents.get(file) !== document || this.#isClosed) return;
+    if (document === undefined) this.#takeClosed(file, found);
+    else this.#takeOpen(file, document, found);
+  }
+
+  #takeClosed(file: string, found: LabFile): void {
     const text = found.kind === "text" ? found.text : null;
-    const modified = found.kind === "text" ? found.modified : undefined;
-    const left = this.#settle(file, text, modified);
-    if (left > 0) return this.#lookAgain(file, left);
-    this.#unfinished.delete(file);
+    const mayBeHeld = isUnreadable(found) && this.#onDisk.has(file);
+    if (found.kind !== "notice" || mayBeHeld) {
+      this.#notices.delete(file);
+      if (!this.#isSettled(file, this.#settlingOf(file, text), found)) return;
+    }
     if (text === null) this.#forget(file);
     else this.#apply(file, text, undefined);
-    if (found.kind === "text" && found.notice !== null) this.#notices.set(file, found.notice);
+    if (found.kind !== "missing" && found.notice !== null) this.#notices.set(file, found.notice);
   }
 
-  #settle(file: string, text: Text, modified: number | undefined): number {
-    let settling = this.#onDisk.get(file);
-    if (settling === undefined) {
-      // The editor has just closed this file. Its text on disk counts at once.
-      if (this.folder.files.includes(file) && text !== null) return this.#begin(file, text);
-      settling = new Settling(null, this.#timing.patience);
-      this.#onDisk.set(file, settling);
-      this.#lookAtCopies(file);
+  /** If the file cannot be read, the document keeps the text that it has. */
+  #takeOpen(file: string, document: OpenDocument, found: LabFile): void {
+    if (found.kind === "notice" && !isUnreadable(found)) return void this.#unfinished.delete(file);
+    if (!this.#isSettled(file, document.onDisk, found) || found.kind === "notice") return;
+    this.#update(file, document, () => document.readFromDisk(document.onDisk.whole));
+  }
+
+  /** Whether this reading of a file counts. If not, the file is read again later. */
+  #isSettled(file: string, settling: Settling, found: LabFile): boolean {
+    const now = Date.now();
+    const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
+    if (text !== settling.whole && now - modified < this.#timing.patience) {
+      this.#hasRecentChange = true;
     }
-    return settling.see(text, Date.now(), modified);
+    const left = settling.see(text, now, modified);
+    if (left > 0) this.#lookAgain(file, left);
+    else this.#unfinished.delete(file);
+    return left === 0;
   }
 
-  #begin(file: string, text: Text): 0 {
-    this.#onDisk.set(file, new Settling(text, this.#timing.patience));
-    return 0;
+  #settlingOf(file: string, text: Text): Settling {
+    const known = this.#onDisk.get(file);
+    if (known !== undefined) return known;
+    // If the editor has just closed this file, its text on disk counts at once.
+    const wasOpen = this.folder.files.includes(file) && text !== null;
+    const settling = new Settling(wasOpen ? text : null, this.#timing.patience);
+    this.#onDisk.set(file, settling);
+    if (!wasOpen) this.#lookAtCopies(file);
+    return settling;
   }
 
   /** Checks if another copy of this file is read instead. If so, this one is forgotten and gets a notice. */
@@ -368,7 +476,7 @@ export class FollowedLab {
   #lookAtCopies(file: string): void {
     const known = [...this.#onDisk.keys(), ...this.#notices.keys()];
     const copies = known.filter((each) => each !== file && isSameOriginal(each, file));
-    for (const copy of copies) this.changedOnDisk(copy);
+    for (const copy of copies) this.#readAgain(copy);
   }
 
   #forget(file: string): void {
@@ -398,15 +506,9 @@ export class FollowedLab {
     this.#applying.set(file, applied);
   }
 
-  #wait(document: OpenDocument, text: string): void {
-    const left = document.settling.see(text, Date.now());
-    document.waitUntil = left > 0 ? performance.now() + left : 0;
-  }
-
   /** How many milliseconds to wait until no open document counts as unfinished. */
   get #waiting(): number {
-    const now = performance.now();
-    return Math.max(0, ...[...this.#documents.values()].map(({ waitUntil }) => waitUntil - now));
+    return Math.max(0, ...Array.from(this.#documents.values(), (each) => each.unfinishedMillis));
   }
 
   async #judge(): Promise<void> {
@@ -419,7 +521,11 @@ export class FollowedLab {
     if (this.#isClosed) return;
     const view = this.folder.view();
     const problems = await this.problems();
-    if (!this.#isClosed) this.#tell(problems, view);
+    if (this.#isClosed) return;
+    const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
+    const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
+    this.#tell(shown, view);
+    if (isHolding) this.#ask(this.#timing.quiet);
   }
 
   #tell(problems: ProblemsByFile, view: FolderView): void {
@@ -431,12 +537,22 @@ export class FollowedLab {
     const notice = this.#closedLogs?.notice ?? null;
     const log = open ?? logs[0];
     if (notice !== null && log !== undefined) notices.set(log.file, notice);
+    const conflicts = [...this.#documents.keys()].filter(
+      (file) => this.freshnessOf(file) === "conflict",
+    );
+    for (const file of conflicts) notices.set(file, { kind: "changedOnDisk" });
     const told = new Set([...judged.keys(), ...notices.keys()]);
     for (const file of new Set([...told, ...this.#told])) {
-      this.#listener.judged(file, judged.get(file) ?? [], notices.get(file) ?? null);
+      // The problems of the text on disk would underline the wrong lines of an edited text.
+      const found = conflicts.includes(file) ? [] : (judged.get(file) ?? []);
+      this.#listener.judged(file, found, notices.get(file) ?? null);
     }
     this.#told = told;
     this.#listener.judgedAll();
     this.#closedLogs?.compareWith(open?.file ?? (this.#isChecked ? "" : null));
   }
+}
+
+function isUnreadable(found: LabFile): boolean {
+  return found.kind === "notice" && found.notice.kind === "unreadable";
 }

@@ -18,6 +18,8 @@ export interface Editor {
   watch(folder: string): () => void;
   /** All files of a folder were judged, so the highlighting in open files may be out of date. */
   judgedAll(): void;
+  /** Asks the editor to load an open document again, because its file has changed. */
+  reload(uri: string): void;
   failed(error: unknown): void;
   /** The folders that are open in the editor. */
   readonly roots: readonly string[];
@@ -51,6 +53,8 @@ export class Labs {
   readonly #held = new Map<string, Held>();
   /** The folders that the user checked with the command, the latest last. */
   #checked: readonly string[] = [];
+  /** The documents of which the editor has said that they have no unsaved edits. Any other may have some. */
+  readonly #clean = new Set<string>();
 
   constructor(editor: Editor, timing: LabTiming) {
     this.#editor = editor;
@@ -63,10 +67,19 @@ export class Labs {
     const { lab, uris } = this.#hold(folder);
     if (uris.has(file)) return lab.change(file, text);
     uris.set(file, uri);
-    lab.open(file, text, kind);
+    lab.open(file, text, kind, !this.#clean.has(uri));
+  }
+
+  /** The editor may say this before it opens the document. */
+  setDirty(uri: string, isDirty: boolean): void {
+    if (isDirty) this.#clean.delete(uri);
+    else this.#clean.add(uri);
+    const found = this.find(uri);
+    found?.lab.setDirty(found.file, isDirty);
   }
 
   hide(uri: string): void {
+    this.#clean.delete(uri);
     const { folder, file } = addressOfDocument(uri);
     const held = this.#held.get(folder);
     if (held === undefined || !held.uris.has(file)) return;
@@ -138,6 +151,7 @@ export class Labs {
         this.#editor.publish(uriOf(file), diagnostics);
       },
       judgedAll: () => this.#editor.judgedAll(),
+      stale: (file) => this.#editor.reload(uriOf(file)),
       failed: (error) => this.#editor.failed(error),
     });
     const unwatch = path === null ? (): void => {} : this.#editor.watch(folder);

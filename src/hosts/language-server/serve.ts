@@ -18,9 +18,12 @@ import {
 import { TextDocument } from "vscode-languageserver-textdocument";
 import {
   checkFolderRequest,
+  dirtyStateNotification,
   entryNotesIn,
   firstLookRequest,
   logCaptionsOf,
+  staleDocumentNotification,
+  type DirtyState,
   type FirstLook,
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
@@ -94,6 +97,14 @@ function followDocuments(
     labs.show(look.uri, look.text, kinds[look.languageId]);
     await labs.find(look.uri)?.lab.judgeNow();
   });
+  connection.onNotification(dirtyStateNotification, (raw: unknown) => {
+    const state = dirtyStateIn(raw);
+    if (state !== undefined) labs.setDirty(state.uri, state.isDirty);
+  });
+  documents.onDidSave(({ document: { uri } }) => {
+    const found = labs.find(uri);
+    found?.lab.saved(found.file);
+  });
   documents.onDidClose(({ document: { uri, languageId } }) => {
     if (isLinesFile(uri)) {
       editor.lines.close(uri);
@@ -133,6 +144,8 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
     if (found === undefined) return null;
     await found.lab.ready();
     if (cancelled.isCancellationRequested) throw cancellation();
+    // We know the text on disk, whose lines are not those of the edited text.
+    if (found.lab.freshnessOf(found.file) === "conflict") return null;
     try {
       return await answer(found);
     } catch (error) {
@@ -154,9 +167,10 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
     about(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
   );
   connection.languages.inlayHint.on(({ textDocument: { uri }, range: { start, end } }, cancelled) =>
-    about(uri, cancelled, ({ lab, file }) => {
+    about(uri, cancelled, (found) => {
+      const { lab, file } = found;
       // An editor asks only for the lines around those in sight.
-      const to = Math.min(end.line + 1, start.line + linesAtATime);
+      const to = Math.min(end.line + 1, start.line + linesAtATime, knownLines(found, documents));
       return entryNotesIn(file, start.line, to, lab.folder.judgement()).map(toInlayHint);
     }),
   );
@@ -211,19 +225,29 @@ function wholeLine(line: number): Range {
   return { start: { line, character: 0 }, end: { line: line + 1, character: 0 } };
 }
 
+/** How many lines of a document we can describe. The last line of a stale log is empty, but not on disk. */
+function knownLines(
+  { lab, file, uri }: DocumentInLab,
+  documents: TextDocuments<TextDocument>,
+): number {
+  const count = documents.get(uri)?.lineCount ?? 0;
+  return lab.freshnessOf(file) === "stale" ? count - 1 : count;
+}
+
 const linesAtATime = 1_000;
 
 /** Works in slices, because a file may be long. Stops if the request is cancelled or the file changes. */
 async function tokensIn(
-  { lab, file, uri }: DocumentInLab,
+  found: DocumentInLab,
   { from, to }: { readonly from: number; readonly to: number },
   cancelled: CancellationToken,
   documents: TextDocuments<TextDocument>,
 ): Promise<SemanticTokens> {
+  const { lab, file, uri } = found;
   const document = documents.get(uri);
   const numbers = new TokenNumbers();
   const slices = new Slices();
-  const end = Math.min(to, document?.lineCount ?? 0);
+  const end = Math.min(to, knownLines(found, documents));
   for (let line = from; line < end; line += linesAtATime) {
     numbers.add(lab.folder.tokens(file, line, Math.min(line + linesAtATime, end)));
     const { version } = document ?? {};
@@ -271,6 +295,8 @@ function editorBehind(connection: Connection, abilities: () => Abilities): Edito
       if (refreshesLenses)
         void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreGone);
     },
+    reload: (uri) =>
+      void connection.sendNotification(staleDocumentNotification, { uri }).catch(ignoreGone),
     failed: (error) => connection.console.error(errorText(error)),
   };
 }
@@ -281,7 +307,7 @@ function ignoreGone(): void {}
 const whatWeDo: InitializeResult = {
   serverInfo: { name: "Raft Lab" },
   capabilities: {
-    textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental },
+    textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
     hoverProvider: true,
     documentSymbolProvider: true,
     foldingRangeProvider: true,
@@ -321,6 +347,13 @@ const kinds: Readonly<Record<string, FileKind | undefined>> = {
 function folderIn(raw: unknown): string | undefined {
   if (typeof raw !== "object" || raw === null || !("folder" in raw)) return undefined;
   return typeof raw.folder === "string" ? raw.folder : undefined;
+}
+
+function dirtyStateIn(raw: unknown): DirtyState | undefined {
+  if (typeof raw !== "object" || raw === null || !("uri" in raw && "isDirty" in raw))
+    return undefined;
+  const { uri, isDirty } = raw;
+  return typeof uri === "string" && typeof isDirty === "boolean" ? { uri, isDirty } : undefined;
 }
 
 function firstLookIn(raw: unknown): FirstLook | undefined {

@@ -19,6 +19,11 @@ export class Settling {
     this.#patience = patience;
   }
 
+  /** The text that counts now. */
+  get whole(): Text {
+    return this.#whole;
+  }
+
   /**
    * Returns how many milliseconds to wait before this text counts; 0 if it counts now. A text that was
    * written long ago counts at once.

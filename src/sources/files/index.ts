@@ -19,8 +19,11 @@ export { logCaptionsOf, type LogCaption } from "./editor/log-captions.ts";
 export { firstLookAt } from "./editor/first-look.ts";
 export {
   checkFolderRequest,
+  dirtyStateNotification,
   firstLookRequest,
+  staleDocumentNotification,
   type CheckFolderParameters,
+  type DirtyState,
   type FirstLook,
   type FolderChecked,
 } from "./editor/requests.ts";

@@ -1,6 +1,6 @@
 import type { WhatWasRead } from "../../logs/index.ts";
 
-// Requests from the extension to its language server that the protocol does not have. Each side checks the
+// Messages between the extension and its language server that the protocol does not have. Each side checks the
 // data that it receives.
 
 /** Judges all files of a folder, also those that are not open. From then on their problems are shown. */
@@ -32,3 +32,14 @@ export interface FirstLook {
   /** The text that `firstLookAt` makes; null if the log was closed before the editor sent all of it. */
   readonly text: string | null;
 }
+
+/** From the extension: whether a document has unsaved edits. Without them, its file on disk counts. */
+export const dirtyStateNotification = "raftLab/dirtyState";
+
+export interface DirtyState {
+  readonly uri: string;
+  readonly isDirty: boolean;
+}
+
+/** From the server: the file of the document `uri` has changed, and VS Code has not loaded it again. */
+export const staleDocumentNotification = "raftLab/staleDocument";

@@ -23,6 +23,7 @@ import {
   reportFormOf,
 } from "../../text/index.ts";
 import { archiveLogs } from "./archive-logs.ts";
+import { readAtOneMoment } from "./at-one-moment.ts";
 import { mayHoldLogs } from "./exports/export-form.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
@@ -380,14 +381,16 @@ async function readFolder(root: string, below: string, options: Search): Promise
   const found = new FoundFiles(below, await taughtLines(folder, root));
   const { names, left } = await labFilesIn(folder);
   found.notices.push(...left);
-  for (const [at, name] of names.entries()) {
-    signal?.throwIfAborted();
-    if (options.budget.isExceeded) break;
-    const path = join(folder, name);
-    if (!onlyLogs) await readNodeFile(found, name, path, name, options);
-    else if (isNamedAsLog(name)) await readLog(found, name, path, false, options);
-    progress?.((at + 1) / names.length);
-  }
+  await readAtOneMoment(folder, names, found.texts, async () => {
+    for (const [at, name] of names.entries()) {
+      signal?.throwIfAborted();
+      if (options.budget.isExceeded) break;
+      const path = join(folder, name);
+      if (!onlyLogs) await readNodeFile(found, name, path, name, options);
+      else if (isNamedAsLog(name)) await readLog(found, name, path, false, options);
+      progress?.((at + 1) / names.length);
+    }
+  });
   const entries = await readdir(folder, { withFileTypes: true });
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     signal?.throwIfAborted();

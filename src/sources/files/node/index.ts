@@ -10,6 +10,7 @@ export {
   isOtherLog,
   mostFiles,
   otherLogsIn,
+  type LabFile,
 } from "./lab-files.ts";
 export {
   findInArchives,
@@ -23,6 +24,8 @@ export {
   type FoundFiles,
   type SkippedFile,
 } from "./find-files.ts";
+export { readAtOneMoment } from "./at-one-moment.ts";
+export { FileVersions, type FileVersion } from "./file-versions.ts";
 export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
 export { exportFormOf, mayHoldLogs } from "./exports/export-form.ts";

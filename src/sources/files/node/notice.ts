@@ -15,6 +15,8 @@ export type FileNotice =
   /** This file is a copy of `instead`, which is read in its place. */
   | { readonly kind: "copy"; readonly instead: string }
   | { readonly kind: "utf16" }
+  /** The file has changed while the editor had unsaved edits of it. */
+  | { readonly kind: "changedOnDisk" }
   /** The file is compressed, and its end is missing. */
   | { readonly kind: "torn" }
   /** The file is compressed, and its checksum or its data are wrong. */
@@ -68,6 +70,7 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   tooMany: "too-many-files",
   copy: "copy",
   utf16: "utf-16",
+  changedOnDisk: "not-compared",
   torn: "torn-file",
   damaged: "torn-file",
   packed: "unreadable",
@@ -108,6 +111,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return `Judging by its name, this file is a copy of ${oneLine(notice.instead)}. Only that file is read. To check this one instead, move the other out of the folder.`;
     case "utf16":
       return "This file is in UTF-16, as Windows PowerShell writes it. It was read, but raftos and many other programs read UTF-8 only.";
+    case "changedOnDisk":
+      return 'This file has changed on disk since you began to edit it, so your unsaved text is not checked. "Revert File" drops your edits, and shows the new text.';
     case "torn":
       return "This compressed file is incomplete. It was read up to the point where it breaks off.";
     case "damaged":

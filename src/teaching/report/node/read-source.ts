@@ -9,6 +9,7 @@ import {
   labFilesIn,
   linesFileName,
   fileNoticeText,
+  readAtOneMoment,
   readLabFile,
   oneLine,
   startOf,
@@ -306,10 +307,12 @@ function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {
 async function filesIn(folder: string): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const { names } = await labFilesIn(folder);
-  for (const name of names) {
-    const found = await readLabFile(join(folder, name));
-    if (found.kind === "text") files.set(name, found.text);
-  }
+  await readAtOneMoment(folder, names, files, async () => {
+    for (const name of names) {
+      const found = await readLabFile(join(folder, name));
+      if (found.kind === "text") files.set(name, found.text);
+    }
+  });
   return files;
 }
 

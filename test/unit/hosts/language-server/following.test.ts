@@ -89,12 +89,9 @@ test("a web server's log beside the nodes' logs gets no problem, unless a node h
 });
 
 test("a change is found that came before the editor began to watch the folder", async (t) => {
-  const timers = t.mock.method(globalThis, "setTimeout");
-  const lab = await Lab.with(t, good, other);
+  const lab = await Lab.at({ ...testTiming, poll: 20 }, t, [good, other]);
   await lab.editor.hasCodes(lab.open, "log-matching");
   await lab.write(names[1] ?? "", good);
-  const late = timers.mock.calls.find((call) => call.arguments[1] === testTiming.watcherStart);
-  (late?.arguments[0] ?? assert.fail("no second reading is planned"))();
   await lab.editor.hasCodes(lab.open);
 });
 

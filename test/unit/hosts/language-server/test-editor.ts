@@ -17,7 +17,13 @@ import type { LabTiming } from "../../../../src/hosts/language-server/followed-l
 import { serve } from "../../../../src/hosts/language-server/serve.ts";
 
 /** Fast enough for tests, and slow enough for a machine that is shared. */
-export const testTiming: LabTiming = { quiet: 10, most: 50, patience: 400, watcherStart: 600_000 };
+export const testTiming: LabTiming = {
+  quiet: 10,
+  most: 50,
+  patience: 400,
+  poll: 600_000,
+  reloadGrace: 0,
+};
 
 /** Something that ends the editor when it ends itself: a test or a measurement. */
 export interface Endable {
@@ -36,6 +42,8 @@ export class TestEditor {
   /** The errors that the server has reported. */
   readonly errors: string[] = [];
   readonly watched: string[] = [];
+  /** The documents that the server has asked to load again. */
+  readonly reloads: string[] = [];
   readonly #versions = new Map<string, number>();
 
   private constructor(connection: ProtocolConnection) {
@@ -45,6 +53,9 @@ export class TestEditor {
     });
     connection.onNotification("window/logMessage", ({ message }: { message: string }) => {
       this.errors.push(message);
+    });
+    connection.onNotification("raftLab/staleDocument", ({ uri }: { uri: string }) => {
+      this.reloads.push(uri);
     });
     connection.onRequest("client/registerCapability", (asked: unknown) => {
       this.watched.push(JSON.stringify(asked));
@@ -103,6 +114,10 @@ export class TestEditor {
       textDocument: { uri, version },
       contentChanges,
     });
+  }
+
+  async setDirty(uri: string, isDirty: boolean): Promise<void> {
+    await this.connection.sendNotification("raftLab/dirtyState", { uri, isDirty });
   }
 
   async hide(uri: string): Promise<void> {

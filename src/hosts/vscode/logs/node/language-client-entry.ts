@@ -19,6 +19,7 @@ import {
   type FolderChecked,
 } from "../../../../sources/files/index.ts";
 import { Crashes } from "../crashes.ts";
+import { followDisk } from "./follow-disk.ts";
 
 /** A running language server. */
 export interface LanguageServer {
@@ -65,13 +66,18 @@ export async function startLanguageServer({
       },
     },
   );
+  const follower = followDisk(client, documents, channel);
+  extension.subscriptions.push(follower);
   await client.start();
   return {
     checkFolder: (folder) =>
       client.sendRequest<FolderChecked>(checkFolderRequest, {
         folder,
       } satisfies CheckFolderParameters),
-    stop: (millis) => client.stop(millis),
+    stop(millis) {
+      follower.dispose();
+      return client.stop(millis);
+    },
   };
 }
 

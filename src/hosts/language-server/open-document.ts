@@ -1,0 +1,133 @@
+import type { FileKind } from "../../sources/text/index.ts";
+import type { FileVersion } from "../../sources/files/node/index.ts";
+import { Settling, type Text } from "./settling.ts";
+
+/** How the editor's text relates to the file on disk. */
+export type Freshness =
+  /** The editor has the file's text, or unsaved edits of that text. */
+  | "current"
+  /** The file has changed, and the editor has not loaded it again. */
+  | "stale"
+  /** The file has changed below unsaved edits. */
+  | "conflict"
+  | "deleted";
+
+/**
+ * A document in the editor, beside its file on disk. The editor's text counts only while it is current. An
+ * older text would contradict the newer files of its node, although nobody made a mistake.
+ */
+export class OpenDocument {
+  readonly kind: FileKind | undefined;
+  /** Decides when a new text of the file counts. */
+  readonly onDisk: Settling;
+  readonly #inEditor: Settling;
+  #text: string;
+  #previousText: string;
+  #isDirty: boolean;
+  /** The texts on which the unsaved edits may be based. Empty until the file is read next. */
+  #bases: readonly Text[] = [];
+  /** Undefined until the file is read next. */
+  #diskText: Text | undefined;
+  #freshness: Freshness = "current";
+  /** Until this time, by `performance.now()`, the editor's text counts as unfinished. */
+  #unfinishedUntil = 0;
+  /** When the document was first found to lag behind its file, by `performance.now()`. */
+  #staleSince: number | undefined;
+  /** The version of the file that the editor was last asked to load. */
+  #requested: string | undefined;
+
+  constructor(text: string, kind: FileKind | undefined, isDirty: boolean, settleMillis: number) {
+    this.kind = kind;
+    this.#text = text;
+    this.#previousText = text;
+    this.#isDirty = isDirty;
+    this.#inEditor = new Settling(text, settleMillis);
+    this.onDisk = new Settling(null, settleMillis);
+  }
+
+  get freshness(): Freshness {
+    return this.#freshness;
+  }
+
+  /** The text to compare with the other files. */
+  get text(): Text {
+    return this.#freshness === "current" ? this.#text : (this.#diskText ?? null);
+  }
+
+  /** True if the file must be read before the text can be trusted. */
+  get needsReading(): boolean {
+    return this.#diskText === undefined;
+  }
+
+  get unfinishedMillis(): number {
+    return Math.max(this.#unfinishedUntil - performance.now(), 0);
+  }
+
+  changedInEditor(text: string): void {
+    this.#previousText = this.#text;
+    this.#text = text;
+    const left = this.#inEditor.see(text, Date.now());
+    this.#unfinishedUntil = left > 0 ? performance.now() + left : 0;
+    this.#staleSince = undefined;
+    // The editor has loaded the file again, and may have a newer text than we have.
+    if (!this.#isDirty) this.#diskText = undefined;
+    this.#compare();
+  }
+
+  setDirty(isDirty: boolean): void {
+    if (isDirty === this.#isDirty) return;
+    this.#isDirty = isDirty;
+    // VS Code may report the first edit before it reports that the document is dirty, or after.
+    this.#bases = isDirty ? [this.#previousText, this.#text] : [];
+    this.#diskText = undefined;
+    this.#compare();
+  }
+
+  /** The user may have typed on during the save. Those edits are based on the saved text. */
+  saved(): void {
+    this.#bases = [];
+    this.#diskText = undefined;
+    this.#compare();
+  }
+
+  readFromDisk(text: Text): void {
+    this.#diskText = text;
+    if (this.#bases.length === 0 || isSameText(text, this.#text)) this.#bases = [text];
+    this.#compare();
+  }
+
+  /**
+   * Whether to ask the editor to load the file again. This is true once for each version of the file, and only
+   * after the editor has had `graceMillis` to notice the change itself.
+   */
+  takeReloadRequest(version: FileVersion | undefined, graceMillis: number): boolean {
+    if (this.#isDirty || version === undefined || version.id === this.#requested) return false;
+    // The log of another program is not read from disk while it is open, so only its size shows a change.
+    const isStale = this.needsReading
+      ? version.bytes !== Buffer.byteLength(this.#text)
+      : this.#freshness === "stale";
+    const now = performance.now();
+    if (isStale && now - (this.#staleSince ??= now) < graceMillis) return false;
+    this.#staleSince = undefined;
+    this.#requested = version.id;
+    return isStale;
+  }
+
+  #compare(): void {
+    const disk = this.#diskText;
+    const isCurrent =
+      disk === undefined ||
+      isSameText(disk, this.#text) ||
+      (this.#isDirty && this.#bases.some((base) => isSameText(disk, base)));
+    if (isCurrent) this.#freshness = "current";
+    else if (this.#isDirty) this.#freshness = "conflict";
+    else this.#freshness = disk === null ? "deleted" : "stale";
+  }
+}
+
+/** VS Code gives all lines of a document the same line end. */
+function isSameText(one: Text, other: Text): boolean {
+  if (one === other) return true;
+  if (one === null || other === null || !(one.includes("\r") || other.includes("\r"))) return false;
+  return one.replaceAll(/\r\n?/g, "\n") === other.replaceAll(/\r\n?/g, "\n");
+}

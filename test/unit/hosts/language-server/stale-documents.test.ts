@@ -1,0 +1,123 @@
+import assert from "node:assert/strict";
+import { appendFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import type { InlayHint } from "vscode-languageserver";
+import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
+
+const timing = { ...testTiming, poll: 20 };
+const [logName, stateName] = ["127.0.0.1_8000.log", "127.0.0.1_8000.state_machine"];
+const first = log("1: 1:x=1");
+const second = log("1: 1:x=1 2:x=2");
+
+/** One node's files, with its log open in an editor that gets no file events. */
+async function openLog(t: TestContext, name = logName, text = first, language = "raft-log") {
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-stale-"));
+  t.after(() => rm(folder, { recursive: true, force: true }));
+  const path = (file: string) => join(folder, file);
+  const write = (file: string, content: string) => writeFile(path(file), content);
+  await write(name, text);
+  if (name === logName) await write(stateName, '{"x": 1}');
+  const editor = await TestEditor.open(t, timing);
+  const uri = uriOf(path(name));
+  await editor.setDirty(uri, false);
+  await editor.show(uri, text, language);
+  await editor.ask("textDocument/foldingRange", uri);
+  return {
+    editor,
+    uri,
+    path,
+    write,
+    async commitsSecondEntry() {
+      await write(logName, second);
+      await write(stateName, '{"x": 2}');
+    },
+    reloads: (count: number) =>
+      until(
+        () => editor.reloads.length >= count,
+        () => `${count} requests to reload`,
+      ),
+    async hintedLines() {
+      const range = { start: { line: 0, character: 0 }, end: { line: 9, character: 0 } };
+      const hints = await editor.ask<InlayHint[] | null>("textDocument/inlayHint", uri, { range });
+      return [...new Set(hints?.map(({ position }) => position.line))];
+    },
+    everPublished: () => editor.published.flatMap(({ diagnostics }) => diagnostics),
+  };
+}
+
+test("a log that the editor has not loaded again counts as it is on disk, and is reloaded", async (t) => {
+  const lab = await openLog(t);
+  await lab.commitsSecondEntry();
+  await lab.reloads(1);
+  assert.equal(lab.editor.reloads[0], lab.uri);
+  assert.deepEqual(await lab.hintedLines(), [0, 1]);
+  await lab.editor.change(lab.uri, { text: second });
+  assert.deepEqual(await lab.hintedLines(), [0, 1, 2]);
+  await quiet(timing);
+  assert.deepEqual(lab.everPublished(), []);
+});
+
+test("a log that differs from its file only in its line ends is not reloaded", async (t) => {
+  const lab = await openLog(t);
+  await lab.write(logName, first.replace("\n", "\r\n"));
+  await quiet(timing);
+  assert.deepEqual(lab.editor.reloads, []);
+});
+
+test("a real mistake on disk is found without a file event", async (t) => {
+  const lab = await openLog(t);
+  await appendFile(lab.path(logName), log("0:x=1"));
+  await until(
+    () => lab.editor.codes(lab.uri).length > 0,
+    () => "a problem",
+  );
+});
+
+test("unsaved edits are checked, but not against files that are newer than their text", async (t) => {
+  const lab = await openLog(t);
+  // VS Code reports the first edit before the dirty state.
+  await lab.editor.change(lab.uri, { text: log("2: 1:x=1") });
+  await lab.editor.setDirty(lab.uri, true);
+  await lab.editor.hasCodes(lab.uri, "term-decreases");
+  const requests = lab.editor.reloads.length;
+  await lab.commitsSecondEntry();
+  await lab.editor.hasCodes(lab.uri, "not-compared");
+  assert.deepEqual(await lab.hintedLines(), []);
+  await quiet(timing);
+  assert.deepEqual(lab.editor.codes(uriOf(lab.path(stateName))), []);
+  assert.equal(lab.editor.reloads.length, requests);
+  await lab.editor.setDirty(lab.uri, false);
+  await lab.editor.change(lab.uri, { text: second });
+  await lab.editor.hasCodes(lab.uri);
+});
+
+test("edits that were typed during a save are checked", async (t) => {
+  const lab = await openLog(t);
+  await lab.editor.setDirty(lab.uri, true);
+  await lab.editor.change(lab.uri, { text: log("2: 1:x=1") });
+  await lab.editor.hasCodes(lab.uri, "term-decreases");
+  await lab.write(logName, log("3: 1:x=1"));
+  await lab.editor.hasCodes(lab.uri, "not-compared");
+  const textDocument = { uri: lab.uri };
+  await lab.editor.connection.sendNotification("textDocument/didSave", { textDocument });
+  await lab.editor.hasCodes(lab.uri, "term-decreases");
+});
+
+test("an open log whose file is gone is not compared with the next cluster", async (t) => {
+  const lab = await openLog(t);
+  await rm(lab.path(logName));
+  await rm(lab.path(stateName));
+  for (const port of [8001, 8002]) await lab.write(`127.0.0.1_${port}.log`, log("1: 1:y=7"));
+  await quiet(timing);
+  await quiet(timing);
+  assert.deepEqual(lab.everPublished(), []);
+});
+
+test("the growing log of another program is reloaded", async (t) => {
+  const text = await readFile("test/fixtures/dialects/op-3-hashicorp.log", "utf8");
+  const lab = await openLog(t, "server.log", text, "raft-output");
+  await appendFile(lab.path("server.log"), "one more line\n");
+  await lab.reloads(1);
+});

@@ -1,7 +1,9 @@
 import { join, resolve } from "node:path";
 import { oneLine } from "../../sources/files/node/index.ts";
 import { unreachable } from "../../raft/index.ts";
+import { reportScorer } from "../../teaching/checklist/node/index.ts";
 import { reportExtensions, writeReport, type ReportOutcome } from "../../teaching/report/index.ts";
+import { sayIn } from "../../views/wording/index.ts";
 import { fail, unreadText, UsageError } from "./failure.ts";
 import { labFoldersBelow } from "./folders.ts";
 import { refuseUnwritable } from "./out-file.ts";
@@ -74,7 +76,8 @@ async function report(
     strings: {},
   };
   const remarked = (remark: string) => terminal.err(`raft-lab: ${remark}\n`);
-  const outcome = await writeReport(request, { remarked, ...(signal && { signal }) }).catch(
+  const score = reportScorer(sayIn({}), set);
+  const outcome = await writeReport(request, { remarked, score, ...(signal && { signal }) }).catch(
     (error: unknown) => {
       if (signal?.aborted !== true) throw error;
       return { kind: "notPrinted", reason: "The command was interrupted." } as const;

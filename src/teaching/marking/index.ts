@@ -11,6 +11,7 @@ export { lineOfPuzzle, readTask, type TaskProblem } from "./read-task.ts";
 export { pathOnDisk, pathsIn, readFileIn } from "./reading/browse.ts";
 export type { StoredSubmission } from "./reading/listing.ts";
 export { UnreadableSubmission } from "./reading/held-file.ts";
+export { markReport } from "./mark-one.ts";
 export { judgePractice } from "./mark-practice.ts";
 export { judgeEvidence } from "./judge.ts";
 export { exampleTask, isPracticeAlone, usualTask, type RequirementId, type Task } from "./task.ts";

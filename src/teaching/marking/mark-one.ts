@@ -9,7 +9,7 @@ import {
   type PracticeOfSubmission,
 } from "./mark-practice.ts";
 import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
-import { UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
+import { Budget, UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
@@ -49,6 +49,23 @@ export async function markOne(handIn: StoredHandIn, standard: Standard): Promise
     });
   } catch (error) {
     return unmarked(handIn, standard.task, problemText(error));
+  }
+}
+
+/** Marks an HTML report that need not be on disk. The result is empty if the report cannot be marked. */
+export async function markReport(
+  html: Uint8Array,
+  task: Task,
+): Promise<readonly MarkedRequirement[]> {
+  const path = "report.html";
+  const file = { path, bytes: html.length, onDisk: null, read: () => Promise.resolve(html) };
+  const listing = { files: [file], problems: [], passedOver: [], budget: new Budget() };
+  try {
+    const handIn = { name: path, folder: path, uploads: [] };
+    return (await markListed(handIn, listing, { task, forms: [] })).submission.requirements;
+  } catch (error) {
+    if (error instanceof UnreadableSubmission) return [];
+    throw error;
   }
 }
 

@@ -3,6 +3,7 @@ export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
 export { safeBody, safePage } from "./page/safe-page.ts";
 export { asAsked, labQuestions } from "./questions.ts";
+export type { ReportLoss, ReportScorer } from "./report-loss.ts";
 export { findBrowser } from "./node/find-browser.ts";
 export { printPdf } from "./node/print-pdf.ts";
 export { readSource } from "./node/read-source.ts";

@@ -65,9 +65,10 @@ export async function offerFile(file: Uri, download: Download): Promise<void> {
 
 export function tellOfCopy(keptAs: string | null): void {
   if (keptAs === null) return;
+  // A notification shows only its first line until it is expanded, so the name comes first.
   const text = l10n.t(
-    "The old file may contain work that the new one lacks, so it is kept as {0}.",
-    workspace.asRelativePath(keptAs),
+    "{0} is a copy of the old file. It may contain work that the new one lacks.",
+    fileNameOf(Uri.file(keptAs)),
   );
   notify("information", text, []);
 }

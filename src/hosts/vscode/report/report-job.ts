@@ -1,10 +1,12 @@
 import { pathExists, type Job } from "../../../platform/node/index.ts";
+import { reportScorer } from "../../../teaching/checklist/node/index.ts";
 import { findTask, isPracticeAlone, openTask } from "../../../teaching/marking/index.ts";
 import {
   writeReport,
   type ReportOutcome,
   type ReportRequest,
 } from "../../../teaching/report/index.ts";
+import { sayIn } from "../../../views/wording/index.ts";
 
 export interface ReportTask extends ReportRequest {
   /** The folder in which the teacher's task may lie. */
@@ -27,8 +29,10 @@ export type ReportResult =
 /** Writes a report with the teacher's questions, and says which share of it is done. */
 export const reportJob: Job<ReportTask, number, ReportResult> = async (request, link) => {
   const options = { progress: (share: number) => link.say(share), signal: link.signal };
+  const say = sayIn(request.strings);
   const file = request.taskFolder === undefined ? undefined : await findTask(request.taskFolder);
-  if (file === undefined) return await writeReport(request, options);
+  if (file === undefined)
+    return await writeReport(request, { ...options, score: reportScorer(say) });
   if (file.problem !== null) return { kind: "unreadTask", problem: file.problem };
   const read = await openTask(file);
   if (read.kind === "task") {
@@ -38,7 +42,8 @@ export const reportJob: Job<ReportTask, number, ReportResult> = async (request, 
     const isAlone = isPracticeAlone(read.task) && request.isOfLab === true;
     const source =
       isAlone && answers !== undefined && (await pathExists(answers)) ? answers : request.source;
-    return await writeReport({ ...request, source, questions, practice }, options);
+    const score = reportScorer(say, read.task);
+    return await writeReport({ ...request, source, questions, practice }, { ...options, score });
   }
   const [{ line, text } = { line: 1, text: "" }] = read.problems;
   return { kind: "wrongTask", task: file.path, line, text };

@@ -1,6 +1,6 @@
 import { l10n, Uri, window, workspace } from "vscode";
 import { fieldsOf } from "../../../commands/index.ts";
-import { reportExtensions } from "../../../teaching/report/index.ts";
+import { reportExtensions, type ReportLoss } from "../../../teaching/report/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { ReportWritten } from "../ui/api.ts";
 import { reportArgument } from "../ui/arguments.ts";
@@ -8,7 +8,7 @@ import { confirmed, pickOne } from "../ui/ask.ts";
 import { choose, notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
-import { uriOf } from "../ui/uri-of.ts";
+import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
@@ -23,7 +23,14 @@ import { chooseSubject, sourceOf, type ReportSubject } from "./report-source.ts"
 /** The report that a user or a program wants. */
 interface Wanted extends Pick<
   ReportTask,
-  "replaces" | "title" | "name" | "hasTakenTour" | "tourGuesses" | "answers" | "isOfLab"
+  | "replaces"
+  | "keepsBetter"
+  | "title"
+  | "name"
+  | "hasTakenTour"
+  | "tourGuesses"
+  | "answers"
+  | "isOfLab"
 > {
   readonly subject: ReportSubject;
   readonly out: Uri;
@@ -72,7 +79,7 @@ async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): P
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
   const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork(parts) };
-  const result = await write(wanted, parts);
+  const result = await writeAfterAsking(wanted, parts);
   // If the report is open already, it may look just as before.
   if (result?.kind === "written") sayDone(l10n.t("The lab report is up to date."));
   return await shown(answerOf(result, wanted), out, parts);
@@ -92,14 +99,45 @@ async function writeByHand(parts: Writing): Promise<Answer> {
   const wanted = { subject, out, replaces, ...(isOwn && ownWork(parts)) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
-  let result = await write(wanted, parts);
-  if (result?.kind === "exists") {
-    const question = l10n.t("{0} already exists.", workspace.asRelativePath(result.path));
-    const detail = l10n.t("The pictures in it will be replaced.");
-    if (!(await confirmed({ question, detail, yes: l10n.t("Replace") }))) return undefined;
-    result = await write({ ...wanted, replaces: true }, parts);
-  }
-  return await shown(answerOf(result, wanted), out, parts);
+  return await shown(answerOf(await writeAfterAsking(wanted, parts), wanted), out, parts);
+}
+
+/** Writes a user's report, but asks before it replaces pictures or a better report. Undefined if they decline. */
+async function writeAfterAsking(wanted: Wanted, parts: Writing): Promise<ReportResult | undefined> {
+  const result = await write({ ...wanted, keepsBetter: true }, parts);
+  if (result?.kind !== "exists") return result;
+  const isConfirmed = await (result.loss === undefined
+    ? confirmed({
+        question: l10n.t("{0} already exists.", workspace.asRelativePath(result.path)),
+        detail: l10n.t("The pictures in it will be replaced."),
+        yes: l10n.t("Replace"),
+      })
+    : confirmLoss(result.loss, wanted.out, parts));
+  return isConfirmed ? await write({ ...wanted, replaces: true }, parts) : undefined;
+}
+
+async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Promise<boolean> {
+  const { oldPoints, newPoints, maxPoints, steps } = loss;
+  const question =
+    newPoints < oldPoints
+      ? l10n.t(
+          "Your report earns {0} of {1} points. Replace it with one that earns {2}?",
+          oldPoints,
+          maxPoints,
+          newPoints,
+        )
+      : l10n.t("Replace your report with one that lacks a step?");
+  const detail = [
+    l10n.t("{0} does better than the new report in:", fileNameOf(out)),
+    ...steps.map((title) => `• ${title}`),
+    "",
+    l10n.t("If you replace it, a copy is kept as a .bak file."),
+  ].join("\n");
+  // Enter presses the first button, so that one must lose nothing.
+  const [keep, replace] = [{ label: l10n.t("Keep and Open") }, { label: l10n.t("Replace") }];
+  const button = await choose("warning", question, [keep, replace], { modal: true, detail });
+  if (button === keep) await editors.show(out);
+  return button === replace;
 }
 
 /** What a report shows beside its subject, if that is the user's own work. */

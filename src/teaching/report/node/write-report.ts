@@ -20,6 +20,7 @@ import { fieldsIn, isAnswer, type ReportField } from "../page/fields.ts";
 import { titleIn } from "../page/safe-page.ts";
 import { isAsWritten, sealed } from "../page/seal.ts";
 import { practicePart } from "../practice-section.ts";
+import { reportLoss, type ReportLoss, type ReportScorer } from "../report-loss.ts";
 import { ownContradictions } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
@@ -57,8 +58,15 @@ export interface ReportRequest {
   readonly tourGuesses?: ReportOptions["tourGuesses"];
   /** Whether an existing report may be replaced. What somebody has typed into it is kept. */
   readonly replaces: boolean;
+  /** If true, an HTML report is not replaced by a worse one, so that the caller can ask first. It needs `score`. */
+  readonly keepsBetter?: boolean;
   /** Translations of the texts in the report. */
   readonly strings: Strings;
+}
+
+interface WritingOptions extends ReadingOptions {
+  /** Compares an HTML report with the one that it replaces. If the old one is better, a copy of it is kept. */
+  readonly score?: ReportScorer;
 }
 
 export type ReportOutcome =
@@ -70,8 +78,8 @@ export type ReportOutcome =
       /** The path of a copy of the replaced file, if it held more than the new one keeps. */
       readonly keptAs: string | null;
     }
-  /** Nothing was written, because `path` exists already. */
-  | { readonly kind: "exists"; readonly path: string }
+  /** Nothing was written, because `path` exists already. With `loss`, it is a better report. */
+  | { readonly kind: "exists"; readonly path: string; readonly loss?: ReportLoss }
   | { readonly kind: "noFiles"; readonly runs: readonly string[] }
   | { readonly kind: "unreadable"; readonly reason: string }
   | { readonly kind: "noBrowser" }
@@ -84,7 +92,7 @@ export type ReportOutcome =
  */
 export async function writeReport(
   request: ReportRequest,
-  options: ReadingOptions = {},
+  options: WritingOptions = {},
 ): Promise<ReportOutcome> {
   const { source, out, replaces, title, name, questions = [] } = request;
   const say = sayIn(request.strings);
@@ -114,7 +122,7 @@ export async function writeReport(
     if (browser !== null) return await print(toHtml(withTyped(report, fields, say)), browser);
     return form === ".md"
       ? await writeMarkdown(withTyped(report, fields, say), out)
-      : await writeHtml({ report, carried, fields }, out, say);
+      : await writeHtml({ report, carried, fields }, request, say, options);
   } catch (error) {
     options.signal?.throwIfAborted();
     // Only errors of the system are about the file. Any other one is a mistake of ours.
@@ -222,7 +230,12 @@ interface NewPage {
   readonly fields: readonly ReportField[];
 }
 
-async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOutcome> {
+async function writeHtml(
+  page: NewPage,
+  { out, keepsBetter = false }: ReportRequest,
+  say: Say,
+  { score, signal }: WritingOptions,
+): Promise<ReportOutcome> {
   // The old file is read only now, because the student may have gone on typing.
   const bytes = await readReportFile(out);
   const old = bytes === null ? null : textOfUserFile(bytes);
@@ -231,7 +244,11 @@ async function writeHtml(page: NewPage, out: string, say: Say): Promise<ReportOu
   });
   const report = withTyped(page.report, [...page.fields, ...others], say);
   const html = await sealed(toHtml(report, page.carried));
-  const keptAs = old !== null && (await holdsMore(old, html)) ? await keepBeside(out) : null;
+  const loss = old === null || score === undefined ? null : await reportLoss(old, html, score);
+  signal?.throwIfAborted();
+  if (loss !== null && keepsBetter) return { kind: "exists", path: out, loss };
+  const needsCopy = old !== null && (loss !== null || (await holdsMore(old, html)));
+  const keptAs = needsCopy ? await keepBeside(out) : null;
   await writeAtomically(out, html);
   const asked = new Set(others.flatMap(({ kind, label }) => (kind === "answer" ? [label] : [])));
   const moved = fieldsIn(html).filter(

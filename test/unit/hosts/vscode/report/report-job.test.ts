@@ -8,6 +8,7 @@ import { typedIn } from "../../../../../src/teaching/report/index.ts";
 import { folderWith } from "../../../../marking/class-with.ts";
 import { fileOf, practiceTask } from "../../../../marking/practice-class.ts";
 import { longTest } from "../../../../support/long-test.ts";
+import { labStudent } from "../../../teaching/checklist/lab-student.ts";
 
 const kept = join(import.meta.dirname, "../../../../released/225f3d1/1-kept-run");
 const link = {
@@ -35,6 +36,19 @@ test("a report asks the questions of the workspace's task, and a broken task is 
   await write();
   const { answers } = typedIn(await readFile(out, "utf8")) ?? assert.fail();
   assert.deepEqual(answers, [{ question: "Why Raft?", answer: "" }]);
+});
+
+test("a report that earns less waits for a question, and a better one does not", async () => {
+  const student = await labStudent();
+  const { run: source, folder, report: out } = student.places;
+  const request = { source, folder, out, replaces: true, keepsBetter: true, strings: {} };
+  await student.does("crash n1");
+  await student.writesReport();
+  await student.does('submit "x=1"', "crash n1", "restart n1");
+  assert.equal((await reportJob(request, link)).kind, "written");
+  await student.does('submit "x=1"');
+  const loss = { oldPoints: 10, newPoints: 8, maxPoints: 10, steps: ["Crash the leader"] };
+  assert.deepEqual(await reportJob(request, link), { kind: "exists", path: out, loss });
 });
 
 longTest(

@@ -205,6 +205,11 @@ export abstract class Panel {
     this.refresh();
   }
 
+  /** Runs the command of a button on the page without a run. */
+  protected runWhileClosed(command: PanelCommand): Promise<void> {
+    return this.#execute(command, {});
+  }
+
   /** Tells the listeners that the page has opened or closed, or that its focus has changed. */
   protected pageChanged(): void {
     this.#changed.fire();
@@ -272,7 +277,7 @@ export abstract class Panel {
   async #hearClosed(raw: unknown): Promise<void> {
     const command = isRequest(raw, "run") ? raw["command"] : undefined;
     const offered = offeredWhenClosed.find((each) => each === command);
-    if (offered !== undefined) await this.#execute(offered, {});
+    if (offered !== undefined) await this.runWhileClosed(offered);
     this.#pump.reset();
   }
 
@@ -297,9 +302,11 @@ function limitsOf(host: Host): HostLimits {
 /** The commands that the page may call while there is no run to show. */
 const offeredWhenClosed = [
   "startCluster",
+  "startOwnNodes",
   "startSimulation",
   "startTour",
   "playScenario",
+  "playLogs",
   "openLastRun",
 ] as const;
 

@@ -11,6 +11,7 @@ import { offerFor } from "./projects.ts";
 import type { Standing } from "./standing.ts";
 import { hintForScripts, hintOf, labStepsOf, titleOf, type LabStepId } from "./steps.ts";
 import { labelOf } from "./move-label.ts";
+import { needsTrust, trustOffer } from "./trust-offer.ts";
 
 export interface LabChecklist {
   readonly checklist: Checklist;
@@ -44,18 +45,28 @@ export function checklistOf(progress: LabProgress, now: WindowSituation, say: Sa
   // A teacher's task, or a lab with our nodes or with raftos, is what the student is working on.
   const isLabMeant = taskFile !== null || (isUnderWay && (!isOwnProgram || scripts !== undefined));
   const nextOffered = isLabMeant ? undefined : offers.flatMap(({ moves }) => moves)[0];
-  const next = nextOffered ?? nextStep?.move;
+  const wanted = [
+    nextOffered,
+    nextStep?.move,
+    ...steps.map(({ move }) => move),
+    ...offers.flatMap(({ moves }) => moves),
+  ].flatMap((move) => move ?? []);
+  const trust = now.isUntrusted === true ? trustOffer(wanted, say) : undefined;
+  const next = trust?.moves[0] ?? nextOffered ?? nextStep?.move;
   const moves = new Map<string, Move>();
   const buttonOf = (move: Move | null): Button | null => {
     const key = JSON.stringify(move);
+    if (move !== null && trust !== undefined && needsTrust(move)) return null;
     // Two steps often wait for the same move. Only the first offers it.
     if (move === null || moves.has(key)) return null;
     moves.set(key, move);
     return { key, label: labelOf(move, say), isPrimary: key === JSON.stringify(next) };
   };
-  const projects = offers.map(({ title, text, moves: offered }): Project => {
-    return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
-  });
+  const projects = [...(trust === undefined ? [] : [trust]), ...offers].map(
+    ({ title, text, moves: offered }): Project => {
+      return { title, text, buttons: offered.flatMap((move) => buttonOf(move) ?? []) };
+    },
+  );
   const stateTexts = { done: say("done"), open: say("to do"), broken: say("failed") };
   const hasLogFiles = !isOwnProgram || progress.logs.length > 0;
   const items = steps.map(({ id, state, text, move }): Item => {

@@ -6,6 +6,10 @@ export function labelOf(move: Move, say: Say): string {
   switch (move.kind) {
     case "takeTour":
       return say("Take the Guided Tour");
+    case "startSimulation":
+      return say("Start Simulation");
+    case "manageTrust":
+      return say("Manage Workspace Trust");
     case "practise":
       return say("Practise");
     case "openFolder":

@@ -12,6 +12,7 @@ export type Move =
   | {
       readonly kind:
         | "takeTour"
+        | "startSimulation"
         | "practise"
         | "openFolder"
         | "openLogs"
@@ -36,6 +37,8 @@ export type Move =
   | { readonly kind: "start"; readonly size: number }
   /** It stops the scripts of another task first. */
   | { readonly kind: "startTask"; readonly task: number }
+  /** `start` is made once the workspace is trusted. */
+  | { readonly kind: "manageTrust"; readonly start: Move | null }
   | { readonly kind: "openTask"; readonly path: string }
   /** `file` is in the folder of the nodes. */
   | { readonly kind: "showFault"; readonly file: string; readonly line: number | null };

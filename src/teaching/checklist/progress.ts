@@ -80,6 +80,8 @@ export interface WindowSituation {
   readonly editorError?: FileError | undefined;
   /** True if the window has no folder, so that the lab is in VS Code's storage. */
   readonly lacksFolder?: boolean;
+  /** True in VS Code's Restricted Mode. */
+  readonly isUntrusted?: boolean;
   /** `hidden`: a simulation is in front, and would get the commands for the cluster. */
   readonly cluster: ClusterNow | "none" | "busy" | "hidden";
 }

@@ -1,6 +1,6 @@
 /** The lab as a list. Its texts are translated already, so the page only draws them. */
 export interface Checklist {
-  /** Only if the workspace has a Raft of the student's own: it comes first, and the list gets a heading. */
+  /** Only if the workspace needs trust, or has a Raft of the student's own. That comes first, and the list gets a heading. */
   readonly lead?: { readonly projects: readonly Project[]; readonly heading: string };
   /** A sentence above the list: whose task this is, or what is wrong with it. */
   readonly note: Note | null;

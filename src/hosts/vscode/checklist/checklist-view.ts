@@ -110,7 +110,7 @@ export class ChecklistView implements Disposable {
       () => labReportOf(parts.extension),
       (file, write) => changeReport(file, write).then(() => this.refresh()),
     );
-    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.#followEditors());
+    this.#seenLogs = new SeenLogs(parts.extension.workspaceState, () => this.#showAgain());
     this.#submitting = parts.lab.onDidHappen(({ running, what }) => {
       if (running.isSimulated) return;
       if (what.seq === 0) this.#hasSubmitted = false;
@@ -163,9 +163,10 @@ export class ChecklistView implements Disposable {
       languages.onDidChangeDiagnostics(() => {
         const error = this.#shown && editorErrorIn(this.#shown.places.folder);
         if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
-          this.#followEditors();
+          this.#showAgain();
       }),
       workspace.onDidSaveTextDocument(refresh),
+      workspace.onDidGrantWorkspaceTrust(() => this.#showAgain()),
       workspace.onDidChangeConfiguration(
         (change) => change.affectsConfiguration("raftLab") && refresh(),
       ),
@@ -258,14 +259,14 @@ export class ChecklistView implements Disposable {
     const seenLogs = areLogsWorthSeeing(progress)
       ? this.#seenLogs.among(places.folder, progress.logs)
       : [];
-    const now = { ...situation, editorError, seenLogs };
+    const now = { ...situation, editorError, seenLogs, isUntrusted: !workspace.isTrusted };
     this.#shown = { ...judged, situation: now, ...checklistOf(progress, now, say) };
     this.#post(this.#shown.checklist);
     this.#walkthrough.tick(doneIn(this.#shown.checklist));
   }
 
-  /** Judging can take seconds. Meanwhile the list must not say that the files agree beside an error. */
-  #followEditors(): void {
+  /** Judging can take seconds. Meanwhile the list must not ask for trust that it has, or say that the files agree beside an error. */
+  #showAgain(): void {
     if (this.#shown !== undefined && this.#view?.visible === true) this.#show(this.#shown);
     this.refresh();
   }

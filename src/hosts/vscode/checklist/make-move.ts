@@ -3,15 +3,23 @@ import { unreachable } from "../../../raft/index.ts";
 import type { Move } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
 import { reportEditor, type CommandId } from "../ui/manifest.ts";
+import { manageTrust } from "../ui/trust.ts";
 
 /** With this argument a command acts as for a button of the panel: it never changes a cluster that is out of sight. */
 const byHand = { webviewSection: "button" };
 
 /** Does what a button of the list offers. A command that fails tells the user itself. */
-export function makeMove(move: Move, { folder, report }: LabPlaces): Thenable<unknown> {
+export function makeMove(move: Move, places: LabPlaces): Thenable<unknown> {
+  const { folder, report } = places;
   switch (move.kind) {
     case "takeTour":
       return run("raftLab.startTour");
+    case "startSimulation":
+      return run("raftLab.startSimulation");
+    case "manageTrust": {
+      const { start } = move;
+      return manageTrust(start === null ? undefined : () => makeMove(start, places));
+    }
     case "practise":
       return run("raftLab.practise");
     case "start":

@@ -1,4 +1,4 @@
-import { l10n, workspace, type LogOutputChannel } from "vscode";
+import { commands, l10n, workspace, type LogOutputChannel } from "vscode";
 import {
   nodesText,
   refuseBusy,
@@ -41,6 +41,7 @@ import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
 import { firstChoices, sizeChoices, startsAnew } from "../ui/size-choices.ts";
+import { refuseUntrusted } from "../ui/trust.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
 const rememberedSize = "raftLab.size";
@@ -50,17 +51,15 @@ export async function startCluster(
   raw: unknown,
   parts: Parts,
 ): Promise<Started | Refused | undefined> {
-  if (!workspace.isTrusted) return refuseUntrusted();
+  const argument = startArgument(raw);
+  if (!workspace.isTrusted) return refuseInRestrictedMode(argument);
   if (parts.lab.started.kind !== "idle") return refuseBusy(parts);
   const settings = readSettings(parts.extension);
   if (settings.kind === "bad") {
-    const argument = settings.setting;
-    const label = l10n.t("Open Settings");
-    return refuse(settings.text, { label, command: "workbench.action.openSettings", argument });
+    return refuse(settings.text, offerSetting(settings.setting));
   }
   const { folder: usual, preset, extensions, quickElections, snapshotAfter } = settings;
   const looking = l10n.t("Reading the folder {0}", usual.shown);
-  const argument = startArgument(raw);
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
@@ -242,12 +241,22 @@ async function chosenSize(
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }
 
-function refuseUntrusted(): Refused {
-  const text = l10n.t(
-    "Starting a cluster writes files here and opens sockets on this computer. Trust this workspace first.",
+/** A program takes the refusal as final, so only the start of a user goes on later. */
+function refuseInRestrictedMode(argument: StartArgument): Refused {
+  if (argument.size !== null) {
+    return refuseUntrusted(
+      l10n.t(
+        "Starting a cluster writes files here and opens sockets on this computer. Trust this workspace first.",
+      ),
+    );
+  }
+  return refuseUntrusted(
+    l10n.t(
+      "A cluster writes files and opens sockets. It starts when you trust this workspace. A simulation needs no trust.",
+    ),
+    () => commands.executeCommand("raftLab.startCluster", argument),
+    { label: l10n.t("Start Simulation"), command: "raftLab.startSimulation" },
   );
-  const label = l10n.t("Manage Workspace Trust");
-  return refuse(text, { label, command: "workbench.trust.manage" });
 }
 
 /** Tells the user the first bad file and the reason. The output lists all bad files. */
@@ -300,7 +309,10 @@ function refuseAccess(
 }
 
 function offerFolderSetting(): Offer {
-  const argument = "raftLab.folder";
+  return offerSetting("raftLab.folder");
+}
+
+function offerSetting(argument: string): Offer {
   return { label: l10n.t("Open Settings"), command: "workbench.action.openSettings", argument };
 }
 

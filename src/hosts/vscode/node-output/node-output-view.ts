@@ -21,6 +21,7 @@ import type { Run } from "../../../run/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
 import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
+import { manageTrust } from "../ui/trust.ts";
 import { whyClosed } from "../window/why-closed.ts";
 
 /**
@@ -140,9 +141,12 @@ export class NodeOutputView implements Disposable {
       case "open":
         await commands.executeCommand("raftLab.openNodeAccount", { node: request.node });
         return;
-      case "run":
-        await commands.executeCommand(`raftLab.${request.command}`);
+      case "run": {
+        const run = () => commands.executeCommand(`raftLab.${request.command}`);
+        // In Restricted Mode, the button that starts a cluster is called Manage Workspace Trust.
+        await (request.command === "startCluster" ? manageTrust(run) : run());
         return;
+      }
       case "ready":
       case "look":
         return;

@@ -1,4 +1,13 @@
-import { l10n, Range, Uri, ViewColumn, window, workspace, type LogOutputChannel } from "vscode";
+import {
+  commands,
+  l10n,
+  Range,
+  Uri,
+  ViewColumn,
+  window,
+  workspace,
+  type LogOutputChannel,
+} from "vscode";
 import { fieldsOf, refuseBusy, runningCluster } from "../../../commands/index.ts";
 import {
   loadSetup,
@@ -14,6 +23,7 @@ import { pickOne } from "../ui/ask.ts";
 import { notify, offerOutput, refuse, type Offer, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
 import { threadFor } from "../ui/thread.ts";
+import { refuseUntrusted } from "../ui/trust.ts";
 import { uriOf } from "../ui/uri-of.ts";
 import { say } from "../ui/say.ts";
 import { copyLastRunTo } from "../window/keep-run.ts";
@@ -30,10 +40,10 @@ type Answer = Promise<OwnNodesStarted | Refused | undefined>;
 /** Starts the nodes that a `raft-nodes.jsonc` describes. If there is no such file, it helps to write one. */
 export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
   if (!workspace.isTrusted) {
-    return refuse(l10n.t("This runs programs of the workspace. Trust this workspace first."), {
-      label: l10n.t("Manage Workspace Trust"),
-      command: "workbench.trust.manage",
-    });
+    return refuseUntrusted(
+      l10n.t("Your nodes are programs of this workspace. They start when you trust it."),
+      () => commands.executeCommand("raftLab.startOwnNodes", raw),
+    );
   }
   if (parts.lab.started.kind !== "idle") return refuseBusy(parts);
   const given = fileArgument(raw);

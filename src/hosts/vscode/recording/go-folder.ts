@@ -2,6 +2,7 @@ import { ConfigurationTarget, env, l10n, window, workspace } from "vscode";
 import { goIn, type Go } from "../../../sources/go-tests/index.ts";
 import type { GoChosen } from "../ui/api.ts";
 import { notify, refuse, type Offer, type Refused } from "../ui/notifications.ts";
+import { refuseUntrusted } from "../ui/trust.ts";
 
 /** Only the user's own settings can hold it, so no workspace can name a program with it. */
 const setting = "raftLab.goFolder";
@@ -10,9 +11,8 @@ const setting = "raftLab.goFolder";
 export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> {
   // The check runs a program of the folder, and the dialog opens in the workspace.
   if (!workspace.isTrusted) {
-    return refuse(
+    return refuseUntrusted(
       l10n.t("Raft Lab runs Go only in a trusted workspace. Trust the workspace first."),
-      { label: l10n.t("Manage Workspace Trust"), command: "workbench.trust.manage" },
     );
   }
   const [chosen] =

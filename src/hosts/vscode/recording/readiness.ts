@@ -9,6 +9,7 @@ import {
   type GoForLab,
 } from "../../../sources/go-tests/index.ts";
 import { choose, refuse, type Refused } from "../ui/notifications.ts";
+import { refuseUntrusted } from "../ui/trust.ts";
 import { chosenGo, offerGoFolder } from "./go-folder.ts";
 import type { StudentLab } from "./labs.ts";
 
@@ -17,9 +18,8 @@ export async function readyFor(
   known: StudentLab,
 ): Promise<Extract<GoForLab, { readonly kind: "found" }> | Refused> {
   if (!workspace.isTrusted) {
-    return refuse(
+    return refuseUntrusted(
       l10n.t("A test runs the code of this workspace. Trust the workspace to record its tests."),
-      { label: l10n.t("Manage Workspace Trust"), command: "workbench.trust.manage" },
     );
   }
   // The lab's go.mod may have changed since the lab was found.

@@ -5,6 +5,7 @@ import { exerciseOf, isLog, sampleLogs, type Exercise, type NamedText } from "./
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
 import { readSettings } from "../ui/settings.ts";
+import { refuseUntrusted } from "../ui/trust.ts";
 import { workspaceOrStorage } from "../ui/workspace-on-disk.ts";
 
 /** The folder for the copies. It lies beside the lab's folder, never in it. */
@@ -17,11 +18,9 @@ const folderName = "raft-lab-exercise";
  */
 export async function breakFile(raw: unknown, parts: Parts): Promise<Opened | Refused> {
   if (!workspace.isTrusted) {
-    const label = l10n.t("Manage Workspace Trust");
-    return refuse(l10n.t("This copies files into the workspace. Trust this workspace first."), {
-      label,
-      command: "workbench.trust.manage",
-    });
+    return refuseUntrusted(
+      l10n.t("This copies files into the workspace. Trust this workspace first."),
+    );
   }
   const exercise = exerciseOf(await logsOfLab(parts)) ?? exerciseOf(sampleLogs);
   if (exercise === undefined) return refuse(l10n.t("There is no log to break."));

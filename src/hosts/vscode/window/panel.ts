@@ -10,11 +10,12 @@ import {
   type WebviewPanel,
 } from "vscode";
 import { Panel, type Host, type Lab } from "../../../commands/index.ts";
-import type { PanelUpdate } from "../../../views/panel/index.ts";
+import type { PanelCommand, PanelUpdate } from "../../../views/panel/index.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { manageTrust } from "../ui/trust.ts";
 import { whyClosed } from "./why-closed.ts";
 
 /** The panel of the cluster, in a webview of VS Code. */
@@ -23,6 +24,7 @@ export class ClusterPanel extends Panel implements Disposable {
   readonly #lab: Lab;
   readonly #playedScenario = new EventEmitter<Uri>();
   readonly #focus = new PanelFocus();
+  readonly #trustListener = workspace.onDidGrantWorkspaceTrust(() => this.refresh());
   #panel: WebviewPanel | undefined;
 
   /** Fires with the file of a scenario, such as a lesson, when it was played to its end. */
@@ -70,6 +72,7 @@ export class ClusterPanel extends Panel implements Disposable {
 
   override dispose(): void {
     super.dispose();
+    this.#trustListener.dispose();
     this.#playedScenario.dispose();
     this.#panel?.dispose();
   }
@@ -101,6 +104,12 @@ export class ClusterPanel extends Panel implements Disposable {
 
   protected post(update: PanelUpdate): Promise<void> {
     return postToPage(this.#panel, update);
+  }
+
+  /** In Restricted Mode, the button that starts a cluster is called Manage Workspace Trust. */
+  protected override runWhileClosed(command: PanelCommand): Promise<void> {
+    const run = () => super.runWhileClosed(command);
+    return command === "startCluster" || command === "startOwnNodes" ? manageTrust(run) : run();
   }
 
   protected withoutRun() {

@@ -9,10 +9,14 @@ export function closedPage(
   run: (command: NodeOutputCommand) => void,
 ): TemplateResult {
   const say = sayIn(strings);
+  const isUntrusted = why === "untrusted";
+  const [icon, start] = isUntrusted
+    ? ["shield", say("Manage Workspace Trust")]
+    : ["play", say("Start Raft Cluster")];
   return html` <p>${textOf(why, say)}</p>
-    <div class="buttons" ?hidden=${why !== "noCluster"}>
+    <div class="buttons" ?hidden=${why !== "noCluster" && !isUntrusted}>
       <button class="button primary" @click=${() => run("startCluster")}>
-        <i class="codicon codicon-play" aria-hidden="true"></i>${say("Start Raft Cluster")}
+        <i class="codicon codicon-${icon}" aria-hidden="true"></i>${start}
       </button>
       <button class="button" @click=${() => run("startTour")}>
         <i class="codicon codicon-mortar-board" aria-hidden="true"></i

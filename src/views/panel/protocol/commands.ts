@@ -36,6 +36,7 @@ export const panelCommands = [
   "endTour",
   "playScenario",
   "closeScenario",
+  "playLogs",
   "practise",
   "startSimulation",
   "closeSimulation",

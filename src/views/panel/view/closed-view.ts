@@ -32,6 +32,17 @@ export class ClosedView implements View {
 
   #content(why: ClosedBecause, model: PanelModel, say: Say): TemplateResult {
     const { refusal } = model;
+    const words =
+      why === "untrusted" ? this.#untrusted(model, say) : this.#trusted(why, model, say);
+    return template`
+      <div class="closed-picture">${emptyRing()}</div>
+      <div class="closed-words">
+        ${words}
+        ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
+      </div>`;
+  }
+
+  #trusted(why: WhyTrusted, model: PanelModel, say: Say): TemplateResult {
     const isIdle = why === "noCluster";
     const isOwn = isIdle && model.hadOwnNodes;
     const start = isOwn
@@ -40,44 +51,69 @@ export class ClosedView implements View {
     const isReal = start.command !== "startSimulation";
     // A simulation leaves no files behind.
     const hadCluster = model.hadCluster && isReal;
-    const hasLastRun = model.hasLastRun && hostHas(model, "openLastRun");
-    // Where a real cluster can run, the list Your Lab leads, and offers the tour.
-    const hasLessons = !isReal && hostHas(model, "playScenario");
     const [title, text] = isOwn
       ? [
           say("Your nodes are not running in this window"),
           say("Their last run is kept for the report. If you start them again, a new run begins."),
         ]
       : [titleOf(why, hadCluster, say), textOf(why, hadCluster, isReal, say)];
+    // Where a real cluster can run, the list Your Lab leads, and offers the tour.
     return template`
-      <div class="closed-picture">${emptyRing()}</div>
-      <div class="closed-words">
-        <h1>${title}</h1>
-        <p class="muted">${text}</p>
-        <div class="buttons" ?hidden=${!isIdle}>
-          <button class="button ${isReal ? "" : "primary"}" @click=${() => this.#run(start.command)}>
-            <i class="codicon codicon-play" aria-hidden="true"></i>${start.title}
-          </button>
-          <button class="button" ?hidden=${isReal} @click=${() => this.#run("startTour")}>
-            <i class="codicon codicon-mortar-board" aria-hidden="true"></i>${say("Take the Guided Tour")}
-          </button>
-          <button class="button" ?hidden=${!hasLessons} @click=${() => this.#run("playScenario")}>
-            <i class="codicon codicon-beaker" aria-hidden="true"></i>${say("Play a Lesson")}
-          </button>
-          <button class="button" ?hidden=${!hasLastRun} @click=${() => this.#run("openLastRun")}>
-            <i class="codicon codicon-history" aria-hidden="true"></i>${say("Open the Last Run")}
-          </button>
-        </div>
-        ${refusal === null ? null : template`<p class="refusal" role="alert">${refusal}</p>`}
+      <h1>${title}</h1>
+      <p class="muted">${text}</p>
+      <div class="buttons" ?hidden=${!isIdle}>
+        ${this.#button(start.command, "play", start.title, !isReal)}
+        ${isReal ? null : this.#lessons(model, say)}
+        ${this.#lastRun(model, say)}
       </div>`;
   }
 
-  #run(command: PanelCommand): void {
-    this.#send({ kind: "run", command });
+  /** The first button asks for the start. The host opens Manage Workspace Trust, and starts after the grant. */
+  #untrusted(model: PanelModel, say: Say): TemplateResult {
+    const [start, text] = model.hadOwnNodes
+      ? ([
+          "startOwnNodes",
+          say("Your nodes are programs of this workspace, so they only run if you trust it."),
+        ] as const)
+      : ([
+          "startCluster",
+          say("A cluster writes files and opens sockets, so it only runs in a trusted workspace."),
+        ] as const);
+    return template`
+      <h1>${say("This workspace is not trusted yet")}</h1>
+      <p class="muted">${text}</p>
+      <div class="buttons">${this.#button(start, "shield", say("Manage Workspace Trust"), true)}</div>
+      <p class="muted closed-others">${say("These need no trust:")}</p>
+      <div class="buttons">
+        ${this.#lessons(model, say)}
+        ${this.#button("startSimulation", "play", say("Start Simulation"))}
+        ${this.#button("playLogs", "output", say("Play Logs"))}
+        ${this.#lastRun(model, say)}
+      </div>`;
+  }
+
+  #lessons(model: PanelModel, say: Say): TemplateResult {
+    return template`
+      ${this.#button("startTour", "mortar-board", say("Take the Guided Tour"))}
+      ${hostHas(model, "playScenario") ? this.#button("playScenario", "beaker", say("Play a Lesson")) : null}`;
+  }
+
+  #lastRun(model: PanelModel, say: Say): TemplateResult | null {
+    if (!model.hasLastRun || !hostHas(model, "openLastRun")) return null;
+    return this.#button("openLastRun", "history", say("Open the Last Run"));
+  }
+
+  #button(command: PanelCommand, icon: string, title: string, isPrimary = false): TemplateResult {
+    return template`
+      <button class="button ${isPrimary ? "primary" : ""}" @click=${() => this.#send({ kind: "run", command })}>
+        <i class="codicon codicon-${icon}" aria-hidden="true"></i>${title}
+      </button>`;
   }
 }
 
-function titleOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
+type WhyTrusted = Exclude<ClosedBecause, "untrusted">;
+
+function titleOf(why: WhyTrusted, hadCluster: boolean, say: Say): string {
   switch (why) {
     case "noCluster":
       return hadCluster
@@ -87,14 +123,12 @@ function titleOf(why: ClosedBecause, hadCluster: boolean, say: Say): string {
       return say("The cluster is starting");
     case "stopping":
       return say("The cluster is stopping");
-    case "untrusted":
-      return say("This workspace is not trusted");
     default:
       return unreachable(why);
   }
 }
 
-function textOf(why: ClosedBecause, hadCluster: boolean, isReal: boolean, say: Say): string {
+function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, say: Say): string {
   switch (why) {
     case "noCluster":
       return hadCluster
@@ -108,10 +142,6 @@ function textOf(why: ClosedBecause, hadCluster: boolean, isReal: boolean, say: S
       return say("The nodes are reading their files and opening their sockets.");
     case "stopping":
       return say("The nodes are saving their state and closing their sockets.");
-    case "untrusted":
-      return say(
-        "A cluster writes files and opens sockets, so it only runs in a trusted workspace.",
-      );
     default:
       return unreachable(why);
   }

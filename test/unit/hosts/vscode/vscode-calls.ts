@@ -14,6 +14,8 @@ export interface Calls {
    * them without an answer.
    */
   press(index: number | null): void;
+  /** The user trusts the workspace. */
+  grantTrust(): void;
 }
 
 export interface Shown {
@@ -25,7 +27,7 @@ export interface Shown {
 type Module = typeof vscode;
 
 /** Gives the stand-in for VS Code functions that record what they show. */
-export function vscodeCalls({ window, workspace, Uri }: Module): Calls {
+export function vscodeCalls({ EventEmitter, window, workspace, Uri }: Module): Calls {
   const texts: string[] = [];
   const shown: Shown[] = [];
   let pressed: number | null = null;
@@ -45,7 +47,13 @@ export function vscodeCalls({ window, workspace, Uri }: Module): Calls {
   for (const name of Object.keys(workspace)) Reflect.deleteProperty(workspace, name);
   // The folder has no files, and the user chooses none.
   const stat = () => Promise.reject(new Error("no such file"));
+  const granted = new EventEmitter<void>();
+  const grantTrust = () => {
+    Object.assign(workspace, { isTrusted: true });
+    granted.fire();
+  };
   Object.assign(workspace, {
+    onDidGrantWorkspaceTrust: granted.event,
     fs: { readDirectory: () => Promise.resolve([]), stat },
   });
   Object.assign(Uri, { joinPath: () => ({ fsPath: "no such file" }) });
@@ -108,5 +116,5 @@ export function vscodeCalls({ window, workspace, Uri }: Module): Calls {
       return box;
     },
   });
-  return { texts, shown, press: (index) => void (pressed = index) };
+  return { texts, shown, grantTrust, press: (index) => void (pressed = index) };
 }

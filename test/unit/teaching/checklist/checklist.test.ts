@@ -33,6 +33,26 @@ test("the first screen offers the tour and the start, and nothing else", async (
   assert.deepEqual((await one.sees()).lines, ["leader: [Start Raft Cluster]!"]);
 });
 
+test("in Restricted Mode, one button asks for trust in place of all that need it", async () => {
+  const one = await student();
+  const trust = [
+    "This workspace is not trusted yet: [Manage Workspace Trust]!",
+    "This workspace is not trusted yet: [Start Simulation]",
+  ];
+  const now = { isUntrusted: true, isTourTaken: false, cluster: "none" } as const;
+  assert.deepEqual((await one.sees(now)).lines, [...trust, "tour: [Take the Guided Tour]"]);
+
+  const progress = await judgeLab(one.places);
+  const movesWith = (...projects: NonNullable<WindowSituation["projects"]>) => [
+    ...checklistOf(progress, { ...now, projects }, sayIn({})).moves.values(),
+  ];
+  const others = [{ kind: "startSimulation" }, { kind: "takeTour" }];
+  const after = (start: object | null) => [{ kind: "manageTrust", start }, ...others];
+  assert.deepEqual(movesWith(), after({ kind: "start", size: 3 }));
+  assert.deepEqual(movesWith("ownNodes"), after({ kind: "startOwnNodes" }));
+  assert.deepEqual(movesWith("goLab"), after(null), "this student has not asked for a cluster");
+});
+
 test("a student who skips the tour is led on all the same", async () => {
   const one = await student();
   await one.does();

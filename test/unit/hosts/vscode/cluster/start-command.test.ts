@@ -110,6 +110,30 @@ test("the list's start asks nothing for a new cluster, and never moves an old on
   assert.deepEqual([await sizeAfter(3), calls.shown.length], [2, 1]);
 });
 
+test("in Restricted Mode, a user's start goes on once trust is granted, and a program's does not", async (context) => {
+  const { root, calls, lab, start } = await emptyWindow(context);
+  const starts: Promise<unknown>[] = [];
+  const executeCommand = (id: string, argument: unknown) => {
+    assert.equal(id, "raftLab.startCluster");
+    starts.push(start(argument));
+  };
+  Object.assign(vscode.commands, { executeCommand });
+  Object.assign(vscode.workspace, { isTrusted: false });
+  await start({ sizeIfNew: 3 });
+  await start({ sizeIfNew: 2 });
+  await start({ size: 1 });
+  const offers = ["Manage Workspace Trust", "Start Simulation"];
+  assert.deepEqual(
+    calls.shown.map(({ choices }) => choices),
+    [offers, offers, ["Manage Workspace Trust"]],
+  );
+  assert.deepEqual(await readdir(root), []);
+
+  calls.grantTrust();
+  await until("the start", () => starts[0]);
+  assert.deepEqual([starts.length, lab.running?.cluster.members.length], [1, 2]);
+});
+
 test("of several workspace folders, none gets files without a question", async (context) => {
   const { root, calls, start } = await emptyWindow(context);
   const workspaceFolders = [root, `${root}-2`].map((fsPath) => ({

@@ -69,7 +69,7 @@ test("nothing runs in a workspace that is not trusted, or from a file outside th
     calls.shown.map(({ text }) => text),
     [
       "Nodes are started from a raft-nodes.jsonc in a folder of this workspace.",
-      "This runs programs of the workspace. Trust this workspace first.",
+      "Your nodes are programs of this workspace. They start when you trust it.",
     ],
   );
   assert.equal(lab.latest, undefined);

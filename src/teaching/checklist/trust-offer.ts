@@ -1,0 +1,31 @@
+import type { Say } from "../../views/wording/index.ts";
+import type { Move } from "./next-move.ts";
+import type { ProjectOffer } from "./projects.ts";
+
+const starts: ReadonlySet<Move["kind"]> = new Set(["start", "startOwnNodes", "startTask"] as const);
+
+export function needsTrust({ kind }: Move): boolean {
+  return starts.has(kind) || kind === "checkLab" || kind === "recordTest";
+}
+
+/**
+ * In Restricted Mode, one button takes the place of all that need trust. `moves` are those of the list, with
+ * the one that leads on first. Undefined if none needs trust.
+ */
+export function trustOffer(moves: readonly Move[], say: Say): ProjectOffer | undefined {
+  const first = moves.find(needsTrust);
+  if (first === undefined) return undefined;
+  const start = starts.has(first.kind) ? first : null;
+  return {
+    title: say("This workspace is not trusted yet"),
+    text: textFor(start, say),
+    moves: [{ kind: "manageTrust", start }, { kind: "startSimulation" }],
+  };
+}
+
+function textFor(start: Move | null, say: Say): string {
+  if (start === null) return say("Your tests need your trust. The tour and a simulation do not.");
+  return start.kind === "start"
+    ? say("A cluster needs your trust. The tour and a simulation do not.")
+    : say("Your nodes need your trust. The tour and a simulation do not.");
+}

@@ -1,0 +1,86 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { setImmediate } from "node:timers/promises";
+import { Lab } from "../../../../../src/commands/lab/lab.ts";
+import { ScriptedHost } from "../../../commands/scripted-host.ts";
+import { vscodeCalls } from "../vscode-calls.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { ClusterPanel } = await import("../../../../../src/hosts/vscode/window/panel.ts");
+
+function nothing(): void {}
+
+/** The panel of a window without a cluster, on a clock that the test moves. */
+function windowWith(context: TestContext, { isTrusted = true }) {
+  context.mock.timers.enable({ apis: ["setTimeout"] });
+  const calls = vscodeCalls(vscode);
+  const executed: string[] = [];
+  const execute = (id: string) => Promise.resolve(executed.push(id));
+  const messages = new vscode.EventEmitter<unknown>();
+  const updates: { readonly why?: string }[] = [];
+  const tab = {
+    visible: true,
+    webview: {
+      asWebviewUri: () => "file",
+      cspSource: "source",
+      onDidReceiveMessage: messages.event,
+      postMessage: (update: object) => updates.push(update),
+    },
+    onDidChangeViewState: nothing,
+    onDidDispose: nothing,
+    dispose: nothing,
+  };
+  Object.assign(vscode.commands, { executeCommand: execute });
+  Object.assign(vscode.env, { language: "en" });
+  Object.assign(vscode.window, { createWebviewPanel: () => tab });
+  Object.assign(vscode.workspace, { isTrusted });
+  // The stand-in has only what the panel uses.
+  const extension = { globalState: { get: nothing } };
+  const panel: InstanceType<typeof ClusterPanel> = Reflect.construct(ClusterPanel, [
+    extension,
+    new Lab(),
+    new ScriptedHost(execute),
+  ]);
+  context.after(() => panel.dispose());
+  const pass = async (millis = 100) => {
+    await setImmediate();
+    context.mock.timers.tick(millis);
+    await setImmediate();
+  };
+  const send = (request: object) => {
+    messages.fire(request);
+    return pass();
+  };
+  return { panel, calls, executed, updates, pass, send };
+}
+
+for (const command of ["startCluster", "startOwnNodes"]) {
+  test(`in Restricted Mode, the button for ${command} opens Manage Workspace Trust, and starts after the grant`, async (context) => {
+    const { panel, calls, executed, pass, send } = windowWith(context, { isTrusted: false });
+    panel.show();
+    await send({ kind: "run", command });
+    await send({ kind: "run", command });
+    assert.deepEqual(executed.splice(0), ["workbench.trust.manage", "workbench.trust.manage"]);
+    calls.grantTrust();
+    assert.deepEqual(executed, [], "the settings of the workspace come first");
+    await pass();
+    assert.deepEqual(executed.splice(0), [`raftLab.${command}`]);
+    await send({ kind: "run", command });
+    assert.deepEqual(executed, [`raftLab.${command}`]);
+  });
+}
+
+test("granting trust changes the page at once, and starts nothing by itself", async (context) => {
+  const { panel, calls, executed, updates, pass, send } = windowWith(context, { isTrusted: false });
+  panel.show();
+  await send({ kind: "run", command: "playLogs" });
+  calls.grantTrust();
+  await pass();
+  assert.deepEqual(
+    updates.map(({ why }) => why),
+    ["untrusted", "noCluster"],
+  );
+  assert.deepEqual(executed, ["raftLab.playLogs"]);
+});

@@ -66,6 +66,8 @@ export class RaftosLogFile {
   readonly #path: string;
   /** Undefined while it is closed: see `#rest`. */
   #file: FileHandle | undefined;
+  /** Our file, open for reading only. If somebody replaces or deletes it, we can still copy its beginning. */
+  #original: FileHandle | undefined;
   readonly #guard: FileGuard;
   #content: LogFileContent;
   readonly #ends: LineEnds;
@@ -165,7 +167,10 @@ export class RaftosLogFile {
     try {
       // Do this before we read the file. Then the next look notices an edit that comes meanwhile.
       await this.#guard.leave(this.#ends.end);
-      if ((await this.#isHeldBy(file)) && (await this.#goOnWith(file, ours.value))) return true;
+      if ((await this.#isHeldBy(file)) && (await this.#goOnWith(file, ours.value))) {
+        await this.#closeOriginal();
+        return true;
+      }
       this.#guard.doubt();
       return false;
     } finally {
@@ -205,7 +210,7 @@ export class RaftosLogFile {
     onNotice: OnNotice,
   ): Promise<RaftosLogFile> {
     const { log } = content;
-    const before = this.#file ?? null;
+    const before = this.#original ?? this.#file ?? null;
     const isBegun =
       content.beginning.bytes === 0 ||
       (before !== null &&
@@ -279,8 +284,22 @@ export class RaftosLogFile {
   }
 
   async close(): Promise<void> {
+    try {
+      await this.#closeWriter();
+    } finally {
+      await this.#closeOriginal();
+    }
+  }
+
+  async #closeWriter(): Promise<void> {
     const file = this.#file;
     this.#file = undefined;
+    await file?.close();
+  }
+
+  async #closeOriginal(): Promise<void> {
+    const file = this.#original;
+    this.#original = undefined;
     await file?.close();
   }
 
@@ -289,12 +308,14 @@ export class RaftosLogFile {
   }
 
   /**
-   * On Windows, closes the file until the next write, because nobody can replace or delete an open
-   * file there. On other systems the file stays open. If somebody replaces it there, we can still
-   * copy its beginning.
+   * Closes the file until the next write. macOS tells an editor of a write only when the writer closes the
+   * file, and on Windows nobody can replace or delete an open file.
    */
   async #rest(): Promise<void> {
-    if (process.platform === "win32") await this.close();
+    await this.#closeWriter();
+    if (!canReplaceOpenFiles || this.#original !== undefined) return;
+    // If this fails, the next look at the file finds out why.
+    this.#original = await openRegular(this.#path, "read").catch(() => undefined);
   }
 
   async #isHeldBy(file: FileHandle): Promise<boolean> {
@@ -357,6 +378,8 @@ export class RaftosLogFile {
  * only the next comparison finds such a gap.
  */
 const access: Access = process.platform === "win32" ? "write" : "append";
+
+const canReplaceOpenFiles = process.platform !== "win32";
 
 /** Creates the file. Rejects if the folder is no longer ours. */
 async function create(path: string): Promise<FileHandle> {

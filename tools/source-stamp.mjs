@@ -1,7 +1,7 @@
 /** Lets `npm start` leave out a build or an installation whose sources have not changed. */
 import { createHash } from "node:crypto";
 import { existsSync } from "node:fs";
-import { readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { lstat, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 
 /** What is built, installed or written while Raft Lab is used. A name that is missing here costs a build. */
@@ -29,22 +29,24 @@ export async function unlessUpToDate(project, stampFile, work) {
  * @param {string} project
  */
 async function stampOf(project) {
-  const tops = (await readdir(project, { withFileTypes: true })).filter(
-    ({ name }) => !notSources.test(name),
-  );
-  const paths = await Promise.all(
-    tops.map(async (top) => {
-      const path = join(project, top.name);
-      if (!top.isDirectory()) return [path];
-      return (await readdir(path, { recursive: true })).map((name) => join(path, name));
-    }),
-  );
-  const lines = await Promise.all(
-    paths.flat().map(async (path) => {
-      // An editor's lock may be a link to nothing.
-      const file = await stat(path).catch(() => undefined);
-      return file?.isFile() ? [`${path} ${file.size} ${file.mtimeMs}`] : [];
-    }),
-  );
+  const tops = (await readdir(project)).filter((name) => !notSources.test(name));
+  const lines = await Promise.all(tops.map((name) => linesOf(join(project, name))));
   return createHash("sha256").update(lines.flat().toSorted().join("\n")).digest("hex");
+}
+
+/**
+ * A line for each file at or below this path. The types come from `lstat`, because in OneDrive a listing calls
+ * every file and folder a link.
+ *
+ * @param {string} path
+ * @returns {Promise<string[]>}
+ */
+async function linesOf(path) {
+  if ((await lstat(path).catch(() => undefined))?.isDirectory()) {
+    const names = await readdir(path);
+    return (await Promise.all(names.map((name) => linesOf(join(path, name))))).flat();
+  }
+  // An editor's lock may be a link to nothing.
+  const file = await stat(path).catch(() => undefined);
+  return file?.isFile() ? [`${path} ${file.size} ${file.mtimeMs}`] : [];
 }

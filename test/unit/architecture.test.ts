@@ -292,6 +292,14 @@ test("a live cluster follows every rule: only simulations can be told to ignore 
   }
 });
 
+test("only one file asks a listing for the types of files, which are wrong in OneDrive", () => {
+  const asking = /\bwithFileTypes\b|\bopendir|\breaddir\([^;]*\brecursive\b/;
+  assert.deepEqual(
+    files.filter(({ text }) => asking.test(withoutComments(text))).map(({ path }) => path),
+    ["platform/node/list-folder.ts"],
+  );
+});
+
 function withoutComments(text: string): string {
   return text.replace(/"(?:[^"\\\n]|\\.)*"|\/\*[\s\S]*?\*\/|\/\/.*/g, (found) =>
     found.startsWith('"') ? '""' : "",

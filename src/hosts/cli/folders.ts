@@ -1,5 +1,6 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { listFolder } from "../../platform/node/index.ts";
 import { errorName } from "../../cluster/index.ts";
 import { isNamedAsLog, isPassedOver, nodeOf } from "../../sources/text/index.ts";
 
@@ -31,7 +32,7 @@ export async function foldersFrom(
     if (depth === mostDepth) return;
     let below: readonly string[];
     try {
-      const entries = await readdir(join(root, folder), { withFileTypes: true });
+      const entries = await listFolder(join(root, folder));
       below = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
     } catch (error) {
       unreadable.push({ folder, error: errorName(error) });

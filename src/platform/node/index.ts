@@ -23,6 +23,7 @@ export {
   writeDurably,
   type Access,
 } from "./regular-file.ts";
+export { listFolder, streamFolder, type FolderEntry } from "./list-folder.ts";
 export { pathExists } from "./path-exists.ts";
 export { makeRunFolder, runFolderNumber, runFoldersIn, runFoldersName } from "./run-folders.ts";
 export { withFileLock } from "./with-file-lock.ts";

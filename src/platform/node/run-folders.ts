@@ -1,5 +1,6 @@
 import { lstat, mkdir, readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { listFolder } from "./list-folder.ts";
 import { isPresence } from "./regular-file.ts";
 
 /** The folder of a project that keeps what the student's own nodes wrote, in a folder for each run. */
@@ -15,7 +16,7 @@ export function runFolderNumber(name: string): number {
 export async function runFoldersIn(project: string): Promise<readonly string[]> {
   const parent = join(project, runFoldersName);
   if ((await lstat(parent).catch(() => undefined))?.isDirectory() !== true) return [];
-  return (await readdir(parent, { withFileTypes: true }).catch(() => []))
+  return (await listFolder(parent).catch(() => []))
     .filter((each) => each.isDirectory() && runFolderNumber(each.name) > 0)
     .toSorted((one, other) => runFolderNumber(other.name) - runFolderNumber(one.name))
     .map(({ name }) => join(parent, name));

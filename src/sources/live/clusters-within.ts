@@ -1,5 +1,6 @@
-import { readdir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { listFolder } from "../../platform/node/index.ts";
 import { readClusterFile } from "./cluster-file.ts";
 
 /** A folder that holds a cluster, and the number of its nodes. */
@@ -15,7 +16,7 @@ export interface FoundCluster {
  * cluster that ran last comes first: a folder changes when its cluster stops.
  */
 export async function clustersWithin(root: string): Promise<readonly FoundCluster[]> {
-  const below = await readdir(root, { withFileTypes: true }).catch(() => []);
+  const below = await listFolder(root).catch(() => []);
   const folders = below.filter((entry) => entry.isDirectory()).map(({ name }) => join(root, name));
   const clusters: (FoundCluster & { readonly changed: number })[] = [];
   for (const path of [root, ...folders]) {

@@ -1,7 +1,7 @@
-import { lstat, mkdir, readdir, rmdir } from "node:fs/promises";
+import { lstat, mkdir, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { storyFolderName } from "../../cluster/index.ts";
-import { isPresence, renamePatiently } from "../../platform/node/index.ts";
+import { isPresence, renamePatiently, listFolder } from "../../platform/node/index.ts";
 
 const folderName = "earlier";
 
@@ -26,7 +26,7 @@ const ours =
  * not half of one. If we cannot move a file, or the signal aborts, we move all files back.
  */
 export async function moveToEarlier(folder: string, signal?: AbortSignal): Promise<void> {
-  const names = (await readdir(folder, { withFileTypes: true }))
+  const names = (await listFolder(folder))
     .filter((entry) =>
       entry.isDirectory()
         ? entry.name === storyFolderName

@@ -1,9 +1,14 @@
 import type { Stats } from "node:fs";
-import { lstat, mkdir, readdir, rm } from "node:fs/promises";
+import { lstat, mkdir, rm } from "node:fs/promises";
 import { basename, dirname, join, posix, relative } from "node:path";
 import { errorName } from "../../cluster/index.ts";
 import { sleep } from "../../platform/index.ts";
-import { makeRunFolder, readRegular, writeAtomically } from "../../platform/node/index.ts";
+import {
+  makeRunFolder,
+  readRegular,
+  writeAtomically,
+  listFolder,
+} from "../../platform/node/index.ts";
 import { kindOf } from "../text/index.ts";
 import { foreignFolders } from "./is-unchanged-since.ts";
 import type { KeptFiles } from "./own-nodes-run.ts";
@@ -160,7 +165,7 @@ export class FileKeeper {
     const folders = ["."];
     let seen = 0;
     for (const folder of folders) {
-      const entries = await readdir(join(root, folder), { withFileTypes: true }).catch(() => []);
+      const entries = await listFolder(join(root, folder)).catch(() => []);
       for (const entry of entries) {
         this.#isCutShort ||= ++seen > limits.entries;
         if (this.#isCutShort) return;

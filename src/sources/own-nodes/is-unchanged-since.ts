@@ -1,6 +1,6 @@
-import { opendir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
-import { runFoldersName } from "../../platform/node/index.ts";
+import { runFoldersName, streamFolder } from "../../platform/node/index.ts";
 
 /** Tools write into these folders. A node does not keep its state there. */
 export const foreignFolders: ReadonlySet<string> = new Set([
@@ -24,7 +24,7 @@ export async function isUnchangedSince(folders: readonly string[], date: number)
   let seen = 0;
   for (const folder of waiting) {
     // A folder that cannot be read has no file that we could see.
-    for await (const entry of await opendir(folder).catch(() => [])) {
+    for await (const entry of streamFolder(folder)) {
       if (++seen > mostEntries) return false;
       const path = join(folder, entry.name);
       if (entry.isDirectory()) {

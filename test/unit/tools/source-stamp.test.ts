@@ -3,6 +3,7 @@ import { mkdir, mkdtemp, rename, rm, utimes, writeFile } from "node:fs/promises"
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { imitateOneDrive } from "../../support/one-drive.ts";
 import { unlessUpToDate } from "../../../tools/source-stamp.mjs";
 
 async function builtProject(t: TestContext) {
@@ -41,6 +42,13 @@ test("a source that is edited, added, renamed or removed causes one build", asyn
     await change();
     assert.deepEqual([await builds(), await builds()], [true, false], String(change));
   }
+});
+
+test("a changed source causes a build in OneDrive, too", async (t) => {
+  imitateOneDrive(t);
+  const { at, builds } = await builtProject(t);
+  await writeFile(at("src/raft/node.ts"), "changed");
+  assert.deepEqual([await builds(), await builds()], [true, false]);
 });
 
 test("a build that failed, or during which a source changed, is repeated", async (t) => {

@@ -3,7 +3,7 @@ import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
-import { runFoldersIn } from "../../../platform/node/index.ts";
+import { runFoldersIn, listFolder } from "../../../platform/node/index.ts";
 import {
   hasTwinAmong,
   isLogOfRaft,
@@ -198,7 +198,7 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
 
 /** The paths from `root` of the folders in one folder. */
 async function foldersIn(root: string, below: string): Promise<readonly string[]> {
-  const entries = await readdir(join(root, below), { withFileTypes: true });
+  const entries = await listFolder(join(root, below));
   return entries
     .filter((each) => each.isDirectory() && !isPassedOver(each.name))
     .map(({ name }) => posix.join(below, name))
@@ -391,7 +391,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
       progress?.((at + 1) / names.length);
     }
   });
-  const entries = await readdir(folder, { withFileTypes: true });
+  const entries = await listFolder(folder);
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     signal?.throwIfAborted();
     if (options.budget.isExceeded) break;

@@ -1,5 +1,5 @@
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
+import { listFolder } from "../../../platform/node/index.ts";
 import { printsIn, type GoPrint } from "./go-prints.ts";
 import { readLabFile } from "./lab-files.ts";
 import { Slices } from "./slices.ts";
@@ -27,7 +27,7 @@ export async function printsBelow(
   let files = 0;
   for (let at = 0; at < Math.min(folders.length, mostFolders); at++) {
     const here = folders[at] ?? folder;
-    const entries = await readdir(here, { withFileTypes: true }).catch(() => []);
+    const entries = await listFolder(here).catch(() => []);
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       const path = join(here, entry.name);
       if (entry.isDirectory() && !notTheirs.test(entry.name)) folders.push(path);

@@ -1,5 +1,6 @@
 import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
+import { listFolder } from "../../../platform/node/index.ts";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
 import { copiesAmong, kindOf, mayBeLog } from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
@@ -64,7 +65,7 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
  * The names of files in this folder that may be logs of other programs. Only their content tells if they are.
  */
 export async function otherLogsIn(folder: string): Promise<readonly string[]> {
-  const files = (await readdir(folder, { withFileTypes: true })).filter((each) => each.isFile());
+  const files = (await listFolder(folder)).filter((each) => each.isFile());
   return files
     .map(({ name }) => name)
     .filter(isOtherLog)

@@ -1,5 +1,6 @@
-import { readdir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { join } from "node:path";
+import { listFolder } from "../../../platform/node/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isNamedAsLog } from "../../text/index.ts";
 import { findInFolder, findNamed, type FoundFiles } from "./find-files.ts";
@@ -55,7 +56,7 @@ export async function logsToPlay(
 
 async function bytesOfNamedLogs(folder: string): Promise<number> {
   let bytes = 0;
-  for (const entry of await readdir(folder, { withFileTypes: true })) {
+  for (const entry of await listFolder(folder)) {
     if (!entry.isFile() || !isNamedAsLog(entry.name)) continue;
     bytes += (await stat(join(folder, entry.name)).catch(() => null))?.size ?? 0;
   }

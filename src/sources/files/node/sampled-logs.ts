@@ -1,5 +1,6 @@
-import { readdir, realpath } from "node:fs/promises";
+import { realpath } from "node:fs/promises";
 import { join, relative } from "node:path";
+import { listFolder } from "../../../platform/node/index.ts";
 import { textOfBytes } from "../../../cluster/index.ts";
 import { LogSample, type LineForm, spanAround } from "../../logs/index.ts";
 import { mayBePrinted, logPartOf, isPassedOver, reportFormOf } from "../../text/index.ts";
@@ -25,7 +26,7 @@ export async function logsToLearnFrom(folder: string): Promise<readonly string[]
   const [folders, logs] = [[folder], [] as string[]];
   for (let at = 0; at < Math.min(folders.length, mostFolders) && !areEnough(logs); at++) {
     const here = folders[at] ?? folder;
-    const entries = await readdir(here, { withFileTypes: true }).catch(() => []);
+    const entries = await listFolder(here).catch(() => []);
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       if (areEnough(logs)) break;
       const path = join(here, entry.name);

@@ -1,5 +1,6 @@
-import { readdir, stat } from "node:fs/promises";
+import { stat } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { listFolder } from "../../../platform/node/index.ts";
 import { findLab, obstacleIn } from "./lab.ts";
 
 /** Deep enough for `6.5840/src/kvraft1/rsm`. */
@@ -19,7 +20,7 @@ export async function labFoldersAt(path: string): Promise<readonly string[]> {
   const labs: string[] = [];
   const waiting = [{ folder: path, depth: 0 }];
   for (const { folder, depth } of waiting) {
-    const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
+    const entries = await listFolder(folder).catch(() => []);
     const hasTests = entries.some(({ name }) => name.endsWith("_test.go"));
     if (hasTests && (await findLab(folder)) !== undefined) labs.push(folder);
     for (const entry of depth < deepest ? entries : []) {

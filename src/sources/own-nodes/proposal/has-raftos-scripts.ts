@@ -1,6 +1,5 @@
-import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import { readRegular } from "../../../platform/node/index.ts";
+import { readRegular, listFolder } from "../../../platform/node/index.ts";
 import { wireShownBy } from "./node-programs.ts";
 
 const limits = { folders: 20, scripts: 30, bytes: 50_000 };
@@ -22,5 +21,5 @@ export async function hasRaftosScripts(project: string): Promise<boolean> {
 }
 
 function entriesIn(folder: string) {
-  return readdir(folder, { withFileTypes: true }).catch(() => []);
+  return listFolder(folder).catch(() => []);
 }

@@ -1,6 +1,5 @@
-import { readdir } from "node:fs/promises";
 import { join, posix } from "node:path";
-import { readRegular } from "../../../platform/node/index.ts";
+import { readRegular, listFolder } from "../../../platform/node/index.ts";
 import { holdsPackages, setupName } from "../setup/index.ts";
 
 export interface ProjectFile {
@@ -36,7 +35,7 @@ export async function readProjectFiles(project: string): Promise<ProjectFiles> {
   let bytes = 0;
   const folders = ["."];
   for (const folder of folders) {
-    const entries = await readdir(join(project, folder), { withFileTypes: true }).catch(() => []);
+    const entries = await listFolder(join(project, folder)).catch(() => []);
     for (const entry of entries.toSorted((a, b) => (a.name < b.name ? -1 : 1))) {
       if (paths.size >= limits.entries || files.length >= limits.files || bytes >= limits.bytes) {
         return { files, paths };

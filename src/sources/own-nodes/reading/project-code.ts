@@ -1,5 +1,6 @@
-import { readdir, readFile, stat } from "node:fs/promises";
+import { readFile, stat } from "node:fs/promises";
 import { join } from "node:path";
+import { listFolder } from "../../../platform/node/index.ts";
 import type { Clue, SourcePlace } from "../../../rules/index.ts";
 import { holdsPackages } from "../setup/index.ts";
 import { Mentions } from "./mentions.ts";
@@ -23,7 +24,7 @@ export async function readProjectCode(
   const isStarted = (file: string) => command.some((word) => word.endsWith(file));
   let files = 0;
   for (const folder of folders) {
-    const members = await readdir(join(project, folder), { withFileTypes: true }).catch(() => []);
+    const members = await listFolder(join(project, folder)).catch(() => []);
     for (const member of members.filter(({ name }) => !notOwn.test(name))) {
       const file = folder === "" ? member.name : `${folder}/${member.name}`;
       const path = join(project, file);

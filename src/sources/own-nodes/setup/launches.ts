@@ -1,6 +1,6 @@
-import { lstat, mkdir, rm, writeFile, copyFile, readdir, stat, symlink } from "node:fs/promises";
+import { lstat, mkdir, rm, writeFile, copyFile, stat, symlink } from "node:fs/promises";
 import { delimiter, dirname, join, normalize, resolve } from "node:path";
-import { makeTemporaryFolder, runFoldersName } from "../../../platform/node/index.ts";
+import { makeTemporaryFolder, runFoldersName, listFolder } from "../../../platform/node/index.ts";
 import { kindOf } from "../../text/index.ts";
 import type { Launch } from "../processes/index.ts";
 import type { WireNode } from "../wire.ts";
@@ -115,7 +115,7 @@ async function copyProject(
 ): Promise<Pick<Launches, "oldFiles">> {
   let [files, bytes, oldFiles] = [0, 0, 0];
   const copyFolder = async (from: string, to: string): Promise<void> => {
-    for (const entry of await readdir(from, { withFileTypes: true })) {
+    for (const entry of await listFolder(from)) {
       const [source, copy] = [join(from, entry.name), join(to, entry.name)];
       const found = await stat(source).catch(() => undefined);
       if (found === undefined || [".git", runFoldersName].includes(entry.name)) continue;

@@ -1,7 +1,6 @@
-import { readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
-import { readRegular } from "../../../platform/node/index.ts";
+import { readRegular, listFolder } from "../../../platform/node/index.ts";
 import { isReportAt } from "../../../sources/saved/index.ts";
 import { nodeOf } from "../../../sources/text/index.ts";
 import { linesFileName } from "../../../sources/files/node/index.ts";
@@ -33,7 +32,7 @@ export async function readClassFolder(
     const path = resolve(folder, name);
     return known.some((each) => path === each || isKeptCopy(path, each));
   };
-  const entries = (await readdir(folder, { withFileTypes: true }))
+  const entries = (await listFolder(folder))
     .filter(({ name }) => !isOfSystem(name) && !isOfMarking(name) && !isKnown(name))
     .map((entry): ClassEntry => ({
       name: entry.name,

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { readdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import timers from "node:timers/promises";
+import { imitateOneDrive } from "../../../support/one-drive.ts";
 import { moveToEarlier } from "../../../../src/sources/live/earlier.ts";
 import { nobodyListens } from "../../../../src/platform/node/folder-holds.ts";
 import { lockFolder } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
@@ -68,6 +69,15 @@ test("starting anew moves everything back if a file is held for longer than a mi
   assert(moved.includes("cluster.json"));
   assert.deepEqual((await readdir(folder)).toSorted(), names);
   for (const name of names) assert.equal(await readFile(join(folder, name), "utf8"), name);
+});
+
+test("starting anew moves the files that OneDrive has synced", async (t) => {
+  const folder = await folderFor(t);
+  for (const name of ["cluster.json", "node1.log"]) await writeFile(join(folder, name), name);
+  await mkdir(join(folder, "kept-runs"));
+  imitateOneDrive(t);
+  await moveToEarlier(folder);
+  assert.deepEqual(await readdir(folder), ["earlier"]);
 });
 
 test("starting anew can be cancelled while it waits, and leaves everything where it was", async (t) => {

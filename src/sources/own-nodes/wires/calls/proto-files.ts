@@ -1,9 +1,8 @@
-import { readdir } from "node:fs/promises";
 import { dirname, join, relative, sep } from "node:path";
 import protobuf from "protobufjs";
 import descriptor from "protobufjs/ext/descriptor.js";
 import { textOfUserFile } from "../../../../cluster/index.ts";
-import { errorText, readRegular } from "../../../../platform/node/index.ts";
+import { errorText, readRegular, listFolder } from "../../../../platform/node/index.ts";
 import { StartFailure } from "../../wire.ts";
 import {
   GrpcMethods,
@@ -51,7 +50,7 @@ async function declaringFiles(project: string): Promise<readonly string[]> {
   const folders = [project];
   const files: string[] = [];
   for (const folder of folders) {
-    for (const entry of await readdir(folder, { withFileTypes: true }).catch(() => [])) {
+    for (const entry of await listFolder(folder).catch(() => [])) {
       const path = join(folder, entry.name);
       if (entry.isFile() && /(?:\.proto|_pb2\.py)$/.test(entry.name)) files.push(path);
       const isOwn = entry.isDirectory() && !foreignFolders.test(entry.name);

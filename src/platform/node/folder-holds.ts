@@ -6,7 +6,8 @@ import { basename, dirname, join } from "node:path";
  */
 export interface FolderHold {
   /**
-   * Checks that we still hold the folder. Once we have lost it, rejects always.
+   * Checks that we still hold the folder. Once we have lost it, always rejects with `FolderLost`. Any other
+   * error only means that this check has failed.
    *
    * Undefined if the last check was only a moment ago: no other cluster can have taken the folder since.
    * This is the usual case, and it costs nothing.
@@ -20,9 +21,30 @@ export interface FolderHold {
   readonly told: FolderListener;
 }
 
+/** Thrown when a folder that we held is no longer ours. */
+export class FolderLost extends Error {
+  override readonly name = "FolderLost";
+  readonly loss: Loss;
+
+  constructor(loss: Loss) {
+    super(
+      loss.kind === "moved"
+        ? "the folder of this cluster has been moved or deleted"
+        : `the cluster of this folder has been started ${loss.host === null ? "elsewhere" : `on ${loss.host}`}`,
+    );
+    this.loss = loss;
+  }
+}
+
+export type Loss =
+  /** Another process has it; `host` is its computer, or null if we do not know it. */
+  | { readonly kind: "taken"; readonly host: string | null }
+  /** There is no folder of this name any more, or it is another one. */
+  | { readonly kind: "moved" };
+
 /** Gets reports from the code that writes in a folder. */
 export interface FolderListener {
-  /** We want to replace this file, but must wait because another program keeps it open. */
+  /** We need this file, but must wait because another program keeps it open. */
   waitsFor(file: string): void;
   /** See `tellOfReading`. */
   hasRead(bytes: number): void;
@@ -52,7 +74,7 @@ export function setHold(folder: string, hold: FolderHold | undefined): void {
   else holds.set(keyOf(folder), hold);
 }
 
-/** Reports that we cannot replace this file yet. */
+/** Reports that we cannot use this file yet. */
 export function tellOfWaiting(path: string): void {
   holdOver(path)?.told.waitsFor(basename(path));
 }

@@ -1,6 +1,5 @@
 export {
   FileIsHeld,
-  isHolding,
   removeLeftovers,
   removePatiently,
   renamePatiently,
@@ -8,6 +7,7 @@ export {
   temporaryBeside,
   writeAtomically,
 } from "./write-atomically.ts";
+export { heldTimeoutMillis, isHolding, retryRead, retryWhileHeld } from "./held-file.ts";
 export { find, isAbsence } from "./find.ts";
 export {
   createRegular,
@@ -32,6 +32,7 @@ export { guardFolder, guardGroup, guardGroupOf } from "./guard-group.ts";
 export { makeTemporaryFolder, NoTemporaryFolder } from "./temporary-folder.ts";
 export { errorText, hasErrorCode } from "./errors.ts";
 export {
+  FolderLost,
   holdOver,
   isHeldHere,
   nobodyListens,
@@ -39,6 +40,7 @@ export {
   tellOfReading,
   type FolderHold,
   type FolderListener,
+  type Loss,
 } from "./folder-holds.ts";
 export {
   runInThread,

@@ -1,5 +1,7 @@
 import { constants } from "node:fs";
 import { lstat, open, type FileHandle } from "node:fs/promises";
+import { dirname } from "node:path";
+import { lacksPermission, retryWhileHeld } from "./held-file.ts";
 import { hasErrorCode } from "./errors.ts";
 
 /** Thrown when a path should be a file but is something else, such as a folder or a link. */
@@ -23,16 +25,25 @@ const writesEndOnDisk = process.platform === "linux";
 
 /**
  * Opens an existing file, but no link and no pipe. A link could lead out of the folder, and opening a pipe
- * would wait for ever.
+ * would wait for ever. If another program holds the file, tries again until the timeout.
  *
  * On Windows, a file that is open for appending cannot be cut.
  *
  * @throws NotAFile
  */
-export async function openRegular(path: string, access: Access): Promise<FileHandle> {
-  if (!(await lstat(path)).isFile()) throw new NotAFile(path);
-  // Windows does not have the flag O_NOFOLLOW.
-  return open(path, flagsOf[access] | (constants.O_NOFOLLOW ?? 0));
+export function openRegular(
+  path: string,
+  access: Access,
+  timeoutMillis?: number,
+): Promise<FileHandle> {
+  const attempt = async (): Promise<FileHandle> => {
+    if (!(await lstat(path)).isFile()) throw new NotAFile(path);
+    // Windows does not have the flag O_NOFOLLOW.
+    return open(path, flagsOf[access] | (constants.O_NOFOLLOW ?? 0));
+  };
+  const mode = access === "read" ? constants.R_OK : constants.R_OK | constants.W_OK;
+  const isDenied = () => lacksPermission(path, mode);
+  return retryWhileHeld(path, attempt, { timeoutMillis, isDenied });
 }
 
 const flagsOf = {
@@ -52,8 +63,9 @@ export function createRegular(
   path: string,
   access: Access = "write",
   readers: Readers = "umask",
+  timeoutMillis?: number,
 ): Promise<FileHandle> {
-  return create(path, access, modeFor[readers]);
+  return create(path, access, modeFor[readers], timeoutMillis);
 }
 
 /** Creates a file that will be renamed to `target`. It gets the mode of the file that it will replace. */
@@ -73,9 +85,18 @@ export async function createReplacement(
   return file;
 }
 
-function create(path: string, access: Access, mode: number): Promise<FileHandle> {
+/** On Windows, a deleted file keeps its name for as long as another program holds it. */
+function create(
+  path: string,
+  access: Access,
+  mode: number,
+  timeoutMillis?: number,
+): Promise<FileHandle> {
   const flags = flagsOf[access] | constants.O_CREAT | constants.O_EXCL;
-  return open(path, flags | (constants.O_NOFOLLOW ?? 0), mode);
+  return retryWhileHeld(path, () => open(path, flags | (constants.O_NOFOLLOW ?? 0), mode), {
+    timeoutMillis,
+    isDenied: () => lacksPermission(dirname(path), constants.W_OK),
+  });
 }
 
 /** Whether a file could not be created because its name exists already. */
@@ -89,8 +110,12 @@ export async function isSameFile(one: FileHandle, other: FileHandle): Promise<bo
 }
 
 /** The bytes of a file; undefined if there are more than `limit`. */
-export async function readRegular(path: string, limit: number): Promise<Buffer | undefined> {
-  const file = await openRegular(path, "read");
+export async function readRegular(
+  path: string,
+  limit: number,
+  timeoutMillis?: number,
+): Promise<Buffer | undefined> {
+  const file = await openRegular(path, "read", timeoutMillis);
   try {
     const { size } = await file.stat();
     return size > limit ? undefined : await file.readFile();

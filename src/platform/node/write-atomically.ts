@@ -1,9 +1,9 @@
 import { randomBytes } from "node:crypto";
 import { open, readdir, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
-import timers from "node:timers/promises";
+import { heldTimeoutMillis, isHolding, retryWhileHeld } from "./held-file.ts";
 import { errorText, hasErrorCode } from "./errors.ts";
-import { holdOver, tellOfWaiting } from "./folder-holds.ts";
+import { holdOver } from "./folder-holds.ts";
 import { createReplacement, type Readers } from "./regular-file.ts";
 
 /** The text of a file, as a whole or in pieces. It may also be given as bytes. */
@@ -45,12 +45,16 @@ export async function syncFolder(folder: string): Promise<void> {
 
 /**
  * Removes the temporary files in this folder. They stay behind if a process is killed while it
- * replaces a file.
+ * replaces a file. One that another program holds stays until the next time.
  */
 export async function removeLeftovers(folder: string): Promise<void> {
   const names = await readdir(folder);
   const leftovers = names.filter((name) => temporaryName.test(name));
-  await Promise.all(leftovers.map((name) => rm(join(folder, name), { force: true })));
+  for (const name of leftovers) {
+    await rm(join(folder, name), { force: true }).catch((error: unknown) => {
+      if (!isHolding(error)) throw error;
+    });
+  }
 }
 
 const temporaryName = /^\..+\.[0-9a-f]{16}\.raft-lab$/;
@@ -113,35 +117,14 @@ export function removePatiently(path: string): Promise<void> {
   return patiently(path, () => rm(path, { force: true }));
 }
 
-const patienceMillis = 60_000;
-/** We report a wait only if it takes longer than this. Most are shorter. */
-const quietMillis = 3000;
-const longestPauseMillis = 1000;
-
 async function patiently(
   path: string,
   act: () => Promise<void>,
   signal?: AbortSignal,
 ): Promise<void> {
-  let waited = 0;
-  let isTold = false;
-  for (let pause = 10; ; pause = Math.min(2 * pause, longestPauseMillis)) {
-    try {
-      return await act();
-    } catch (error) {
-      if (!isHolding(error)) throw error;
-      if (waited >= patienceMillis) throw new FileIsHeld(path, error);
-    }
-    if (waited >= quietMillis && !isTold) {
-      isTold = true;
-      tellOfWaiting(path);
-    }
-    await timers.setTimeout(pause, undefined, { signal });
-    waited += pause;
+  try {
+    await retryWhileHeld(path, act, { timeoutMillis: heldTimeoutMillis.essential, signal });
+  } catch (error) {
+    throw isHolding(error) ? new FileIsHeld(path, error) : error;
   }
-}
-
-/** Whether this error may mean that another program keeps the file open. */
-export function isHolding(error: unknown): boolean {
-  return hasErrorCode(error, "EPERM", "EACCES", "EBUSY");
 }

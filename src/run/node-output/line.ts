@@ -30,9 +30,12 @@ export interface NodeOutputLine {
   readonly sign: LineSign | null;
 }
 
-/** A line as the file has it. `time` is the time of the event in milliseconds since 1970. */
-export function writtenLine({ term, role, text }: NodeOutputLine, time: number): string {
-  return `${localTime(time)} | term ${term} | ${role.padEnd(9)} | ${text}\n`;
+/** A line as the file has it. `time` is the time of the event in milliseconds since 1970. A term of null is unknown. */
+export function writtenLine(
+  { term, role, text }: Pick<NodeOutputLine, "role" | "text"> & { readonly term: Term | null },
+  time: number,
+): string {
+  return `${localTime(time)} | term ${term ?? "?"} | ${role.padEnd(9)} | ${text}\n`;
 }
 
 /** The second that was written last. Under load, many events happen in the same second. */

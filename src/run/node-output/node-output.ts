@@ -66,7 +66,11 @@ export class NodeOutput {
   /** The lines of one event, as the file has them. `time` is in milliseconds since 1970. */
   lines(event: NodeEvent, time: number): string {
     let text = "";
-    for (const line of this.tell(event)) text += writtenLine(line, time);
+    // A node that fails before it has read its wal does not know its term. Its file may hold earlier runs.
+    const isTermUnknown = event.kind === "failed" && this.#term === 0;
+    for (const line of this.tell(event)) {
+      text += writtenLine(isTermUnknown ? { ...line, term: null } : line, time);
+    }
     return text;
   }
 

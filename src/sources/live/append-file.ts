@@ -1,4 +1,5 @@
 import type { FileHandle } from "node:fs/promises";
+import { RetryTimer } from "./retry-timer.ts";
 import {
   find,
   createRegular,
@@ -7,6 +8,7 @@ import {
   openRegular,
   readAt,
   writeAtEnd,
+  isHolding,
 } from "../../platform/node/index.ts";
 import { markOf } from "./file-guard.ts";
 
@@ -15,6 +17,9 @@ import { markOf } from "./file-guard.ts";
  * A single line is written at once.
  */
 const apartMillis = 100;
+
+/** While another program holds the file, about this many characters wait for it. Later text is dropped. */
+const maxBacklog = 4 * 1024 * 1024;
 
 /**
  * A text file to which we only add text, in the background. Text that comes soon after a write goes into
@@ -31,18 +36,24 @@ export class AppendFile {
   /** When the last write began, as `performance.now()` tells it. */
   #written = Number.NEGATIVE_INFINITY;
   #later: NodeJS.Timeout | undefined;
-  #broken = false;
+  #hasFailed = false;
+  /** True while the text of a failed write waits for the retry. */
+  #isHeld = false;
+  readonly #retry = new RetryTimer(() => this.#begin());
 
-  /** `failed` is called once, at the first error. After that, the file ignores all further text. */
+  /**
+   * `failed` is called once, at the first error. If another program holds the file, the text waits for it. After any
+   * other error, a part of the text may be in the file, so we go on with the next text.
+   */
   constructor(path: string, failed: (error: unknown) => void) {
     this.#path = path;
     this.#failed = failed;
   }
 
   write(text: string): void {
-    if (text === "" || this.#broken) return;
+    if (text === "" || (this.#isHeld && this.#buffer.length > maxBacklog)) return;
     this.#buffer += text;
-    if (this.#writing === undefined) this.#writeSoon();
+    if (this.#writing === undefined && !this.#isHeld) this.#writeSoon();
   }
 
   /**
@@ -53,6 +64,13 @@ export class AppendFile {
     await this.#writing;
     if (this.#buffer !== "") this.#begin();
     await this.#writing;
+  }
+
+  /** Writes the remaining text. If that fails, it is not tried again. */
+  async close(): Promise<void> {
+    await this.settled();
+    this.#retry.cancel();
+    if (this.#isHeld) this.#buffer = "";
   }
 
   #writeSoon(): void {
@@ -79,13 +97,19 @@ export class AppendFile {
         // and we write it again, unless the new file has it, too.
         isThere = (await append(this.#path, text)) || (await endsWith(this.#path, text));
       } while (!isThere);
+      this.#isHeld = false;
     } catch (error) {
-      this.#broken = true;
-      this.#buffer = "";
-      this.#failed(error);
+      this.#isHeld = isHolding(error);
+      if (this.#isHeld) this.#buffer = text + this.#buffer;
+      if (!this.#hasFailed) this.#failed(error);
+      this.#hasFailed = true;
     } finally {
       this.#writing = undefined;
-      if (this.#buffer !== "") this.#writeSoon();
+      if (this.#isHeld) this.#retry.schedule();
+      else {
+        this.#retry.cancel();
+        if (this.#buffer !== "") this.#writeSoon();
+      }
     }
   }
 }
@@ -129,7 +153,11 @@ async function endsLine(file: FileHandle): Promise<boolean> {
 }
 
 async function endsWith(path: string, text: string): Promise<boolean> {
-  const found = await find(openRegular(path, "read"));
+  const found = await find(openRegular(path, "read")).catch((error: unknown) => {
+    if (!isHolding(error)) throw error;
+  });
+  // The text was written. If we cannot check where it went, we must not risk writing it twice.
+  if (found === undefined) return true;
   if (found.kind !== "found") return false;
   const file = found.value;
   try {

@@ -17,7 +17,7 @@ import { isAbsence, errorText, readRegular } from "../../platform/node/index.ts"
 import { readClusterFile } from "./cluster-file.ts";
 import { Roster } from "./roster.ts";
 import { pathsOf, type NodePaths } from "./node-paths.ts";
-import { Pace } from "../../platform/index.ts";
+import { Pace, withLfEnds } from "../../platform/index.ts";
 import { logLine, storageText } from "./raftos/raftos-format.ts";
 import { lags } from "./raftos/raftos-storage-file.ts";
 import { lastHeld } from "./raftos/raftos-state-file.ts";
@@ -154,7 +154,11 @@ async function compareNode(
   if (!isCutSince) {
     const committed = running?.committed ?? null;
     const written = { log: saved.log, logFile, committed };
-    const difference = await logDifference(log ?? Buffer.alloc(0), written, pace);
+    const difference = await logDifference(
+      await asWritten(log ?? Buffer.alloc(0), pace),
+      written,
+      pace,
+    );
     if (difference !== undefined) {
       differs(paths.log, log === undefined ? { kind: "gone" } : difference);
     }
@@ -234,6 +238,20 @@ async function bytesOf(path: string): Promise<Buffer | undefined> {
     if (isAbsence(error)) return undefined;
     throw error;
   }
+}
+
+/** The bytes of a `.log` with our line ends. */
+async function asWritten(file: Buffer, pace: Pace): Promise<Buffer> {
+  if (!file.includes("\r")) return file;
+  const pieces = Array.from({ length: Math.ceil(file.length / bytesInPiece) }, (_, at) =>
+    file.subarray(at * bytesInPiece, (at + 1) * bytesInPiece),
+  );
+  const converted: Uint8Array[] = [];
+  for await (const piece of withLfEnds(pieces)) {
+    converted.push(piece);
+    if (pace.isOver) await pace.rest();
+  }
+  return Buffer.concat(converted);
 }
 
 interface WrittenLog {

@@ -1,7 +1,7 @@
 import { lstat, rm } from "node:fs/promises";
 import { join } from "node:path";
 import type { Member } from "../../cluster/index.ts";
-import { find, holdOver, writeAtomically } from "../../platform/node/index.ts";
+import { find, holdOver, writeAtomically, retryWhileHeld } from "../../platform/node/index.ts";
 import { fileStem, readClusterFile } from "./cluster-file.ts";
 
 /** The nodes of a folder's cluster that were crashed, and have not started since. */
@@ -15,7 +15,8 @@ export async function crashedIn(folder: string): Promise<readonly Member[]> {
 /** Makes or removes the mark of a crash. Rejects if the folder is no longer ours. */
 export async function markCrash(path: string, isCrashed: boolean): Promise<void> {
   await holdOver(path)?.look();
-  await (isCrashed ? writeAtomically(path, "") : rm(path, { force: true }));
+  if (isCrashed) await writeAtomically(path, "");
+  else await retryWhileHeld(path, () => rm(path, { force: true }));
 }
 
 /** An empty file, which exists while the node is crashed. */

@@ -1,7 +1,7 @@
 import { readdir, rename } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import type { Notice } from "../../trace/index.ts";
-import { isAbsence, readRegular } from "../../platform/node/index.ts";
+import { isAbsence, readRegular, retryWhileHeld } from "../../platform/node/index.ts";
 import { markOf } from "./file-guard.ts";
 
 // A node writes its derived files from the wal, for people and programs that want to read them. The node
@@ -27,7 +27,7 @@ export async function keepAside(path: string): Promise<Kept> {
   let free = first;
   for (let count = 2; taken.has(free); count++) free = `${first}-${count}`;
   const keptAs = (await sameAmong(taken, path)) ?? free;
-  await rename(path, join(folder, keptAs));
+  await retryWhileHeld(path, () => rename(path, join(folder, keptAs)));
   return { kind: "fileDiffers", file, keptAs };
 }
 

@@ -244,7 +244,7 @@ export class LiveCluster implements Cluster {
     try {
       await Promise.all([...this.#nodes.values()].map((node) => node.close()));
       await this.#changes.settled();
-      await Promise.all([...this.#nodeOutputs.values()].map(({ file }) => file.settled()));
+      await Promise.all([...this.#nodeOutputs.values()].map(({ file }) => file.close()));
     } finally {
       await this.#options.unlock();
     }

@@ -78,7 +78,7 @@ export interface OpenOptions {
   /** If true, and another process runs the cluster, we ask it to stop, and start when it has done so. */
   readonly stopsHolder?: boolean;
   /**
-   * Called if we cannot replace this file yet, because another program keeps it open. We try for a minute.
+   * Called if we cannot use this file yet, because another program keeps it open. We try for up to a minute.
    */
   readonly waitsFor?: (file: string) => void;
   /**

@@ -118,7 +118,7 @@ function likeness(line: string): "log" | "nodeOutput" | "other" {
 
 /** The beginnings of lines in our node outputs, and of lines that the scripts of the lab print. */
 const nodeOutputStarts: readonly RegExp[] = [
-  /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} \| term \d{1,16} \| (?:leader|candidate|follower) *\| /,
+  /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3} \| term (?:\d{1,16}|\?) \| (?:leader|candidate|follower) *\| /,
   /^LEADER (?:=>|->|IS NOW NODE) \S/,
   /^Leader is now: \S/,
   /^[Dd]one writing \S/,

@@ -65,11 +65,11 @@ function linesOf(
     if (line === "") return [];
     const isImportant = importantKinds.has(said.kind) || line.endsWith("becomes candidate");
     const about = { node, isImportant, isFall: said.kind === "stopped" && role === "leader" };
-    if (term === null || role === null) {
+    if (role === null) {
       return [{ ...about, date: "", time: "", standing: "", text: line }];
     }
     const [date = "", , , ...words] = line.split(" | ");
-    const standing = say("term {0}, {1}", term, role);
+    const standing = say("term {0}, {1}", term ?? "?", role);
     return [{ ...about, date, time: date.slice(11), standing, text: words.join(" | ") }];
   });
 }

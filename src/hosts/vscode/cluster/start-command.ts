@@ -364,7 +364,7 @@ function lostText({ shown }: ClusterFolder, { loss }: FolderLost): string {
 
 function tellOfWaiting(file: string, channel: LogOutputChannel): void {
   const text = l10n.t(
-    "Another program has {0} open. Raft Lab will keep trying to replace it for a minute.",
+    "Another program has {0} open. Raft Lab will keep trying for up to a minute.",
     file,
   );
   channel.warn(text);

@@ -4,7 +4,7 @@ import type { Role } from "../../../raft/index.ts";
 export interface ParsedOutputLine {
   /**
    * Node outputs by Raft Lab have a term and a role in each line. Lines by the scripts of the lab have neither,
-   * so both are null.
+   * so both are null. The term alone is null if the node failed before it knew its term.
    */
   readonly term: number | null;
   readonly role: Role["kind"] | null;
@@ -55,8 +55,10 @@ export function readOutputLine(text: string, from: number, to: number): ParsedOu
   if (head === null) return { ...withoutHead, said: saidIn(line, 0), length: to - from };
   const [whole, time = "", term = "", role = ""] = head;
   const termStart = time.length + " | term ".length;
+  // Up to 0.5.0, a node that could not read its wal gave term 0 instead of `?`.
+  const isUnknown = term === "?" || (term === "0" && line.startsWith("stopped: ", whole.length));
   return {
-    term: Number(term),
+    term: isUnknown ? null : Number(term),
     role: roles.find((each) => each === role) ?? null,
     termAt: { start: termStart, end: termStart + term.length },
     said: saidIn(line, whole.length),
@@ -65,7 +67,7 @@ export function readOutputLine(text: string, from: number, to: number): ParsedOu
 }
 
 const heads =
-  /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) \| term (\d{1,15}) \| (leader|candidate|follower) {0,9}\| /;
+  /^(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d\.\d{3}) \| term (\d{1,15}|\?) \| (leader|candidate|follower) {0,9}\| /;
 
 const roles = ["leader", "candidate", "follower"] as const;
 

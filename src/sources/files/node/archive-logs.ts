@@ -2,6 +2,7 @@ import { open } from "node:fs/promises";
 import { posix } from "node:path";
 import { pipeline } from "node:stream";
 import { createGunzip } from "node:zlib";
+import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
@@ -149,7 +150,7 @@ async function* eachInTar(
   count: () => void,
   { signal }: ArchiveOptions,
 ): AsyncGenerator<ArchiveMember> {
-  const file = await open(path, openFlags);
+  const file = await retryRead(path, () => open(path, openFlags));
   const pieces = piecesOf(file, smallPieceBytes);
   // It takes long to get past a large file, even if that file is not read.
   const next = () => {

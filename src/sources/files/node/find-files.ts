@@ -3,7 +3,7 @@ import { lstat, open, readdir, realpath, stat } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve, sep } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
 import { getOrInsert } from "../../../platform/index.ts";
-import { runFoldersIn, listFolder } from "../../../platform/node/index.ts";
+import { runFoldersIn, listFolder, retryRead } from "../../../platform/node/index.ts";
 import {
   hasTwinAmong,
   isLogOfRaft,
@@ -512,7 +512,7 @@ function take(found: FoundFiles, file: string, read: ReadLog | null, isWanted: b
  */
 export async function startOf(path: string): Promise<Uint8Array | null> {
   if (!(await lstat(path)).isFile()) return null;
-  const file = await open(path, openFlags);
+  const file = await retryRead(path, () => open(path, openFlags));
   try {
     const { buffer, bytesRead } = await file.read(Buffer.alloc(bytesLookedAt), 0, bytesLookedAt, 0);
     return buffer.subarray(0, bytesRead);

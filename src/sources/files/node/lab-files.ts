@@ -1,6 +1,6 @@
 import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
-import { listFolder } from "../../../platform/node/index.ts";
+import { listFolder, retryRead } from "../../../platform/node/index.ts";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
 import { copiesAmong, kindOf, mayBeLog } from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
@@ -93,7 +93,7 @@ export async function readLabFile(path: string): Promise<LabFile> {
     const found = await lstat(path);
     const wrong = noticeAbout(found);
     if (wrong !== null) return { kind: "notice", notice: wrong };
-    const file = await open(path, openFlags);
+    const file = await retryRead(path, () => open(path, openFlags));
     try {
       // Another program may have replaced the file since `lstat`.
       const opened = await file.stat();

@@ -1,5 +1,6 @@
 import { lstat, open, type FileHandle } from "node:fs/promises";
 import { basename } from "node:path";
+import { retryRead } from "../../../platform/node/index.ts";
 import { errorName } from "../../../cluster/index.ts";
 import {
   charactersLookedBack,
@@ -83,7 +84,7 @@ export async function withFile<T>(
 ): Promise<T | null> {
   const found = await lstat(path).catch(() => null);
   if (found?.isFile() !== true) return null;
-  const file = await open(path, openFlags).catch(() => null);
+  const file = await retryRead(path, () => open(path, openFlags)).catch(() => null);
   if (file === null) return null;
   try {
     return await use(file);

@@ -1,4 +1,3 @@
-import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import timers from "node:timers/promises";
 
@@ -7,9 +6,10 @@ import {
   nobodyListens,
   setHold,
   type FolderListener,
-  isHolding,
+  FolderLost,
+  removePatiently,
 } from "../../../platform/node/index.ts";
-import { FolderLost, identityOf, KeptHold } from "./kept-hold.ts";
+import { identityOf, KeptHold } from "./kept-hold.ts";
 import { isSamePlace, thisMachine, type Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
 import {
@@ -205,7 +205,7 @@ async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Prom
   const { machine } = taker;
   // We ask only the first holder. If two processes ask at once, the slower one must not stop the faster one.
   let mayAsk = taker.stopsHolder;
-  for (let attempt = 1; !(await isMade(paths.mark, encodeMark(mark), attempt)); attempt++) {
+  while (!(await createExclusively(paths.mark, encodeMark(mark)))) {
     const found = await readMark(paths.mark);
     if (found !== undefined && (await isInUse(paths.mark, found, taker))) {
       if (found.mark !== undefined) {
@@ -224,7 +224,7 @@ async function takeMark(paths: LockPaths, mark: RunningMark, taker: Taker): Prom
   try {
     await takeProcessFile(paths, machine);
   } catch (error) {
-    await rm(paths.mark, { force: true });
+    await removePatiently(paths.mark);
     throw error;
   }
 }
@@ -243,19 +243,6 @@ async function isInUse(path: string, found: FoundMark, taker: Taker): Promise<bo
 }
 
 /**
- * Creates the file; false if the name is still taken. On Windows, a deleted file keeps its name for as long
- * as another program reads it.
- */
-async function isMade(path: string, text: string, attempt: number): Promise<boolean> {
-  try {
-    return await createExclusively(path, text);
-  } catch (error) {
-    if (process.platform !== "win32" || attempt >= 100 || !isHolding(error)) throw error;
-    return false;
-  }
-}
-
-/**
  * Creates our process file. Version 0.1.0 knows only this file and no mark. So if the file holds the id of
  * a running process, we must stay out. Our own file keeps version 0.1.0 out.
  */
@@ -266,7 +253,7 @@ async function takeProcessFile({ process: path }: LockPaths, machine: Machine): 
       const found = await machine.lookFor(holder);
       if (found.kind === "alive") throw new FolderInUse(holder, path, { isUncertain: true });
     }
-    await rm(path, { force: true });
+    await removePatiently(path);
   }
 }
 
@@ -275,7 +262,7 @@ async function takeProcessFile({ process: path }: LockPaths, machine: Machine): 
  * id, nobody could take the folder.
  */
 async function removeProcessFile({ process: path }: LockPaths, { mark }: FoundMark): Promise<void> {
-  if (mark !== undefined && (await holderOf(path)) === mark.processId) await rm(path);
+  if (mark !== undefined && (await holderOf(path)) === mark.processId) await removePatiently(path);
 }
 
 function inUse(paths: LockPaths, mark: RunningMark, machine: Machine, holder: Holder): FolderInUse {

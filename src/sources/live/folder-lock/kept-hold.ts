@@ -1,4 +1,4 @@
-import { rm, stat } from "node:fs/promises";
+import { stat, type FileHandle } from "node:fs/promises";
 import timers from "node:timers/promises";
 import {
   isAbsence,
@@ -7,6 +7,10 @@ import {
   openRegular,
   writeAt,
   removePatiently,
+  FolderLost,
+  heldTimeoutMillis,
+  isHolding,
+  type Loss,
 } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
 import { holderOf } from "./process-file.ts";
@@ -20,27 +24,6 @@ import {
   type RunningMark,
 } from "./running-mark.ts";
 import { takeStopRequest } from "./stop-request.ts";
-
-/** Thrown when a folder that we held is no longer ours. */
-export class FolderLost extends Error {
-  override readonly name = "FolderLost";
-  readonly loss: Loss;
-
-  constructor(loss: Loss) {
-    super(
-      loss.kind === "moved"
-        ? "the folder of this cluster has been moved or deleted"
-        : `the cluster of this folder has been started ${loss.host === null ? "elsewhere" : `on ${loss.host}`}`,
-    );
-    this.loss = loss;
-  }
-}
-
-export type Loss =
-  /** Another process has it; `host` is its computer, or null if we do not know it. */
-  | { readonly kind: "taken"; readonly host: string | null }
-  /** There is no folder of this name any more, or it is another one. */
-  | { readonly kind: "moved" };
 
 export interface KeptHoldOptions {
   readonly folder: string;
@@ -190,7 +173,7 @@ export class KeptHold implements FolderHold {
     if (holder === mark.processId) return undefined;
     if (holder !== undefined) return { kind: "taken", host: null };
     if ((await identityOf(folder)) !== identity) return { kind: "moved" };
-    await rm(paths.process, { force: true });
+    await removePatiently(paths.process);
     await createExclusively(paths.process, `${mark.processId}\n`);
     return undefined;
   }
@@ -208,31 +191,62 @@ export async function identityOf(folder: string): Promise<string | null> {
   }
 }
 
+interface Renewal {
+  readonly id: string;
+  readonly next: string;
+  readonly isDue: boolean;
+}
+
+type MarkState = "unchanged" | "renewed" | "missing" | "empty" | Loss;
+
 /**
- * Writes `next` over our mark if that is due, or if another process has asked whether we are here.
- *
- * We read and write without closing the file in between. If another process takes the folder meanwhile, it
- * replaces the file. Then we write only to the old file, and the new mark stays as it is.
+ * Writes `next` over our mark if that is due, or if another process has asked whether we are here. Otherwise we
+ * only read the mark: a sync client that holds it usually allows that.
  */
-async function renew(
-  path: string,
-  { id, next, isDue }: { readonly id: string; readonly next: string; readonly isDue: boolean },
-): Promise<"unchanged" | "renewed" | "missing" | "empty" | Loss> {
+async function renew(path: string, renewal: Renewal): Promise<MarkState> {
+  const { essential } = heldTimeoutMillis;
   try {
-    const file = await openRegular(path, "write");
+    const found = await withMark(
+      await openRegular(path, "read", essential),
+      renewal,
+      async (file) => (isQuestion((await file.stat()).mtime) ? "asked" : "unchanged"),
+    );
+    const isAsked = found === "asked";
+    if (!isAsked && !(found === "unchanged" && renewal.isDue)) return found;
     try {
-      const found = decodeMark(await file.readFile("utf8"));
-      if (found === undefined) return "empty";
-      if (found.id !== id) return { kind: "taken", host: found.host };
-      if (!isDue && !isQuestion((await file.stat()).mtime)) return "unchanged";
-      // The new mark is never shorter than the old one, so the file is a mark at any time.
-      await writeAt(file, 0, next);
-      return "renewed";
-    } finally {
-      await file.close();
+      // Without an answer, the other process takes the folder. Any other renewal can wait for the next look.
+      const opened = await openRegular(path, "write", isAsked ? essential : 0);
+      return await withMark(opened, renewal, async (file) => {
+        // The new mark is never shorter than the old one, so the file is a mark at any time.
+        await writeAt(file, 0, renewal.next);
+        return "renewed" as const;
+      });
+    } catch (error) {
+      if (isAsked || !isHolding(error)) throw error;
+      return "unchanged";
     }
   } catch (error) {
     if (isAbsence(error)) return "missing";
     throw error;
+  }
+}
+
+/**
+ * Calls `use` if the file holds our mark, and closes the file.
+ *
+ * We read and write without closing the file in between. If another process takes the folder meanwhile, it
+ * replaces the file. Then we write only to the old file, and the new mark stays as it is.
+ */
+async function withMark<T extends string>(
+  file: FileHandle,
+  { id }: Renewal,
+  use: (file: FileHandle) => Promise<T>,
+): Promise<T | "empty" | Loss> {
+  try {
+    const found = decodeMark(await file.readFile("utf8"));
+    if (found === undefined) return "empty";
+    return found.id === id ? await use(file) : { kind: "taken", host: found.host };
+  } finally {
+    await file.close();
   }
 }

@@ -1,10 +1,11 @@
 import { readFile } from "node:fs/promises";
-import { isAbsence } from "../../../platform/node/index.ts";
+import { isAbsence, heldTimeoutMillis, retryRead } from "../../../platform/node/index.ts";
 
 /** The process id in the file; undefined if the file does not exist or holds something else. */
 export async function holderOf(path: string): Promise<number | undefined> {
   try {
-    const processId = Number((await readFile(path, "utf8")).trim());
+    const text = await retryRead(path, () => readFile(path, "utf8"), heldTimeoutMillis.essential);
+    const processId = Number(text.trim());
     return Number.isSafeInteger(processId) && processId > 0 ? processId : undefined;
   } catch (error) {
     if (isAbsence(error)) return undefined;

@@ -9,6 +9,8 @@ import {
   isPresence,
   openRegular,
   readRegular,
+  heldTimeoutMillis,
+  removePatiently,
 } from "../../../platform/node/index.ts";
 import { isSamePlace, type Machine } from "./machine.ts";
 
@@ -92,7 +94,8 @@ export interface FoundMark {
 
 export async function readMark(path: string): Promise<FoundMark | undefined> {
   try {
-    const text = (await readRegular(path, 64 * 1024))?.toString() ?? "";
+    const text =
+      (await readRegular(path, 64 * 1024, heldTimeoutMillis.essential))?.toString() ?? "";
     const mark = decodeMark(text);
     if (mark !== undefined) return { mark, key: mark.id };
     const { mtimeMs } = await stat(path);
@@ -107,7 +110,7 @@ export async function readMark(path: string): Promise<FoundMark | undefined> {
 /** Creates a file; false if it exists already. */
 export async function createExclusively(path: string, text: string): Promise<boolean> {
   try {
-    const file = await createRegular(path, "write", "user");
+    const file = await createRegular(path, "write", "user", heldTimeoutMillis.essential);
     try {
       await file.writeFile(text);
     } catch (error) {
@@ -184,7 +187,7 @@ const dayMillis = 24 * 60 * 60 * 1000;
 /** Asks about the mark with this id only: another process may have taken the folder since we read it. */
 async function ask(path: string, id: string): Promise<void> {
   try {
-    const file = await openRegular(path, "write");
+    const file = await openRegular(path, "write", heldTimeoutMillis.essential);
     try {
       const isSame = decodeMark(await file.readFile("utf8"))?.id === id;
       if (isSame) await file.utimes(questionTime, questionTime);
@@ -216,7 +219,7 @@ export async function isYoungerThan(millis: number, path: string): Promise<boole
     throw error;
   } finally {
     await probe.close();
-    await rm(probePath, { force: true });
+    await removePatiently(probePath);
   }
 }
 
@@ -243,9 +246,9 @@ export async function removeStale(
     // a new one.
     if ((await readMark(path))?.key !== found.key) return;
     await before();
-    await rm(path, { force: true });
+    await removePatiently(path);
   } finally {
-    await rm(claim, { force: true });
+    await removePatiently(claim);
   }
 }
 

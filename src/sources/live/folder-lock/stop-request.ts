@@ -1,7 +1,7 @@
-import { rm, lstat } from "node:fs/promises";
+import { lstat } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import timers from "node:timers/promises";
-import { find } from "../../../platform/node/index.ts";
+import { find, removePatiently } from "../../../platform/node/index.ts";
 import type { Machine } from "./machine.ts";
 import {
   createExclusively,
@@ -53,7 +53,7 @@ export async function askToStop(
     }
     return false;
   } finally {
-    await rm(request, { force: true });
+    await removePatiently(request);
   }
 }
 
@@ -62,7 +62,7 @@ export async function takeStopRequest(markPath: string, id: string): Promise<boo
   const request = requestPath(markPath, id);
   if ((await find(lstat(request))).kind !== "found") return false;
   const isFresh = await isYoungerThan(freshMillis, request);
-  await rm(request, { force: true });
+  await removePatiently(request);
   return isFresh;
 }
 

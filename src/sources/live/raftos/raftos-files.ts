@@ -1,4 +1,6 @@
 import { basename } from "node:path";
+import { RetryTimer } from "../retry-timer.ts";
+import { isHolding } from "../../../platform/node/index.ts";
 import {
   emptyLog,
   type Change,
@@ -15,7 +17,7 @@ import type { OnNotice } from "../derived-file.ts";
 import type { NodePaths } from "../node-paths.ts";
 import { storageText, type RaftosStorage } from "./raftos-format.ts";
 import { RaftosLogFile, type LogFileContent } from "./raftos-log-file.ts";
-import { RaftosStateFile, type Applied } from "./raftos-state-file.ts";
+import { RaftosStateFile, type Applied, type StateSource } from "./raftos-state-file.ts";
 import { openStorage } from "./raftos-storage-file.ts";
 import type { FollowedWal, WalFollower } from "../wal-follower.ts";
 import { WholeFile } from "./whole-file.ts";
@@ -40,6 +42,14 @@ export interface OpenedRaftosFiles {
   readonly notices: readonly Notice[];
 }
 
+/** What a `.state_machine` has missed, because another program held it when the node started. */
+interface StateBacklog {
+  readonly source: StateSource;
+  readonly applied: Applied[];
+  /** The first entry that the log has lost since. */
+  truncatedFrom: LogIndex;
+}
+
 /** What we have to write to the `.log`. */
 interface Lines {
   /** If not null, we begin a new file, which starts after this entry. */
@@ -56,7 +66,8 @@ interface Lines {
  * states in a row, we may write only the last.
  *
  * The `.state_machine` never holds more than the `.log`, and the `.log` never has a later term
- * than the `.storage`.
+ * than the `.storage`. A file that cannot be written does not hold up the others. We try it again until it
+ * has caught up, and a last time when we close.
  */
 export class RaftosFiles implements WalFollower {
   /** Without the logs of the start, which would stay in memory as long as the node runs. */
@@ -65,6 +76,12 @@ export class RaftosFiles implements WalFollower {
   readonly #storageFile: WholeFile;
   #logFile: RaftosLogFile | undefined;
   #stateFile: RaftosStateFile | undefined;
+  #stateBacklog: StateBacklog | undefined;
+  /** False until we have compared the `.storage` with the wal. */
+  #isStorageOpen = false;
+  /** True if a file lags behind, because the last attempt to write it has failed. */
+  #isBehind = false;
+  readonly #retry = new RetryTimer(() => this.#begin());
   /** The log that the `.log` held before a write to it failed; undefined if no write has failed. */
   #brokenLog: Log | undefined;
   // The fields from here to `#applied` hold what we write next.
@@ -94,7 +111,7 @@ export class RaftosFiles implements WalFollower {
    */
   static async open(options: RaftosFilesOptions): Promise<OpenedRaftosFiles> {
     const files = new RaftosFiles(options);
-    const { paths, saved, earlierLog, wal, onNotice } = options;
+    const { paths, saved, earlierLog, wal } = options;
     const { logFile } = wal;
     const begins = {
       kind: "logFileBegins",
@@ -103,12 +120,7 @@ export class RaftosFiles implements WalFollower {
     } as const;
     const ofLog: Notice[] = [];
     const notices: (Notice | undefined)[] = [
-      await files.#attempt(paths.storage, async () => {
-        const storage = files.#storageOf(saved);
-        const notice = await openStorage(paths.storage, storage);
-        await files.#storageFile.holds(storageText(storage));
-        return notice;
-      }),
+      await files.#writeStorage(files.#storageOf(saved)),
       await files.#attempt(paths.log, async () => {
         files.#logFile = await RaftosLogFile.open(paths.log, {
           log: saved.log,
@@ -122,13 +134,10 @@ export class RaftosFiles implements WalFollower {
       // Report this at every start. Then a reader of the `.log` needs only the newest part of
       // the node's output.
       logFile.after > 0 ? { ...begins, keptAs: null } : undefined,
-      await files.#attempt(paths.stateMachine, async () => {
-        const opened = await RaftosStateFile.open(paths.stateMachine, saved, onNotice);
-        files.#stateFile = opened.file;
-        return opened.notice;
-      }),
+      await files.#openState({ source: saved, applied: [], truncatedFrom: Infinity }),
     ];
     if (files.#logFile === undefined) files.#brokenLog = earlierLog ?? saved.log;
+    if (files.#isBehind) files.#retry.schedule();
     const [ofStorage, , ...others] = notices;
     const all = [ofStorage, ...ofLog, ...others].filter((notice) => notice !== undefined);
     return { files, notices: all };
@@ -140,7 +149,7 @@ export class RaftosFiles implements WalFollower {
       if (vote !== null) this.#storage = this.#storageOf(vote);
       if (log === null) continue;
       this.#queue(log.from - 1, log.entries);
-      this.#stateFile?.truncate(log.from);
+      this.#truncateState(log.from);
     }
     this.#write();
   }
@@ -156,11 +165,12 @@ export class RaftosFiles implements WalFollower {
       if (!(await this.#mendLog(content))) await this.#renewIfChanged(content);
       await this.#logFile?.sync();
     });
+    if (this.#isBehind) this.#retry.schedule();
   }
 
   restarted(after: LogIndex): void {
     this.#log = { restartAfter: after, keep: after, entries: [] };
-    this.#stateFile?.truncate(after + 1);
+    this.#truncateState(after + 1);
     this.#write();
   }
 
@@ -178,7 +188,7 @@ export class RaftosFiles implements WalFollower {
 
   /** Resolves when the files hold all changes so far, or when writing them has failed. Never rejects. */
   async settled(): Promise<void> {
-    if (this.#writing === undefined && this.#later === undefined) return;
+    if (this.#writing === undefined && this.#later === undefined && !this.#isBehind) return;
     const settled = new Promise<void>((resolve) => {
       this.#waiting.push({ since: this.#told, resolve });
     });
@@ -191,9 +201,17 @@ export class RaftosFiles implements WalFollower {
   async close(): Promise<void> {
     this.#closed = true;
     await this.settled();
+    this.#retry.cancel();
     const file = this.#logFile;
     this.#logFile = undefined;
     if (file !== undefined) await this.#attempt(this.#options.paths.log, () => file.close());
+    this.#isBehind = false;
+  }
+
+  #truncateState(from: LogIndex): void {
+    this.#stateFile?.truncate(from);
+    const backlog = this.#stateBacklog;
+    if (backlog !== undefined) backlog.truncatedFrom = Math.min(backlog.truncatedFrom, from);
   }
 
   #queue(keep: LogIndex, entries: readonly Entry[]): void {
@@ -237,20 +255,24 @@ export class RaftosFiles implements WalFollower {
       this.#log = undefined;
       this.#applied = [];
       this.#isDue = false;
+      this.#isBehind = false;
       const content = this.#contentNow();
       const told = this.#told;
-      if (storage !== undefined) {
-        await this.#attempt(paths.storage, async () => {
-          this.#unwritten = storage;
-          await this.#storageFile.write(storageText(storage));
-          this.#unwritten = undefined;
-        });
-      }
+      if (storage !== undefined) this.#tell(await this.#writeStorage(storage));
       if (log !== undefined) await this.#writeLog(log, content);
+      else if (this.#brokenLog !== undefined) {
+        await this.#changeLog(async () => void (await this.#mendLog(content)));
+      }
+      const backlog = this.#stateBacklog;
+      if (backlog !== undefined) {
+        for (const each of applied) backlog.applied.push(each);
+        this.#tell(await this.#openState(backlog));
+      }
+      const input = backlog?.applied ?? applied;
       const isUrgent = this.#waiting.length > 0;
       const state = this.#stateFile;
       wait =
-        (await this.#attempt(paths.stateMachine, async () => state?.apply(applied, isUrgent))) ?? 0;
+        (await this.#attempt(paths.stateMachine, async () => state?.apply(input, isUrgent))) ?? 0;
       // The new state is not in its file yet. A caller that has begun to wait meanwhile gets it in
       // the next round.
       if (wait > 0) continue;
@@ -260,6 +282,43 @@ export class RaftosFiles implements WalFollower {
     }
     this.#writing = undefined;
     if (wait > 0) this.#beginAfter(wait);
+    if (this.#isBehind && !this.#closed) this.#retry.schedule();
+    else this.#retry.cancel();
+  }
+
+  #tell(notice: Notice | undefined): void {
+    if (notice !== undefined) this.#options.onNotice(notice);
+  }
+
+  /** Until it has once succeeded, this first compares the old file with `storage`, and may answer a notice. */
+  #writeStorage(storage: RaftosStorage): Promise<Notice | undefined> {
+    const path = this.#options.paths.storage;
+    this.#unwritten = storage;
+    return this.#attempt(path, async () => {
+      const text = storageText(storage);
+      const notice = this.#isStorageOpen ? undefined : await openStorage(path, storage);
+      await (this.#isStorageOpen ? this.#storageFile.write(text) : this.#storageFile.holds(text));
+      this.#isStorageOpen = true;
+      this.#unwritten = undefined;
+      return notice;
+    });
+  }
+
+  #openState(backlog: StateBacklog): Promise<Notice | undefined> {
+    const { paths, onNotice } = this.#options;
+    return this.#attempt(paths.stateMachine, async () => {
+      try {
+        const opened = await RaftosStateFile.open(paths.stateMachine, backlog.source, onNotice);
+        this.#stateFile = opened.file;
+        this.#stateBacklog = undefined;
+        opened.file.truncate(backlog.truncatedFrom);
+        return opened.notice;
+      } catch (error) {
+        // Any other error would stay, and the backlog would grow for as long as the node runs.
+        this.#stateBacklog = isHolding(error) ? backlog : undefined;
+        throw error;
+      }
+    });
   }
 
   async #writeLog({ restartAfter, keep, entries }: Lines, content: LogFileContent): Promise<void> {
@@ -344,6 +403,7 @@ export class RaftosFiles implements WalFollower {
     try {
       return await act();
     } catch (error) {
+      this.#isBehind = true;
       if (!this.#failed.has(path)) this.#options.onError(basename(path), error);
       this.#failed.add(path);
       return undefined;

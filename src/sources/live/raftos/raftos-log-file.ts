@@ -1,5 +1,6 @@
 import { rm, type FileHandle } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
+import { hasCr, restoreLineEnds } from "./crlf-log-file.ts";
 import {
   entryAt,
   lastIndex,
@@ -28,6 +29,7 @@ import {
   writeAt,
   writeAtEnd,
   type Access,
+  retryWhileHeld,
 } from "../../../platform/node/index.ts";
 import { FileGuard } from "../file-guard.ts";
 import { beginsWith, nothingBefore } from "./log-file-beginning.ts";
@@ -84,7 +86,7 @@ export class RaftosLogFile {
    * Opens the file and makes it agree with the log.
    *
    * After a crash, the file may lag behind the log. The last entries may be missing, a line may be cut, or
-   * the file may still hold entries that the log has truncated. We correct that.
+   * the file may still hold entries that the log has truncated. We correct that, and CRLF line ends, too.
    *
    * If the file differs in any other way, somebody has changed it. Then we keep it under another name and
    * write a new one. A file with more entries than the log is also such a case: we write every entry to the
@@ -105,6 +107,7 @@ export class RaftosLogFile {
     }
     const file = found.value;
     let isBegun = false;
+    let mayBeCrlf = false;
     try {
       const { size } = await file.stat();
       isBegun = await beginsWith({ path, file }, beginning);
@@ -118,11 +121,18 @@ export class RaftosLogFile {
         if (!isWhole) onNotice(completed(path));
         return opened;
       }
+      mayBeCrlf = await hasCr(path, file);
     } catch (error) {
       await file.close();
       throw error;
     }
     await file.close();
+    const isOurs = async (copied: FileHandle, size: number): Promise<boolean> =>
+      (await beginsWith({ path, file: copied }, beginning)) &&
+      (await endsOfLines({ path, file: copied, size }, options)) !== undefined;
+    if (mayBeCrlf && (await restoreLineEnds(path, isOurs))) {
+      return await RaftosLogFile.open(path, options);
+    }
     if (!isBegun) await options.lost();
     const kept = await keepAside(path);
     const isCopied = isBegun && beginning.bytes > 0;
@@ -141,7 +151,7 @@ export class RaftosLogFile {
   ): Promise<RaftosLogFile> {
     const isEmpty = before !== undefined && before.#ends.end === 0 && (await before.isAsLeft());
     await before?.close();
-    if (isEmpty) await rm(path, { force: true });
+    if (isEmpty) await retryWhileHeld(path, () => rm(path, { force: true }));
     const kept = isEmpty ? null : await keepAsideIfThere(path);
     onNotice(begins(path, after, kept));
     const handle = await create(path);
@@ -315,7 +325,7 @@ export class RaftosLogFile {
     await this.#closeWriter();
     if (!canReplaceOpenFiles || this.#original !== undefined) return;
     // If this fails, the next look at the file finds out why.
-    this.#original = await openRegular(this.#path, "read").catch(() => undefined);
+    this.#original = await openRegular(this.#path, "read", 0).catch(() => undefined);
   }
 
   async #isHeldBy(file: FileHandle): Promise<boolean> {

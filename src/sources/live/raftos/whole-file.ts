@@ -1,5 +1,4 @@
 import { rename, rm } from "node:fs/promises";
-import timers from "node:timers/promises";
 import { crc32 } from "node:zlib";
 import { completed, keepAsideIfThere, type OnNotice } from "../derived-file.ts";
 import {
@@ -11,6 +10,7 @@ import {
   writeAt,
   isHolding,
   temporaryBeside,
+  retryWhileHeld,
 } from "../../../platform/node/index.ts";
 import { FileGuard } from "../file-guard.ts";
 
@@ -71,36 +71,24 @@ export async function putText(path: string, text: string): Promise<void> {
     } finally {
       await file.close();
     }
-    await replaceOrWriteOver(temporary, path, text);
+    await retryWhileHeld(path, () => replaceOrWriteOver(temporary, path, text));
   } finally {
-    await rm(temporary, { force: true });
+    await retryWhileHeld(temporary, () => rm(temporary, { force: true }));
   }
 }
 
-/**
- * The program that keeps the file open may delete it before we can open it. Then we can replace the file,
- * but only after a moment.
- */
-const mostTries = 10;
-const pauseMillis = 10;
-
 async function replaceOrWriteOver(temporary: string, path: string, text: string): Promise<void> {
-  for (let tries = 1; ; tries++) {
-    try {
-      return await rename(temporary, path);
-    } catch (error) {
-      // If this still fails after some time, no other program is the reason. Then we cannot write
-      // to the folder.
-      if (!isHolding(error) || tries === mostTries) throw error;
-    }
-    if (await isWrittenOver(path, text)) return;
-    await timers.setTimeout(pauseMillis);
+  try {
+    await rename(temporary, path);
+  } catch (error) {
+    // The program that keeps the file open may have deleted it. Then we can replace it in a moment.
+    if (!isHolding(error) || !(await isWrittenOver(path, text))) throw error;
   }
 }
 
 /** Writes over the text of the file. False if the file does not exist. */
 async function isWrittenOver(path: string, text: string): Promise<boolean> {
-  const found = await find(openRegular(path, "write"));
+  const found = await find(openRegular(path, "write", 0));
   if (found.kind === "notAFile") throw new NotAFile(path);
   if (found.kind === "absent") return false;
   const file = found.value;

@@ -23,6 +23,7 @@ import {
   writeDurably,
   syncFolder,
   writeAtomically,
+  heldTimeoutMillis,
 } from "../../../platform/node/index.ts";
 import { keepAside, keepAsideIfThere } from "../derived-file.ts";
 import { markOf } from "../file-guard.ts";
@@ -68,6 +69,9 @@ export class TornWrite extends Error {
     super("the write was torn");
   }
 }
+
+/** How long a node that starts waits for its held wal. Stopping the cluster waits for that start. */
+const startTimeoutMillis = 10_000;
 
 const nobody: WalFollower = {
   saved() {},
@@ -163,7 +167,7 @@ export class WalFile implements FollowedWal {
   static async open(path: string, owner: WalOwner, known?: Log): Promise<OpenedWal> {
     let file: FileHandle;
     try {
-      file = await openRegular(path, "durable");
+      file = await openRegular(path, "durable", startTimeoutMillis);
     } catch (error) {
       if (!isAbsence(error)) throw error;
       await holdOver(path)?.look();
@@ -357,7 +361,7 @@ export class WalFile implements FollowedWal {
     // Windows cannot replace an open file.
     await this.#file.close();
     await writeAtomically(this.#path, walPieces(this.#owner, saved, logFile, written));
-    this.#file = await openRegular(this.#path, "durable");
+    this.#file = await openRegular(this.#path, "durable", heldTimeoutMillis.essential);
     this.#id = (await markOf(this.#path))?.id;
     this.#length = written.length;
     this.#lookedLength = written.length;

@@ -1,4 +1,5 @@
 import { crc32 } from "node:zlib";
+import { withoutCr } from "../../../platform/index.ts";
 import {
   invariant,
   type Configuration,
@@ -137,8 +138,9 @@ export function decodeLine(line: string): DecodedLine {
  * are not JSON.
  */
 export function decodeJson(
-  line: string,
+  text: string,
 ): { readonly kind: "json"; readonly value: unknown } | { readonly kind: "broken" } {
+  const line = withoutCr(text);
   const json = line.slice(9);
   // Compare the checksums as text. As numbers, `a` and `A` would be equal, and we would miss a changed bit.
   if (line.length >= recordLimit || notPrintable.test(line)) return { kind: "broken" };

@@ -11,6 +11,7 @@ import {
   writeAtEnd,
   writeAtomically,
   type FolderHold,
+  FolderLost,
 } from "../../../platform/node/index.ts";
 import { invariant } from "../../../raft/index.ts";
 import type { History } from "../../../run/history/index.ts";
@@ -154,6 +155,8 @@ export class StoryKeeper {
       try {
         return await step();
       } catch (error) {
+        // The cluster tells the user of that.
+        if (error instanceof FolderLost) return this.#end();
         if (this.#part !== undefined) this.#part.isTorn = true;
         const wait = retryMillis[tries];
         if (wait !== undefined) await timers.setTimeout(wait);
@@ -165,9 +168,9 @@ export class StoryKeeper {
     }
   }
 
-  /** Ends if another process has taken the folder. The cluster tells the user of that. */
+  /** @throws FolderLost if another process has taken the folder */
   async #mayWrite(): Promise<boolean> {
-    await this.#hold?.confirm()?.catch(() => this.#end());
+    await this.#hold?.confirm();
     return !this.#isEnded;
   }
 
@@ -278,7 +281,7 @@ export class StoryKeeper {
   /** Makes room for the next part. Undefined if the folder is gone, or holds another cluster now. */
   async #nextName(): Promise<PartName | undefined> {
     const { folder } = this.#options;
-    const cluster = await clusterIn(folder);
+    const cluster = (await clusterIn(folder)) ?? (await this.#clusterWithoutFile());
     if (cluster === undefined || cluster !== (this.#name?.cluster ?? cluster)) return undefined;
     const stories = join(folder, storyFolderName);
     await mkdir(stories).catch((error: unknown) => {
@@ -288,6 +291,16 @@ export class StoryKeeper {
     if (this.#name !== undefined) return { ...this.#name, part: this.#name.part + 1 };
     await removeLeftovers(stories);
     return { cluster, run: ((await storyIn(folder)).at(-1)?.run ?? 0) + 1, part: 1 };
+  }
+
+  /** A sync client may take `cluster.json` away for a moment. While we hold the folder, the cluster is the same. */
+  async #clusterWithoutFile(): Promise<string | undefined> {
+    const hold = this.#hold;
+    if (hold === undefined || hold !== holdOver(join(this.#options.folder, storyFolderName)))
+      return undefined;
+    await hold.look();
+    if (this.#name === undefined) throw new Error("cluster.json is missing, or names no cluster");
+    return this.#name.cluster;
   }
 
   /** Writes the events up to the moment `end`, or until the part is full. */

@@ -122,7 +122,7 @@ function ownerOf(
     fileStem(address) === log.node ? known : [],
   );
   const lines = nodeOutputs.find(({ node }) => node === name)?.lines.lines ?? [];
-  return { name, isDown: lines.findLast(({ term }) => term !== null)?.said.kind === "stopped" };
+  return { name, isDown: lines.findLast(({ role }) => role !== null)?.said.kind === "stopped" };
 }
 
 /** The index after the last entry of a log. */

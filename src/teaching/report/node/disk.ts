@@ -1,7 +1,7 @@
 import { constants } from "node:fs";
 import { copyFile, readFile, stat } from "node:fs/promises";
 import { errorName } from "../../../cluster/index.ts";
-import { find, isPresence } from "../../../platform/node/index.ts";
+import { find, isPresence, retryRead } from "../../../platform/node/index.ts";
 import { carryLimits } from "../../../sources/saved/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 
@@ -9,7 +9,9 @@ import type { Say } from "../../../views/wording/index.ts";
 export async function readReportFile(path: string): Promise<Buffer | null> {
   const found = await find(stat(path));
   if (found.kind !== "found" || !found.value.isFile()) return null;
-  return found.value.size > carryLimits.fileBytes ? Buffer.alloc(0) : await readFile(path);
+  return found.value.size > carryLimits.fileBytes
+    ? Buffer.alloc(0)
+    : await retryRead(path, () => readFile(path));
 }
 
 /** Copies a file to a free name beside it, and answers that path. Marking does not look at such a copy. */

@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
-import { runFoldersIn } from "../../../platform/node/index.ts";
+import { runFoldersIn, retryRead } from "../../../platform/node/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   findInFolder,
@@ -150,7 +150,9 @@ function withTasks(source: ReportSource, tasks: readonly OpenedTask[]): ReportSo
 
 function textAt(path: string): RunText {
   return async () =>
-    (await stat(path)).size > carryLimits.fileBytes ? null : readFile(path, "utf8");
+    (await stat(path)).size > carryLimits.fileBytes
+      ? null
+      : retryRead(path, () => readFile(path, "utf8"));
 }
 
 /** The folder with the files that own nodes wrote in this run. It holds a run that began in the same millisecond. */

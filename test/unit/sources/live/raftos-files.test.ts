@@ -300,7 +300,7 @@ const foreignLogs: Readonly<Record<string, string>> = {
   "a line is changed": lines("1 1x 1b"),
   "there are more lines": lines("1 1a 1b 1c"),
   "there is more at its end": `${lines("1 1a 1b")}{`,
-  "lines end like those of Windows": lines("1 1a 1b").replaceAll("\n", "\r\n"),
+  "lines end like those of an old Mac": lines("1 1a 1b").replaceAll("\n", "\r"),
   "it is something else": "hello",
 };
 
@@ -456,8 +456,8 @@ test("a file that cannot be written is told once, and the others go on", async (
     files.applied(entries(`1a=${i}`));
     await files.settled();
   }
-  failing.mock.restore();
   await files.close();
+  failing.mock.restore();
   assert.deepEqual(errors, [`${stem}.log`]);
   assert.equal(await content(folder, "storage"), '{"term": 4, "voted_for": null}');
   assert.equal(await content(folder, "state_machine"), '{"a": 3}');

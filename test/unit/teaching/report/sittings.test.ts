@@ -14,7 +14,7 @@ import {
 import { join } from "node:path";
 import { test } from "node:test";
 import type { Action } from "../../../../src/cluster/index.ts";
-import { nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
+import { nobodyListens, setHold, FolderLost } from "../../../../src/platform/node/index.ts";
 import { draw, lastIndex, slice } from "../../../../src/raft/index.ts";
 import { cite } from "../../../../src/rules/index.ts";
 import { clusterCommit, type History } from "../../../../src/run/history/index.ts";
@@ -210,7 +210,8 @@ async function partitionAndHeal(lab: Sittings): Promise<void> {
 test("nothing is written into a folder that another process has taken", async (context) => {
   const lab = await Sittings.open(context, 10);
   let isLost = false;
-  const confirm = () => (isLost ? Promise.reject(new Error("lost")) : undefined);
+  const confirm = () =>
+    isLost ? Promise.reject(new FolderLost({ kind: "taken", host: null })) : undefined;
   setHold(lab.folder, { confirm, look: async () => confirm(), told: nobodyListens });
   context.after(() => setHold(lab.folder, undefined));
   await lab.start();

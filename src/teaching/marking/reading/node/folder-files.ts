@@ -1,6 +1,7 @@
 import { constants } from "node:fs";
 import { lstat, open, readdir } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { retryRead } from "../../../../platform/node/index.ts";
 import { errorName } from "../../../../cluster/index.ts";
 import { startOf } from "../../../../sources/files/node/index.ts";
 import { isPassedOver } from "../../../../sources/text/index.ts";
@@ -72,7 +73,7 @@ async function readFrom(onDisk: string, path: string, budget: Budget): Promise<U
     // Something else may have replaced the file since it was listed. With these flags we do not follow a
     // link, and do not wait for ever for a pipe. Windows has neither of them.
     const flags = constants.O_RDONLY | (constants.O_NOFOLLOW ?? 0) | (constants.O_NONBLOCK ?? 0);
-    const file = await open(onDisk, flags);
+    const file = await retryRead(onDisk, () => open(onDisk, flags));
     try {
       const { size } = await file.stat();
       budget.take(path, size);

@@ -1,0 +1,73 @@
+import { access, constants } from "node:fs/promises";
+import timers from "node:timers/promises";
+import { hasErrorCode } from "./errors.ts";
+import { tellOfWaiting } from "./folder-holds.ts";
+
+// On Windows, a virus scanner, an indexer or a sync client may hold a file. Until it lets go, we cannot rename
+// or remove the file, and often cannot open it.
+
+/** How long we wait for a held file. */
+export const heldTimeoutMillis = {
+  /** For work that can be left out, or repeated later. */
+  default: 2000,
+  /** For work without which a cluster cannot go on. */
+  essential: 60_000,
+} as const;
+
+export interface RetryOptions {
+  /** With 0, there is only one attempt. */
+  readonly timeoutMillis?: number | undefined;
+  readonly signal?: AbortSignal | undefined;
+  /** Asked after an attempt has failed. If it answers true, waiting cannot help. */
+  readonly isDenied?: () => Promise<boolean>;
+}
+
+/** We report a wait only if it takes longer than this. Most are shorter. */
+const quietMillis = 3000;
+const maxPauseMillis = 100;
+
+/** Repeats `act` while another program holds the file. After the timeout, rejects with the last error. */
+export async function retryWhileHeld<T>(
+  path: string,
+  act: () => Promise<T>,
+  { timeoutMillis = heldTimeoutMillis.default, signal, isDenied }: RetryOptions = {},
+): Promise<T> {
+  let waited = 0;
+  let isTold = false;
+  for (let pause = 10; ; pause = Math.min(2 * pause, maxPauseMillis)) {
+    try {
+      return await act();
+    } catch (error) {
+      if (!isHolding(error) || waited >= timeoutMillis || (await isDenied?.())) throw error;
+    }
+    if (waited >= quietMillis && !isTold) {
+      isTold = true;
+      tellOfWaiting(path);
+    }
+    await timers.setTimeout(pause, undefined, { signal });
+    waited += pause;
+  }
+}
+
+/** As `retryWhileHeld`, for an `act` that opens the file to read it. Does not wait for a file that we may not read. */
+export function retryRead<T>(
+  path: string,
+  act: () => Promise<T>,
+  timeoutMillis?: number,
+): Promise<T> {
+  const isDenied = () => lacksPermission(path, constants.R_OK);
+  return retryWhileHeld(path, act, { timeoutMillis, isDenied });
+}
+
+/** A missing permission gives the same errors as a held file. `access` tells them apart: it opens nothing. */
+export function lacksPermission(path: string, mode: number): Promise<boolean> {
+  return access(path, mode).then(
+    () => false,
+    (error: unknown) => hasErrorCode(error, "EPERM", "EACCES"),
+  );
+}
+
+/** Whether this error may mean that another program keeps the file open. */
+export function isHolding(error: unknown): boolean {
+  return hasErrorCode(error, "EPERM", "EACCES", "EBUSY");
+}

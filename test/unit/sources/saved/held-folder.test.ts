@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { rename } from "node:fs/promises";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { FolderLost, nobodyListens, setHold } from "../../../../src/platform/node/index.ts";
+import { openStory, storyIn } from "../../../../src/sources/saved/index.ts";
+import { Sittings } from "../../../support/sittings.ts";
+
+/** A cluster whose next checks of its folder fail with the errors in `errors`. */
+async function running(t: TestContext, limits = {}) {
+  const lab = await Sittings.open(t, 1, limits);
+  const errors: Error[] = [];
+  const look = async (): Promise<void> => {
+    const error = errors.shift();
+    if (error !== undefined) throw error;
+  };
+  setHold(lab.folder, { confirm: look, look, told: nobodyListens });
+  t.after(() => setHold(lab.folder, undefined));
+  await lab.start();
+  return { lab, errors, leader: await lab.elect() };
+}
+
+async function hasCrash(folder: string): Promise<boolean> {
+  const { parts } = await openStory(await storyIn(folder));
+  return parts.some(({ opened: { history } }) =>
+    [...history.events(history.start.seq, history.count)].some(({ kind }) => kind === "crashed"),
+  );
+}
+
+test("the kept runs go on after a failed check of the folder, and end only if it is lost", async (t) => {
+  for (const [error, goesOn] of [
+    [Object.assign(new Error("busy"), { code: "EBUSY" }), true],
+    [new FolderLost({ kind: "moved" }), false],
+  ] as const) {
+    const { lab, errors, leader } = await running(t);
+    errors.push(error);
+    await lab.submit();
+    await lab.run(1000, { kind: "crash", node: leader });
+    await lab.stop();
+    assert.equal(await hasCrash(lab.folder), goesOn);
+  }
+});
+
+test("the kept runs go on while a sync client has taken cluster.json away", async (t) => {
+  const { lab, leader } = await running(t, { partBytes: 1000 });
+  const path = join(lab.folder, "cluster.json");
+  await rename(path, `${path}.away`);
+  await lab.submit();
+  await rename(`${path}.away`, path);
+  await lab.run(1000, { kind: "crash", node: leader });
+  await lab.stop();
+  assert(await hasCrash(lab.folder));
+});

@@ -1,0 +1,70 @@
+import assert from "node:assert/strict";
+import { appendFile, readFile, rename } from "node:fs/promises";
+import { join } from "node:path";
+import { test } from "node:test";
+import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
+import { checkOutWithCrlf } from "../../../support/crlf.ts";
+import { Sittings } from "../../../support/sittings.ts";
+import { folderOf, Lab } from "../../sources/live/lab.ts";
+
+async function standingOf(folder: string) {
+  const none = join(folder, "none");
+  const places = { workspace: null, folder, run: none, report: none };
+  const { requirements, fileError } = await judgeLab(places);
+  return { fileError, verdicts: requirements.map(({ id, verdict }) => `${id} ${verdict}`) };
+}
+
+test("a failed start writes no term, and costs no points, nor does the term 0 of older releases", async (t) => {
+  const folder = await folderOf(t);
+  const first = await Lab.open(t, folder, { size: 3 });
+  await first.write('{"x": 1}');
+  await first.agreed();
+  await first.cluster.close();
+  const { wal, nodeOutput } = first.cluster.filesOf("n2");
+  const before = await standingOf(folder);
+  assert.equal(before.fileError, undefined);
+
+  await rename(wal, `${wal}.away`);
+  const second = await Lab.open(t, folder, { size: 3 });
+  await second.cluster.close();
+  assert.match(await readFile(nodeOutput, "utf8"), /\| term \? \| follower {2}\| stopped: .+\n$/);
+  await rename(`${wal}.away`, wal);
+  assert.deepEqual(await standingOf(folder), before);
+
+  await appendFile(nodeOutput, "2026-11-25 12:20:31.250 | term 0 | follower  | stopped: EBUSY\n");
+  assert.deepEqual(await standingOf(folder), before);
+});
+
+test("a cluster that Git has given CRLF goes on, without a notice or an error", async (t) => {
+  const folder = await folderOf(t);
+  const first = await Lab.open(t, folder, { size: 3 });
+  await first.write('{"x": 1}');
+  await first.agreed();
+  await first.cluster.close();
+  await checkOutWithCrlf(folder);
+  const second = await Lab.open(t, folder, { size: 3 });
+  const told = () => second.events.filter(({ kind }) => kind === "noticed" || kind === "failed");
+  assert.deepEqual(
+    told().filter((each) => !JSON.stringify(each).includes("portMoved")),
+    [],
+  );
+  await second.write('{"x": 2}');
+  await second.agreed();
+  assert.deepEqual(await second.cluster.compareFiles(), []);
+  assert.equal((await standingOf(folder)).fileError, undefined);
+});
+
+test("a lab and its kept runs give the same points and the same report with CRLF", async (t) => {
+  const lab = await Sittings.open(t, 1);
+  await lab.start();
+  const leader = await lab.elect();
+  await lab.submit();
+  await lab.run(1000, { kind: "crash", node: leader });
+  await lab.elect(leader);
+  await lab.submit();
+  await lab.stop();
+  const read = async () => [await standingOf(lab.folder), (await lab.report()).text];
+  const before = await read();
+  await checkOutWithCrlf(lab.folder);
+  assert.deepEqual(await read(), before);
+});

@@ -55,8 +55,10 @@ test("with every command, the page has a button for each of the host's own; with
     const asked = new Set(requests.map((each) => each?.kind === "run" && each.command));
     return ofTheHost.filter((command) => asked.has(command));
   };
-  // Only notifications and the palette offer these two.
-  const withButton = ofTheHost.filter((each) => each !== "showOutput" && each !== "openRun");
+  // Only notifications, the palette and VS Code's Restricted Mode offer these.
+  const withButton = ofTheHost.filter(
+    (each) => !["showOutput", "openRun", "playLogs"].includes(each),
+  );
   assert.deepEqual(await askedWith({}), withButton);
   assert.deepEqual(await askedWith({ lacking: ofTheHost }), []);
 });

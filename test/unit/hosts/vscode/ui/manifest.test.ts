@@ -64,6 +64,7 @@ const manifest = v.parse(
         v.array(v.object({ id: v.string(), icon: v.string(), when: v.optional(v.string()) })),
       ),
       viewsWelcome: v.array(v.object({ view: v.string(), contents: title, when: v.string() })),
+      configurationDefaults: v.record(v.string(), v.unknown()),
       configuration: v.object({
         properties: v.record(
           v.string(),
@@ -269,6 +270,11 @@ test("where files are written is not taken from a workspace that is not trusted"
   assert.deepEqual(manifest.capabilities.untrustedWorkspaces.restrictedConfigurations, [
     "raftLab.folder",
   ]);
+});
+
+test("no default of VS Code is changed outside our own languages", () => {
+  for (const key of Object.keys(contributes.configurationDefaults))
+    assert.match(key, /^\[raft-[a-z]+\]$/);
 });
 
 test("no workspace can choose the folder of Go", () => {

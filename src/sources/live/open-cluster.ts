@@ -88,6 +88,8 @@ export interface OpenOptions {
   readonly wroteAgain?: (file: string, keptAs: string | null) => void;
   /** Called with the share of the nodes' files that we have read so far, from 0 to 1. */
   readonly progress?: (share: number) => void;
+  /** Called once the folder is ours. The nodes start when it has resolved. */
+  readonly beforeStart?: (signal: AbortSignal) => Promise<void>;
   readonly signal: AbortSignal;
 }
 
@@ -158,6 +160,8 @@ export async function openCluster(options: OpenOptions): Promise<LiveCluster> {
     },
   });
   try {
+    await options.beforeStart?.(signal);
+    signal.throwIfAborted();
     await removeLeftovers(folder);
     if (options.startAnew) await moveToEarlier(folder, signal);
     const { file, imported } = await prepare(options);

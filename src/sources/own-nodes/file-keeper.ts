@@ -18,6 +18,8 @@ const limits = { files: 500, megabytes: 50, entries: 20_000 };
 
 /** The least pause between two looks at the folders. A slow look is followed by a longer one. */
 const restMillis = 500;
+/** A look is also slow if the computer sleeps during it. */
+const maxRestMillis = 5000;
 
 interface WrittenFile {
   readonly path: string;
@@ -92,7 +94,7 @@ export class FileKeeper {
 
   async #keepLooking(signal: AbortSignal): Promise<void> {
     for (let took = 0; ;) {
-      await sleep(Math.max(restMillis, 10 * took), signal);
+      await sleep(Math.min(Math.max(restMillis, 10 * took), maxRestMillis), signal);
       if (signal.aborted) return;
       const began = performance.now();
       await this.#look();

@@ -121,7 +121,7 @@ export class ChecklistView implements Disposable {
   /** Shows the page in the view that VS Code has opened. */
   adopt(view: WebviewView): void {
     this.#view = view;
-    view.onDidChangeVisibility(() => this.refresh());
+    view.onDidChangeVisibility(() => this.refresh(true));
     view.onDidDispose(() => {
       if (this.#view === view) this.#view = undefined;
     });
@@ -134,10 +134,11 @@ export class ChecklistView implements Disposable {
     this.refresh();
   }
 
-  refresh(): void {
+  /** `isUrgent` is true after an action of the user. */
+  refresh(isUrgent = false): void {
     if (this.#isDisposed || !(this.#view?.visible === true || this.#walkthrough.mayBeShown)) return;
     this.#listening ??= this.#listen();
-    this.#refresher.ask();
+    this.#refresher.ask(isUrgent);
   }
 
   dispose(): void {
@@ -152,6 +153,7 @@ export class ChecklistView implements Disposable {
   #listen(): Disposable {
     const { lab, extension } = this.#parts;
     const refresh = (): void => this.refresh();
+    const refreshNow = (): void => this.refresh(true);
     // The task, the report and the folder of the nodes usually lie side by side.
     const folder = Uri.joinPath(labReportOf(extension), "..");
     const watcher = workspace.createFileSystemWatcher(new RelativePattern(folder, "*"));
@@ -165,13 +167,13 @@ export class ChecklistView implements Disposable {
         if (JSON.stringify(error) !== JSON.stringify(this.#shown?.situation.editorError))
           this.#showAgain();
       }),
-      workspace.onDidSaveTextDocument(refresh),
+      workspace.onDidSaveTextDocument(refreshNow),
       workspace.onDidGrantWorkspaceTrust(() => this.#showAgain()),
       workspace.onDidChangeConfiguration(
         (change) => change.affectsConfiguration("raftLab") && refresh(),
       ),
-      window.onDidChangeWindowState(({ focused }) => focused && refresh()),
-      lab.onDidChange(refresh),
+      window.onDidChangeWindowState(({ focused }) => focused && refreshNow()),
+      lab.onDidChange(refreshNow),
       lab.onDidFind(({ running }) => running.isOwnProgram && refresh()),
       lab.onDidHappen(({ running, what }) => {
         // The messages of another program show no saving and no applying.
@@ -179,7 +181,8 @@ export class ChecklistView implements Disposable {
         const isPreVote = what.kind === "sent" && what.message.kind === "PreVote";
         const isTelling =
           tellingEvents.has(what.kind) || isPreVote || (running.isOwnProgram && isOfLog);
-        if (!running.isSimulated && isTelling) refresh();
+        const isByUser = "action" in what && what.action !== null;
+        if (!running.isSimulated && isTelling) this.refresh(isByUser);
       }),
     );
   }
@@ -202,7 +205,7 @@ export class ChecklistView implements Disposable {
       if (move.kind === "startTask") await this.#parts.lab.stopStarted();
       await makeMove(move, shown.places);
     } finally {
-      this.refresh();
+      this.refresh(true);
     }
   }
 

@@ -1,14 +1,16 @@
-/** The least pause between two pieces of work, in milliseconds. */
-const leastRest = 300;
-/** After work that took long, the pause is that much longer. So the work never takes a whole processor. */
+/** After work that took long, the pause is that much longer. So the work leaves the processor to the cluster. */
 const restPerWork = 2;
+/** Work also takes long if the computer stalls or sleeps. Without a limit, the list would then stand still. */
+const restMillis = { min: 300, max: 800 };
 
 /** Does slow work again after it was asked for, one piece at a time. No request is lost. */
 export class Refresher {
   readonly #work: (signal: AbortSignal) => Promise<void>;
   readonly #stopping = new AbortController();
   #timer: ReturnType<typeof setTimeout> | undefined;
+  #isWorking = false;
   #isAsked = false;
+  #isUrgent = false;
 
   /** `work` must not reject. */
   constructor(work: (signal: AbortSignal) => Promise<void>) {
@@ -20,9 +22,11 @@ export class Refresher {
     return this.#isAsked;
   }
 
-  ask(): void {
+  /** An urgent request skips the pause. It is for a user who waits for the result of an action. */
+  ask(isUrgent = false): void {
     this.#isAsked = true;
-    if (this.#timer === undefined) this.#workAfter(0);
+    this.#isUrgent ||= isUrgent;
+    if (!this.#isWorking && (isUrgent || this.#timer === undefined)) this.#workAfter(0);
   }
 
   dispose(): void {
@@ -31,18 +35,25 @@ export class Refresher {
   }
 
   #workAfter(millis: number): void {
+    clearTimeout(this.#timer);
     if (!this.#stopping.signal.aborted)
       this.#timer = setTimeout(() => void this.#workIfAsked(), millis);
   }
 
   async #workIfAsked(): Promise<void> {
-    if (!this.#isAsked) {
-      this.#timer = undefined;
-      return;
-    }
+    this.#timer = undefined;
+    if (!this.#isAsked) return;
     this.#isAsked = false;
-    const began = Date.now();
+    this.#isUrgent = false;
+    this.#isWorking = true;
+    const began = performance.now();
     await this.#work(this.#stopping.signal);
-    this.#workAfter(Math.max(leastRest, restPerWork * (Date.now() - began)));
+    this.#isWorking = false;
+    this.#workAfter(this.#restAfter(performance.now() - began));
+  }
+
+  #restAfter(workMillis: number): number {
+    if (this.#isUrgent) return 0;
+    return Math.min(Math.max(restMillis.min, restPerWork * workMillis), restMillis.max);
   }
 }

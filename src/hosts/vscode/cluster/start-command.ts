@@ -103,6 +103,8 @@ async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused
     askedToStop: () =>
       stopForOtherWindow(folder, parts).catch((error) => void refuseFailed(error, parts.channel)),
     folder: folder.path,
+    // On a slow computer, the first election could be over before the panel is drawn.
+    beforeStart: (signal) => parts.panel.showForCluster(signal),
     fileFailed: (node, file, error) => tellOfFile({ node, file, error }, parts),
     folderLost: (error) => void stopWithout(folder, error, parts),
     waitsFor: (file) => tellOfWaiting(file, parts.channel),
@@ -233,7 +235,10 @@ async function chosenSize(
   const choice = await pickOne({
     title,
     placeholder: hasFiles
-      ? l10n.t("How many nodes? The current files move to {0}", `${folder.shown}/earlier/`)
+      ? l10n.t(
+          "How many nodes? Your steps and points start over; the files move to {0}",
+          `${folder.shown}/earlier/`,
+        )
       : question,
     items,
     active: items.find((item) => item.size === remembered),

@@ -8,6 +8,7 @@ import type { FolderContents, FoundCluster } from "../../../sources/live/index.t
 export interface FirstChoice {
   readonly label: string;
   readonly description: string;
+  readonly detail?: string;
   /** The size of the cluster to continue; null to start over. */
   readonly size: number | null;
   /** The cluster to continue, if it is not in the lab's folder. */
@@ -38,9 +39,10 @@ export function firstChoices(
   const description = hasFiles
     ? l10n.t("moves the current files to {0}", `${folder}/earlier/`)
     : l10n.t("a new cluster in {0}", folder);
+  const detail = l10n.t("The steps and points of Your Lab start over, too.");
   return [
     ...present.flatMap((each) => withDown(each, down)),
-    { label: l10n.t("Start Over…"), description, size: null },
+    { label: l10n.t("Start Over…"), description, detail, size: null },
   ];
 }
 

@@ -24,7 +24,7 @@ export interface NodeRow {
    */
   readonly icon: string;
   readonly colour: string;
-  readonly state: NodeState;
+  readonly state: NodeState | "stopped";
   /** What a screen reader says. */
   readonly accessibleLabel: string;
 }
@@ -40,6 +40,20 @@ export function nodeRow(member: Member, node: NodeView | undefined, words: Words
     colour,
     state,
     accessibleLabel: [member.name, word, ...facts].join(", "),
+  };
+}
+
+/** The row of a node whose cluster has been stopped. */
+export function stoppedRow({ name }: Member): NodeRow {
+  const word = l10n.t("stopped");
+  return {
+    label: name,
+    description: word,
+    tooltip: "",
+    icon: "debug-stop",
+    colour: "disabledForeground",
+    state: "stopped",
+    accessibleLabel: `${name}, ${word}`,
   };
 }
 

@@ -14,12 +14,13 @@ import {
 import type { Member } from "../../../cluster/index.ts";
 import type { Lab, RunningCluster } from "../../../commands/index.ts";
 import { nodesView, type CommandId } from "../ui/manifest.ts";
-import { changedNodes, clusterText, nodeRow, type NodeRow } from "./node-row.ts";
-import { say } from "../ui/say.ts";
+import { changedNodes, clusterText, nodeRow, stoppedRow, type NodeRow } from "./node-row.ts";
 import { Throttle } from "../ui/throttle.ts";
 
 /** The least time between two updates. VS Code itself waits 200 ms when they come faster. */
 const restMillis = 250;
+/** If VS Code has not fetched a change after this time, we assume that it has missed it. */
+const retryMillis = 5000;
 
 /** The tree of the nodes. Its elements are the members of the cluster that runs. */
 export class NodesView implements TreeDataProvider<Member>, Disposable {
@@ -33,6 +34,9 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #listed: RunningCluster | undefined;
   /** The nodes that VS Code shows. */
   #members: readonly Member[] = [];
+  /** The change that VS Code has not fetched yet. */
+  #pending: "list" | "rows" | undefined;
+  #retry: ReturnType<typeof setTimeout> | undefined;
 
   readonly onDidChangeTreeData = this.#changed.event;
 
@@ -41,9 +45,9 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#view = window.createTreeView(nodesView, { treeDataProvider: this });
     this.#view.onDidChangeVisibility(() => this.#throttle.ask());
     lab.onDidChange(() => {
-      this.#view.message = lab.state.kind === "starting" ? l10n.t("Starting…") : "";
+      this.#showMessage(lab.state.kind === "starting" ? l10n.t("Starting…") : "");
       this.#showFindings();
-      this.#changed.fire(undefined);
+      if (this.#pending !== "list") this.#announce(undefined);
       this.#throttle.ask();
     });
     lab.onDidHappen(() => this.#throttle.ask());
@@ -55,6 +59,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#listed = this.#lab.running;
     this.#members = this.#listed?.cluster.members ?? [];
     this.#told.clear();
+    this.#endPending();
     return [...this.#members];
   }
 
@@ -63,6 +68,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   getTreeItem(member: Member): TreeItem {
     const row = this.#rowOf(member);
     this.#told.set(member.id, row);
+    if (this.#pending === "rows") this.#endPending();
     const tooltip = new MarkdownString(row.tooltip);
     tooltip.isTrusted = false;
     const open: CommandId = "raftLab.openNodeAccount";
@@ -82,29 +88,45 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   }
 
   dispose(): void {
+    clearTimeout(this.#retry);
     this.#throttle.dispose();
     this.#view.dispose();
     this.#changed.dispose();
   }
 
   /**
-   * Tells VS Code which nodes have changed, if the tree is visible. VS Code may miss this while it is busy
-   * with an earlier change, so we repeat it until VS Code has got the new rows.
+   * Tells VS Code which nodes have changed, if the tree is visible. VS Code queues all changes, and a busy
+   * window would work through them long after a stall. So we wait until it has fetched the last one.
    */
   #refresh(): void {
     const { running } = this.#lab;
-    if (!this.#view.visible || running === undefined) return;
-    this.#view.message = clusterText(running.watch.view);
-    const { members } = running.cluster;
-    if (this.#listed !== running || this.#members !== members) {
-      this.#changed.fire(undefined);
-      return this.#throttle.ask();
-    }
+    if (!this.#view.visible) return;
+    if (running !== undefined) this.#showMessage(clusterText(running.watch.view));
+    if (this.#pending !== undefined) return;
+    const members = running?.cluster.members ?? this.#members;
+    if (this.#listed !== running || this.#members !== members) return this.#announce(undefined);
     const rows = new Map(members.map((member) => [member.id, this.#rowOf(member)]));
     const changed = new Set(changedNodes(this.#told, rows));
-    if (changed.size === 0) return;
-    this.#changed.fire(members.filter(({ id }) => changed.has(id)));
+    if (changed.size > 0) this.#announce(members.filter(({ id }) => changed.has(id)));
+  }
+
+  /** Undefined stands for the whole list. */
+  #announce(changed: Member[] | undefined): void {
+    this.#pending = changed === undefined ? "list" : "rows";
+    clearTimeout(this.#retry);
+    this.#retry = setTimeout(() => this.#endPending(), retryMillis);
+    this.#changed.fire(changed);
+  }
+
+  #endPending(): void {
+    clearTimeout(this.#retry);
+    this.#pending = undefined;
     this.#throttle.ask();
+  }
+
+  /** VS Code sends even an unchanged message to the window. */
+  #showMessage(message: string): void {
+    if (this.#view.message !== message) this.#view.message = message;
   }
 
   #showFindings(): void {
@@ -113,9 +135,10 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
     this.#view.badge = count === 0 ? undefined : { value: count, tooltip };
   }
 
+  /** VS Code may fetch a row after its cluster has been stopped. */
   #rowOf(member: Member): NodeRow {
-    const { running } = this.#lab;
-    const words = running?.words ?? { say, nameOf: (id: string) => id };
-    return nodeRow(member, running?.watch.view.nodes.get(member.id), words);
+    const listed = this.#listed;
+    if (listed === undefined || this.#lab.running === undefined) return stoppedRow(member);
+    return nodeRow(member, listed.watch.view.nodes.get(member.id), listed.words);
   }
 }

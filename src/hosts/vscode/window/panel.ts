@@ -13,6 +13,7 @@ import { Panel, type Host, type Lab } from "../../../commands/index.ts";
 import type { PanelCommand, PanelUpdate } from "../../../views/panel/index.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
+import { PageLoad } from "./page-load.ts";
 import { PanelFocus } from "./panel-focus.ts";
 import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { manageTrust } from "../ui/trust.ts";
@@ -24,6 +25,7 @@ export class ClusterPanel extends Panel implements Disposable {
   readonly #lab: Lab;
   readonly #playedScenario = new EventEmitter<Uri>();
   readonly #focus = new PanelFocus();
+  readonly #load = new PageLoad();
   readonly #trustListener = workspace.onDidGrantWorkspaceTrust(() => this.refresh());
   #panel: WebviewPanel | undefined;
 
@@ -65,6 +67,13 @@ export class ClusterPanel extends Panel implements Disposable {
     this.adopt(panel);
   }
 
+  /** Shows the panel for a cluster that is starting, unless the user has switched that off. Waits for its page. */
+  async showForCluster(signal: AbortSignal): Promise<void> {
+    if (!this.opensWithCluster()) return;
+    this.show();
+    await this.#load.wait(signal);
+  }
+
   /** The scenario in this file was played to its end. */
   scenarioEnded(file: Uri): void {
     this.#playedScenario.fire(file);
@@ -86,15 +95,18 @@ export class ClusterPanel extends Panel implements Disposable {
     panel.iconPath = panelIcon(extensionUri);
     panel.title = titleOfPanel();
     webview.onDidReceiveMessage((raw: unknown) => {
+      if (Reflect.get(Object(raw), "kind") === "ready") this.#load.set(true);
       this.#hearFocus(raw);
       void this.hear(raw);
     });
     panel.onDidChangeViewState(() => {
       if (panel.visible) this.sendAgain();
+      else this.#load.set(false);
       if (!panel.active) this.#setFocus(false);
     });
     panel.onDidDispose(() => {
       if (this.#panel === panel) this.#panel = undefined;
+      this.#load.set(false);
       this.#setFocus(false);
       this.pageClosed();
     });

@@ -94,3 +94,19 @@ test("the limit is told, with a file that it has left out", async (t) => {
   ]);
   assert.deepEqual(await namesIn(kept), ["b.storage"]);
 });
+
+test("a sleep during a look does not put off the next look for hours", async (t) => {
+  let now = 0;
+  t.mock.method(performance, "now", () => (now += 3_600_000));
+  const realTimeout = setTimeout;
+  const rests: number[] = [];
+  const twice = new Promise<void>((resolve) => {
+    t.mock.method(globalThis, "setTimeout", (end: () => void, millis: number) => {
+      if (rests.push(millis) === 2) resolve();
+      return realTimeout(end, rests.length === 1 ? 0 : millis);
+    });
+  });
+  await started(t);
+  await twice;
+  assert.deepEqual(rests, [500, 5000]);
+});

@@ -4,6 +4,7 @@ import { mkdtemp, readdir, rename, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import {
   lockFolder,
   type LockOptions,
@@ -49,7 +50,7 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
   const parts = {
     host,
     lab,
-    panel: { isOpen: true, show: nothing },
+    panel: { isOpen: true, show: nothing, showForCluster: () => Promise.resolve() },
     nodes: { show: nothing },
     channel: { error: nothing, warn: nothing, info: nothing },
     lastRun: { settled: () => saved },
@@ -64,7 +65,7 @@ async function emptyWindow(context: TestContext, saved: Promise<unknown> = Promi
     await symlink(join(root, "raft-lab"), link, "junction");
     return await lockFolder(link, options);
   };
-  return { root, calls, shared, lab, start, folderInUse, otherWindow };
+  return { root, calls, shared, panel: parts.panel, lab, start, folderInUse, otherWindow };
 }
 
 test(
@@ -132,6 +133,21 @@ test("in Restricted Mode, a user's start goes on once trust is granted, and a pr
   calls.grantTrust();
   await until("the start", () => starts[0]);
   assert.deepEqual([starts.length, lab.running?.cluster.members.length], [1, 2]);
+});
+
+test("no node runs before the panel shows", async (context) => {
+  const { root, panel, lab, start } = await emptyWindow(context);
+  let seen: readonly string[] | undefined;
+  panel.showForCluster = async () => {
+    await setImmediate();
+    seen = await readdir(join(root, "raft-lab"));
+  };
+  await start({ size: 1 });
+  assert.deepEqual(
+    seen?.filter((name) => !name.startsWith(".")),
+    [],
+  );
+  assert.equal(lab.started.kind, "running");
 });
 
 test("of several workspace folders, none gets files without a question", async (context) => {

@@ -19,12 +19,13 @@ test("an empty folder offers one to nine nodes, and says how many crashes each s
   assert.equal(choices[4]?.description, "survives 2 crashed nodes");
 });
 
-test("a cluster that is there comes first; one Start Over moves its files, and says so", () => {
+test("a cluster that is there comes first; one Start Over moves its files and resets the list, and says both", () => {
   assert.deepEqual(firstChoices({ kind: "cluster", size: 3 }, "raft-lab"), [
     { label: "Continue with 3 nodes", description: "the cluster in raft-lab", size: 3 },
     {
       label: "Start Over…",
       description: "moves the current files to raft-lab/earlier/",
+      detail: "The steps and points of Your Lab start over, too.",
       size: null,
     },
   ]);
@@ -34,7 +35,12 @@ test("if the folder is empty, a cluster elsewhere in the workspace comes first, 
   const elsewhere = { path: "/lab/monday", name: "monday", size: 5 };
   assert.deepEqual(firstChoices({ kind: "nothing" }, "raft-lab", { elsewhere: [elsewhere] }), [
     { label: "Continue with 5 nodes", description: "the cluster in monday", size: 5, elsewhere },
-    { label: "Start Over…", description: "a new cluster in raft-lab", size: null },
+    {
+      label: "Start Over…",
+      description: "a new cluster in raft-lab",
+      detail: "The steps and points of Your Lab start over, too.",
+      size: null,
+    },
   ]);
 });
 

@@ -13,13 +13,14 @@ const { ClusterPanel } = await import("../../../../../src/hosts/vscode/window/pa
 function nothing(): void {}
 
 /** The panel of a window without a cluster, on a clock that the test moves. */
-function windowWith(context: TestContext, { isTrusted = true }) {
+function windowWith(context: TestContext, { isTrusted = true, opensWithCluster = true }) {
   context.mock.timers.enable({ apis: ["setTimeout"] });
   const calls = vscodeCalls(vscode);
   const executed: string[] = [];
   const execute = (id: string) => Promise.resolve(executed.push(id));
   const messages = new vscode.EventEmitter<unknown>();
   const updates: { readonly why?: string }[] = [];
+  const viewState = new vscode.EventEmitter<void>();
   const tab = {
     visible: true,
     webview: {
@@ -28,14 +29,18 @@ function windowWith(context: TestContext, { isTrusted = true }) {
       onDidReceiveMessage: messages.event,
       postMessage: (update: object) => updates.push(update),
     },
-    onDidChangeViewState: nothing,
+    reveal: nothing,
+    onDidChangeViewState: viewState.event,
     onDidDispose: nothing,
     dispose: nothing,
   };
   Object.assign(vscode.commands, { executeCommand: execute });
   Object.assign(vscode.env, { language: "en" });
   Object.assign(vscode.window, { createWebviewPanel: () => tab });
-  Object.assign(vscode.workspace, { isTrusted });
+  Object.assign(vscode.workspace, {
+    isTrusted,
+    getConfiguration: () => ({ get: () => opensWithCluster }),
+  });
   // The stand-in has only what the panel uses.
   const extension = { globalState: { get: nothing } };
   const panel: InstanceType<typeof ClusterPanel> = Reflect.construct(ClusterPanel, [
@@ -53,7 +58,17 @@ function windowWith(context: TestContext, { isTrusted = true }) {
     messages.fire(request);
     return pass();
   };
-  return { panel, calls, executed, updates, pass, send };
+  const hide = () => {
+    tab.visible = false;
+    viewState.fire();
+  };
+  /** Answers a function that tells whether the start still waits. */
+  const startCluster = (signal = new AbortController().signal) => {
+    let isWaiting = true;
+    void panel.showForCluster(signal).then(() => (isWaiting = false));
+    return () => pass().then(() => isWaiting);
+  };
+  return { panel, calls, executed, updates, pass, send, hide, startCluster };
 }
 
 for (const command of ["startCluster", "startOwnNodes"]) {
@@ -83,4 +98,30 @@ test("granting trust changes the page at once, and starts nothing by itself", as
     ["untrusted", "noCluster"],
   );
   assert.deepEqual(executed, ["raftLab.playLogs"]);
+});
+
+test("a start waits until the page has loaded, and again after the page was hidden", async (context) => {
+  const { send, hide, startCluster } = windowWith(context, {});
+  const isWaiting = startCluster();
+  assert.equal(await isWaiting(), true);
+  await send({ kind: "ready" });
+  assert.equal(await isWaiting(), false);
+  assert.equal(await startCluster()(), false);
+  hide();
+  assert.equal(await startCluster()(), true);
+});
+
+test("a start stops waiting for the page when it is cancelled, or after ten seconds", async (context) => {
+  const { pass, startCluster } = windowWith(context, {});
+  const cancelling = new AbortController();
+  const [cancelled, other] = [startCluster(cancelling.signal), startCluster()];
+  cancelling.abort();
+  assert.deepEqual([await cancelled(), await other()], [false, true]);
+  await pass(10_000);
+  assert.equal(await other(), false);
+});
+
+test("a start waits for no panel that the user has switched off", async (context) => {
+  const { panel, startCluster } = windowWith(context, { opensWithCluster: false });
+  assert.deepEqual([await startCluster()(), panel.isOpen], [false, false]);
 });

@@ -99,7 +99,7 @@ export async function readLabFile(path: string): Promise<LabFile> {
       const opened = await file.stat();
       const notice = noticeAbout(opened);
       if (notice !== null) return { kind: "notice", notice };
-      return await readText(file, opened.mtimeMs);
+      return await readText(file, opened);
     } finally {
       await file.close();
     }
@@ -119,14 +119,14 @@ export const openFlags =
 const pieceBytes = 1024 * 1024;
 
 /** Reads in pieces, because the file may be long and may grow while it is read. */
-async function readText(file: FileHandle, modified: number): Promise<LabFile> {
+async function readText(file: FileHandle, { size, mtimeMs: modified }: Stats): Promise<LabFile> {
   let encoding: Encoding = "utf-8";
   let decoder = new TextDecoder();
-  const buffer = new Uint8Array(pieceBytes);
+  const buffer = new Uint8Array(Math.min(size + 4096, pieceBytes));
   let text = "";
   let bytes = 0;
   for (;;) {
-    const { bytesRead } = await file.read(buffer, 0, pieceBytes, bytes);
+    const { bytesRead } = await file.read(buffer, 0, buffer.length, bytes);
     if (bytesRead === 0) break;
     if (bytes === 0) {
       encoding = encodingOf(buffer.subarray(0, bytesRead));

@@ -5,8 +5,10 @@
  *   --vsix                       instead, the tests of the packaged extension, in the newest
  *   --grep PATTERN               only tests whose titles match
  *   --themes                     also takes pictures in every theme, for people to look at
+ *   --no-skips                   a skipped test is a failure
  *
- * If RAFT_LAB_VSCODE names the executable of a desktop VS Code, the tests run in that one.
+ * If RAFT_LAB_VSCODE names the executable of a desktop VS Code, the tests run in that one. If it is `download`,
+ * they run in the newest stable one. On a desktop no test can click, or read the screen.
  */
 import { chmod, mkdir, mkdtemp, readFile, rm } from "node:fs/promises";
 import { existsSync } from "node:fs";
@@ -24,6 +26,7 @@ const { values: flags } = parseArgs({
     vsix: { type: "boolean", default: false },
     grep: { type: "string" },
     themes: { type: "boolean", default: false },
+    "no-skips": { type: "boolean", default: false },
   },
 });
 const { grep } = flags;
@@ -80,7 +83,7 @@ async function passes({ name, version, extension, tests, environment }: Run): Pr
   let ended = true;
   try {
     await runTests({
-      vscodeExecutablePath: desktop ?? launcher,
+      ...(desktop !== "download" && { vscodeExecutablePath: desktop ?? launcher }),
       extensionDevelopmentPath: extension,
       extensionTestsPath: tests,
       launchArgs: [
@@ -102,15 +105,17 @@ async function passes({ name, version, extension, tests, environment }: Run): Pr
     ended = false;
     console.error(error instanceof Error ? error.message : error);
   } finally {
-    await rm(home, { recursive: true, force: true });
+    await rm(home, { recursive: true, force: true, maxRetries: 10 });
   }
   const seconds = ((performance.now() - start) / 1000).toFixed(1);
   if (!existsSync(results)) {
     console.log(`VS Code ${name}: the tests did not come to an end (${seconds} s)`);
     return false;
   }
-  const { passed, failed } = JSON.parse(await readFile(results, "utf8"));
-  console.log(`VS Code ${name}: ${passed.length} passed, ${failed.length} failed (${seconds} s)`);
+  const { passed, failed, skipped } = JSON.parse(await readFile(results, "utf8"));
+  const counts = `${passed.length} passed, ${failed.length} failed, ${skipped.length} skipped`;
+  console.log(`VS Code ${name}: ${counts} (${seconds} s)`);
+  if (flags["no-skips"] && skipped.length > 0) return false;
   return ended && failed.length === 0 && passed.length > 0;
 }
 

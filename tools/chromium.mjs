@@ -20,6 +20,8 @@ export async function launchChromium(options = {}) {
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      // With its default settings, VS Code's page would ask other hosts for news.
+      "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost",
     ],
     ...options,
   });

@@ -41,6 +41,10 @@ export const namedPrograms = {
   trial: {
     branches: program("test/branches.ts", "branches each of N seeds at five moments"),
     determinism: program("test/determinism.ts", "runs N seeds twice, and once in another Node"),
+    environments: program(
+      "test/environments/play.ts",
+      "plays random students on an imitated laptop",
+    ),
     paper: program("tools/paper/main.ts", "repeats Figure 16 of the paper"),
     "sabotage:shrink": program(
       "test/sabotage/shrink.ts",

@@ -54,6 +54,11 @@ export const programs = {
     debian: ["python3-grpcio", "python3-grpc-tools", "python3-protobuf"],
     mac: `${debianPython} -m pip install --user grpcio grpcio-tools`,
   },
+  patchelf: {
+    title: "A C compiler with patchelf, on Linux",
+    isThere: () => process.platform === "linux" && ["cc", "patchelf"].every(isOnPath),
+    debian: ["gcc", "libc6-dev", "patchelf"],
+  },
   wine: {
     title: "Wine on Linux for x64",
     isThere: () =>

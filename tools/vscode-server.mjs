@@ -188,12 +188,16 @@ export async function installExtension({ version, dataFolder, vsix }) {
  * @param {string} options.dataFolder where it keeps settings, extensions and logs
  * @param {number} [options.port] a free one if not given
  * @param {boolean} [options.development] whether a page may name an extension under development
+ * @param {boolean} [options.isForTests] whether to leave out the built-in extensions that tests do not need
+ * @param {string} [options.node] runs the server in place of its own Node
  * @param {NodeJS.ProcessEnv} [options.environment] more environment variables for the extensions
  * @returns {Promise<RunningServer>}
  */
 export async function startServer(options) {
   const { version, dataFolder, port = 0, development = false, environment = {} } = options;
-  const { node, main } = await prepareServer(version);
+  const server = await prepareServer(version);
+  const { main } = server;
+  const { node = server.node, isForTests = development } = options;
   await writeSettings(dataFolder);
   // The token is in a file, because everyone on the machine may read the parameters of a process.
   const tokenFile = join(dataFolder, "connection-token");
@@ -206,7 +210,7 @@ export async function startServer(options) {
   parameters.push("--server-base-path", path);
   if (development && releases[version].takesDriver) parameters.push("--enable-smoke-test-driver");
   const guard = join(import.meta.dirname, "guard.mjs");
-  const skipped = development ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main) } : {};
+  const skipped = isForTests ? { VSCODE_SKIP_BUILTIN_EXTENSIONS: await notForTests(main) } : {};
   const child = spawn(process.execPath, [guard, node, main, ...parameters], {
     detached: true,
     // Without a gallery of extensions, the server connects to nothing outside this machine.

@@ -35,6 +35,8 @@ const goJourneys = [
   "test/window/seed.test.ts",
 ];
 const webTests = testsBelow("test/panel/web");
+/** It installs the package, and imitates the file events of laptops. */
+const newUserJourney = "test/window/new-user.test.ts";
 const pythonJourney = "test/window/own-nodes.test.ts";
 /** This test packs the extension and the library, which takes too long for `npm test`. */
 const shipped = "test/commands/package/shipped.test.ts";
@@ -70,6 +72,7 @@ const forTest = [
   // These tests spend much of their time waiting, so many run at once.
   nodeTests("unit:runtime", "timed", ["--test-concurrency=6", ...unit.runtime]),
   nodeTests("unit:editor", "timed", [oneProcess, ...unit.editor]),
+  nodeTests("environments", "timed", testsBelow("test/environments")),
 ];
 
 /**
@@ -101,7 +104,11 @@ const forAll = [
   },
   inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
   inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
-  journey("journey", "newest", testsWithout("test/window", [...goJourneys, pythonJourney])),
+  journey(
+    "journey",
+    "newest",
+    testsWithout("test/window", [...goJourneys, pythonJourney, newUserJourney]),
+  ),
   journey("journey:go", "newest", goJourneys, ["go", "delve"]),
   journey("journey:python", "newest", [pythonJourney], ["python"]),
   {
@@ -112,11 +119,7 @@ const forAll = [
     after: ["build"],
   },
   { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
-  {
-    ...inVsCode("packaged", "newest", ["--vsix"]),
-    report: "vsix.json",
-    after: ["package"],
-  },
+  { ...journey("new-user", "newest", [newUserJourney], ["patchelf"]), after: ["package"] },
   {
     name: "start",
     kind: "timed",
@@ -134,13 +137,29 @@ const forAll = [
 const forRelease = [
   whole(nodeTests("series", "timed", [oneByOne, ...testsWithSeries()])),
   seeds("seeds:1000", 1000),
+  whole(nodeTests("environments:100", "timed", testsBelow("test/environments"))),
+  {
+    ...inVsCode("packaged", "newest", ["--vsix"]),
+    report: "vsix.json",
+    after: ["package"],
+  },
   {
     name: "regexes:all",
     kind: "timed",
     parameters: ["test/regexes/check-regexes.ts", "--all"],
   },
   whole(inVsCode("vscode:1.100", "1.100", ["--themes"], ["go"])),
-  whole(journey("journey:1.100", "1.100", testsBelow("test/window"), ["go", "delve", "python"])),
+  {
+    ...whole(
+      journey("journey:1.100", "1.100", testsBelow("test/window"), [
+        "go",
+        "delve",
+        "python",
+        "patchelf",
+      ]),
+    ),
+    after: ["package"],
+  },
   {
     name: "windows",
     kind: "timed",
@@ -159,7 +178,7 @@ const forRelease = [
 const everyStage = [...forTest, ...forAll, ...forRelease];
 
 /** Each of these runs a part of a stage that the release runs whole. */
-const parts = ["seeds", "regexes"];
+const parts = ["seeds", "regexes", "environments"];
 
 const sets = {
   test: forTest,

@@ -7,7 +7,14 @@ import { tmpdir } from "node:os";
 import { basename, join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
 import { launchChromium } from "../../tools/chromium.mjs";
-import { startServer, type RunningServer, type VersionName } from "../../tools/vscode-server.mjs";
+import { withLaptopFileEvents } from "../../tools/file-events.mjs";
+import {
+  installExtension,
+  prepareServer,
+  startServer,
+  type RunningServer,
+  type VersionName,
+} from "../../tools/vscode-server.mjs";
 import { drawsFewer } from "./drawn.ts";
 import { until } from "./until.ts";
 
@@ -41,6 +48,13 @@ export interface WorkbenchOptions {
   readonly version: VersionName;
   /** The user's settings, in addition to those that keep VS Code quiet. */
   readonly settings?: Readonly<Record<string, unknown>>;
+  /**
+   * If true, the settings are VS Code's defaults, and raft-lab.vsix is installed. Only then does the window show
+   * notifications as toasts: the driver that loads an extension under development hides them.
+   */
+  readonly isNewUser?: boolean;
+  /** Whose file events VS Code gets; Linux's by default. */
+  readonly fileEvents?: "linux" | "mac" | "wsl";
   /** Files in the workspace: path → content. */
   readonly files?: Readonly<Record<string, string>>;
   /** The theme for the pictures. The shorter test runs take none, and keep VS Code's own theme. */
@@ -56,18 +70,22 @@ export class Workbench {
   readonly #version: VersionName;
   readonly #server: RunningServer;
   readonly #browser: Browser;
+  readonly #isNewUser: boolean;
   #page: Page;
 
   private constructor(parts: {
     page: Page;
     home: string;
+    workspace: string;
+    isNewUser: boolean;
     version: VersionName;
     server: RunningServer;
     browser: Browser;
   }) {
     this.#page = parts.page;
     this.#home = parts.home;
-    this.workspace = join(parts.home, "workspace");
+    this.workspace = parts.workspace;
+    this.#isNewUser = parts.isNewUser;
     this.#version = parts.version;
     this.#server = parts.server;
     this.#browser = parts.browser;
@@ -75,21 +93,27 @@ export class Workbench {
 
   static async open(options: WorkbenchOptions): Promise<Workbench> {
     const { version, settings = {}, files = {}, width = 1280, height = 800 } = options;
+    const { isNewUser = false, fileEvents = "linux" } = options;
     const browser = await launchChromium();
     const home = await mkdtemp(join(tmpdir(), "raft-lab-window-"));
     const dataFolder = join(home, "data");
-    const workspace = join(home, "workspace");
-    for (const folder of [dataFolder, workspace]) await mkdir(folder);
+    const workspace = join(home, fileEvents === "wsl" ? "mnt/c" : "", "workspace");
+    for (const folder of [dataFolder, workspace]) await mkdir(folder, { recursive: true });
     for (const [name, content] of Object.entries(files)) {
       await mkdir(join(workspace, name, ".."), { recursive: true });
       await writeFile(join(workspace, name), content);
     }
-    const server = await startServer({ version, dataFolder, development: true });
+    if (isNewUser)
+      await installExtension({ version, dataFolder, vsix: join(root, "raft-lab.vsix") });
+    const own = (await prepareServer(version)).node;
+    const node = fileEvents === "linux" ? own : await withLaptopFileEvents(own, home);
+    const development = !isNewUser;
+    const server = await startServer({ version, dataFolder, node, development, isForTests: true });
     const settingsFile = settingsOf(home);
-    const quiet: object = JSON.parse(await readFile(settingsFile, "utf8"));
+    const quiet: object = isNewUser ? {} : JSON.parse(await readFile(settingsFile, "utf8"));
     await writeFile(settingsFile, JSON.stringify({ ...quiet, ...settings }));
     const page = await browser.newPage({ viewport: { width, height }, ...tabOptions });
-    const workbench = new Workbench({ page, home, version, server, browser });
+    const workbench = new Workbench({ page, home, workspace, isNewUser, version, server, browser });
     await workbench.#go();
     if (options.theme !== undefined && !drawsFewer) await workbench.theme(options.theme);
     return workbench;
@@ -354,7 +378,8 @@ export class Workbench {
       ["extensionDevelopmentPath", extension],
       ["skipWelcome", "true"],
     ]);
-    await this.page.goto(this.#server.address({ folder: this.workspace, payload }));
+    const query = { folder: this.workspace, ...(!this.#isNewUser && { payload }) };
+    await this.page.goto(this.#server.address(query));
     await this.#ready();
   }
 

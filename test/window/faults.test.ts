@@ -50,8 +50,7 @@ const neighbour = (id: string) => `n${(Number(id.slice(1)) % 5) + 1}`;
 /** Entries of the old leader that conflict with those of the new leader. */
 const conflicts = ".log-table .cell.is-conflicting";
 
-// test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
-suite(`faults in VS Code ${version}, by clicks`, repetition(), () => {
+suite(`faults in VS Code ${version}, by clicks`, () => {
   let workbench: Workbench;
   let panel: Frame;
   before(async () => {
@@ -98,7 +97,8 @@ suite(`faults in VS Code ${version}, by clicks`, repetition(), () => {
     await workbench.picture("faults-healed");
   });
 
-  test("one vote request is dropped on its way", async () => {
+  // test/panel/faults.test.ts presses these buttons, and test/vscode/suite/faults.test.ts runs their commands.
+  test("one vote request is dropped on its way", repetition(), async () => {
     await panel.locator('.toolbar [data-command="setSpeed"]').click();
     // At this speed a request is on its way for 12 seconds or more, so even a busy computer pauses in time.
     await workbench.choose("Another Speed…");

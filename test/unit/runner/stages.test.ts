@@ -24,14 +24,14 @@ test("npm test and test:all together run every test file, but for the journey in
   assert.deepEqual([...new Set(filesIn(chosenStages("release")))], tests);
 });
 
-test("npm test needs no program but Node, and has all unit tests and commands", () => {
+test("npm test needs no program but Node, and has all unit tests, commands and environments", () => {
   assert.deepEqual(
     chosenStages("test").flatMap(({ needs = [] }) => needs),
     [],
   );
   assert.deepEqual(
     filesIn(chosenStages("test")),
-    ["test/commands", "test/unit"]
+    ["test/commands", "test/environments", "test/unit"]
       .flatMap(testsBelow)
       .filter((file) => !file.includes("/package/")),
   );
@@ -50,10 +50,12 @@ test("npm run check:all runs every file of unit tests, once", () => {
   assert.deepEqual(filesIn(stepsForAll()), testsBelow("test/unit"));
 });
 
-test("a release runs the stages of npm test, those of test:all, and eight more in place of their parts", () => {
+test("a release runs the stages of npm test, those of test:all, and ten more in place of their parts", () => {
   const added = [
     "series",
     "seeds:1000",
+    "environments:100",
+    "packaged",
     "regexes:all",
     "vscode:1.100",
     "journey:1.100",
@@ -61,7 +63,7 @@ test("a release runs the stages of npm test, those of test:all, and eight more i
     "engines",
     "soak",
   ];
-  const parts = ["seeds", "regexes"];
+  const parts = ["seeds", "regexes", "environments"];
   const earlier = new Set([...namesOf("test"), ...namesOf("all")]);
   assert.deepEqual(
     namesOf("release"),

@@ -26,6 +26,7 @@ import {
   inSlices,
   Slices,
 } from "../../sources/files/node/index.ts";
+import { DebouncedWork } from "./debounced-work.ts";
 import { OpenDocument, type Freshness } from "./open-document.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
 import { Settling, type Text } from "./settling.ts";
@@ -109,11 +110,7 @@ export class FollowedLab {
   /** Counts the changes to `folder`, so that `ready` notices a change that comes while it works. */
   #edition = 0;
   #pollTimer: NodeJS.Timeout | undefined;
-  #timer: NodeJS.Timeout | undefined;
-  /** When the next look at the files was first asked for; undefined if none is due. */
-  #asked: number | undefined;
-  #isAskedAgain = false;
-  #work: Promise<void> | undefined;
+  readonly #looks: DebouncedWork;
   #isClosed = false;
 
   constructor(path: string | null, timing: LabTiming, findLines: FindLines, listener: LabListener) {
@@ -121,11 +118,12 @@ export class FollowedLab {
     this.#timing = timing;
     this.#findLines = findLines;
     this.#listener = listener;
+    this.#looks = new DebouncedWork(() => this.#look(), timing.most);
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
     this.#debouncer = new ProblemDebouncer(2 * timing.patience);
     if (path !== null) this.#pollLater(path);
-    this.#ask(0);
+    this.#looks.ask(0);
   }
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
@@ -135,7 +133,7 @@ export class FollowedLab {
     this.#changed.add(file);
     this.#lookAtCopies(file);
     this.#apply(file, text, kind);
-    this.#ask(0);
+    this.#looks.ask(0);
   }
 
   change(file: string, text: string): void {
@@ -160,7 +158,7 @@ export class FollowedLab {
     this.#documents.delete(file);
     this.#onDisk.delete(file);
     this.#readAgain(file);
-    this.#ask(this.#timing.quiet);
+    this.#looks.ask(this.#timing.quiet);
   }
 
   /** Takes a file event of the editor. It only speeds up what the next poll would find. */
@@ -172,7 +170,7 @@ export class FollowedLab {
   /** Reads `raft-lines.json` and the nodes' files again, because they may have changed. */
   learnAnew(): void {
     this.#isListed = false;
-    this.#ask(this.#timing.quiet);
+    this.#looks.ask(this.#timing.quiet);
   }
 
   /** Reads and judges all files again, and shows all their problems from now on. */
@@ -181,8 +179,8 @@ export class FollowedLab {
     this.#closedLogs?.readAnew();
     await this.#checkFiles();
     await this.#closedLogs?.ready();
-    await this.#work;
-    await this.#run();
+    await this.#looks.running;
+    await this.#looks.run();
   }
 
   /** The closed files that seem to be logs, but in which too little is understood. */
@@ -194,18 +192,17 @@ export class FollowedLab {
   async #checkFiles(): Promise<void> {
     for (let turn = 0; turn < 2; turn++) {
       this.#isListed = false;
-      await this.#work;
-      await this.#run();
+      await this.#looks.running;
+      await this.#looks.run();
       if (this.#unfinished.size === 0 && this.#waiting === 0) return;
       await setTimeout(this.#timing.patience);
     }
-    await this.#run();
+    await this.#looks.run();
   }
 
   /** Judges the files now, without waiting for further changes. */
   judgeNow(): Promise<void> {
-    clearTimeout(this.#timer);
-    return this.#run();
+    return this.#looks.run();
   }
 
   /** Resolves when `folder` has the current text of every document and has judged all files. */
@@ -229,7 +226,7 @@ export class FollowedLab {
   /** Ends all reports to the listener. Returns the reported files, so that their problems can be cleared. */
   close(): ReadonlySet<string> {
     this.#isClosed = true;
-    clearTimeout(this.#timer);
+    this.#looks.close();
     clearTimeout(this.#pollTimer);
     this.#closedLogs?.close();
     return this.#told;
@@ -240,7 +237,7 @@ export class FollowedLab {
     if (document === undefined) return;
     this.#update(file, document, edit);
     if (document.needsReading) this.#changed.add(file);
-    this.#ask(this.#timing.quiet);
+    this.#looks.ask(this.#timing.quiet);
   }
 
   #update(file: string, document: OpenDocument, update: (document: OpenDocument) => void): void {
@@ -258,7 +255,7 @@ export class FollowedLab {
     if (this.#closedLogs?.follows(file) === true) return this.#closedLogs.changedOnDisk(file);
     if (!isOfLab(file) && !this.folder.files.includes(file)) return;
     this.#changed.add(file);
-    this.#ask(this.#timing.quiet);
+    this.#looks.ask(this.#timing.quiet);
   }
 
   #pollLater(path: string): void {
@@ -272,15 +269,15 @@ export class FollowedLab {
 
   async #poll(path: string): Promise<void> {
     await this.#closedLogs?.poll();
-    if (this.#work !== undefined || this.#asked !== undefined) return;
+    if (!this.#looks.isIdle) return;
     await this.#scan();
     for (const [file, notice] of this.#notices) {
       // A file does not change when the program that held it lets go.
       if (notice.kind === "unreadable" && notice.error === "EBUSY") this.#changed.add(file);
     }
     if (await this.#learn(path)) this.#isListed = false;
-    if (this.#changed.size > 0 || !this.#isListed) this.#ask(0);
-    else if (this.#work === undefined) this.#requestReloads();
+    if (this.#changed.size > 0 || !this.#isListed) this.#looks.ask(0);
+    else if (this.#looks.isIdle) this.#requestReloads();
   }
 
   /** Notes the files of nodes that have changed on disk since the last scan. */
@@ -301,32 +298,7 @@ export class FollowedLab {
     }
   }
 
-  #ask(quiet: number): void {
-    if (this.#isClosed) return;
-    const now = performance.now();
-    this.#asked ??= now;
-    this.#runAfter(Math.max(Math.min(quiet, this.#asked + this.#timing.most - now), 0));
-  }
-
-  #runAfter(delay: number): void {
-    clearTimeout(this.#timer);
-    this.#timer = startTimer(() => {
-      if (this.#work === undefined) void this.#run();
-      else this.#isAskedAgain = true;
-    }, delay);
-  }
-
-  #run(): Promise<void> {
-    this.#work ??= this.#look().finally(() => {
-      this.#work = undefined;
-      if (this.#isAskedAgain) this.#ask(0);
-    });
-    return this.#work;
-  }
-
   async #look(): Promise<void> {
-    this.#asked = undefined;
-    this.#isAskedAgain = false;
     this.#hasRecentChange = false;
     try {
       await this.#scan();
@@ -341,7 +313,7 @@ export class FollowedLab {
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
-      if (this.#changed.size > 0) this.#ask(this.#timing.quiet);
+      if (this.#changed.size > 0) this.#looks.ask(this.#timing.quiet);
       await this.#judge();
     } catch (error) {
       this.#listener.failed(error);
@@ -391,11 +363,11 @@ export class FollowedLab {
       isChecked: () => this.#isChecked,
       idle: async () => {
         await Promise.all(this.#applying.values());
-        await this.#work;
+        await this.#looks.running;
       },
       changed: () => {
         this.#edition++;
-        this.#ask(0);
+        this.#looks.ask(0);
       },
       failed: (error) => this.#listener.failed(error),
     });
@@ -513,10 +485,7 @@ export class FollowedLab {
 
   async #judge(): Promise<void> {
     const waiting = this.#waiting;
-    if (waiting > 0) {
-      if (this.#asked === undefined && !this.#isClosed) this.#runAfter(waiting);
-      return;
-    }
+    if (waiting > 0) return this.#looks.repeatAfter(waiting);
     await this.ready();
     if (this.#isClosed) return;
     const view = this.folder.view();
@@ -525,7 +494,7 @@ export class FollowedLab {
     const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#tell(shown, view);
-    if (isHolding) this.#ask(this.#timing.quiet);
+    if (isHolding) this.#looks.ask(this.#timing.quiet);
   }
 
   #tell(problems: ProblemsByFile, view: FolderView): void {

@@ -49,6 +49,12 @@ test("the head shows the term and the role; what stands in every line stays quie
   }
 });
 
+test("a head with an unknown term is coloured like any other", () => {
+  const shown = grammar.shown(`${time} | term ? | follower  | `);
+  assert.equal(shown[3], "?  constant.numeric.term");
+  assert.equal(shown[5], "follower  support.type.role.follower");
+});
+
 const said: readonly (readonly [text: string, ...shown: readonly string[]])[] = [
   ["refuses to vote for node3", `node3  ${node}`],
   ["deletes entry 4 and all that follow it", `deletes  ${lost}`, `4  ${index}`],

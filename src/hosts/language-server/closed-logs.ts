@@ -21,7 +21,10 @@ import {
 const mostBytes = 200 * 1024 * 1024;
 /** Together, at most this many statements are kept. They take about 200 MB of memory. */
 const mostStatements = 500_000;
-/** The pause between two looks at the files is this many times as long as a look, up to `longestPause`. */
+/**
+ * The pause between two looks at the files is this many times the CPU time of a look, up to `longestPause`. The
+ * time on the clock would also count a stall of the computer.
+ */
 const pauseFactor = 10;
 /** In milliseconds. */
 const longestPause = 10_000;
@@ -204,7 +207,7 @@ export class ClosedLogs {
   }
 
   async #look(): Promise<void> {
-    const began = performance.now();
+    const began = process.cpuUsage();
     await this.#host.idle();
     const isWhole = !this.#isListed;
     if (isWhole) await this.#list();
@@ -222,7 +225,8 @@ export class ClosedLogs {
       }
       if (this.#compared === null) return;
     }
-    this.#pause = Math.min((performance.now() - began) * pauseFactor, longestPause);
+    const { user, system } = process.cpuUsage(began);
+    this.#pause = Math.min(((user + system) / 1000) * pauseFactor, longestPause);
     this.#take(read, gone);
     if (isWhole) for (const file of await this.#logsBelow()) this.#changed.add(file);
   }

@@ -93,6 +93,17 @@ test("two leaders are underlined in the open log, with a link to the other log",
   await folder.hasCodes("n2.log");
 });
 
+test("a closed log is followed without file events", async (t) => {
+  const files = { "a.log": leads(1), "b.log": leads(2) };
+  const folder = await Folder.with(t, files, { ...testTiming, poll: 20 });
+  await folder.open("a.log");
+  await folder.hasCodes("a.log", "election-safety");
+  await folder.write("b.log", leads(2, 10));
+  await folder.hasCodes("a.log");
+  await folder.write("c.log", leads(3));
+  await folder.hasCodes("a.log", "election-safety");
+});
+
 test("of closed logs only broken rules are listed that several logs show", async (t) => {
   const folder = await Folder.with(t, {
     "n1.log": "[1] becomes follower, term 1\n",

@@ -10,6 +10,7 @@
 import { chmod, cp, mkdir, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { basename, dirname, join, resolve, sep } from "node:path";
 import { build, type BuildOptions, type Metafile, type Plugin } from "esbuild";
+import { extensionPage } from "./tools/extension-page.mjs";
 import { labFolder, prepareLab } from "./tools/lab-folder.mjs";
 import { buildLibrary } from "./tools/library.ts";
 import { noticesFor, packagesOf } from "./tools/notices.mjs";
@@ -117,6 +118,7 @@ async function buildExtension(): Promise<void> {
   const { metafile: pages } = await build({ ...pageOptions(), minify: true, metafile: true });
   await copyIcons();
   await writeNotices([...inputsOf(bundled), ...inputsOf(pages), `${icons}/package.json`]);
+  await writeExtensionPage();
   await buildWebPage();
   await tellSizes();
 }
@@ -137,6 +139,13 @@ async function buildCommand(): Promise<void> {
   await writeNotices(inputsOf(await buildBundles({ "raft-lab": "src/hosts/cli/main.ts" })));
   await buildWebPage();
   await tellSizes();
+}
+
+/** vsce packs this file as the extension's README. */
+async function writeExtensionPage(): Promise<void> {
+  const { repository } = JSON.parse(await readFile(join(root, "package.json"), "utf8"));
+  const page = await readFile(join(root, "docs/extension.md"), "utf8");
+  await writeFile(join(root, "dist/extension.md"), extensionPage(page, repository));
 }
 
 /** `raft-lab page` and Export as Web Page copy this file. It holds its own notices. */

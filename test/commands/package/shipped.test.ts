@@ -5,6 +5,7 @@ import {
   cp,
   mkdir,
   mkdtemp,
+  readdir,
   readFile,
   realpath,
   rm,
@@ -12,9 +13,11 @@ import {
   writeFile,
 } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, sep } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
+import { Budget } from "../../../src/teaching/marking/reading/held-file.ts";
+import { openZip } from "../../../src/teaching/marking/reading/zip-files.ts";
 import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 
 // Builds the package that users install in a copy of the project, so that no other build is disturbed.
@@ -22,30 +25,24 @@ import { cleanEnvironment, npmCommand } from "../../../tools/npm.mjs";
 const root = join(import.meta.dirname, "../../..");
 const run = promisify(execFile);
 const vsce = join("node_modules", "@vscode", "vsce", "vsce");
-const shipped = [
-  "dist/panel.js",
-  "dist/panel.css",
-  "dist/node-output.js",
-  "dist/node-output.css",
-  "dist/marks.css",
-  "dist/checklist.js",
-  "dist/checklist.css",
-  "dist/practice.js",
-  "dist/practice.css",
-  "dist/report.js",
-  "dist/report.css",
+const bundles = ["extension", "features", "logs", "worker", "language-client", "language-server"];
+const pages = ["panel", "node-output", "marks", "report", "checklist", "lab-answer", "practice"];
+/** The files that VS Code or the extension's code loads. The manifest names the others. */
+const loaded = [
+  "package.json",
+  "package.nls.json",
+  "readme.md",
+  "changelog.md",
+  "LICENSE.txt",
+  ...bundles.map((name) => `dist/${name}.cjs`),
+  ...pages.flatMap((name) => [`dist/${name}.js`, `dist/${name}.css`]),
   "dist/codicon.css",
   "dist/codicon.ttf",
-  "media/icon.svg",
-  "media/crown.woff",
-  "media/sample/raft.py",
-  "media/sample/raft-nodes.jsonc",
-  "dist/extension.cjs",
-  "dist/extension.md",
   "dist/notices.txt",
   "dist/raft-lab.html",
+  "media/sample/raft.py",
+  "media/sample/raft-nodes.jsonc",
 ];
-const left = /^(?:\.github|src|test|tools|media\/readme)\/|\.map$/;
 
 let home: string;
 let project: string;
@@ -59,11 +56,12 @@ before(async () => {
 
 after(() => rm(home, { recursive: true, force: true }));
 
-test("the extension is packed without a flag that hides a fault once it says where its source is", async () => {
+test("vsce builds the extension, and packs exactly the files that it uses, without a warning", async () => {
   const file = join(project, "package.json");
   const text = await readFile(file, "utf8");
   const repository = { type: "git", url: "https://git.example/raft-lab.git" };
   await writeFile(file, JSON.stringify({ ...Object(JSON.parse(text)), repository }));
+  await writeFile(join(project, "scenarios/.DS_Store"), "");
   const packed = await run(process.execPath, ["tools/package.mjs"], { cwd: project });
   assert.match(packed.stdout, /Packaged: raft-lab\.vsix/);
   assert.doesNotMatch(packed.stdout + packed.stderr, /warning/i);
@@ -72,16 +70,15 @@ test("the extension is packed without a flag that hides a fault once it says whe
     /\]\(https:\/\/git\.example\/raft-lab\/raw\/HEAD\/media\/readme\/lab\.gif\)/,
   );
 
-  const list = await run(process.execPath, [vsce, "ls", "--no-dependencies"], { cwd: project });
-  const files = list.stdout.trim().split("\n");
-  assert.deepEqual(
-    shipped.filter((name) => !files.includes(name)),
-    [],
-  );
-  assert.deepEqual(
-    files.filter((name) => left.test(name)),
-    [],
-  );
+  const zip = await openZip(await readFile(join(project, "raft-lab.vsix")), "", new Budget());
+  const files = zip.files.flatMap(({ path }) => /^extension\/(.*)/.exec(path)?.[1] ?? []);
+  zip.close();
+  const { icon, contributes } = JSON.parse(text);
+  const named = JSON.stringify([icon, contributes]).match(/\b(?:media|syntaxes)\/[^"]+/g) ?? [];
+  const scenarios = (await readdir(join(root, "scenarios"), { recursive: true }))
+    .filter((name) => name.endsWith(".raft"))
+    .map((name) => `scenarios/${name.replaceAll(sep, "/")}`);
+  assert.deepEqual(files.toSorted(), [...new Set([...loaded, ...named, ...scenarios])].toSorted());
 });
 
 test("the README's lines give the command as they are typed, and leave the extension built", async () => {
@@ -206,11 +203,11 @@ suite("the package that npm packs, installed where no other package is", () => {
     );
   });
 
-  test("the library stays out of the extension, though it is built", async () => {
+  test("the command and the library stay out of the extension, though they are built", async () => {
     await access(join(project, "dist/core/index.js"));
     const list = await run(process.execPath, [vsce, "ls", "--no-dependencies"], { cwd: project });
-    assert.match(list.stdout, /^dist\/raft-lab\.cjs$/m);
-    assert.doesNotMatch(list.stdout, /^dist\/core\//m);
+    assert.match(list.stdout, /^dist\/extension\.cjs$/m);
+    assert.doesNotMatch(list.stdout, /^dist\/(?:core\/|raft-lab\.cjs)/m);
   });
 });
 

@@ -1,7 +1,7 @@
 /**
  * `npm start`: opens VS Code with the extension and a folder for the lab.
  *
- * It opens desktop VS Code if it finds one, otherwise a VS Code server for the browser.
+ * It installs the extension into desktop VS Code if it finds one. Otherwise it runs a VS Code server for the browser.
  *   --server     the server, even if there is a desktop
  *   --port N     the server's port, if it matters
  *   --check      start the server with a new lab, check that it opens only with its token, check
@@ -12,10 +12,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { parseArgs } from "node:util";
 import { bootstrap } from "./bootstrap.mjs";
-import { findDesktop, openDesktop } from "./desktop.mjs";
+import { findDesktop } from "./desktop.mjs";
 import { askForFirstScreen, labFolder, prepareLab } from "./lab-folder.mjs";
 import { root, runQuietly, timed } from "./npm.mjs";
 import { unlessUpToDate } from "./source-stamp.mjs";
+import { startDesktop } from "./start-desktop.mjs";
 import { installExtension, prepareServer, startServer } from "./vscode-server.mjs";
 
 const { values: flags } = parseArgs({
@@ -40,33 +41,32 @@ if (flags.check) await check();
 else {
   await prepareLab(labFolder);
   if (desktop === undefined) await openServer(labFolder);
-  else await openInDesktop(desktop, labFolder);
+  else process.exitCode = await startDesktop(desktop, { project: root, lab: labFolder, pack });
 }
 
-/**
- * @param {string} program
- * @param {string} lab
- */
-async function openInDesktop(program, lab) {
-  // Every other build of the extension removes dist/, and the stamp with it.
-  await unlessUpToDate(root, join(root, "dist", "sources.stamp"), () =>
-    timed("Building", () => runQuietly(node, ["build.ts"])),
-  );
-  console.log("Opening VS Code with the extension and the folder lab/.");
-  const parameters = ["--new-window", `--extensionDevelopmentPath=${root}`, lab];
-  process.exitCode = await openDesktop(program, parameters);
+async function pack() {
+  await timed("Building and packaging", () => runQuietly(node, ["tools/package.mjs"]));
+  return join(root, "raft-lab.vsix");
 }
 
 /** @param {string} lab */
 async function openServer(lab) {
   await askForFirstScreen(lab);
   const server = await startWithExtension(join(root, ".vscode-test", "start"));
+  const { port } = server;
+  const tunnel = process.env["SSH_CONNECTION"]
+    ? `\nOver SSH, first forward its port from your own computer: ssh -L ${port}:127.0.0.1:${port} HOST\n`
+    : "";
   console.log(`
 VS Code with Raft Lab runs here. Everybody who has this address can use it:
 
   ${server.address({ folder: lab })}
+${tunnel}
+The list in the side bar says what to do. Your work is saved in this folder:
 
-The lab is the folder lab/; the list in the side bar says what to do. Ctrl+C ends VS Code.
+  ${lab}
+
+Ctrl+C ends VS Code. To come back, run ${flags.server ? "npm start -- --server" : "npm start"} again, and open the address that it prints.
 `);
   process.on("SIGINT", () => void server.stop());
   process.on("SIGTERM", () => void server.stop());
@@ -82,10 +82,10 @@ async function startWithExtension(dataFolder) {
   const list = await readFile(join(extensions, "extensions.json"), "utf8").catch(() => "");
   if (!list.includes('"raft-lab.raft-lab"')) await rm(stamp, { force: true });
   await unlessUpToDate(root, stamp, async () => {
-    await timed("Building and packaging", () => runQuietly(node, ["tools/package.mjs"]));
+    const vsix = await pack();
     await prepareServer("newest");
     await timed("Installing the extension", () =>
-      installExtension({ version: "newest", dataFolder, vsix: join(root, "raft-lab.vsix") }),
+      installExtension({ version: "newest", dataFolder, vsix }),
     );
   });
   return startServer({

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
-import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
+import { copyFile, mkdir, mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, extname, join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { findDesktop } from "../../../tools/desktop.mjs";
 import { isNewEnough, nodePackageFor } from "../../../tools/node-package.mjs";
@@ -39,18 +39,25 @@ test("the npm that runs us is the one that is started", async (t) => {
   assert.throws(() => npmCommand({ platform, env: other }), /npm is not on the path/);
 });
 
-test("on Windows desktop VS Code is the application beside its script, or where it is installed", async (t) => {
+test("on Windows desktop VS Code runs the cli.js that its script names", async (t) => {
   const home = "Programs/Microsoft VS Code";
+  const script = (version: string) =>
+    `set ELECTRON_RUN_AS_NODE=1\r\n"%~dp0..\\Code.exe" "%~dp0..\\${version}resources\\app\\out\\cli.js" %*\r\n`;
   const folder = await installed(t, {
-    "own/bin/code.cmd": "",
+    "own/bin/code.cmd": script(""),
     "own/Code.exe": "",
+    [`${home}/bin/code.cmd`]: script("0a1b2c3d4e\\"),
     [`${home}/Code.exe`]: "",
     "other/code.cmd": "",
   });
-  const LOCALAPPDATA = folder;
   const find = (env: NodeJS.ProcessEnv) => findDesktop({ platform, env });
-  assert.equal(find({ Path: join(folder, "own/bin") }), join(folder, "own/Code.exe"));
-  assert.equal(find({ PATH: "", LOCALAPPDATA }), join(folder, home, "Code.exe"));
+  const desktop = (at: string, version = "") => ({
+    program: join(folder, at, "Code.exe"),
+    first: [join(folder, at, version, "resources/app/out/cli.js")],
+    env: { ELECTRON_RUN_AS_NODE: "1" },
+  });
+  assert.deepEqual(find({ Path: join(folder, "own/bin") }), desktop("own"));
+  assert.deepEqual(find({ PATH: "", LOCALAPPDATA: folder }), desktop(home, "0a1b2c3d4e"));
   assert.equal(find({ Path: join(folder, "other") }), undefined);
   assert.equal(find({}), undefined);
 });
@@ -58,9 +65,29 @@ test("on Windows desktop VS Code is the application beside its script, or where 
 test("on a Mac desktop VS Code is found in Applications, though it is not on the path", async (t) => {
   const script = "Applications/Visual Studio Code.app/Contents/Resources/app/bin/code";
   const HOME = await installed(t, { [script]: "" });
-  const env = { PATH: HOME, HOME };
-  assert.equal(findDesktop({ platform: "darwin", env }), join(HOME, script));
+  const env = { PATH: HOME, HOME, DISPLAY: ":0" };
+  assert.equal(findDesktop({ platform: "darwin", env })?.program, join(HOME, script));
   assert.equal(findDesktop({ platform: "linux", env }), undefined);
+});
+
+test("desktop VS Code is used only if its window can reach the user", async (t) => {
+  // Node stands in for `code`: it also answers to --version.
+  const PATH = await installed(t, {});
+  const code = join(PATH, `code${extname(process.execPath)}`);
+  await (process.platform === "win32" ? copyFile : symlink)(process.execPath, code);
+  const SSH_CONNECTION = "192.0.2.1 50000 192.0.2.2 22";
+  for (const [system, env, program] of [
+    ["linux", { DISPLAY: ":0" }, "code"],
+    ["linux", { WAYLAND_DISPLAY: "wayland-0" }, "code"],
+    ["linux", { WSL_DISTRO_NAME: "Ubuntu" }, "code"],
+    ["linux", { SSH_CONNECTION, DISPLAY: "localhost:10.0" }, "code"],
+    ["linux", { SSH_CONNECTION }, undefined],
+    ["darwin", {}, "code"],
+    ["darwin", { SSH_CONNECTION }, undefined],
+  ] as const) {
+    const found = findDesktop({ platform: system, env: { PATH, ...env } });
+    assert.equal(found?.program, program, `${system} ${JSON.stringify(env)}`);
+  }
 });
 
 test("the user's own Node serves from version 24 on", () => {

@@ -97,3 +97,26 @@ test("a step asks its question when it is done, and the focus goes there from it
   ]);
   await page.close();
 });
+
+test("Undo and Redo work in an answer without the browser's help, which a Mac lacks", async () => {
+  const { page, tell, requests } = await server.open({ theme: "dark", width: 300, height: 500 });
+  await tell({ ...sample, items: sample.items.with(1, item("crash", "done")) });
+  const box = page.getByRole("textbox");
+  await box.pressSequentially("node2");
+  await box.selectText();
+  await box.press("x");
+  // A synthetic event has no default action.
+  const after = async (key: KeyboardEventInit) => {
+    await box.dispatchEvent("keydown", key);
+    return await box.inputValue();
+  };
+  assert.equal(await after({ key: "z", metaKey: true }), "node2");
+  assert.match(JSON.stringify((await requests()).at(-1)), /"node2"/);
+  assert.equal(await after({ key: "z", metaKey: true, shiftKey: true }), "x");
+  assert.equal(await after({ key: "ż", code: "KeyZ", ctrlKey: true, altKey: true }), "x");
+  assert.equal(await after({ key: "я", code: "KeyZ", ctrlKey: true }), "node2");
+  assert.equal(await after({ key: "y", ctrlKey: true }), "x");
+  await box.press("ControlOrMeta+z");
+  assert.equal(await box.inputValue(), "node2", "a real key undoes one step, not two");
+  await page.close();
+});

@@ -3,6 +3,7 @@ import type { LogTableModel } from "../model.ts";
 import { firstAfter, type ScrollState } from "../scrolling.ts";
 import type { Say } from "../../../wording/index.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
+import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -106,13 +107,16 @@ export class LogTableScroll {
   }
 
   #grab(event: PointerEvent): void {
+    if (!beginsDrag(event)) return;
     used(event);
     const isThumb = event.target === this.#thumb;
     const { left, width } = this.#track.getBoundingClientRect();
     const start = this.#thumb.getBoundingClientRect();
     const held = isThumb ? event.clientX - start.left : start.width / 2;
     capturePointer(this.#track, event);
+    const end = () => this.#track.removeEventListener("pointermove", drag);
     const drag = (moved: PointerEvent) => {
+      if (isReleased(moved)) return end();
       const state = this.#state();
       if (state === null) return;
       const wanted = Math.round(((moved.clientX - held - left) / width) * state.last) + 1;
@@ -120,7 +124,6 @@ export class LogTableScroll {
     };
     drag(event);
     this.#track.addEventListener("pointermove", drag);
-    const end = () => this.#track.removeEventListener("pointermove", drag);
     this.#track.addEventListener("pointerup", end, { once: true });
     this.#track.addEventListener("pointercancel", end, { once: true });
   }

@@ -2,6 +2,7 @@ import type { NodeId } from "../../../../raft/index.ts";
 import { caughtBy } from "../group-choice.ts";
 import type { Point, RingLayout } from "../ring-layout.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
+import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { set, svg } from "../../drawing/view/svg.ts";
 
 interface Drawing {
@@ -40,8 +41,9 @@ export class Lasso {
   }
 
   #begin(event: PointerEvent): void {
-    const { target, button } = event;
-    if (button !== 0 || !(target instanceof Element) || this.#options.layout() === null) return;
+    const { target } = event;
+    if (!beginsDrag(event) || !(target instanceof Element) || this.#options.layout() === null)
+      return;
     if (target.closest("[data-node], [data-flight]") !== null) return;
     const isMore = event.shiftKey || event.ctrlKey || event.metaKey;
     const before = isMore ? this.#options.group() : [];
@@ -53,6 +55,7 @@ export class Lasso {
     const drawing = this.#drawing;
     const layout = this.#options.layout();
     if (drawing === null || layout === null) return;
+    if (isReleased(event)) return this.#end();
     const { points, before, corner } = drawing;
     const [start] = points;
     const here = pointOf(event, corner);

@@ -2,6 +2,7 @@ import type { MarkPicture, Picture, PrintMark } from "../../protocol/protocol.ts
 import { markBeside } from "../marks.ts";
 import { shortestZoom, zoomedBy, zoomedTo, type Scale, type Zoom } from "../model.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
+import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 import type { Send } from "../../drawing/view/view.ts";
@@ -79,7 +80,7 @@ export class TimelineHandling {
 
   #down(event: PointerEvent): void {
     const scene = this.#timeline.scene();
-    if (scene === null || event.button !== 0) return;
+    if (scene === null || !beginsDrag(event)) return;
     const { x, y } = this.#point(event);
     this.#start = x;
     this.#hasMoved = false;
@@ -106,6 +107,7 @@ export class TimelineHandling {
   }
 
   #move(event: PointerEvent): void {
+    if (isReleased(event)) this.#end();
     const drag = this.#drag;
     const scene = this.#timeline.scene();
     const { x, y } = this.#point(event);
@@ -123,7 +125,7 @@ export class TimelineHandling {
     const scene = this.#timeline.scene();
     const { x, y } = this.#point(event);
     this.#drag = { kind: "none" };
-    if (scene === null || this.#hasMoved) return this.#end();
+    if (scene === null || drag.kind === "none" || this.#hasMoved) return this.#end();
     const mark = this.#markAt(scene, x, y);
     if (mark !== undefined) this.#send({ kind: "seek", seq: mark.seq });
     else if (drag.kind === "brush") this.#seekTo(x, scene.scale);

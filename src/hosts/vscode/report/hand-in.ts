@@ -5,6 +5,7 @@ import { withProgress } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { openInBrowser } from "./node/open-in-browser.ts";
+import type { PrintCopies } from "./node/print-copies.ts";
 
 // Turns a report into what a student hands in, and brings that to the student's own computer.
 
@@ -15,6 +16,7 @@ interface OpenReport {
   readonly uri: Uri;
   readonly download: Download;
   readonly extension: ExtensionContext;
+  readonly printCopies: PrintCopies;
 }
 
 /** Prints the report to a PDF beside it. If that fails, offers to print it in the user's own browser. */
@@ -52,9 +54,9 @@ export async function printElsewhere(html: string, report: OpenReport): Promise<
   const name = `print-${stemOf(report.uri)}.html`;
   const page = Buffer.from(safePage(html));
   if (env.remoteName !== undefined) return report.download(name, page);
-  const copy = Uri.joinPath(Uri.file(report.extension.globalStorageUri.fsPath), "print", name);
-  await workspace.fs.writeFile(copy, page);
-  await openInBrowser(copy);
+  const folder = Uri.joinPath(report.uri, "..").fsPath;
+  const fallback = Uri.joinPath(report.extension.globalStorageUri, "print").fsPath;
+  await openInBrowser(Uri.file(await report.printCopies.write(name, page, folder, fallback)));
 }
 
 /** Shows a file in its folder, or downloads it if that folder is on another computer. */

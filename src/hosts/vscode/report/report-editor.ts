@@ -34,6 +34,7 @@ import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { offerFile, printElsewhere, savePdf, type Download } from "./hand-in.ts";
+import type { PrintCopies } from "./node/print-copies.ts";
 
 /** What was typed is saved at most this much later. So a large report is not written for every key. */
 const saveMillis = 250;
@@ -43,6 +44,7 @@ export class ReportEditor {
   readonly uri: Uri;
   readonly #tab: WebviewPanel;
   readonly #parts: Parts;
+  readonly #printCopies: PrintCopies;
   /** Undefined if the report is not on disk, such as an old version from git. It can then only be read. */
   readonly #file: ReportFile | undefined;
   readonly #watcher: Disposable | undefined;
@@ -52,10 +54,11 @@ export class ReportEditor {
   #turns = { typed: 0, saved: 0 };
   #timer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(uri: Uri, tab: WebviewPanel, parts: Parts) {
+  constructor(uri: Uri, tab: WebviewPanel, parts: Parts, printCopies: PrintCopies) {
     this.uri = uri;
     this.#tab = tab;
     this.#parts = parts;
+    this.#printCopies = printCopies;
     if (uri.scheme === "file") {
       this.#file = new ReportFile(uri.fsPath, say, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
@@ -186,7 +189,12 @@ export class ReportEditor {
     const download: Download = (name, bytes) => {
       this.#post({ kind: "download", name, base64: Buffer.from(bytes).toString("base64") });
     };
-    const report = { uri, download, extension: this.#parts.extension };
+    const report = {
+      uri,
+      download,
+      extension: this.#parts.extension,
+      printCopies: this.#printCopies,
+    };
     switch (action) {
       case "pdf":
         return await savePdf(await file.save(), report);

@@ -1,12 +1,14 @@
 import { commands, ViewColumn, window, type Uri, type WebviewPanel } from "vscode";
 import { reportEditor } from "../ui/manifest.ts";
 import type { Parts } from "../window/parts.ts";
+import { PrintCopies } from "./node/print-copies.ts";
 import { ReportEditor } from "./report-editor.ts";
 
 /** The reports that are open in their editor. */
 export class ReportEditors {
   readonly #parts: Parts;
   readonly #open = new Set<ReportEditor>();
+  readonly #printCopies = new PrintCopies();
   #turn: Promise<unknown> = Promise.resolve();
 
   constructor(parts: Parts) {
@@ -15,7 +17,7 @@ export class ReportEditors {
 
   /** Fills a tab that VS Code has opened for a report. */
   adopt(file: Uri, tab: WebviewPanel): void {
-    const editor = new ReportEditor(file, tab, this.#parts);
+    const editor = new ReportEditor(file, tab, this.#parts, this.#printCopies);
     this.#open.add(editor);
     tab.onDidDispose(() => void editor.close().then(() => this.#open.delete(editor)));
   }
@@ -39,9 +41,10 @@ export class ReportEditors {
     return done;
   }
 
-  /** Saves the last keys that were typed. */
+  /** Saves the last keys that were typed, and removes the copies for printing. */
   async close(): Promise<void> {
     await Promise.all([this.#turn, ...Array.from(this.#open, (editor) => editor.close())]);
+    await this.#printCopies.removeAll();
   }
 
   #of({ fsPath }: Uri): ReportEditor | undefined {

@@ -128,6 +128,8 @@ const quietFlags = [
   // Otherwise the system may ask for the user's password.
   "--use-mock-keychain",
   "--password-store=basic",
+  // In a compatibility layer of Windows, Edge would start itself again, and the process that we wait for would end.
+  "--edge-skip-compat-layer-relaunch",
 ];
 
 /** Chrome makes a socket 46 bytes below its TMPDIR, and fails if that path has more than 107 bytes. */
@@ -143,7 +145,9 @@ function runBrowser(
   signal.throwIfAborted();
   // We end the browser before it has removed its own temporary files. In our folder, they go with it.
   const fits = Buffer.byteLength(folder) <= longestTemporaryPath;
-  const env = { ...process.env, ...(fits && { TMPDIR: folder }) };
+  // VS Code can inherit the variable that puts Edge into a compatibility layer. Windows ignores the case of its name.
+  const inherited = Object.entries(process.env).filter(([name]) => !/^__COMPAT_LAYER$/i.test(name));
+  const env = { ...Object.fromEntries(inherited), ...(fits && { TMPDIR: folder }) };
   return new Promise((resolve, reject) => {
     // The command may be a script that starts the browser. In a group of their own, both can be ended.
     const detached = process.platform !== "win32";

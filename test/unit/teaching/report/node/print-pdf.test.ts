@@ -96,3 +96,18 @@ test("cancelling ends the browser, and removes its profile", async (context) => 
   await assert.rejects(printing, { name: "AbortError" });
   assert(!existsSync(dirname(profile)) && !existsSync(out));
 });
+
+test("Edge does not start itself again in a compatibility layer of Windows", async (context) => {
+  runBrowsersWithNode(context);
+  process.env["__COMPAT_LAYER"] = "DetectorsAppHealth";
+  context.after(() => delete process.env["__COMPAT_LAYER"]);
+  const browser = await browserThat(
+    "msedge",
+    `const skips = process.argv.includes("--edge-skip-compat-layer-relaunch");
+    if (process.env.__COMPAT_LAYER || !skips) process.exit(0);
+    const pdf = process.argv.find((word) => word.startsWith("--print-to-pdf=")).slice(15);
+    fs.writeFileSync(pdf, "%%EOF");`,
+  );
+  const printed = await printPdf(releasedReport, join(folder, "edge.pdf"), { browser, say });
+  assert.deepEqual(printed, { kind: "printed", keptAs: null });
+});

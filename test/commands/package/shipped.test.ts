@@ -205,8 +205,9 @@ suite("the package that npm packs, installed where no other package is", () => {
 
   test("the command and the library stay out of the extension, though they are built", async () => {
     await access(join(project, "dist/core/index.js"));
+    await access(join(project, "dist/raft-lab.cjs"));
     const list = await run(process.execPath, [vsce, "ls", "--no-dependencies"], { cwd: project });
-    assert.match(list.stdout, /^dist\/extension\.cjs$/m);
+    assert.match(list.stdout, /^dist\/raft-lab\.html$/m);
     assert.doesNotMatch(list.stdout, /^dist\/(?:core\/|raft-lab\.cjs)/m);
   });
 });

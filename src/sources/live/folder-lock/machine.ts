@@ -1,3 +1,4 @@
+import { execFile } from "node:child_process";
 import { readFile, readlink } from "node:fs/promises";
 import { hostname, uptime } from "node:os";
 import { hasErrorCode, isAbsence } from "../../../platform/node/index.ts";
@@ -10,6 +11,8 @@ export interface ProcessHome {
    * name than Windows.
    */
   readonly boot: string;
+  /** The id that macOS gives each boot. There, the host name and the time of the boot may change while it runs. */
+  readonly bootId?: string | undefined;
 }
 
 /** What this process knows about itself and about other processes on the same system. */
@@ -40,6 +43,7 @@ async function look(): Promise<Machine> {
   return {
     host: hostname(),
     boot: await bootOf(),
+    bootId: process.platform === "darwin" ? await macBootId() : undefined,
     processId: process.pid,
     now: () => Date.now(),
     lookFor,
@@ -47,6 +51,7 @@ async function look(): Promise<Machine> {
 }
 
 export function isSamePlace(one: ProcessHome, other: ProcessHome): boolean {
+  if (one.bootId !== undefined && other.bootId !== undefined) return one.bootId === other.bootId;
   if (one.host !== other.host) return false;
   if (one.boot === other.boot) return true;
   const [first, second] = [secondsOf(one.boot), secondsOf(other.boot)];
@@ -75,6 +80,21 @@ async function bootOf(): Promise<string> {
     // This is not Linux, which has an id for each boot. So we use the time of the boot.
     return String(Math.round(Date.now() / 1000 - uptime()));
   }
+}
+
+/** Undefined if the system does not say. */
+function macBootId(): Promise<string | undefined> {
+  return new Promise((resolve) => {
+    execFile(
+      "/usr/sbin/sysctl",
+      ["-n", "kern.bootsessionuuid"],
+      { timeout: 2000 },
+      (error, printed) => {
+        const id = printed.trim();
+        resolve(error === null && /^[\da-f-]{36}$/i.test(id) ? id : undefined);
+      },
+    );
+  });
 }
 
 async function lookFor(processId: number): Promise<FoundProcess> {

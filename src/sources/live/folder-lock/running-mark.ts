@@ -20,6 +20,8 @@ export interface RunningMark {
   readonly id: string;
   readonly host: string;
   readonly boot: string;
+  /** See `ProcessHome`. The marks of versions up to 0.5.0 lack it. */
+  readonly bootId?: string | undefined;
   readonly processId: number;
   /** When the process started; null if the system does not say. */
   readonly processStart: string | null;
@@ -57,6 +59,7 @@ const schema = v.object({
   id: v.pipe(v.string(), v.regex(/^[0-9a-f]{16}$/)),
   host: v.string(),
   boot: v.string(),
+  bootId: v.optional(v.string()),
   processId: v.pipe(v.number(), v.safeInteger(), v.minValue(1)),
   processStart: v.nullable(v.string()),
   beats: v.pipe(v.number(), v.safeInteger(), v.minValue(0)),
@@ -64,11 +67,11 @@ const schema = v.object({
 });
 
 export async function newMark(machine: Machine, stopsIfAsked = false): Promise<RunningMark> {
-  const { host, boot, processId } = machine;
+  const { host, boot, bootId, processId } = machine;
   const self = await machine.lookFor(processId);
   const processStart = self.kind === "alive" ? self.start : null;
   const id = randomBytes(8).toString("hex");
-  return { id, host, boot, processId, processStart, beats: 0, stopsIfAsked };
+  return { id, host, boot, bootId, processId, processStart, beats: 0, stopsIfAsked };
 }
 
 export function encodeMark(mark: RunningMark): string {

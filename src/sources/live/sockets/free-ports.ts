@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { createServer } from "node:net";
+import { connect, createServer } from "node:net";
 import { loopback } from "./sockets.ts";
 
 /** The first port that we try, as in the lab. */
@@ -17,7 +17,11 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 }
 
 /** Whether the port is free. We try to listen on it, because the node will do the same. */
-async function isFree(port: number): Promise<boolean> {
+export async function isFree(port: number): Promise<boolean> {
+  return (await canListenOn(port)) && !(await acceptsConnections(port));
+}
+
+async function canListenOn(port: number): Promise<boolean> {
   const server = createServer();
   try {
     server.listen({ host: loopback, port, exclusive: true });
@@ -28,4 +32,25 @@ async function isFree(port: number): Promise<boolean> {
   server.close();
   await once(server, "close");
   return true;
+}
+
+/** A server on this computer accepts at once, but Windows may take seconds to refuse. */
+const connectTimeoutMillis = 100;
+
+/**
+ * On macOS and Windows, we can listen on the loopback address although another server has the port on all
+ * addresses. Our node would then get that server's callers.
+ */
+async function acceptsConnections(port: number): Promise<boolean> {
+  const socket = connect({ host: loopback, port, timeout: connectTimeoutMillis });
+  try {
+    return await new Promise((resolve) => {
+      socket.on("connect", () => resolve(true));
+      socket.on("error", () => resolve(false));
+      // In a busy process, the timer may fire before we have seen the connection. So wait one more turn.
+      socket.on("timeout", () => setImmediate(() => resolve(false)));
+    });
+  } finally {
+    socket.destroy();
+  }
 }

@@ -166,6 +166,19 @@ test("of a killed process nothing is left, even if another program has its id", 
   assert.deepEqual(await readdir(folder), []);
 });
 
+test("a Mac knows its own killed process after the network has changed its name", async (t) => {
+  const { path } = await sharedFolder(t);
+  const lookFor = async (): Promise<FoundProcess> => ({ kind: "gone" });
+  const mac = (host: string, bootId: string) => machine(host, 8, { boot: "1000", bootId, lookFor });
+  await lockFolder(await path(), { machine: { ...mac("home.local", "A"), processId: 7 } });
+  // Another Mac, which was switched on in the same second.
+  await assert.rejects(lockFolder(await path(), { machine: mac("other.local", "B") }), {
+    name: "FolderInUse",
+    host: "home.local",
+  });
+  await lockFolder(await path(), { machine: mac("dhcp-17.example", "A") });
+});
+
 test("where a system does not tell such a program apart, the mark does, a minute later", async (t) => {
   const { path, age } = await sharedFolder(t);
   const lookFor = async (): Promise<FoundProcess> => alive(null);

@@ -1,3 +1,4 @@
+export { conflictOriginalOf } from "./conflict-copies.ts";
 export { countWhile } from "./count-while.ts";
 export { withLfEnds, withoutCr } from "./line-ends.ts";
 export { Pace, paced } from "./pace.ts";

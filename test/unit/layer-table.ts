@@ -57,7 +57,7 @@ export const layerTable: readonly Layer[] = [
   {
     folder: "sources/text",
     job: "places, lines, names and problems of text files",
-    imports: [...core, "rules"],
+    imports: [...core, "platform", "rules"],
   },
   {
     folder: "sources/settings",

@@ -1,5 +1,6 @@
 import { lstat, mkdir, rmdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
+import { conflictOriginalOf } from "../../platform/index.ts";
 import { storyFolderName } from "../../cluster/index.ts";
 import { isPresence, renamePatiently, listFolder } from "../../platform/node/index.ts";
 
@@ -14,9 +15,13 @@ class NotAFolder extends Error {
   }
 }
 
-/** The names of the files that a cluster writes into its folder. We never move any other file. */
+/** The names of the files that a cluster writes into its folder. We move only these, and their conflict copies. */
 const ours =
   /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|crashed|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
+
+const ourStems = new RegExp(
+  String.raw`^(?:cluster|${storyFolderName}|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\d{1,5})`,
+);
 
 /**
  * Moves the files and the runs of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is
@@ -26,12 +31,15 @@ const ours =
  * not half of one. If we cannot move a file, or the signal aborts, we move all files back.
  */
 export async function moveToEarlier(folder: string, signal?: AbortSignal): Promise<void> {
-  const names = (await listFolder(folder))
-    .filter((entry) =>
-      entry.isDirectory()
-        ? entry.name === storyFolderName
-        : entry.isFile() && ours.test(entry.name),
-    )
+  const entries = await listFolder(folder);
+  // Without a cluster, a name such as `node1-B.log` is the user's own.
+  const hasCluster = entries.some(({ name }) => name === "cluster.json");
+  const names = entries
+    .filter((entry) => {
+      const name =
+        (hasCluster ? conflictOriginalOf(entry.name, ourStems) : undefined) ?? entry.name;
+      return entry.isDirectory() ? name === storyFolderName : entry.isFile() && ours.test(name);
+    })
     .map(({ name }) => name)
     .toSorted((one, other) => Number(other === "cluster.json") - Number(one === "cluster.json"));
   if (names.length === 0) return;

@@ -27,6 +27,7 @@ export {
   isPassedOver,
   isSameOriginal,
   originalName,
+  conflictCopiesAmong,
 } from "./original-name.ts";
 export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
 export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";

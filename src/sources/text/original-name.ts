@@ -1,12 +1,14 @@
+import { conflictOriginalOf } from "../../platform/index.ts";
+
 /**
  * The name that a file had before it was copied or downloaded. Browsers, file managers and mail programs
  * change names: `127.0.0.1_8000 (1).log`, `127.0.0.1_8000 - Copy.log`, `127.0.0.1_8000.log.txt` and `Copy of
- * 127.0.0.1_8000.log` all come from `127.0.0.1_8000.log`.
+ * 127.0.0.1_8000.log` all come from `127.0.0.1_8000.log`. So does the conflict copy `127.0.0.1_8000-COMPUTER.log`.
  */
 export function originalName(fileName: string): string {
   // Most names were never changed. This quick test saves time, because all names of a folder are checked
   // often.
-  if (!/[ (]|\.(?:txt|json)$/i.test(fileName)) return fileName;
+  if (!/[ (-]|\.(?:txt|json)$/i.test(fileName)) return fileName;
   let name = fileName;
   // A copy of a copy has two marks, and a download may also add an ending.
   for (let turn = 0; turn < mostMarks; turn++) {
@@ -16,8 +18,9 @@ export function originalName(fileName: string): string {
     const unmarked = withoutMark(stem);
     const isAdded = unmarked === stem && addedEndings.test(ending) && ourEndings.test(stem);
     const shorter = isAdded ? stem : unmarked + ending;
-    if (shorter === name) return name;
-    name = shorter;
+    const next = shorter === name ? conflictOriginalOf(name, addressStem) : shorter;
+    if (next === undefined) return name;
+    name = next;
   }
   return name;
 }
@@ -43,6 +46,24 @@ export function copiesAmong(files: Iterable<string>): ReadonlyMap<string, string
   );
 }
 
+/**
+ * The conflict copies of the nodes' output and of `cluster.json` among these names, each with its original. In a
+ * cluster's folder, `node1-B.log` beside `node1.log` is such a copy. Anywhere else, it may be a log of its own.
+ */
+export function conflictCopiesAmong(names: readonly string[]): ReadonlyMap<string, string> {
+  if (!names.includes("cluster.json")) return new Map();
+  const all = new Set(names);
+  return new Map(
+    names.flatMap((name) => {
+      const original = conflictOriginalOf(
+        name,
+        /^(?:node\d{1,4}(?=.*\.log$)|cluster(?=.*\.json$))/,
+      );
+      return original !== undefined && all.has(original) ? [[name, original]] : [];
+    }),
+  );
+}
+
 export function isSameOriginal(one: string, other: string): boolean {
   return originalName(one) === originalName(other);
 }
@@ -61,6 +82,9 @@ export function isPassedOver(name: string): boolean {
 }
 
 const mostMarks = 4;
+
+/** An address names one node, whatever follows it. Any other name may be that of a further node: `node 2`. */
+const addressStem = /^(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)_\d{1,5}/;
 
 const ourEndings = /\.(?:log|storage|state_machine|txt|jsonl?)$/i;
 /** Browsers and editors add these endings to names whose own ending they do not know. */

@@ -391,12 +391,13 @@ async function readFolder(root: string, below: string, options: Search): Promise
       progress?.((at + 1) / names.length);
     }
   });
+  const leftOut = new Set(left.map(({ name }) => name));
   const entries = await listFolder(folder);
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
     signal?.throwIfAborted();
     if (options.budget.isExceeded) break;
     const { name } = entry;
-    if (entry.isDirectory()) continue;
+    if (entry.isDirectory() || leftOut.has(name)) continue;
     if (isOtherLog(name)) await readLog(found, name, join(folder, name), false, options);
     else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);

@@ -2,7 +2,7 @@ import { constants, type Stats } from "node:fs";
 import { lstat, open, readdir, type FileHandle } from "node:fs/promises";
 import { listFolder, retryRead } from "../../../platform/node/index.ts";
 import { encodingOf, type Encoding } from "../../../cluster/index.ts";
-import { copiesAmong, kindOf, mayBeLog } from "../../text/index.ts";
+import { copiesAmong, kindOf, mayBeLog, conflictCopiesAmong } from "../../text/index.ts";
 import { isMembersFile } from "../index.ts";
 import type { FileNotice } from "./notice.ts";
 
@@ -51,7 +51,7 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
   }
   const ours = all.filter(isOfLab).toSorted();
   const insteadOf = copiesAmong(ours);
-  const copies = Array.from(insteadOf, ([name, instead]) => {
+  const copies = [...insteadOf, ...conflictCopiesAmong(all)].map(([name, instead]) => {
     return { name, notice: { kind: "copy", instead } as const };
   });
   const names = ours.filter((name) => !insteadOf.has(name));
@@ -66,10 +66,9 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
  */
 export async function otherLogsIn(folder: string): Promise<readonly string[]> {
   const files = (await listFolder(folder)).filter((each) => each.isFile());
-  return files
-    .map(({ name }) => name)
-    .filter(isOtherLog)
-    .toSorted();
+  const names = files.map(({ name }) => name);
+  const copies = conflictCopiesAmong(names);
+  return names.filter((name) => isOtherLog(name) && !copies.has(name)).toSorted();
 }
 
 /** True if a file with this name may be the log of another program. */

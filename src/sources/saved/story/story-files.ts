@@ -1,4 +1,4 @@
-import { grouped } from "../../../platform/index.ts";
+import { grouped, conflictOriginalOf } from "../../../platform/index.ts";
 import { readJson, TraceEncoder } from "../../../trace/index.ts";
 import { story } from "../reading/remark-authors.ts";
 
@@ -34,7 +34,9 @@ export function partFileName({ run, part, cluster }: PartName): string {
   return `run${run}-part${part}-${cluster}.rafttrace`;
 }
 
-export function partNamed(name: string): PartName | undefined {
+/** A sync client's conflict copy of a part counts as that part. */
+export function partNamed(fileName: string): PartName | undefined {
+  const name = conflictOriginalOf(fileName, /^run\d{1,9}-part\d{1,9}-[\w-]{8}/) ?? fileName;
   const [, run, part, cluster] =
     /^run(\d{1,9})-part(\d{1,9})-([\w-]{8})\.rafttrace$/.exec(name) ?? [];
   return cluster === undefined ? undefined : { run: Number(run), part: Number(part), cluster };
@@ -58,11 +60,11 @@ export function storyAmong<File extends StoredFile>(
 ): readonly StoryFile<File>[] {
   // A part only grows. So of several copies, such as those in a backup, the largest is the newest.
   const bySize = files.toSorted((one, other) => one.bytes - other.bytes);
-  const byName = new Map(bySize.map((file) => [file.name, file]));
-  const parts = [...byName.values()].flatMap((file) => {
-    const named = partNamed(file.name);
-    return named === undefined ? [] : [{ ...file, ...named }];
+  const named = bySize.flatMap((file) => {
+    const part = partNamed(file.name);
+    return part === undefined ? [] : [{ ...file, ...part, name: partFileName(part) }];
   });
+  const parts = [...new Map(named.map((file) => [file.name, file])).values()];
   const stories = grouped(parts, (part) => part.cluster);
   const [only] = stories.size === 1 ? stories.values() : [];
   const own = cluster === undefined ? only : stories.get(cluster);

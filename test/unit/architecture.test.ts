@@ -3,6 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { builtinModules } from "node:module";
 import { dirname, join, normalize, sep } from "node:path";
 import { test } from "node:test";
+import { visibleNamesIn } from "../support/visible-names.ts";
 import { grouped } from "../../src/platform/index.ts";
 import { layerTable } from "./layer-table.ts";
 
@@ -50,7 +51,7 @@ test("there are files to look at", () => {
 });
 
 test("every folder under src has its place in the layers, and src has at most twelve", () => {
-  assert(readdirSync(src).length <= 12);
+  assert(visibleNamesIn(src).length <= 12);
   for (const { path, folder } of files)
     assert(layers.has(folder), `${path} has no layer in layer-table.ts`);
   for (const folder of layers.keys()) {

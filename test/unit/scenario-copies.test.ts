@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
+import { visibleNamesIn } from "../support/visible-names.ts";
 import { puzzleIds } from "../../src/teaching/puzzles/puzzle-ids.ts";
 
 // The bundles hold copies of scenarios/puzzles and scenarios/tour. UPDATE=1 writes these copies again.
@@ -9,7 +10,7 @@ import { puzzleIds } from "../../src/teaching/puzzles/puzzle-ids.ts";
 const root = join(import.meta.dirname, "../..");
 
 function idsIn(folder: string): readonly string[] {
-  return readdirSync(join(root, folder)).map((name) => basename(name, ".raft"));
+  return visibleNamesIn(join(root, folder)).map((name) => basename(name, ".raft"));
 }
 
 function assertCopy(folder: string, ids: readonly string[], copy: string, name: string): void {

@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
-import { readdir, readFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
+import { visibleNamesIn } from "../../support/visible-names.ts";
 import { commandOn } from "../../support/vault-logs.ts";
 import { test } from "node:test";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
@@ -17,7 +18,7 @@ const rows = (await readFile(join(cases, "index.tsv"), "utf8"))
   .map((row) => row.split("\t"));
 
 test("every case has a row in the index", async () => {
-  const folders = (await readdir(cases)).filter((name) => name !== "index.tsv");
+  const folders = visibleNamesIn(cases).filter((name) => name !== "index.tsv");
   assert.deepEqual(new Set(rows.map(([name = ""]) => name)), new Set(folders));
 });
 

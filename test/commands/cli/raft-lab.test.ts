@@ -1,11 +1,12 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
 import * as v from "valibot";
+import { visibleNamesIn } from "../../support/visible-names.ts";
 import { foldersFrom } from "../../../src/hosts/cli/folders.ts";
 import { runCommandLine, subcommands } from "../../../src/hosts/cli/command-line.ts";
 
@@ -89,7 +90,7 @@ const isWindows = process.platform === "win32";
 const good = '{"term": 1, "command": {"x": 1}}\n';
 const other = '{"term": 1, "command": {"x": 2}}\n';
 
-for (const set of (await readdir(fixtures)).filter((name) => !name.endsWith(".txt"))) {
+for (const set of visibleNamesIn(fixtures).filter((name) => !name.endsWith(".txt"))) {
   test(`what is known of ${set} is found, and nothing else is wrong there`, async () => {
     const ended = await run("check", join(fixtures, set), "--recursive", "--format", "json");
     const serious = findingsOf(ended).filter(({ severity }) => /error|warning/.test(severity));

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { gunzipSync } from "node:zlib";
+import { visibleNamesIn } from "../../support/visible-names.ts";
 import { judgeRun } from "../../logs/real-cluster/judge-run.ts";
 import { readKeptRun } from "../../logs/real-cluster/kept-run.ts";
 import { operatorForms } from "../../logs/real-cluster/operator-forms.ts";
@@ -30,7 +31,7 @@ const runs = {
 function unpacked(t: TestContext, program: string): string {
   const folder = mkdtempSync(join(tmpdir(), "real-ends-"));
   t.after(() => rmSync(folder, { recursive: true }));
-  for (const file of readdirSync(join(fixtures, program))) {
+  for (const file of visibleNamesIn(join(fixtures, program))) {
     const bytes = readFileSync(join(fixtures, program, file));
     const plain = file.replace(/\.gz$/, "");
     writeFileSync(join(folder, plain), plain === file ? bytes : gunzipSync(bytes));

@@ -15,6 +15,7 @@ import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
 import { gzipSync } from "node:zlib";
 import type { Location } from "vscode-languageserver";
+import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { checkFolder, type PrintedFinding } from "../../../../src/hosts/cli/check/check-folder.ts";
 import type { FolderChecked } from "../../../../src/sources/files/index.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -339,7 +340,7 @@ for (const name of folders) {
 
 const checkedFolders = [
   "dialects",
-  ...(await readdir(join(fixtures, "cases"))).map((name) => join("cases", name)),
+  ...visibleNamesIn(join(fixtures, "cases")).map((name) => join("cases", name)),
 ];
 
 /** These logs agree with each other. The editor shows only the third one, which differs from both. */

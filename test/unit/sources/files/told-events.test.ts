@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { visibleNamesIn } from "../../../support/visible-names.ts";
 import type { RuleVerdict } from "../../../../src/rules/checks/index.ts";
 import { runSeed } from "../../../../tools/hunt/index.ts";
 import { checksOn, LabFolder } from "../../../../src/sources/files/index.ts";
@@ -156,7 +157,7 @@ test("of an empty folder nothing can be judged", () => {
 test("raftos's output has no terms, but its files tell how each node stands at the end", () => {
   const fixtures = join(import.meta.dirname, "../../../fixtures/raftos");
   const folder = join(fixtures, "a2_writes");
-  const files = readdirSync(folder).map(
+  const files = visibleNamesIn(folder).map(
     (name) => [name, readFileSync(join(folder, name), "utf8")] as const,
   );
   const standing = ["log-matching", "state-machine-safety", "commits-agree", "terms-in-order"];

@@ -1,8 +1,9 @@
 import assert from "node:assert/strict";
-import { cp, mkdir, readdir, readFile, symlink, writeFile } from "node:fs/promises";
+import { cp, mkdir, readFile, symlink, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import * as fc from "fast-check";
+import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { logOf, type Entry } from "../../../../src/raft/index.ts";
 import {
   readRaftosFolder,
@@ -55,7 +56,7 @@ const terms: Readonly<Record<string, [term: number, ...lengths: number[]]>> = {
 };
 
 test("every set of raftos files has its expectation here", async () => {
-  const sets = (await readdir(fixtures)).filter((name) => !name.endsWith(".md"));
+  const sets = visibleNamesIn(fixtures).filter((name) => !name.endsWith(".md"));
   assert.deepEqual(sets.toSorted(), Object.keys(terms));
 });
 

@@ -3,6 +3,7 @@ import { cp, readdir, readFile, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { suite, test } from "node:test";
 import * as v from "valibot";
+import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { inspectFolder } from "../../../../src/sources/live/index.ts";
 import { decodeTrace, Replay } from "../../../../src/trace/index.ts";
 import {
@@ -74,7 +75,7 @@ async function assertHolds(lab: Lab, expected: Expectation): Promise<void> {
 
 test("the traces of e9fd98e are read to the last event", async () => {
   const folder = join(released, "e9fd98e", "traces");
-  for (const name of await readdir(folder)) {
+  for (const name of visibleNamesIn(folder)) {
     const text = await readFile(join(folder, name), "utf8");
     const { events, problems } = decodeTrace(text);
     assert.deepEqual(problems, [], name);

@@ -1,14 +1,15 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { visibleNamesIn } from "../../../support/visible-names.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
 import { problemsIn } from "./texts.ts";
 
 // `npm run scenarios -- NAME` shows the same for one file, with the events of its findings.
 
 const root = join(import.meta.dirname, "../../../..");
-const files = readdirSync(join(root, "scenarios"), { recursive: true, encoding: "utf8" })
+const files = visibleNamesIn(join(root, "scenarios"), { recursive: true })
   .filter((name) => name !== "puzzles" && name !== "tour")
   .map((name) => name.replace("\\", "/"))
   .map((name) => ({ name, text: readFileSync(join(root, "scenarios", name), "utf8") }));

@@ -1,7 +1,8 @@
 import assert from "node:assert/strict";
-import { readFile, readdir } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
+import { visibleNamesIn } from "../../../../support/visible-names.ts";
 import {
   readStatement,
   unreadProgram,
@@ -197,7 +198,7 @@ async function statementsIn(file: string): Promise<readonly string[]> {
 }
 
 test("every form of log has a test", async () => {
-  assert.deepEqual((await readdir(folder)).toSorted(), Object.keys(expected).toSorted());
+  assert.deepEqual(visibleNamesIn(folder).toSorted(), Object.keys(expected).toSorted());
 });
 
 for (const [file, statements] of Object.entries(expected)) {

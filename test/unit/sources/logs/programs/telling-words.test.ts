@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { visibleNamesIn } from "../../../../support/visible-names.ts";
 import { tellingWords } from "../../../../../src/sources/logs/index.ts";
 
 const folder = new URL("../../../../../src/sources/logs/programs/", import.meta.url);
@@ -32,7 +33,7 @@ const details: Readonly<Record<string, readonly string[]>> = {
   "trouble.ts": ["exceeded-duration"],
 };
 
-for (const file of readdirSync(folder).filter((name) => !withoutSentences.test(name))) {
+for (const file of visibleNamesIn(folder).filter((name) => !withoutSentences.test(name))) {
   test(`each sentence that ${file} looks for contains one of its words, so that no such line is skipped`, async () => {
     const exported: Record<string, unknown> = await import(new URL(file, folder).href);
     const words = tellingWords.find((list) => Object.values(exported).includes(list));

@@ -6,7 +6,7 @@ export interface Environment {
   readonly fileEvents: "onWrite" | "onClose" | "never";
   /** Listings call every entry a link, and conflict copies appear beside the files. */
   readonly isSynced?: true;
-  /** A virus scanner or a sync client holds files for a moment, and others cannot write them meanwhile. */
+  /** A virus scanner or a sync client holds files for a moment, and others cannot write or even read them meanwhile. */
   readonly holdsFiles?: true;
   /** While the cluster is stopped, Git checks its files out with CRLF. */
   readonly convertsLineEnds?: true;

@@ -18,7 +18,7 @@ export class Imitation {
   /** Emits the folder of each file that an editor would be told has changed, with the file's path. */
   readonly fileEvents = new EventEmitter<Record<string, [path: string]>>();
   /** Until when each file is held, by `performance.now()`. */
-  readonly #heldUntil = new Map<string, number>();
+  readonly #holds = new Map<string, { readonly until: number; readonly allowsReading: boolean }>();
   /** The last sync in each folder. Each student has a disk of their own. */
   readonly #syncs = new Map<string, Promise<void>>();
   /** When the computer woke up, by the real clock. */
@@ -38,8 +38,8 @@ export class Imitation {
     syncBuiltinESMExports();
   }
 
-  hold(path: string, millis: number): void {
-    this.#heldUntil.set(path, performance.now() + millis);
+  hold(path: string, millis: number, allowsReading: boolean): void {
+    this.#holds.set(path, { until: performance.now() + millis, allowsReading });
   }
 
   /** Blocks the whole process for longer than any election timeout. */
@@ -55,7 +55,9 @@ export class Imitation {
 
   #wrapFileSystem(): void {
     wrap(files, "open", async (open, path, flags) => {
-      if (isForWriting(flags)) this.#refuseIfHeld(path);
+      if (isForWriting(flags) || this.#holds.get(String(path))?.allowsReading === false) {
+        this.#refuseIfHeld(path);
+      }
       await this.#seek();
       const handle = await open();
       if (isHandle(handle)) this.#wrapHandle(handle, String(path));
@@ -108,7 +110,7 @@ export class Imitation {
   }
 
   #refuseIfHeld(path: unknown): void {
-    if (performance.now() >= (this.#heldUntil.get(String(path)) ?? 0)) return;
+    if (performance.now() >= (this.#holds.get(String(path))?.until ?? 0)) return;
     const error = new Error(`EBUSY: resource busy or locked, '${String(path)}'`);
     throw Object.assign(error, { code: "EBUSY", path });
   }

@@ -171,10 +171,11 @@ export class RandomStudent {
   #disturb(): void {
     const { holdsFiles, isSynced, sleeps } = this.#imitation.environment;
     if (holdsFiles === true) {
-      for (const path of this.#files(true)) if (this.#happens(0.2)) this.#imitation.hold(path, 300);
+      for (const path of this.#files(true))
+        if (this.#happens(0.2)) this.#imitation.hold(path, 300, this.#happens(0.7));
       if (this.#happens(0.1)) {
         this.moves.push("(.running.json is held)");
-        this.#imitation.hold(join(this.#lab.places.folder, ".running.json"), 4500);
+        this.#imitation.hold(join(this.#lab.places.folder, ".running.json"), 4500, true);
       }
     }
     if (isSynced === true && this.#happens(0.2)) {

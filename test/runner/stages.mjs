@@ -118,15 +118,15 @@ const forAll = [
     needs: ["go", "python"],
     after: ["build"],
   },
-  { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
-  { ...journey("new-user", "newest", [newUserJourney], ["patchelf"]), after: ["package"] },
   {
     name: "start",
     kind: "timed",
     parameters: ["tools/start.mjs", "--check"],
     needs: ["chromium", "server newest"],
-    after: ["package"],
+    after: ["build"],
   },
+  // `npm start` has packed raft-lab.vsix.
+  { ...journey("new-user", "newest", [newUserJourney], ["patchelf"]), after: ["start"] },
 ];
 
 /**
@@ -138,6 +138,7 @@ const forRelease = [
   whole(nodeTests("series", "timed", [oneByOne, ...testsWithSeries()])),
   seeds("seeds:1000", 1000),
   whole(nodeTests("environments:100", "timed", testsBelow("test/environments"))),
+  { name: "package", kind: "timed", parameters: ["tools/package.mjs"], after: ["build"] },
   {
     ...inVsCode("packaged", "newest", ["--vsix"]),
     report: "vsix.json",

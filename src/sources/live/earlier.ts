@@ -19,9 +19,7 @@ class NotAFolder extends Error {
 const ours =
   /^(?:cluster\.json|node[1-9]\d{0,3}\.log|(?:127\.0\.0\.1|localhost)_[1-9]\d{0,4}\.(?:wal|snapshot|crashed|log|storage|state_machine)(?:\.differs(?:-\d+)?)?)$/;
 
-const ourStems = new RegExp(
-  String.raw`^(?:cluster|${storyFolderName}|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\d{1,5})`,
-);
+const ourStems = /^(?:cluster|kept-runs|node\d{1,4}|(?:127\.0\.0\.1|localhost)_\d{1,5})/;
 
 /**
  * Moves the files and the runs of the last cluster to `earlier/TIME/`, so that a new cluster can begin and no data is

@@ -50,11 +50,12 @@ test("npm run check:all runs every file of unit tests, once", () => {
   assert.deepEqual(filesIn(stepsForAll()), testsBelow("test/unit"));
 });
 
-test("a release runs the stages of npm test, those of test:all, and ten more in place of their parts", () => {
+test("a release runs the stages of npm test, those of test:all, and eleven more in place of their parts", () => {
   const added = [
     "series",
     "seeds:1000",
     "environments:100",
+    "package",
     "packaged",
     "regexes:all",
     "vscode:1.100",

@@ -103,8 +103,8 @@ async function startAndShow(plan: Plan, parts: Parts): Promise<Started | Refused
     askedToStop: () =>
       stopForOtherWindow(folder, parts).catch((error) => void refuseFailed(error, parts.channel)),
     folder: folder.path,
-    // On a slow computer, the first election could be over before the panel is drawn.
-    beforeStart: (signal) => parts.panel.showForCluster(signal),
+    // On a slow computer, the first election could be over before the panel is drawn. A program does not look.
+    ...(wasAsked && { beforeStart: (signal) => parts.panel.showForCluster(signal) }),
     fileFailed: (node, file, error) => tellOfFile({ node, file, error }, parts),
     folderLost: (error) => void stopWithout(folder, error, parts),
     waitsFor: (file) => tellOfWaiting(file, parts.channel),

@@ -142,11 +142,18 @@ test("no node runs before the panel shows", async (context) => {
     await setImmediate();
     seen = await readdir(join(root, "raft-lab"));
   };
-  await start({ size: 1 });
+  await start({ sizeIfNew: 1 });
   assert.deepEqual(
     seen?.filter((name) => !name.startsWith(".")),
     [],
   );
+  assert.equal(lab.started.kind, "running");
+});
+
+test("a program's start does not wait for the panel", async (context) => {
+  const { panel, lab, start } = await emptyWindow(context);
+  panel.showForCluster = () => assert.fail("the start has waited");
+  await start({ size: 1 });
   assert.equal(lab.started.kind, "running");
 });
 

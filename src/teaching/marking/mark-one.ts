@@ -11,6 +11,7 @@ import {
 import { type MarkedRequirement, type MarkedSubmission, isFinding } from "./marked.ts";
 import { Budget, UnreadableSubmission, type HeldFile } from "./reading/held-file.ts";
 import { withSubmission, type Listing } from "./reading/listing.ts";
+import { withoutDiscardedClusters } from "./reading/node-folders.ts";
 import { filesOfReport, pagesAmong } from "./reading/reports.ts";
 import { readFiles, type ReadFiles } from "./reading/submission.ts";
 import { linkProblems, someOf, whyNothing, type WhyNothing } from "./reading/why-nothing.ts";
@@ -173,9 +174,9 @@ async function markCluster(
   const candidates: Candidate[] = [];
   const isEnough = (judged: JudgedSubmission) => !readsAll && judged.requirements.every(isMet);
   const needsRun = (evidence: Evidence) => !isEnough(judgeEvidence(evidence, task));
-  const consider = async (page: HeldFile | null): Promise<void> => {
+  const consider = async (page: HeldFile | null, loose = files): Promise<void> => {
     try {
-      const held = page === null ? files : await filesOfReport(page, budget);
+      const held = page === null ? loose : await filesOfReport(page, budget);
       const read = await readFiles(held, { needsRun, forms, budget });
       problems.push(...read.problems);
       const hasRuns = read.run !== null || (read.story ?? []).length > 0;
@@ -184,6 +185,9 @@ async function markCluster(
       problems.push(problemText(error));
     }
   };
+  // The list has shown the points of the current cluster, even if an earlier one had more nodes.
+  const current = withoutDiscardedClusters(files);
+  if (current !== undefined) await consider(null, current);
   for (const page of [null, ...pagesAmong(files)]) {
     if (!candidates.some(isEnough)) await consider(page);
   }

@@ -28,6 +28,19 @@ export function foldersWithNodes(files: readonly HeldFile[]): readonly NodeFolde
 }
 
 /**
+ * The files without the clusters that Start Over has moved to `earlier/TIME`, if such a cluster would be read in
+ * place of the student's current one. Otherwise undefined.
+ */
+export function withoutDiscardedClusters(
+  files: readonly HeldFile[],
+): readonly HeldFile[] | undefined {
+  const isDiscarded = ({ path }: HeldFile) =>
+    /(?:^|\/)earlier\/\d{4}-\d\d-\d\d [\d -]+\//.test(path);
+  const [chosen] = foldersWithNodes(files);
+  return chosen?.files.some(isDiscarded) ? files.filter((file) => !isDiscarded(file)) : undefined;
+}
+
+/**
  * The folders with files that may be logs. Students who write their own Raft program may give its logs any
  * name. A text may also hold a student's notes, so folders with a `.log` or an `.out` come first.
  */

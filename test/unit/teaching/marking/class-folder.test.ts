@@ -155,6 +155,24 @@ test("an earlier attempt of loose files is not judged for being larger", async (
   assert.deepEqual(found, ["aexample: 10"]);
 });
 
+test("a larger cluster from before Start Over counts only if it earns more", async (t) => {
+  const ports = Array.from({ length: 9 }, (_, at) => 8000 + at);
+  const larger = Object.fromEntries(
+    ports.flatMap((port) => [
+      [`127.0.0.1_${port}.log`, ""],
+      [`127.0.0.1_${port}.storage`, '{"term": 0, "voted_for": null}'],
+    ]),
+  );
+  const earlier = "raft-lab/earlier/2026-11-24 09-00-00/";
+  const found = await rows(t, {
+    ...prefixed(`anna/${earlier}`, larger),
+    ...prefixed("anna/raft-lab/", fullMarks),
+    ...prefixed(`ben/${earlier}`, fullMarks),
+    "ben/raft-lab/127.0.0.1_8000.log": "",
+  });
+  assert.deepEqual(found, ["anna: 10", "ben: 10"]);
+});
+
 test("without a course site, files with the same name before the ending are one person's", async (t) => {
   const found = await rows(t, { "anna.zip": zip, "anna.pdf": "%PDF", "ben.docx": "PK" });
   assert.deepEqual(found, ["anna: 10", "ben: by hand"]);

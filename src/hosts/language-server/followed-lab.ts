@@ -304,7 +304,7 @@ export class FollowedLab {
       await this.#scan();
       if (!this.#isListed) await this.#list();
       const slices = new Slices();
-      const changed = this.#changed;
+      const changed = new Set([...this.#changed, ...this.#unfinished]);
       this.#changed = new Set();
       for (const file of changed) {
         await this.#read(file);

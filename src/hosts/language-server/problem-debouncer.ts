@@ -1,14 +1,23 @@
 import type { ProblemsByFile } from "../../sources/files/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 
+/** A problem must be seen in this many further readings. Time alone also passes while the computer stalls. */
+const minRepeats = 4;
+
+interface Sighting {
+  /** By `performance.now()`. */
+  readonly since: number;
+  readonly repeats: number;
+}
+
 /**
  * Holds back new problems while the files are changing. Files are written and read one after the other, so a
  * reading may combine a new file with an old one. Such a problem is gone at the next reading.
  */
 export class ProblemDebouncer {
   readonly #maxDelayMillis: number;
-  /** When each problem of the last reading may be shown, by `performance.now()`. */
-  #due = new Map<string, number>();
+  /** The problems of the last reading that were held back. */
+  #held = new Map<string, Sighting>();
   /** The problems that are shown. They stay shown if only their text changes. */
   #shown = new Set<string>();
 
@@ -23,18 +32,19 @@ export class ProblemDebouncer {
     isStable: boolean,
   ): { readonly shown: ProblemsByFile; readonly isHolding: boolean } {
     const now = performance.now();
-    const due = new Map<string, number>();
+    const held = new Map<string, Sighting>();
     const isDue = (problem: Problem): boolean => {
+      if (isStable || this.#shown.has(locationOf(problem))) return true;
       const key = locationOf(problem) + problem.text;
-      const isCertain = isStable || this.#shown.has(locationOf(problem));
-      const time = isCertain ? now : (this.#due.get(key) ?? now + this.#maxDelayMillis);
-      due.set(key, time);
-      return time <= now;
+      const { since, repeats } = this.#held.get(key) ?? { since: now, repeats: 0 };
+      if (now - since >= this.#maxDelayMillis && repeats >= minRepeats) return true;
+      held.set(key, { since, repeats: repeats + 1 });
+      return false;
     };
     const shown = new Map(Array.from(problems, ([file, all]) => [file, all.filter(isDue)]));
-    this.#due = due;
+    this.#held = held;
     this.#shown = new Set([...shown.values()].flat().map(locationOf));
-    return { shown, isHolding: [...due.values()].some((time) => time > now) };
+    return { shown, isHolding: held.size > 0 };
   }
 }
 

@@ -40,5 +40,13 @@ test("a problem that lasts is shown although the files never rest", (t) => {
   let now = 0;
   t.mock.method(performance, "now", () => (now += 60));
   const reading = ["2: 1:", "changing"] as const;
-  assert.deepEqual(shownAfter(100, reading, reading, reading), [0, 0, 1]);
+  const readings = Array.from({ length: 7 }, () => reading);
+  assert.deepEqual(shownAfter(330, ...readings), [0, 0, 0, 0, 0, 0, 1]);
+});
+
+test("a stall between two readings does not confirm a problem", (t) => {
+  let now = 0;
+  t.mock.method(performance, "now", () => (now += 60_000));
+  const reading = ["2: 1:", "changing"] as const;
+  assert.deepEqual(shownAfter(100, reading, reading), [0, 0]);
 });

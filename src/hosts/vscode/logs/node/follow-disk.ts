@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import {
   commands,
   Disposable,
@@ -34,16 +35,54 @@ export function followDisk(
     // A server that has crashed gets all states again when it has restarted.
     client.sendNotification(dirtyStateNotification, state).catch(() => {});
   };
+  const tabs = new FrontTabs();
   return Disposable.from(
+    tabs,
     client.onDidChangeState(() => workspace.textDocuments.forEach(send)),
     workspace.onDidOpenTextDocument(send),
     workspace.onDidChangeTextDocument(({ document }) => {
       if (sent.get(document) === !document.isDirty) send(document);
     }),
     client.onNotification(staleDocumentNotification, ({ uri }: { readonly uri?: unknown }) => {
-      reloadIfVisible(uri).catch((error: unknown) => channel.error(String(error)));
+      tabs
+        .settled()
+        .then(() => reloadIfVisible(uri))
+        .catch((error: unknown) => channel.error(String(error)));
     }),
   );
+}
+
+/** A user who has just switched tabs is likely to switch again. */
+const settleMillis = 1000;
+
+/** A reload opens its tab. If we acted on old news of the tabs, it would undo the user's switch to another one. */
+class FrontTabs implements Disposable {
+  #labels = frontLabels();
+  #switchedAt = performance.now();
+  readonly #listening = window.tabGroups.onDidChangeTabs(() => {
+    const labels = frontLabels();
+    if (labels !== this.#labels) this.#switchedAt = performance.now();
+    this.#labels = labels;
+  });
+
+  /** Resolves when the same tabs have been in front for a while, and the window has just confirmed that. */
+  async settled(): Promise<void> {
+    for (;;) {
+      // The window sends its earlier changes before the response to any command.
+      await commands.executeCommand("vscode.getEditorLayout");
+      const left = this.#switchedAt + settleMillis - performance.now();
+      if (left <= 0) return;
+      await setTimeout(left);
+    }
+  }
+
+  dispose(): void {
+    this.#listening.dispose();
+  }
+}
+
+function frontLabels(): string {
+  return window.tabGroups.all.map(({ activeTab }) => activeTab?.label).join("\n");
 }
 
 const reloadOptions = {

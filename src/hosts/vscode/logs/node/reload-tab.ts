@@ -1,0 +1,83 @@
+import { setTimeout } from "node:timers/promises";
+import { commands, TabInputText, window, type Disposable, type Tab } from "vscode";
+
+/** A user who has just switched tabs is likely to switch again. */
+const settleMillis = 1000;
+
+/** A reload opens its tab. If we acted on old news of the tabs, it would undo the user's switch to another one. */
+export class FrontTabs implements Disposable {
+  #labels = frontLabels();
+  #switchedAt = performance.now();
+  readonly #listening = window.tabGroups.onDidChangeTabs(() => {
+    const labels = frontLabels();
+    if (labels !== this.#labels) this.#switchedAt = performance.now();
+    this.#labels = labels;
+  });
+
+  /** Resolves when the same tabs have been in front for a while, and the window has just confirmed that. */
+  async settled(): Promise<void> {
+    for (;;) {
+      // The window sends its earlier changes before the response to any command.
+      await commands.executeCommand("vscode.getEditorLayout");
+      const left = this.#switchedAt + settleMillis - performance.now();
+      if (left <= 0) return;
+      await setTimeout(left);
+    }
+  }
+
+  dispose(): void {
+    this.#listening.dispose();
+  }
+}
+
+function frontLabels(): string {
+  return window.tabGroups.all.map(({ activeTab }) => activeTab?.label).join("\n");
+}
+
+const reloadOptions = {
+  forceReload: true,
+  preserveFocus: true,
+  /** `EditorActivation.PRESERVE`: the active editor group stays the active one. */
+  activation: 3,
+  /** The text editor, even if the user has chosen another one for such files. */
+  override: "default",
+};
+
+/**
+ * A hidden tab needs nothing, because VS Code reads its file when it comes to the front.
+ *
+ * The API cannot reload a document, and Revert File acts on the active editor and drops edits. `_workbench.open`
+ * is the command behind `vscode.open`, and passes on `forceReload`. VS Code never reloads a dirty document for
+ * it, even if the user begins to type at this moment.
+ */
+export async function reloadIfVisible(uri: unknown): Promise<void> {
+  const group = window.tabGroups.all.find(({ activeTab }) => shows(activeTab, uri));
+  const tab = group?.activeTab;
+  if (group === undefined || !(tab?.input instanceof TabInputText) || tab.isDirty) return;
+
+  // The user may switch to another tab, or close this one, before the window gets our command.
+  const meanwhile: { chosen?: Tab; isClosed?: boolean } = {};
+  const listening = window.tabGroups.onDidChangeTabs(({ closed }) => {
+    if (closed.includes(tab)) meanwhile.isClosed = true;
+    const { activeTab } = group;
+    if (activeTab !== undefined && !shows(activeTab, uri)) meanwhile.chosen = activeTab;
+  });
+  try {
+    // This command counts the groups from 0.
+    const column = group.viewColumn - 1;
+    await commands.executeCommand("_workbench.open", tab.input.uri, [column, reloadOptions]);
+  } finally {
+    listening.dispose();
+  }
+
+  const { chosen, isClosed = false } = meanwhile;
+  const reopened = group.activeTab;
+  if (reopened === undefined || !shows(reopened, uri) || reopened.isDirty) return;
+  if (isClosed) await window.tabGroups.close(reopened, true);
+  else if (chosen !== undefined && group.isActive)
+    await commands.executeCommand("workbench.action.openEditorAtIndex", group.tabs.indexOf(chosen));
+}
+
+function shows(tab: Tab | undefined, uri: unknown): boolean {
+  return tab?.input instanceof TabInputText && tab.input.uri.toString() === uri;
+}

@@ -86,12 +86,13 @@ async function watched() {
   api.onEvent((event) => (view = viewAfter(event.seq === 0 ? emptyView : view, event)));
   return {
     leader: (): Promise<string> => until("a leader", () => leaderIn(view)?.id, 60),
-    /** Waits until all logs are as long as the longest. */
-    agreed: () =>
-      until("agreement", () => {
-        const lengths = [...view.nodes.values()].map(({ log }) => log.length);
-        return lengths.every((length) => length === Math.max(...lengths)) ? true : undefined;
-      }),
+    /** Waits until every node has applied an entry. */
+    applied: ({ index }: Stored) =>
+      until(`entry ${index} on every node`, () =>
+        [...view.nodes.values()].every(({ lastApplied }) => lastApplied >= index)
+          ? true
+          : undefined,
+      ),
   };
 }
 
@@ -174,7 +175,7 @@ suite("getting started", () => {
     // Other tests may have left a cluster. With this one, the button always offers to continue.
     await run<Started>("startCluster", { size: 3, startAnew: true });
     await vscode.commands.executeCommand("raftLab.stopCluster");
-    const { leader } = await watched();
+    const { leader, applied } = await watched();
 
     await openWalkthrough();
     await openStep("leader");
@@ -185,12 +186,14 @@ suite("getting started", () => {
 
     await run<NodeChanged>("crashNode", first);
     await until("another leader", async () => ((await leader()) === first ? undefined : true), 60);
-    await run<Stored>("submitEntry", "x=1");
+    const stored = await run<Stored>("submitEntry", "x=1");
 
     await openWalkthrough();
     for (const name of ["leader", "crash"]) await isDone(name);
     await run<NodeChanged>("restartNode", first);
     await isDone("files");
+    // An earlier test may have left that tick. A look at the logs counts only once they all hold the entry.
+    await applied(stored);
     for (const node of ["node1", "node2", "node3"]) await run<Opened>("openReplicatedLog", node);
     await openWalkthrough();
     await isDone("agree");
@@ -226,7 +229,7 @@ suite("getting started", () => {
     const cluster = await watched();
     const { folder } = await run<Started>("startCluster", { size: 3, startAnew: true });
     const stored = await run<Stored>("submitEntry", "y=5");
-    await cluster.agreed();
+    await cluster.applied(stored);
     const before = await run<Opened>("breakFile", { startAnew: true });
     const read = async (path: string): Promise<string> =>
       new TextDecoder().decode(await vscode.workspace.fs.readFile(vscode.Uri.file(path)));

@@ -211,6 +211,8 @@ export class ChecklistView implements Disposable {
 
   async #refresh(signal: AbortSignal): Promise<void> {
     const { lab, lastRun, extension, channel } = this.#parts;
+    // A log that the student opens while the files are judged may be newer than the verdict.
+    const seenEarlier = this.#seenLogs.paths;
     // The situation is read first. So no button asks for a move whose result the files already show.
     const situation = { ...this.#situation(), ...(await this.#projects()) };
     const settings = readSettings(extension);
@@ -246,7 +248,7 @@ export class ChecklistView implements Disposable {
       )
         return;
       const answers = [...unsaved, ...progress.answers];
-      if (!areLogsWorthSeeing(progress)) this.#seenLogs.forget();
+      if (!areLogsWorthSeeing(progress)) this.#seenLogs.forget(seenEarlier);
       this.#show({ progress: { ...progress, answers }, situation, places });
     } catch (error) {
       if (signal.aborted) return;

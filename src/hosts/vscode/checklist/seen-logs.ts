@@ -24,8 +24,13 @@ export class SeenLogs implements Disposable {
     return names.filter((name) => this.#seen.includes(Uri.joinPath(Uri.file(folder), name).fsPath));
   }
 
-  forget(): void {
-    if (this.#seen.length > 0) this.#keep([]);
+  /** The paths of all logs that were in sight so far. */
+  get paths(): readonly string[] {
+    return this.#seen;
+  }
+
+  forget(paths: readonly string[]): void {
+    if (paths.length > 0) this.#keep(this.#seen.filter((path) => !paths.includes(path)));
   }
 
   dispose(): void {

@@ -106,9 +106,10 @@ suite("the panel", function () {
     await click(`.ring [data-node="${first.id}"]`);
     await texts(`.ring [data-node="${first.id}"][aria-pressed="true"]`);
     await vscode.commands.executeCommand("raftLab.nodes.focus");
-    await new Promise((resolve) => setTimeout(resolve, 500));
+    await texts(".sidebar .monaco-list:focus");
     await press("x");
     await vscode.commands.executeCommand("workbench.action.quickOpen");
+    await texts(".quick-input-widget input:focus");
     await type("xlc");
     await press("Escape");
     await new Promise((resolve) => setTimeout(resolve, 500));

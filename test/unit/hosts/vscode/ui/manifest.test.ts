@@ -193,7 +193,7 @@ test("every context decides something", () => {
  * must crash no node.
  */
 const panelGuard =
-  "raftLab.panel.focused && activeWebviewPanelId == 'raftLab.panel' && !inputFocus";
+  "raftLab.panel.focused && activeWebviewPanelId == 'raftLab.panel' && !inputFocus && !listFocus";
 
 test("a key does what the command's own condition allows", () => {
   for (const { command, key, when } of contributes.keybindings) {

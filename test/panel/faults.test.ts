@@ -243,9 +243,7 @@ test("in a low page, the bar of the chosen nodes covers no node of the ring", as
   await withPage("n5", async ({ page }) => {
     await page.setViewportSize({ width: 666, height: 335 });
     await drawn(page);
-    for (const id of ["n1", "n3", "n4"]) {
-      await node(page, id).click({ modifiers: ["Shift"], timeout: 5000 });
-    }
+    for (const id of ["n1", "n3", "n4"]) await node(page, id).click({ modifiers: ["Shift"] });
     assert.deepEqual(await chosen(page), ["n1", "n3", "n4"]);
   });
 });

@@ -18,6 +18,9 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
+/** The page tests run with a low priority, so beside a window they take fifteen times as long as alone. */
+export const pageTimeoutMillis = 120_000;
+
 export type PageName = "panel" | "node-output" | "marks" | "checklist" | "practice";
 
 export interface PreviewOptions {
@@ -70,6 +73,7 @@ export class PreviewServer {
   async open(options: PreviewOptions): Promise<Preview> {
     const { theme, width, height, reducesMotion = false, state = null } = options;
     const page = await this.#browser.newPage({ viewport: { width, height }, deviceScaleFactor: 1 });
+    page.setDefaultTimeout(pageTimeoutMillis);
     const errors: string[] = [];
     page.on("pageerror", ({ message }) => errors.push(message));
     page.on("console", (message) => {

@@ -13,6 +13,7 @@ import { chromiumPath, launchChromium } from "../../tools/chromium.mjs";
 import { countingServer, hostileReport } from "../support/sample-reports.ts";
 import { faultsOf } from "./axe.ts";
 import { measureContrast } from "./contrast.ts";
+import { pageTimeoutMillis } from "./preview.ts";
 
 const source = join(import.meta.dirname, "../fixtures/runs/version-2.rafttrace");
 
@@ -32,6 +33,7 @@ test("a report can be read by all, at 400 px and in a dark room, and asks for no
   assert.equal((await writeReport(request)).kind, "written");
   const page =
     (await browser?.newPage({ viewport: { width: 1280, height: 2000 } })) ?? assert.fail();
+  page.setDefaultTimeout(pageTimeoutMillis);
   const [asked, errors]: [string[], string[]] = [[], []];
   page.on("request", (each) => void asked.push(each.url().slice(0, 30)));
   page.on("console", (message) => void errors.push(message.text()));

@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import type { BrowserContextOptions, FrameLocator, Page } from "playwright-core";
 import { launchChromium } from "../../../tools/chromium.mjs";
 import { webPage } from "../../../tools/web-page.ts";
+import { pageTimeoutMillis } from "../preview.ts";
 
 export const origins = ["disk", "server"] as const;
 export type Origin = (typeof origins)[number];
@@ -56,8 +57,7 @@ export async function visitor(
   expectedError?: RegExp,
 ): Promise<(address: string) => Promise<Tab>> {
   const profile = await browser.newContext({ viewport: { width: 1200, height: 800 }, ...options });
-  // A busy machine is slow. No test waits for this time unless it fails.
-  profile.setDefaultTimeout(120_000);
+  profile.setDefaultTimeout(pageTimeoutMillis);
   if (!isNew) await profile.addInitScript(rememberVisit);
   const faults: string[] = [];
   const opened = new Set<string>();

@@ -1,6 +1,6 @@
 import { basename } from "node:path";
 import { RetryTimer } from "../retry-timer.ts";
-import { isHolding } from "../../../platform/node/index.ts";
+import { hasErrorCode, isHolding } from "../../../platform/node/index.ts";
 import {
   emptyLog,
   type Change,
@@ -66,13 +66,16 @@ interface Lines {
  * states in a row, we may write only the last.
  *
  * The `.state_machine` never holds more than the `.log`, and the `.log` never has a later term
- * than the `.storage`. A file that cannot be written does not hold up the others. We try it again until it
- * has caught up, and a last time when we close.
+ * than the `.storage`; a reader would call either a fault of the node. So while another program holds a file,
+ * the later ones wait for it. A file that fails for another reason may never recover, and does not hold up the
+ * others. We try each again until it has caught up, and a last time when we close.
  */
 export class RaftosFiles implements WalFollower {
   /** Without the logs of the start, which would stay in memory as long as the node runs. */
   readonly #options: Omit<RaftosFilesOptions, "earlierLog" | "saved">;
   readonly #failed = new Set<string>();
+  /** The files that another program held at our last attempt. */
+  readonly #held = new Set<string>();
   readonly #storageFile: WholeFile;
   #logFile: RaftosLogFile | undefined;
   #stateFile: RaftosStateFile | undefined;
@@ -82,7 +85,7 @@ export class RaftosFiles implements WalFollower {
   /** True if a file lags behind, because the last attempt to write it has failed. */
   #isBehind = false;
   readonly #retry = new RetryTimer(() => this.#begin());
-  /** The log that the `.log` held before a write to it failed; undefined if no write has failed. */
+  /** The log that the `.log` held before a write to it failed or was put off; otherwise undefined. */
   #brokenLog: Log | undefined;
   // The fields from here to `#applied` hold what we write next.
   #storage: RaftosStorage | undefined;
@@ -259,7 +262,9 @@ export class RaftosFiles implements WalFollower {
       const content = this.#contentNow();
       const told = this.#told;
       if (storage !== undefined) this.#tell(await this.#writeStorage(storage));
-      if (log !== undefined) await this.#writeLog(log, content);
+      if (this.#held.has(paths.storage)) {
+        if (log !== undefined) this.#brokenLog ??= this.#logFile?.content.log ?? emptyLog;
+      } else if (log !== undefined) await this.#writeLog(log, content);
       else if (this.#brokenLog !== undefined) {
         await this.#changeLog(async () => void (await this.#mendLog(content)));
       }
@@ -268,11 +273,7 @@ export class RaftosFiles implements WalFollower {
         for (const each of applied) backlog.applied.push(each);
         this.#tell(await this.#openState(backlog));
       }
-      const input = backlog?.applied ?? applied;
-      const isUrgent = this.#waiting.length > 0;
-      const state = this.#stateFile;
-      wait =
-        (await this.#attempt(paths.stateMachine, async () => state?.apply(input, isUrgent))) ?? 0;
+      wait = await this.#writeState(backlog?.applied ?? applied);
       // The new state is not in its file yet. A caller that has begun to wait meanwhile gets it in
       // the next round.
       if (wait > 0) continue;
@@ -302,6 +303,18 @@ export class RaftosFiles implements WalFollower {
       this.#unwritten = undefined;
       return notice;
     });
+  }
+
+  /** Returns how long to wait before the state may be written, or 0. */
+  async #writeState(applied: readonly Applied[]): Promise<Millis> {
+    const { paths } = this.#options;
+    const wait = await this.#attempt(paths.stateMachine, async () => {
+      if (!this.#held.has(paths.storage) && !this.#held.has(paths.log))
+        return await this.#stateFile?.apply(applied, this.#waiting.length > 0);
+      await this.#stateFile?.applyInMemory(applied);
+      return 0;
+    });
+    return wait ?? 0;
   }
 
   #openState(backlog: StateBacklog): Promise<Notice | undefined> {
@@ -400,9 +413,12 @@ export class RaftosFiles implements WalFollower {
   }
 
   async #attempt<T>(path: string, act: () => Promise<T>): Promise<T | undefined> {
+    this.#held.delete(path);
     try {
       return await act();
     } catch (error) {
+      // EPERM and EACCES may also mean a read-only file.
+      if (hasErrorCode(error, "EBUSY")) this.#held.add(path);
       this.#isBehind = true;
       if (!this.#failed.has(path)) this.#options.onError(basename(path), error);
       this.#failed.add(path);

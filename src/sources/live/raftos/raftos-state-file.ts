@@ -119,6 +119,15 @@ export class RaftosStateFile {
    * how many milliseconds to call it again.
    */
   async apply(applied: readonly Applied[], isUrgent = true): Promise<Millis> {
+    await this.applyInMemory(applied);
+    const wait = this.untilNext;
+    if (this.#isDue && !isUrgent && wait > 0) return wait;
+    await this.#write();
+    return 0;
+  }
+
+  /** The file gets this state with the next call of `apply`. */
+  async applyInMemory(applied: readonly Applied[]): Promise<void> {
     const pace = new Pace();
     for (const entry of applied) {
       if (entry.kind === "snapshot") {
@@ -131,10 +140,6 @@ export class RaftosStateFile {
       this.#isDue ||= this.#lastApplied > this.#heldIndex;
       if (pace.isOver) await pace.rest();
     }
-    const wait = this.untilNext;
-    if (this.#isDue && !isUrgent && wait > 0) return wait;
-    await this.#write();
-    return 0;
   }
 
   /** Writes the file if the state has changed, and answers whether it has. */

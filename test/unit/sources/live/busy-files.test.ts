@@ -87,6 +87,31 @@ for (const ending of derived) {
   }
 }
 
+for (const ending of ["storage", "log"]) {
+  test(`while a .${ending} is held for long, no other file runs ahead of it`, async (t) => {
+    const folder = await usedNode(t);
+    const holder = fileHolder(t, folder);
+    const opened = await tryToOpen(folder, () => {});
+    assert(opened.kind === "opened");
+    const { files } = opened;
+    t.after(() => files.close());
+    const later = () => Promise.all(["log", "state_machine"].map((each) => content(folder, each)));
+    const before = await later();
+    holder.hold(`${stem}.${ending}`, Infinity, "allowsReading");
+    files.apply(entries("1a"));
+    for (const term of [2, 3]) {
+      await files.save([voted(term, "n1"), written(term, `${term}b`)]);
+      files.apply(entries(`${term}b`));
+      await files.settled();
+      assert.deepEqual(await later(), before);
+    }
+    holder.hold(`${stem}.${ending}`, 0);
+    await files.settled();
+    assert(await hasCaughtUp(folder));
+    assert.equal(await content(folder, "log"), lines("1a 2b 3b"));
+  });
+}
+
 test("a node's output loses no line while it is held", { timeout: 60_000 }, async (t) => {
   const folder = await folderFor(t);
   const path = join(folder, "node1.log");

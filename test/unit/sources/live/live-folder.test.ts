@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import {
   appendFile,
   mkdir,
@@ -23,6 +24,7 @@ import {
   type FolderLost,
 } from "../../../../src/sources/live/folder-lock/folder-lock.ts";
 import { thisMachine } from "../../../../src/sources/live/folder-lock/machine.ts";
+import { until } from "../../../support/until.ts";
 import { assertSame, folderOf, Lab } from "./lab.ts";
 import { longTest } from "../../../support/long-test.ts";
 
@@ -194,11 +196,10 @@ test("when a port is taken, only the socket moves, and the user is told", async 
   const port = Number(before.cluster.members[0]?.address.split(":")[1]);
   const other = createServer();
   context.after(() => other.close());
-  await new Promise<void>((resolve) => {
-    // If another test already has the port, that is just as good.
-    other.once("error", () => resolve());
-    other.listen(port, "127.0.0.1", () => resolve());
-  });
+  // Another test may have the port now, but would not keep it for us.
+  await until("the port", () =>
+    once(other.listen(port, "127.0.0.1"), "listening").catch(() => undefined),
+  );
 
   const after = await Lab.open(context, folder, { size: 3 });
   const notice = after.events.find((event) => event.kind === "noticed" && event.node === "n1");

@@ -16,7 +16,7 @@ import { HangWatch, type Sight } from "./hang-watch.ts";
 import { LastLook, type Look } from "./last-look.ts";
 import { LastSteps } from "./last-steps.ts";
 import type { SeenFact } from "./seen-fact.ts";
-import { StackSource } from "./stack-source.ts";
+import { StackSource, type Loop } from "./stack-source.ts";
 import { LogBeginnings } from "./log-beginnings.ts";
 import { restartFlawIn } from "./restart-flaws.ts";
 import { StudentCode } from "../lab/student-code.ts";
@@ -168,9 +168,8 @@ export class FaultFinder {
     // The goroutine may have been stopped in an inner loop, or in a helper that the loop calls.
     const around = own.flatMap((frame) => {
       const loops = this.#code.loopsOf(frame).filter(({ lastLine }) => frame.line <= lastLine);
-      const begun = loops.filter(({ head }) => head.line <= frame.line).toReversed();
-      // If it was stopped at the very beginning of a loop, Go names a line before that loop.
-      return begun.length === 0 && frame === top ? loops.slice(0, 1) : begun;
+      const line = frame === top ? lineWithinLoops(frame.line, loops) : frame.line;
+      return loops.filter(({ head }) => head.line <= line).toReversed();
     });
     const loop = around.find(({ isCounted }) => !isCounted) ?? around[0];
     const at = loop?.head ?? this.#code.lineOf(top);
@@ -260,3 +259,13 @@ const longestHelper = 12;
 
 /** A panic is followed through at most this many helpers. */
 const mostHelpers = 3;
+
+/**
+ * If a goroutine was stopped at the very beginning of a loop, Go names a line before that loop. Returns the line
+ * that is meant. `loops` end at or after `line`, and are in the order in which they begin.
+ */
+function lineWithinLoops(line: number, loops: readonly Loop[]): number {
+  let within = Math.max(line, loops[0]?.head.line ?? 0);
+  for (const { head } of loops) if (head.line === within + 1) within++;
+  return within;
+}

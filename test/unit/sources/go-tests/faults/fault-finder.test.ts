@@ -95,6 +95,14 @@ func (rf *Raft) poll() {
 	}
 }
 
+func (rf *Raft) spin() { // spin
+	for { // rounds
+		for time.Now().Before(rf.deadline) { // spinning
+		}
+		time.Sleep(time.Second)
+	}
+}
+
 func (rf *Raft) campaign() {
 	for {
 		rf.mu.Lock()
@@ -495,6 +503,8 @@ test("an endless loop is found from an inner loop with a range, and from the lin
   assert.deepEqual(cluesAt("poll peer"), ["polling"]);
   assert.deepEqual(cluesAt("ticker ticker"), ["ticking"]);
   assert.deepEqual(cluesAt("termAt index"), ["index"]);
+  assert.deepEqual(cluesAt("spin rounds"), ["spinning"]);
+  assert.deepEqual(cluesAt("spin spin"), ["spinning"]);
 });
 
 test("a loop in the tester's code is not blamed on the student", () => {

@@ -3,8 +3,8 @@ import { join } from "node:path";
 import { suite, test } from "node:test";
 import type { Message, NodeId, Term } from "../../src/raft/index.ts";
 import { loadSetup } from "../../src/sources/own-nodes/setup/index.ts";
-import { setupOf, type Ended } from "./running-nodes.ts";
-import { smallRaft, testedWires } from "./small-rafts.ts";
+import { runNodes, setupOf, type Ended } from "./running-nodes.ts";
+import { grpcClient, smallRaft, testedWires } from "./small-rafts.ts";
 import { runStandardSeries } from "./standard-series.ts";
 
 /** No finding counts only if the rules had something to judge. */
@@ -60,7 +60,9 @@ function showsLeader(sent: readonly Message[], node: NodeId, term: Term): boolea
 suite("a right Raft gets no finding in the standard series", { concurrency: true }, () => {
   for (const wire of testedWires) {
     void test(`on the wire ${wire}`, async () => {
-      assertReadAndRight(await runStandardSeries(setupOf(smallRaft(wire)), 1));
+      // The trial calls have a time limit, which five clusters at once can exceed on a busy machine.
+      const file = { ...smallRaft(wire), ...(wire === "grpc" && { client: grpcClient }) };
+      assertReadAndRight(await runStandardSeries(setupOf(file), 1));
     });
   }
 
@@ -70,5 +72,18 @@ suite("a right Raft gets no finding in the standard series", { concurrency: true
     const ended = await runStandardSeries(reading.setup, 1);
     assertReadAndRight(ended);
     assert.deepEqual(ended.missing, []);
+  });
+});
+
+test("trial calls find out how a client writes and reads over gRPC", async () => {
+  const file = { ...smallRaft("grpc", { byHand: true }), client: undefined };
+  await runNodes(setupOf(file), async (nodes) => {
+    const [leader = "", ...voters] = nodes.ids;
+    assert.equal(nodes.control.isLearningClient, true);
+    await nodes.ready();
+    await nodes.elect(leader, 1, ...voters);
+    await nodes.until("the end of the trials", () => nodes.control.isLearningClient === false);
+    await nodes.write(leader, "42");
+    assert.equal(await nodes.read(leader), "42");
   });
 });

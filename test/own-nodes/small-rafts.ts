@@ -35,7 +35,7 @@ const httpClient = {
 };
 
 /** Trial calls would add entries of their own to a script that runs by hand. */
-const grpcClient = { write: "SetVal", read: "GetVal" };
+export const grpcClient = { write: "SetVal", read: "GetVal" };
 
 /** The project of the file is `raftsFolder`. */
 export function smallRaft(wire: TestedWire, { bug, byHand = false }: SmallRaftOptions = {}) {

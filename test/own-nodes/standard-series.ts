@@ -24,6 +24,7 @@ export async function runStandardSeries(
     );
     assert.equal(ending, "done");
     unreached.push(...aims.flatMap(({ id, isReached }) => (isReached ? [] : id)));
+    assert(control.operations.includes("read"), "the trial calls have found no read");
     const key = "1000000";
     const confirmed = await until("a write that is read back", async () => {
       const leader = control.leader();

@@ -91,17 +91,24 @@ async function rest(
   await drawn(page);
 }
 
-/** Whether the page asks for a frame within the next five frames. */
+/**
+ * Whether the page goes on asking for frames. One request may be left over from before. The page pauses between
+ * slow frames, so each round waits for a frame and then for a longer pause.
+ */
 function drawsByItself(page: Page): Promise<boolean> {
   return page.evaluate(async () => {
     const request = window.requestAnimationFrame.bind(window);
-    let hasAsked = false;
+    let requests = 0;
     window.requestAnimationFrame = (draw) => {
-      hasAsked = true;
+      requests++;
       return request(draw);
     };
-    for (let frame = 0; frame < 5; frame++) await new Promise(request);
+    for (let round = 0; round < 20; round++) {
+      await new Promise(request);
+      await new Promise((wake) => setTimeout(wake, 50));
+      if (requests > 2) break;
+    }
     window.requestAnimationFrame = request;
-    return hasAsked;
+    return requests > 2;
   });
 }

@@ -18,7 +18,7 @@ import { themeVariables, type PreviewTheme } from "./themes.ts";
 
 const root = join(import.meta.dirname, "..", "..");
 
-/** The page tests run with a low priority, so beside a window they take fifteen times as long as alone. */
+/** The page tests run with a low priority, so beside a window they can take many times as long as alone. */
 export const pageTimeoutMillis = 120_000;
 
 export type PageName = "panel" | "node-output" | "marks" | "checklist" | "practice";

@@ -3,17 +3,15 @@
  * @property {string} name
  * @property {"timed" | "computing"} kind A timed job waits for clocks, sockets or a window, and fails
  *   if it is slowed down too much. A computing job only takes longer then.
- * @property {"window" | "besideWindow"} [sharing] A window waits for elections most of the time. So one
- *   timed job that starts no cluster and does not use dist/ may run beside it.
  * @property {readonly string[]} [after] the jobs that must have ended before this one begins
  */
 
 /**
  * Runs every job once, in the order of the list as far as the jobs are ready.
  *
- * Only one timed job runs at a time, apart from one beside a window: two would slow each other down, and
- * their clusters would want the same ports. A timed job never waits for a computing one. Computing jobs
- * begin while fewer jobs run than there are cores; a job beside a window does not count.
+ * Only one timed job runs at a time: two would slow each other down, and their clusters would want the same
+ * ports. A timed job never waits for a computing one. Computing jobs begin while fewer jobs run than there
+ * are cores.
  *
  * @template {Job} Each
  * @param {readonly Each[]} jobs
@@ -36,12 +34,8 @@ export async function schedule(jobs, { cores, prepare, run }) {
   /** @param {Each} job */
   const mayBegin = (job) => {
     if (preparing.has(job) || !(job.after ?? []).every((name) => ended.has(name))) return false;
-    const timed = [...running.keys()].filter(({ kind }) => kind === "timed");
-    if (job.kind === "computing") return running.size - Math.max(timed.length - 1, 0) < cores;
-    return timed.every(
-      ({ sharing }) =>
-        sharing !== undefined && job.sharing !== undefined && sharing !== job.sharing,
-    );
+    if (job.kind === "computing") return running.size < cores;
+    return [...running.keys()].every(({ kind }) => kind !== "timed");
   };
 
   for (const job of jobs) {

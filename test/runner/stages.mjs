@@ -90,17 +90,14 @@ const forAll = [
   {
     ...nodeTests("recorder", "timed", [oneProcess, ...testsWithout("test/recorder", withDelve)]),
     needs: ["go"],
-    sharing: "besideWindow",
   },
   {
     ...nodeTests("debugger", "timed", [oneByOne, ...withDelve]),
     needs: ["go", "delve"],
-    sharing: "besideWindow",
   },
   {
     ...nodeTests("own-nodes", "timed", ["--test-concurrency=2", ...testsBelow("test/own-nodes")]),
     needs: ["python", "grpc"],
-    sharing: "besideWindow",
   },
   inVsCode("vscode", "newest", ["--grep", `^(?!${goSuite})`]),
   inVsCode("vscode:go", "newest", ["--grep", `^${goSuite}`], ["go"]),
@@ -322,7 +319,6 @@ function journey(name, version, parameters, needs = []) {
   const tests = nodeTests(name, "timed", [oneByOne, ...parameters]);
   return {
     ...tests,
-    sharing: "window",
     environment: { ...tests.environment, RAFT_LAB_VSCODE_VERSION: version },
     needs: [...needs, "chromium", `server ${version}`],
     after: ["build"],
@@ -344,7 +340,6 @@ function inVsCode(name, version, flags, needs = []) {
   return {
     name,
     kind: "timed",
-    sharing: "window",
     parameters: ["test/vscode/run.ts", "--version", version, ...flags],
     environment: { RAFT_LAB_TESTS: "fewer" },
     report: `${version}.json`,

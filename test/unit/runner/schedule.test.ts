@@ -40,14 +40,6 @@ test("timed jobs run one after the other, in the order of the list", async () =>
   assert.deepEqual(await runningAfter([timed("a"), timed("b")], "a", "b"), ["a", "b", ""]);
 });
 
-test("one job may run beside a window, but beside no other timed job", async () => {
-  const window = (name: string): Job => ({ ...timed(name), sharing: "window" });
-  const beside = (name: string): Job => ({ ...timed(name), sharing: "besideWindow" });
-  const jobs = [timed("a"), beside("b"), beside("c"), window("v"), window("w"), timed("d")];
-  const seen = await runningAfter([...jobs, computing("x")], "a", "b", "v", "w", "c", "x", "d");
-  assert.deepEqual(seen, ["a x", "x b v", "x v c", "x c w", "x c", "x d", "d", ""]);
-});
-
 test("a computing job runs beside a timed one, and two run once no timed job is left", async () => {
   const jobs = [computing("x"), computing("y"), computing("z"), timed("a")];
   const seen = await runningAfter(jobs, "x", "a", "y", "z");

@@ -91,24 +91,23 @@ async function rest(
   await drawn(page);
 }
 
-/**
- * Whether the page goes on asking for frames. One request may be left over from before. The page pauses between
- * slow frames, so each round waits for a frame and then for a longer pause.
- */
+/** Whether the page asks for another frame, once the frame for the last update or input is drawn. */
 function drawsByItself(page: Page): Promise<boolean> {
   return page.evaluate(async () => {
     const request = window.requestAnimationFrame.bind(window);
-    let requests = 0;
-    window.requestAnimationFrame = (draw) => {
-      requests++;
-      return request(draw);
-    };
-    for (let round = 0; round < 20; round++) {
+    // The page pauses between slow frames, and on a busy machine many frames can pass before its timer fires.
+    const frameAndPause = async (): Promise<void> => {
       await new Promise(request);
       await new Promise((wake) => setTimeout(wake, 50));
-      if (requests > 2) break;
-    }
+    };
+    for (let round = 0; round < 3; round++) await frameAndPause();
+    const frame = { isRequested: false };
+    window.requestAnimationFrame = (draw) => {
+      frame.isRequested = true;
+      return request(draw);
+    };
+    for (let round = 0; round < 20 && !frame.isRequested; round++) await frameAndPause();
     window.requestAnimationFrame = request;
-    return requests > 2;
+    return frame.isRequested;
   });
 }

@@ -34,7 +34,7 @@ const httpClient = {
   read: { call: "GET /kv/{key}" },
 };
 
-/** Trial calls would add entries of their own to a script that runs by hand. */
+/** With these calls given, no trial calls run. They would add entries of their own to a script that runs by hand. */
 export const grpcClient = { write: "SetVal", read: "GetVal" };
 
 /** The project of the file is `raftsFolder`. */

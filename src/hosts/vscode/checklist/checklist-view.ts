@@ -211,7 +211,7 @@ export class ChecklistView implements Disposable {
 
   async #refresh(signal: AbortSignal): Promise<void> {
     const { lab, lastRun, extension, channel } = this.#parts;
-    // A log that the student opens while the files are judged may be newer than the verdict.
+    // Logs that the student opens during this check must not be forgotten: they may be newer than its result.
     const seenEarlier = this.#seenLogs.paths;
     // The situation is read first. So no button asks for a move whose result the files already show.
     const situation = { ...this.#situation(), ...(await this.#projects()) };

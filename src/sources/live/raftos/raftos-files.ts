@@ -66,9 +66,9 @@ interface Lines {
  * states in a row, we may write only the last.
  *
  * The `.state_machine` never holds more than the `.log`, and the `.log` never has a later term
- * than the `.storage`; a reader would call either a fault of the node. So while another program holds a file,
- * the later ones wait for it. A file that fails for another reason may never recover, and does not hold up the
- * others. We try each again until it has caught up, and a last time when we close.
+ * than the `.storage`. Our checks report either as an error. So we write `.storage`, `.log` and `.state_machine`
+ * in this order, and while another program holds one, the next ones wait. A file that fails for another reason
+ * may never recover, so nothing waits for it. We retry each until it has caught up, and once more when we close.
  */
 export class RaftosFiles implements WalFollower {
   /** Without the logs of the start, which would stay in memory as long as the node runs. */

@@ -4,7 +4,7 @@ import { commands, TabInputText, window, type Disposable, type Tab } from "vscod
 /** A user who has just switched tabs is likely to switch again. */
 const settleMillis = 1000;
 
-/** A reload opens its tab. If we acted on old news of the tabs, it would undo the user's switch to another one. */
+/** A reload brings its tab to the front. With an outdated list of tabs, it would undo a switch to another tab. */
 export class FrontTabs implements Disposable {
   #labels = frontLabels();
   #switchedAt = performance.now();

@@ -9,7 +9,7 @@ const { SeenLogs } = await import("../../../../../src/hosts/vscode/checklist/see
 
 const logs = ["127.0.0.1_8000.log", "127.0.0.1_8001.log"] as const;
 
-test("a verdict that the logs show nothing yet forgets only the looks from before it", () => {
+test("a log that is opened during a check stays seen when the earlier ones are forgotten", () => {
   const file = (path: string) => ({ path, fsPath: path });
   const group: { activeTab?: unknown } = {};
   const changes = new vscode.EventEmitter<void>();

@@ -34,6 +34,8 @@ export interface PanelModel extends HostLimits {
   readonly selection: Selection | null;
   /** The nodes that the user chooses to cut off from the others. */
   readonly group: readonly NodeId[];
+  /** The parts of the page draw their further layers, such as lanes, legends and section numbers. */
+  readonly showsDetails: boolean;
   /** What could not be done last, and why; null after a success. */
   readonly refusal: string | null;
   /** True if there was a cluster before the window was reloaded. */
@@ -50,6 +52,7 @@ export const loading: PanelModel = {
   picture: null,
   selection: null,
   group: [],
+  showsDetails: false,
   refusal: null,
   hadCluster: false,
 };

@@ -119,6 +119,7 @@ export class StageView implements View {
         region.classList.toggle("is-pointed-at", name === focus);
       }
       this.element.classList.toggle("is-guided", focus !== null);
+      this.element.classList.toggle("has-details", model.showsDetails);
       this.element.classList.toggle("is-past", picture.clock.position === "past");
       // A new plan need not change the size of any region, so the observer may miss it.
       if (this.#arrange()) this.#fit();

@@ -8,6 +8,7 @@ import {
   type EventLine,
   type FlightPicture,
   type HostLimits,
+  type NodeEntry,
   type PanelUpdate,
   type Picture,
   type PictureChange,
@@ -32,6 +33,8 @@ export interface PanelModel extends HostLimits {
   readonly picture: Picture | null;
   /** What the user has selected. The host sends its details as `picture.detail`. */
   readonly selection: Selection | null;
+  /** The entry on whose line the cursor is, in a node's log file. */
+  readonly cursor: NodeEntry | null;
   /** The nodes that the user chooses to cut off from the others. */
   readonly group: readonly NodeId[];
   /** The parts of the page draw their further layers, such as lanes, legends and section numbers. */
@@ -51,6 +54,7 @@ export const loading: PanelModel = {
   strings: {},
   picture: null,
   selection: null,
+  cursor: null,
   group: [],
   showsDetails: false,
   refusal: null,
@@ -88,13 +92,14 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
       const isSame = run === model.run;
       const selection = isSame ? model.selection : nodeToFollow(model, picture);
       const group = isSame ? model.group : [];
+      const cursor = isSame ? model.cursor : null;
       const open = {
         phase: "open",
         closedBecause: null,
         refusal: null,
         hadCluster: false,
       } as const;
-      return { ...model, ...open, run, selection, group, strings, picture };
+      return { ...model, ...open, run, selection, cursor, group, strings, picture };
     }
     case "moved": {
       if (model.picture === null) return model;
@@ -106,6 +111,8 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
     case "changed":
       if (model.picture === null) return model;
       return { ...model, picture: pictureAfter(model.picture, update.change) };
+    case "cursor":
+      return { ...model, cursor: update.entry };
     case "refused":
       return { ...model, refusal: update.text };
     default:

@@ -54,6 +54,8 @@ const request = v.variant("kind", [
     first: v.nullable(count),
     columns: v.pipe(count, v.minValue(1), v.maxValue(500)),
   }),
+  // The pointer or the keyboard focus is on this index of the log table; null when it has left.
+  v.object({ kind: v.literal("point"), index: v.nullable(count) }),
   // The answer to a PageOrder: a PNG as a URL, or a part of the run. Null if there is none.
   v.object({
     kind: v.literal("answered"),

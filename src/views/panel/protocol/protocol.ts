@@ -62,8 +62,16 @@ export type PanelUpdate =
   | { readonly kind: "moved"; readonly picture: MomentPicture; readonly timeline?: TimelineChange }
   /** What has changed since the last update. */
   | { readonly kind: "changed"; readonly change: PictureChange }
+  /** The entry on whose line the cursor is, in a node's log file; null if it is on none. */
+  | { readonly kind: "cursor"; readonly entry: NodeEntry | null }
   /** A request could not be done; the text says why and what to do. */
   | { readonly kind: "refused"; readonly text: string };
+
+/** One entry in one node's log. */
+export interface NodeEntry {
+  readonly node: NodeId;
+  readonly index: LogIndex;
+}
 
 /**
  * What the host asks from the page when it exports a picture. The page answers with `answered` and

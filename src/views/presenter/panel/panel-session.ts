@@ -291,6 +291,7 @@ export class PanelSession {
       case "answered":
       case "attention":
       case "focus":
+      case "point":
         return undefined;
       default:
         return unreachable(request);

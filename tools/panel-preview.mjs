@@ -5,8 +5,8 @@
  *   node tools/panel-preview.mjs --all
  *   node tools/panel-preview.mjs --measure
  *
- * `--select '{"kind":"entry","index":8}'` selects something, `--reduced` reduces motion; the
- * samples are those of test/support/sample-pictures.ts.
+ * `--select '{"kind":"entry","index":8}'` selects something, `--reduced` reduces motion, and
+ * `--details` switches Details on. The samples are those of test/support/sample-pictures.ts.
  */
 import { mkdir } from "node:fs/promises";
 import { dirname, join } from "node:path";
@@ -45,6 +45,7 @@ const { values } = parseArgs({
     height: { type: "string", default: "900" },
     select: { type: "string", default: "null" },
     reduced: { type: "boolean", default: false },
+    details: { type: "boolean", default: false },
     out: { type: "string", default: "" },
     all: { type: "boolean", default: false },
     measure: { type: "boolean", default: false },
@@ -56,8 +57,8 @@ const { values } = parseArgs({
  * @param {{ sample: string, theme: Theme, width: number, height: number, out: string }} look
  */
 async function take(server, { sample, theme, width, height, out }) {
-  const reducesMotion = values.reduced;
-  const preview = await server.open({ theme, width, height, reducesMotion });
+  const { reduced: reducesMotion, details: showsDetails } = values;
+  const preview = await server.open({ theme, width, height, reducesMotion, showsDetails });
   await showSample(preview, await loadSample(sample, JSON.parse(values.select)));
   await mkdir(dirname(out), { recursive: true });
   await preview.page.screenshot({ path: out });

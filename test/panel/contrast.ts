@@ -88,7 +88,8 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
     const own = [...element.childNodes].some(
       (node) => node.nodeType === Node.TEXT_NODE && (node.textContent ?? "").trim() !== "",
     );
-    if (!own || element.closest(".visually-hidden, [hidden], title, :disabled") !== null) continue;
+    const exempt = ".visually-hidden, [hidden], title, :disabled, [aria-disabled=true]";
+    if (!own || element.closest(exempt) !== null) continue;
     const box = element.getBoundingClientRect();
     const style = getComputedStyle(element);
     if (box.width === 0 || box.height === 0 || style.visibility === "hidden") continue;

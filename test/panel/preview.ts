@@ -29,6 +29,8 @@ export interface PreviewOptions {
   readonly height: number;
   /** Like the setting `workbench.reduceMotion`. */
   readonly reducesMotion?: boolean;
+  /** The user has left Details switched on. */
+  readonly showsDetails?: boolean;
   /** The state that the page saved before the window was reloaded. */
   readonly state?: unknown;
 }
@@ -88,11 +90,15 @@ export class PreviewServer {
     });
     await page.goto(`http://127.0.0.1:${address.port}/?${query.toString()}`);
     await page.waitForFunction(() => Reflect.get(globalThis, "raftLabRequests").length > 0);
+    const preference = options.showsDetails === true && { prefersDetails: true };
     return {
       page,
       errors,
       tell: (update) =>
-        page.evaluate((data) => Reflect.get(globalThis, "raftLabPost")(data), update),
+        page.evaluate((data) => Reflect.get(globalThis, "raftLabPost")(data), {
+          ...update,
+          ...preference,
+        }),
       wear: (next) => wear(page, next, reducesMotion),
       requests: () => page.evaluate(() => Reflect.get(globalThis, "raftLabRequests")),
     };

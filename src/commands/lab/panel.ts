@@ -64,7 +64,10 @@ export abstract class Panel {
         ...limitsOf(host),
         strings: this.strings(),
       }),
-      post: (update) => this.post(update),
+      post: (update) =>
+        this.post(
+          update.kind === "opened" ? { ...update, prefersDetails: this.prefersDetails } : update,
+        ),
       isVisible: () => this.isVisible,
       isUnattended: () => this.#isUnattended,
       failed: (error) => {
@@ -91,6 +94,8 @@ export abstract class Panel {
   abstract readonly isVisible: boolean;
   /** True if the page has the focus, so that keys are meant for it. */
   abstract readonly hasFocus: boolean;
+  /** Whether the user has left Details switched on. The host stores this for the next day, too. */
+  protected abstract prefersDetails: boolean;
   /** Opens the panel, or brings it to the front. */
   abstract show(): void;
   /** Sends an update to the page. Never rejects. */
@@ -191,6 +196,7 @@ export abstract class Panel {
   /** Takes a request of the page, which can be anything. */
   async hear(raw: unknown): Promise<void> {
     if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
+    if (isRequest(raw, "preferDetails")) this.prefersDetails = raw["isOn"] === true;
     // A new page begins as attended, and does not send that.
     if (isRequest(raw, "ready")) this.#isUnattended = false;
     const { session } = this;

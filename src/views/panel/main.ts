@@ -4,7 +4,12 @@ import { BeatView } from "./beats/view/beat-view.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
 import { choiceBy, loading, modelAfter, type PanelModel } from "./model.ts";
-import type { PageOrder, PanelUpdate, Selection } from "./protocol/protocol.ts";
+import {
+  needsDetails,
+  type PageOrder,
+  type PanelUpdate,
+  type Selection,
+} from "./protocol/protocol.ts";
 import { readSavedState } from "./saved-state.ts";
 import { keepPlace, tellOfFocus } from "./view/focus.ts";
 import { ClosedView } from "./view/closed-view.ts";
@@ -93,7 +98,20 @@ class Page {
   }
 
   #newStage(): StageView {
-    return new StageView(this.#surroundings, () => this.#drawNext());
+    return new StageView(this.#surroundings, {
+      onResize: () => this.#drawNext(),
+      toggleDetails: () => this.#toggleDetails(),
+    });
+  }
+
+  /** In a run that opens with Details anyway, the choice holds only for that run. */
+  #toggleDetails(): void {
+    const { picture, showsDetails } = this.#model;
+    this.#model = { ...this.#model, showsDetails: !showsDetails };
+    if (picture !== null && !needsDetails(picture.source)) {
+      this.#host.send({ kind: "preferDetails", isOn: !showsDetails });
+    }
+    this.#drawNext();
   }
 
   /** Gives each run a new page, with its own time and its own visible part of the timeline and the logs. */

@@ -3,6 +3,7 @@ import { nodeAtFault, shownDiagnosis } from "./cluster/failure.ts";
 import {
   hasDiagnosis,
   keptEvents,
+  needsDetails,
   virtualSeedOf,
   type ClosedBecause,
   type EventLine,
@@ -93,13 +94,17 @@ function updated(model: PanelModel, update: PanelUpdate): PanelModel {
       const selection = isSame ? model.selection : nodeToFollow(model, picture);
       const group = isSame ? model.group : [];
       const cursor = isSame ? model.cursor : null;
+      const showsDetails =
+        isSame && model.picture !== null
+          ? model.showsDetails
+          : needsDetails(picture.source) || update.prefersDetails === true;
       const open = {
         phase: "open",
         closedBecause: null,
         refusal: null,
         hadCluster: false,
       } as const;
-      return { ...model, ...open, run, selection, cursor, group, strings, picture };
+      return { ...model, ...open, run, selection, cursor, group, showsDetails, strings, picture };
     }
     case "moved": {
       if (model.picture === null) return model;

@@ -37,6 +37,8 @@ export interface StageRoom {
   readonly height: number;
   readonly nodes: number;
   readonly hasSelection: boolean;
+  /** Only Details has lanes, and a column for the inspector while nothing is selected. */
+  readonly showsDetails: boolean;
   /** A scenario is played. Its ring stays beside its logs, however long the text above them is. */
   readonly isLesson?: boolean;
   /** Back and Next move the run, so a slide or a phone needs no timeline. */

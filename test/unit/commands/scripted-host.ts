@@ -127,6 +127,7 @@ export class ScriptedHost implements Host {
 
 /** A panel that is always in sight. It keeps the updates for its page. */
 export class ScriptedPanel extends Panel {
+  prefersDetails = false;
   readonly isOpen = true;
   readonly isVisible = true;
   readonly hasFocus = true;

@@ -19,6 +19,8 @@ import { pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts
 import { manageTrust } from "../ui/trust.ts";
 import { whyClosed } from "./why-closed.ts";
 
+const detailsKey = "panel.prefersDetails";
+
 /** The panel of the cluster, in a webview of VS Code. */
 export class ClusterPanel extends Panel implements Disposable {
   readonly #extension: ExtensionContext;
@@ -130,6 +132,14 @@ export class ClusterPanel extends Panel implements Disposable {
       hasLastRun: hasLastRun(this.#extension),
       hadOwnNodes: isLastRunOfOwnProgram(this.#extension),
     };
+  }
+
+  protected get prefersDetails(): boolean {
+    return this.#extension.globalState.get(detailsKey) === true;
+  }
+
+  protected set prefersDetails(isOn: boolean) {
+    void this.#extension.globalState.update(detailsKey, isOn);
   }
 
   protected strings(): Readonly<Record<string, string>> {

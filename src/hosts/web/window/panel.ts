@@ -6,9 +6,12 @@ import {
   type PanelUpdate,
 } from "../../../views/panel/index.ts";
 import { PageFrame } from "../ui/page-frame.ts";
+import { storedText, storeText } from "../ui/storage.ts";
 import type { Shell } from "./shell.ts";
 
 type Answer = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
+
+const detailsKey = "raftLab.prefersDetails";
 
 /** The panel of the cluster, in a frame of the web page. */
 export class PanelInFrame extends Panel {
@@ -77,6 +80,14 @@ export class PanelInFrame extends Panel {
 
   protected withoutRun() {
     return { why: "noCluster", hasLastRun: false } as const;
+  }
+
+  protected get prefersDetails(): boolean {
+    return storedText(detailsKey) === "true";
+  }
+
+  protected set prefersDetails(isOn: boolean) {
+    storeText(detailsKey, String(isOn));
   }
 
   protected strings(): Readonly<Record<string, string>> {

@@ -102,6 +102,9 @@ export interface Target {
   /** With `line`: a place in that program. The path begins at the folder of its tests. */
   readonly file?: string;
   readonly line?: number;
+  /** The entry to submit, as it was typed. With `isObject`, it is a JSON object. */
+  readonly text?: string;
+  readonly isObject?: boolean;
   /** Acts only on the direction from `from` to `to`. */
   readonly isOneWay?: boolean;
   /** Starts the nodes that ran last, and does not ask which. */

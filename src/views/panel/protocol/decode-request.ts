@@ -35,6 +35,8 @@ const request = v.variant("kind", [
     method: v.exactOptional(name),
     file: v.exactOptional(name),
     line: v.exactOptional(count),
+    text: v.exactOptional(v.string()),
+    isObject: v.exactOptional(v.boolean()),
     isOneWay: v.exactOptional(v.boolean()),
     isAgain: v.exactOptional(v.boolean()),
     inPapersWords: v.exactOptional(v.boolean()),
@@ -62,6 +64,8 @@ const request = v.variant("kind", [
     ticket: count,
     answer: v.nullable(v.union([v.string(), v.object({ from: time, to: time })])),
   }),
+  // The user has switched Details on or off. The host remembers that.
+  v.object({ kind: v.literal("preferDetails"), isOn: v.boolean() }),
   // An unattended page needs fewer updates; see `Attention`.
   v.object({ kind: v.literal("attention"), isUnattended: v.boolean() }),
   // The page got or lost the keyboard focus. The panel's keys work only while it has the focus.

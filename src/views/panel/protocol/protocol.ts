@@ -57,6 +57,8 @@ export type PanelUpdate =
       readonly strings: Strings;
       /** The page must select this. If missing, the page decides. */
       readonly selection?: Selection;
+      /** The user has left Details switched on. */
+      readonly prefersDetails?: boolean;
     }
   /** The whole picture of another moment of the same run, and what is new on its timeline. */
   | { readonly kind: "moved"; readonly picture: MomentPicture; readonly timeline?: TimelineChange }

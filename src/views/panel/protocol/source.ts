@@ -116,6 +116,14 @@ export function isOnlyWatched({ hasControl, isGuided }: Source): boolean {
   return !hasControl && !isGuided;
 }
 
+/**
+ * Whether the run opens with Details. A lesson speaks of messages and indexes, and the user needs them to
+ * debug another program.
+ */
+export function needsDetails({ lesson, isGuided, hasControl, isObserved }: Source): boolean {
+  return lesson !== undefined || (isGuided && !hasControl) || isObserved;
+}
+
 /** Whether a script decides what happens next. The timers of the nodes mean nothing then. */
 export function isPlayedByHand({ lesson }: Source): boolean {
   return lesson?.isByHand === true;

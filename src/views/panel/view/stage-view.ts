@@ -20,6 +20,11 @@ import type { ViewContext, View } from "../drawing/view/view.ts";
 /** The least height of the picture in pixels, however low the page is. */
 const leastPicture = 60;
 
+interface StageHandlers {
+  readonly onResize: () => void;
+  readonly toggleDetails: () => void;
+}
+
 /** The page while there is a run to show, with all its parts in their places. */
 export class StageView implements View {
   readonly element = html("main", "stage");
@@ -42,14 +47,14 @@ export class StageView implements View {
   #legendHeight = 0;
   #headHeight = { width: 0, height: 0 };
 
-  constructor(surroundings: ViewContext, changed: () => void) {
+  constructor(surroundings: ViewContext, { onResize, toggleDetails }: StageHandlers) {
     this.#ring = new RingView(surroundings);
     this.#logTable = new LogTableView(surroundings);
     this.#timeline = new TimelineView(surroundings);
     const inspector = new InspectorView(surroundings);
     const events = new EventsView(surroundings);
     const status = new StatusView(surroundings);
-    this.#toolbar = new ToolbarView(surroundings);
+    this.#toolbar = new ToolbarView(surroundings, toggleDetails);
     const group = new GroupView(surroundings, this.element);
     // The parts that measure sizes come first, because nothing has changed yet in this frame. The
     // ring, which moves, comes last.
@@ -91,7 +96,7 @@ export class StageView implements View {
     this.element.append(ring, group.element, logTable, eventsRegion, inspectorRegion, timeline);
     this.#resized = new ResizeObserver(() => {
       this.#resize();
-      changed();
+      onResize();
     });
     const measured = [this.element, ...this.#heads, ...Object.values(this.#regions)];
     for (const region of [...measured, this.#legend.element]) this.#resized.observe(region);
@@ -147,6 +152,7 @@ export class StageView implements View {
       height: this.#height - taken,
       nodes,
       hasSelection: this.#model?.selection != null,
+      showsDetails: this.#model?.showsDetails === true,
       isLesson: picture.source.lesson !== undefined,
       hasBeats: picture.beat !== null,
       isBugHunt: isBugHunt(picture.source),

@@ -288,6 +288,7 @@ export class PanelSession {
         return undefined;
       }
       // These do not depend on the run, so the panel handles them and not its session.
+      case "preferDetails":
       case "answered":
       case "attention":
       case "focus":

@@ -23,7 +23,16 @@ function room(
     lanes: timelineShape({ nodes }, width, false).height,
     run: timelineShape({ nodes }, width, true).height,
   };
-  return { nodes, width, height, timeline, hasSelection: false, focus: null, ...more };
+  return {
+    nodes,
+    width,
+    height,
+    timeline,
+    hasSelection: false,
+    showsDetails: true,
+    focus: null,
+    ...more,
+  };
 }
 
 /**

@@ -3,19 +3,27 @@ import { repeat } from "lit/directives/repeat.js";
 import type { PanelModel } from "../../model.ts";
 import type { Picture } from "../../protocol/protocol.ts";
 import { isMomentKept, nodeAtFault, shownDiagnosis } from "../../cluster/failure.ts";
-import { toolbarOf, type Tool, type Toolbar } from "../toolbar-tools.ts";
+import { isPrimaryTool, toolbarLayout, type ToolButton } from "../toolbar-layout.ts";
+import { toolsOf, type Tool } from "../toolbar-tools.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import { setText } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+import { SubmitBox } from "./submit-box.ts";
+
+/** The widths of the toolbar's padding with its menu button, and of the way back to a diagnosis. */
+const [frameWidth, wayBackWidth] = [56, 130];
 
 /** The commands of the usual lab as buttons, and all others in a menu. */
 export class ToolbarView implements View {
   readonly element = html("div", "toolbar");
   readonly #send: ViewContext["send"];
   readonly #select: ViewContext["select"];
+  readonly #toggleDetails: () => void;
+  readonly #submitBox: SubmitBox;
   readonly #now = html("b");
   readonly #place = html("span");
   #width = 0;
@@ -23,7 +31,9 @@ export class ToolbarView implements View {
   #drawn = "";
   #isMenuOpen = false;
 
-  constructor({ send, select }: ViewContext) {
+  constructor({ send, select }: ViewContext, toggleDetails: () => void) {
+    this.#toggleDetails = toggleDetails;
+    this.#submitBox = new SubmitBox(send);
     this.#send = send;
     this.#select = select;
     this.element.setAttribute("role", "toolbar");
@@ -49,38 +59,52 @@ export class ToolbarView implements View {
       this.#model = model;
       this.#drawTools();
     }
-    this.#drawClock(picture, time, sayIn(model.strings));
+    if (model.showsDetails) this.#drawClock(picture, time, sayIn(model.strings));
   }
 
   #drawTools(): void {
     if (this.#model?.picture == null) return;
-    const { picture, selection, strings } = this.#model;
+    const { picture, selection, strings, showsDetails } = this.#model;
     const say = sayIn(strings);
     const selected = selection?.kind === "node" ? selection.node : undefined;
     const node = picture.nodes.find(({ id }) => id === selected);
-    const { buttons, menu } = toolbarOf(picture, node, this.#width, say);
+    this.#submitBox.draw(picture.logTable.commands, say);
+    const tools = toolsOf(picture, node, say);
     const hasRules = selection?.kind === "rules";
     const back = wayBack(picture, say);
-    const key = JSON.stringify([buttons, menu, this.#isMenuOpen, hasRules, back]);
+    const key = JSON.stringify([
+      tools,
+      this.#width,
+      showsDetails,
+      this.#isMenuOpen,
+      hasRules,
+      back,
+    ]);
     if (key === this.#drawn) return;
     this.#drawn = key;
     this.element.setAttribute("aria-label", say("Cluster"));
     const focused = this.element.querySelector(":focus");
+    const taken = frameWidth + labelWidth(say("Details")) + (back === undefined ? 0 : wayBackWidth);
+    const space = { width: this.#width - taken, showsDetails, textWidth: labelWidth };
+    const { left, right, menu } = toolbarLayout(tools, space);
     render(
-      template`${buttons.map((tools) => this.#buttons(tools))}
+      template`${this.#buttons(left)}
+        <span class="clock mono">${showsDetails ? [this.#now, this.#place] : nothing}</span>
+        ${back === undefined ? nothing : this.#backButton(back)}
+        ${this.#buttons(right)}
+        <button class="tool wordy details" aria-pressed=${String(showsDetails)}
+          title=${say("Show messages, timers and indexes")} @click=${this.#toggleDetails}>${say("Details")}</button>
         <button class="tool more" title=${say("More Actions…")} aria-label=${say("More Actions…")}
           aria-haspopup="menu" aria-expanded=${String(this.#isMenuOpen)} @click=${() => this.#toggleMenu()}>
           <i class="codicon codicon-ellipsis" aria-hidden="true"></i>
         </button>
         <div class="menu" role="menu" aria-label=${say("More Actions…")} ?hidden=${!this.#isMenuOpen}>
-          ${menu.map((tools) => template`<div role="group">${repeat(tools, commandOf, (tool) => this.#item(tool))}</div>`)}
+          ${menu.map((group) => template`<div role="group">${repeat(group, commandOf, (tool) => this.#item(tool))}</div>`)}
           <div role="group">${this.#rulesItem(hasRules, say)}</div>
-        </div>
-        <span class="clock mono">${this.#now}${this.#place}</span>
-        ${back === undefined ? nothing : this.#backButton(back)}`,
+        </div>`,
       this.element,
     );
-    // Restart leaves the toolbar once it has been pressed.
+    // Submit leaves the toolbar when the cluster stops.
     if (focused?.isConnected === false) this.#enabled(".more")[0]?.focus();
   }
 
@@ -90,18 +114,22 @@ export class ToolbarView implements View {
     setText(this.#place, say(" · event {0} of {1}", clock.seq, clock.count));
   }
 
-  #buttons(tools: Toolbar["buttons"][number]): TemplateResult {
-    const buttons = repeat(tools, commandOf, (tool) => this.#button(tool, tool.words));
-    return template`<span class="tools">${buttons}</span>`;
+  #buttons(buttons: readonly ToolButton[]): TemplateResult {
+    const slots = repeat(buttons, commandOf, (button) => {
+      const box = button.command === "submitEntry" ? this.#submitBox.element : nothing;
+      return template`<span class="tool-slot" .style=${`--width: ${button.width}px`}>${box}${this.#button(button)}</span>`;
+    });
+    return template`<span class="tools">${slots}</span>`;
   }
 
-  #button(tool: Tool, words: string): TemplateResult {
-    const title = tool.key === "" ? tool.title : `${tool.title} (${tool.key})`;
-    const label = title.includes(words) ? title : `${words}, ${title}`;
-    return template`<button class=${words === "" ? "tool" : "tool wordy"}
-      data-command=${tool.command} title=${title} aria-label=${label} ?disabled=${!tool.isEnabled}
-      @click=${() => this.#run(tool)}
-    ><i class=${`codicon codicon-${tool.icon}`} aria-hidden="true"></i>${words === "" ? nothing : template`<span>${words}</span>`}</button>`;
+  /** With the attribute `disabled`, Restart would lose the focus as soon as it has been pressed. */
+  #button(button: ToolButton): TemplateResult {
+    const { command, icon, label, key, isEnabled } = button;
+    const title = key === "" ? button.title : `${button.title} (${key})`;
+    return template`<button class=${isPrimaryTool(button) ? "tool is-primary" : "tool"} data-command=${command}
+      title=${title} aria-label=${title.includes(label) ? title : `${label}, ${title}`}
+      aria-disabled=${String(!isEnabled)} @click=${() => this.#run(button)}
+    >${label === "" ? template`<i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>` : label}</button>`;
   }
 
   /** At the moment itself, the button stays, so that it keeps the focus. */
@@ -132,8 +160,10 @@ export class ToolbarView implements View {
     ><i class=${`codicon codicon-${isOpen ? "check" : "law"}`} aria-hidden="true"></i>${say("Rules of Figure 2")}</button>`;
   }
 
-  #run({ command, node, isAgain }: Tool): void {
+  #run({ command, node, isAgain, isEnabled }: Tool): void {
+    if (!isEnabled) return;
     this.#leaveMenu();
+    if (command === "submitEntry") return this.#submitBox.submit();
     const seq = this.#model?.picture?.clock.seq ?? 0;
     this.#send({
       kind: "run",
@@ -171,6 +201,7 @@ export class ToolbarView implements View {
   /** The space bar and the Enter key press a button. VS Code must not use them too. */
   #key(event: KeyboardEvent): void {
     const { key, target } = event;
+    if (target === this.#submitBox.element) return;
     if (key === " " || key === "Enter") return event.stopPropagation();
     if (key === "Escape" && this.#isMenuOpen) {
       used(event);
@@ -212,6 +243,10 @@ function wayBack(picture: Picture, say: Say): WayBack | undefined {
         ? [say("At the likely fault"), say("Back to the likely fault")]
         : [say("At the fault"), say("Back to the fault")];
   return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
+}
+
+function labelWidth(label: string): number {
+  return textWidth(label, "13px");
 }
 
 function commandOf({ command }: Tool): string {

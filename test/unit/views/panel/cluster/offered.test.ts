@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { nodeActions } from "../../../../../src/views/panel/inspector/model.ts";
 import type { Picture, Source } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { toolbarOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
+import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
 import { sayIn } from "../../../../../src/views/wording/index.ts";
 import { liveSource } from "../../../../support/sources.ts";
 import { node, picture } from "../pictures.ts";
@@ -13,8 +13,8 @@ const source: Source = { ...liveSource, about, isObserved: true };
 const live = picture([node("n1"), node("n2", { life: "crashed" })], { source });
 
 function tools(shown: Picture): readonly string[] {
-  const { buttons, menu } = toolbarOf(shown, undefined, 1200, say);
-  return [...buttons, ...menu].flat().map(({ command }) => command);
+  const all = Object.values({ ...toolsOf(shown, undefined, say) }).flat();
+  return all.filter(({ isEnabled }) => isEnabled).map(({ command }) => command);
 }
 
 test("a student's own nodes have the tools that work with them, and no pause", () => {
@@ -41,7 +41,7 @@ test("their past can be played, and after a stop the button starts them and not 
   assert(stopped.includes("startOwnNodes") && !stopped.includes("startCluster"));
 });
 
-test("the toolbar of a cluster has only the tools that can do something now", () => {
+test("the toolbar of a cluster enables only the tools that can do something now", () => {
   const own = picture([node("n1"), node("n2")]);
   const wanted = ["restartNode", "nextEvent", "stepForward", "goLive", "nextBookmark"];
   const offered = (shown: Picture) => wanted.filter((command) => tools(shown).includes(command));
@@ -49,12 +49,4 @@ test("the toolbar of a cluster has only the tools that can do something now", ()
   assert.deepEqual(offered({ ...own, nodes: live.nodes }), ["restartNode"]);
   const past = { ...own, clock: { ...own.clock, position: "past" } } as const;
   assert.deepEqual(offered(past), ["nextEvent", "stepForward", "goLive"]);
-  // With the button for the menu, and the item for the rules, there are 9 and 13.
-  const { buttons, menu } = toolbarOf(
-    { ...own, clock: { ...own.clock, seq: 1 } },
-    undefined,
-    1200,
-    say,
-  );
-  assert.deepEqual([buttons.flat().length, menu.flat().length], [8, 12]);
 });

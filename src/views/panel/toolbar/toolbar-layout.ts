@@ -1,0 +1,106 @@
+import type { PanelCommand } from "../protocol/protocol.ts";
+import type { Tool, Tools } from "./toolbar-tools.ts";
+
+/** Where the tools are. A button keeps its place while it is disabled; the menu has only enabled tools. */
+export interface ToolbarLayout {
+  readonly left: readonly ToolButton[];
+  readonly right: readonly ToolButton[];
+  /** In groups, none of them empty. */
+  readonly menu: readonly (readonly Tool[])[];
+}
+
+export interface ToolButton extends Tool {
+  /** Empty if the button shows only its icon. */
+  readonly label: string;
+  readonly width: number;
+}
+
+export interface ToolbarSpace {
+  /** The width that is left for the buttons. */
+  readonly width: number;
+  readonly showsDetails: boolean;
+  readonly textWidth: (text: string) => number;
+}
+
+/** These share the first place: a running cluster takes entries, and a stopped one can be started. */
+const primary: readonly PanelCommand[] = [
+  "submitEntry",
+  "startCluster",
+  "startSimulation",
+  "startOwnNodes",
+];
+
+/** The buttons get their room in this order. */
+const defaultButtons: readonly PanelCommand[] = [
+  ...primary,
+  "crashNode",
+  "restartNode",
+  "openReplicatedLog",
+  "runFaultSeries",
+  "partition",
+  "playOrPause",
+  "debugMoment",
+  "setSpeed",
+];
+const detailButtons: readonly PanelCommand[] = [
+  "previousEvent",
+  "nextEvent",
+  "stepBack",
+  "stepForward",
+  "followAccounts",
+  "goOnFromHere",
+  "writeReport",
+];
+
+/** These show their icon, unless the space is at least `minWidthForAllLabels` wide. */
+const steps: ReadonlySet<PanelCommand> = new Set([
+  "previousEvent",
+  "nextEvent",
+  "stepBack",
+  "stepForward",
+]);
+const minWidthForAllLabels = 900;
+/** In less space, the buttons are closer together, and the box for an entry is narrower. */
+const minRoomyWidth = 560;
+const iconWidth = 26;
+
+/** Details adds buttons only between the left and the right ones, so that none of these moves. */
+export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout {
+  const { cluster, time, bookmarks, files, run } = tools;
+  const groups = [cluster, files, time, bookmarks, run];
+  const hasCluster = cluster.length > 0;
+  const wanted = [...defaultButtons, ...(space.showsDetails || !hasCluster ? detailButtons : [])];
+  const buttons = new Map<Tool, ToolButton>();
+  let free = space.width;
+  for (const tool of wanted.flatMap((id) =>
+    groups.flat().filter(({ command }) => command === id),
+  )) {
+    if (tool.label === undefined) continue;
+    const label = steps.has(tool.command) && space.width < minWidthForAllLabels ? "" : tool.label;
+    const width = buttonWidth(tool, label, space);
+    free -= width;
+    if (free < 0 && buttons.size > 0) break;
+    buttons.set(tool, { ...tool, label, width });
+  }
+  const buttonsOf = (group: readonly Tool[]) => group.flatMap((tool) => buttons.get(tool) ?? []);
+  return {
+    left: buttonsOf([...(hasCluster ? cluster : time), ...files]),
+    right: buttonsOf(hasCluster ? time : []),
+    menu: groups
+      .map((group) => group.filter((tool) => tool.isEnabled && !buttons.has(tool)))
+      .filter((group) => group.length > 0),
+  };
+}
+
+export function isPrimaryTool({ command }: Tool): boolean {
+  return primary.includes(command);
+}
+
+/** A button whose label changes has a fixed width. */
+function buttonWidth(tool: Tool, label: string, { width, textWidth }: ToolbarSpace): number {
+  const isRoomy = width >= minRoomyWidth;
+  if (isPrimaryTool(tool)) return isRoomy ? 170 : 132;
+  if (tool.command === "playOrPause") return 64;
+  if (tool.command === "setSpeed") return 48;
+  return label === "" ? iconWidth : Math.ceil(textWidth(label)) + (isRoomy ? 16 : 10);
+}

@@ -1,0 +1,57 @@
+import { commandOf, commandOfObject } from "../../../../cluster/index.ts";
+import { keepTyping } from "../../../frame/view/index.ts";
+import type { Say } from "../../../wording/index.ts";
+import { html } from "../../drawing/view/html.ts";
+import { set } from "../../drawing/view/svg.ts";
+import type { Send } from "../../drawing/view/view.ts";
+import { nextEntry } from "../next-entry.ts";
+
+/** The text box beside Submit. It proposes the next entry until the user types another. */
+export class SubmitBox {
+  readonly element = html("input", "submit-text mono");
+  readonly #send: Send;
+  #commands: readonly string[] = [];
+  /** The user can submit again before this entry is in a log. The up arrow brings it back. */
+  #submitted = "";
+  #isEdited = false;
+
+  constructor(send: Send) {
+    this.#send = send;
+    set(this.element, { spellcheck: "false", autocapitalize: "off", autocomplete: "off" });
+    this.element.addEventListener("input", () => (this.#isEdited = true));
+    this.element.addEventListener("keydown", (event) => {
+      keepTyping(event);
+      if (event.isComposing) return;
+      if (event.key === "Enter") this.submit();
+      if (event.key === "ArrowUp" && !this.#isEdited && this.#submitted !== "") {
+        this.element.value = this.#submitted;
+        this.#isEdited = true;
+      }
+    });
+  }
+
+  /** `commands` are those of the logs. */
+  draw(commands: readonly string[], say: Say): void {
+    if (commands === this.#commands) return;
+    this.#commands = commands;
+    set(this.element, { "aria-label": say("Entry to submit") });
+    this.#propose();
+  }
+
+  submit(): void {
+    const text = this.element.value.trim() || this.element.placeholder;
+    const isObject = text.startsWith("{");
+    this.#send({ kind: "run", command: "submitEntry", text, isObject });
+    // The host says what is wrong with such a text. It stays in the box, where the user can correct it.
+    if ((isObject ? commandOfObject(text) : commandOf(text)).kind !== "command") return;
+    this.#submitted = text;
+    this.#isEdited = false;
+    this.#propose();
+  }
+
+  #propose(): void {
+    const proposal = nextEntry([...this.#commands, this.#submitted]);
+    this.element.placeholder = proposal;
+    if (!this.#isEdited && this.element.value !== proposal) this.element.value = proposal;
+  }
+}

@@ -1,0 +1,51 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Picture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { toolbarLayout } from "../../../../../src/views/panel/toolbar/toolbar-layout.ts";
+import { toolsOf } from "../../../../../src/views/panel/toolbar/toolbar-tools.ts";
+import { sayIn } from "../../../../../src/views/wording/index.ts";
+import { node, picture } from "../pictures.ts";
+
+const live = picture([node("n1"), node("n2")]);
+const widths = [230, 300, 420, 600, 900, 1300];
+
+function layoutOf(shown: Picture, width: number, showsDetails = false) {
+  const space = { width, showsDetails, textWidth: (text: string) => 7 * text.length };
+  return toolbarLayout(toolsOf(shown, undefined, sayIn({})), space);
+}
+
+test("by default, the toolbar has the buttons of the lab, and the menu has the rest", () => {
+  const { left, right, menu } = layoutOf({ ...live, clock: { ...live.clock, seq: 1 } }, 1200);
+  assert.deepEqual(
+    [left, right].map((buttons) => buttons.map(({ label }) => label).join(", ")),
+    ["Submit, Crash, Restart, Partition, Log Files", "Pause, 1×"],
+  );
+  assert.equal(menu.flat().length, 14);
+});
+
+test("no crash, pause, speed, stop or visit to the past moves a button", () => {
+  const changes: readonly Partial<Picture>[] = [
+    { nodes: [node("n1"), node("n2", { life: "crashed" })] },
+    { nodes: [node("n1", { life: "crashed" }), node("n2", { life: "crashed" })] },
+    { source: { ...live.source, state: "paused" } },
+    { source: { ...live.source, state: "ended" } },
+    { clock: { ...live.clock, position: "past", speed: 0.02 } },
+  ];
+  const slots = (shown: Picture) =>
+    widths.flatMap((space) =>
+      [false, true].map((showsDetails) => {
+        const { left, right } = layoutOf(shown, space, showsDetails);
+        return [left, right].map((buttons) => buttons.map(({ width }) => width));
+      }),
+    );
+  for (const change of changes) assert.deepEqual(slots({ ...live, ...change }), slots(live));
+});
+
+test("Details adds its buttons in the middle", () => {
+  for (const width of widths) {
+    const [calm, detailed] = [layoutOf(live, width), layoutOf(live, width, true)];
+    assert.deepEqual(detailed.left.slice(0, calm.left.length), calm.left);
+    assert.deepEqual(detailed.right.slice(detailed.right.length - calm.right.length), calm.right);
+  }
+  assert(layoutOf(live, 900, true).right.some(({ command }) => command === "previousEvent"));
+});

@@ -218,7 +218,7 @@ test("while anything is cut one button heals everything, and says what there is 
 test("sides whose nodes were no neighbours move apart and are named, and no message leaves its side", async () => {
   await withPage("apart", async ({ page }) => {
     const names = await page.locator(".hull-name").allTextContents();
-    assert.deepEqual(names, ["minority 2/5", "majority 3/5"]);
+    assert.deepEqual(names, ["minority: 2 of 5", "majority: 3 of 5"]);
     const line = await page.locator(".tear").boundingBox();
     assert(line !== null);
     const isLeft = await page.locator(".ring [data-node], .ring [data-flight]:visible").evaluateAll(

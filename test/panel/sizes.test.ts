@@ -145,7 +145,8 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
     const hidden = (): readonly string[] => {
       const told: string[] = [];
       const stage = document.querySelector<HTMLElement>(".stage");
-      const hasRing = stage?.dataset["ring"] !== "none" && stage?.dataset["inspector"] !== "ring";
+      const hasRing = stage?.dataset["ring"] !== "none";
+      const hasRows = stage?.dataset["inspector"] !== "table";
       const rows = [...document.querySelectorAll(".log-table-row .row-label .node")];
       const marks = [...document.querySelectorAll(".ring .node-outline")];
       const toolbar = document.querySelector(".toolbar");
@@ -153,17 +154,18 @@ function hiddenIn(page: Page): Promise<readonly string[]> {
         told.push("the end of the toolbar");
       }
       if (rows.length === 0) told.push("every row");
-      for (const [at, row] of rows.entries()) if (!isSeen(row)) told.push(`row ${at + 1}`);
+      for (const [at, row] of rows.entries())
+        if (hasRows && !isSeen(row)) told.push(`row ${at + 1}`);
       if (hasRing && marks.length !== rows.length) told.push("every mark on the ring");
       for (const [at, mark] of marks.entries()) {
         if (hasRing && !isSeen(mark)) told.push(`mark ${at + 1}`);
       }
       for (const text of document.querySelectorAll("text.log-table-empty")) {
         const isWritten = text.textContent !== "" && getComputedStyle(text).display !== "none";
-        if (isWritten && !isSeen(text)) told.push(`“${text.textContent}”`);
+        if (hasRows && isWritten && !isSeen(text)) told.push(`“${text.textContent}”`);
       }
       const leader = document.querySelector(".log-table-row.is-leading .row-label .node");
-      if (leader === null || !isSeen(leader)) told.push("the leader");
+      if (leader === null || (hasRows && !isSeen(leader))) told.push("the leader");
       return told;
     };
     const frame = () => new Promise((next) => requestAnimationFrame(next));

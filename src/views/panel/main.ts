@@ -89,6 +89,11 @@ class Page {
     for (const input of ["pointermove", "pointerdown", "wheel", "keydown"]) {
       window.addEventListener(input, () => this.#wake(), { capture: true, passive: true });
     }
+    document.addEventListener("keydown", (event) => {
+      if (event.key !== "Escape" || event.defaultPrevented || this.#model.selection === null)
+        return;
+      if (document.querySelector("dialog[open]") === null) this.#select(null);
+    });
     keepPlace();
     tellOfFocus((hasFocus) => this.#host.send({ kind: "focus", hasFocus }));
     this.#host.listen((update) => {
@@ -163,6 +168,7 @@ class Page {
   #select(selection: Selection | null): void {
     const choice = choiceBy(selection, this.#model);
     if (choice !== undefined) return this.#host.send({ kind: "predict", choice });
+    if (selection === null) this.#stage.leaveInspector();
     this.#model = { ...this.#model, selection };
     this.#keep();
     this.#host.send({ kind: "select", selection });

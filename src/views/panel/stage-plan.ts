@@ -3,7 +3,7 @@ import { mostSingleRows } from "./log-table/model.ts";
 import { logTableHeight, logTableShape, mostFullRows } from "./log-table/shape.ts";
 import { mostInRing } from "./ring/ring-layout.ts";
 
-/** Which parts of the page are shown, and where. Every node and its log must be visible. */
+/** Which parts of the page are shown, and where. Every node must be visible, and a selection never hides the ring. */
 export interface StagePlan {
   /** If there is no ring, the rows of the log table show the same. A `column` of all parts scrolls. */
   readonly ring: "beside" | "above" | "alone" | "column" | "none";
@@ -14,8 +14,10 @@ export interface StagePlan {
   /** The rows of the log table are as low as their cells allow. */
   readonly isLow: boolean;
   readonly inspector: InspectorPlace;
-  /** The height of the ring and the log table, if the plan sets it. If the ring is above the table, that of the ring. */
+  /** The height of the ring and the log table, if the plan sets it. In a column, that of the ring. */
   readonly pictureHeight?: number;
+  /** If the ring is above the log table: the height of the events or the inspector below them. */
+  readonly belowHeight?: number;
 }
 
 export type InspectorPlace =
@@ -23,8 +25,8 @@ export type InspectorPlace =
   | "rail"
   /** In place of the events, below the log table. */
   | "events"
-  /** Over the ring. The rows of the log table still show every node. */
-  | "ring"
+  /** Over the log table, in a page that has room only for the ring besides. */
+  | "table"
   /** Below the log table of a narrow page, or of one without a ring. */
   | "below"
   /** Beside the events, below the ring and the log table. */
@@ -61,8 +63,8 @@ export interface StageRoom {
 export const railWidth = 312;
 
 /**
- * From the first width on, the inspector always has its own column. From the second width on, it
- * has one only while something is selected.
+ * From the first width on, Details always has a column for the inspector. From the second width on, such a
+ * column fits beside a ring that stands above the log table.
  */
 const [widthForRail, leastForRail] = [1280, 720];
 /** Below this width the log table is drawn small. */
@@ -74,14 +76,15 @@ export const narrowBelow = 520;
 const [leastForBoth, leastForWide] = [580, 880];
 /** The heights of the log table's legend and of its scroll bar. */
 const [tableLegendHeight, scrollHeight] = [24, 16];
-const legendHeight = 56;
 /** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
 /** The height of the prints and the variables if they stand side by side. */
 const splitHeight = { least: 130, enough: 190, good: 280 };
 /** The height of a flat ring, and of a round one with room for its messages. */
 const ringHeight = { low: 190, full: 344 };
-const [oneEvent, leastEvents, lowInspector, leastInspector] = [40, 96, 170, 210];
+const [oneEvent, twoEvents, leastEvents] = [40, 64, 96];
+/** The least height of the inspector, which shows a node's state and buttons. Details adds its tabs. */
+const [minInspector, inspectorTabs] = [120, 30];
 
 /** Ways to save height, from the best page to the lowest one. */
 const savings = [
@@ -92,6 +95,10 @@ const savings = [
 ] as const;
 const withoutTimeline = { hasTimeline: false, hasLanes: false, isLow: true } as const;
 type Saving = Pick<StagePlan, "hasTimeline" | "hasLanes" | "isLow">;
+
+function savingsFor({ showsDetails }: StageRoom): readonly Saving[] {
+  return savings.filter(({ hasLanes }) => showsDetails || !hasLanes);
+}
 
 /** The timeline is left out if it would hide a node. A large cluster keeps it, and the log table scrolls. */
 function lowest(nodes: number): Saving {
@@ -104,55 +111,70 @@ export function stagePlan(room: StageRoom): StagePlan {
   if (room.isSlide === true) return slide(room);
   if (room.canScroll === true && width < narrowBelow && nodes <= mostFullRows) return column(room);
   if (room.isBugHunt === true && width < widthForRail) return split(room);
-  const isWide = width >= leastForWide;
-  // In a wide page, the inspector takes the place of the events. A still wider page has a column
-  // for it.
-  const hasRail = width >= widthForRail || (hasSelection && !isWide && width >= leastForRail);
-  const parts: Parts = {
-    ...room,
-    width: hasRail ? width - railWidth : width,
-    inspector: hasRail ? "rail" : hasSelection ? "events" : "none",
-  };
-  if (nodes > mostInRing) return withoutRing(parts);
-  if (room.isLog === true) {
-    const withRing = beside(parts);
-    return withRing?.hasLanes === true ? withRing : withoutRing(parts);
+  if ((room.showsDetails || room.isBugHunt === true) && width >= widthForRail) {
+    return { ...withoutInspector({ ...room, width: width - railWidth }), inspector: "rail" };
   }
-  if (width < narrowBelow) return narrow(parts) ?? withoutRing(parts);
-  const ofLesson = room.isLesson === true && !isWide ? forLesson(parts) : undefined;
-  const stacked = isWide || parts.inspector === "events" ? undefined : above(parts);
-  return ofLesson ?? stacked ?? beside(parts) ?? narrow(parts) ?? withoutRing(parts);
+  const plan = withoutInspector(room);
+  return hasSelection ? withInspector(plan, room) : plan;
 }
 
-interface Parts extends StageRoom {
-  readonly inspector: "rail" | "events" | "none";
+function withoutInspector(room: StageRoom): StagePlan {
+  if (room.nodes > mostInRing) return withoutRing(room);
+  if (room.isLog === true) {
+    const withRing = beside(room);
+    return withRing?.hasLanes === true ? withRing : withoutRing(room);
+  }
+  if (room.width >= leastForWide) return beside(room) ?? withoutRing(room);
+  const ofLesson = room.isLesson === true ? forLesson(room) : undefined;
+  return ofLesson ?? above(room) ?? beside(room) ?? narrow(room) ?? withoutRing(room);
+}
+
+/** The inspector takes the place of the events, and moves the other parts as little as possible. */
+function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
+  const forRing = plan.ring === "above" ? heightOfRing(room.nodes).least - lowerBeside : 0;
+  const needed = minInspector + (room.showsDetails ? inspectorTabs : 0);
+  const free = (saving: Saving) => heightBelowTable(room, saving) - forRing;
+  const lower = { ...plan, isLow: true };
+  const lowestPlan = { ...lower, hasLanes: false };
+  const roomy = [plan, lower, lowestPlan].find((each) => free(each) >= needed);
+  if (roomy !== undefined) {
+    const inspector = plan.ring === "beside" ? "events" : "below";
+    const belowHeight = Math.max(needed, plan.belowHeight ?? 0);
+    const hasLegend = plan.hasLegend && plan.ring === "beside";
+    return { ...roomy, hasLegend, hasEvents: false, inspector, belowHeight };
+  }
+  const minWidth = plan.ring === "beside" ? leastForBoth + railWidth : leastForRail;
+  if (room.width >= minWidth) return { ...plan, inspector: "rail" };
+  if (plan.ring !== "none") return { ...plan, hasEvents: false, inspector: "table" };
+  return { ...plan, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
 }
 
 /** A text above the picture leaves the first screen to a low ring and low rows. Else the ring has its full size. */
-function column({ isLesson, hasBeats, isBugHunt, isLog }: StageRoom): StagePlan {
+function column(room: StageRoom): StagePlan {
+  const { isLesson, hasBeats, isBugHunt, isLog, hasSelection, showsDetails } = room;
   const isLow = isLesson === true || isBugHunt === true || isLog === true;
   return {
     ring: "column",
     ...(hasBeats === true ? withoutTimeline : savings[isLow ? 3 : 2]),
     hasLegend: false,
     hasEvents: true,
-    inspector: "below",
+    inspector: hasSelection || showsDetails ? "below" : "none",
     pictureHeight: isLow ? ringHeight.low : ringHeight.full,
   };
 }
 
 /** The ring gets its room before the lanes do, because it is seen from afar. */
 function slide(room: StageRoom): StagePlan {
-  const parts: Parts = { ...room, inspector: "none" };
-  const hasLanes = room.isLog === true || heightWithout(parts, savings[0]) >= ringHeight.full;
+  const isHigh = heightWithout(room, savings[0]) >= ringHeight.full;
+  const hasLanes = room.isLog === true || (room.showsDetails && isHigh);
   const saving = hasLanes ? savings[0] : savings[2];
   const isBeside = room.width >= leastForBoth && room.nodes <= mostInRing;
-  const plan = (isBeside ? beside(parts) : above(parts)) ?? withoutRing(parts);
+  const plan = (isBeside ? beside(room) : (above(room) ?? narrow(room))) ?? withoutRing(room);
   const fits =
-    plan.ring === "beside" && heightWithout(parts, saving) >= heightOfLogTable(parts, false);
-  const bare = { hasLegend: false, hasEvents: false, inspector: "none" } as const;
+    plan.ring === "beside" && heightWithout(room, saving) >= heightOfLogTable(room, false);
+  const bare = { hasLegend: false, hasEvents: false, belowHeight: 0 } as const;
   if (room.hasBeats !== true) return { ...plan, ...(fits && saving), ...bare };
-  const isLow = room.height < heightOfLogTable(parts, false) || plan.ring !== "beside";
+  const isLow = room.height < heightOfLogTable(room, false) || plan.ring !== "beside";
   return { ...plan, ...withoutTimeline, isLow, ...bare };
 }
 
@@ -199,63 +221,65 @@ function heightOfRing(nodes: number): { readonly least: number; readonly good: n
   return nodes <= 5 ? { least: 190, good: 250 } : { least: 230, good: 300 };
 }
 
-function above(parts: Parts): StagePlan | undefined {
-  const { least, good } = heightOfRing(parts.nodes);
-  const left = (saving: Saving) =>
-    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow);
-  const saving =
-    savings.find((each) => left(each) >= good) ?? savings.find((each) => left(each) >= least);
-  if (saving === undefined) return undefined;
-  const hasLegend = left(saving) >= good + legendHeight;
-  return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: parts.inspector };
+function heightBelowTable(room: StageRoom, saving: Saving): number {
+  return heightWithout(room, saving) - heightOfLogTable(room, saving.isLow);
 }
 
-/** In a narrow page the ring stays above the log table, even at the cost of the timeline. */
-function narrow(parts: Parts): StagePlan | undefined {
-  if (parts.nodes > mostFullRows) return undefined;
-  const isRead = parts.inspector === "events";
-  const least = heightOfRing(parts.nodes).least - lowerBeside;
-  const left = (saving: Saving) =>
-    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow);
-  const withTimeline = parts.hasBeats === true ? [] : savings.slice(isRead ? 3 : 2);
-  const needed = least + (isRead ? lowInspector : 0);
-  const saving = [...withTimeline, withoutTimeline].find((each) => left(each) >= needed);
+/** A good ring, the log table, and at least two events, one below the other. */
+function above(room: StageRoom): StagePlan | undefined {
+  const { good } = heightOfRing(room.nodes);
+  const minEvents = room.showsDetails ? leastEvents : twoEvents;
+  const saving = savingsFor(room).find((each) => heightBelowTable(room, each) >= good + minEvents);
   if (saving === undefined) return undefined;
-  const plan = { ring: "above", ...saving, hasLegend: false, hasEvents: false } as const;
-  if (!isRead) return { ...plan, inspector: parts.inspector };
-  return { ...plan, inspector: "below", pictureHeight: Math.max(least, 0.4 * left(saving)) };
-}
-
-function beside(parts: Parts): StagePlan | undefined {
-  const { nodes, width, inspector } = parts;
-  if (width < leastForBoth) return undefined;
-  const { least, good } = heightOfRing(nodes);
-  const isRead = inspector === "events";
-  const fits = (saving: Saving, below: number) => {
-    const height = heightWithout(parts, saving);
-    return height >= Math.max(least - lowerBeside, heightOfLogTable(parts, saving.isLow) + below);
+  const belowHeight = Math.max(minEvents, heightBelowTable(room, saving) - ringHeight.full);
+  return {
+    ring: "above",
+    ...saving,
+    hasLegend: true,
+    hasEvents: true,
+    inspector: "none",
+    belowHeight,
   };
-  const roomy = savings.find((each) => fits(each, isRead ? leastInspector : leastEvents));
-  // The inspector covers the ring if there is no room for it below the log table.
-  const saving = roomy ?? [...savings, lowest(nodes)].find((each) => fits(each, 0));
+}
+
+/** In a narrow page the ring stays above the log table, even at the cost of the events and the timeline. */
+function narrow(room: StageRoom): StagePlan | undefined {
+  if (room.nodes > mostFullRows) return undefined;
+  const { least, good } = heightOfRing(room.nodes);
+  const fits = (height: number) => (each: Saving) => heightBelowTable(room, each) >= height;
+  const withTimeline = room.hasBeats === true ? [] : savings.slice(2);
+  const saving =
+    withTimeline.find(fits(good)) ??
+    [...withTimeline.slice(-1), withoutTimeline].find(fits(least - lowerBeside));
   if (saving === undefined) return undefined;
-  const isOverRing = isRead && roomy === undefined;
+  const hasLegend = fits(good)(saving);
+  return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: "none" };
+}
+
+function beside(room: StageRoom): StagePlan | undefined {
+  if (room.width < leastForBoth) return undefined;
+  const { least, good } = heightOfRing(room.nodes);
+  const fits = (saving: Saving, below: number) =>
+    heightWithout(room, saving) >= least - lowerBeside && heightBelowTable(room, saving) >= below;
+  const saving =
+    savingsFor(room).find((each) => fits(each, leastEvents)) ??
+    [...savingsFor(room), lowest(room.nodes)].find((each) => fits(each, 0));
+  if (saving === undefined) return undefined;
   return {
     ring: "beside",
     ...saving,
-    hasLegend: heightWithout(parts, saving) >= good + 2 * legendHeight,
-    hasEvents: (!isRead || isOverRing) && fits(saving, oneEvent),
-    inspector: isOverRing ? "ring" : inspector,
+    hasLegend: heightWithout(room, saving) >= (room.showsDetails ? ringHeight.full : good),
+    hasEvents: fits(saving, oneEvent),
+    inspector: "none",
   };
 }
 
 /** In a narrow page, a lesson gives its room to the ring and the logs, and not to the lanes and the events. */
-function forLesson(parts: Parts): StagePlan | undefined {
-  const usual = beside(parts);
-  if (usual === undefined || parts.inspector !== "none") return usual;
-  const below = heightWithout(parts, savings[2]) - heightOfLogTable(parts, false);
-  if (below < 0 || (usual.hasLanes && !usual.isLow)) return usual;
-  return { ...usual, ...savings[2], hasEvents: below >= leastEvents };
+function forLesson(room: StageRoom): StagePlan | undefined {
+  const plan = beside(room);
+  const below = heightBelowTable(room, savings[2]);
+  if (plan === undefined || below < 0 || (plan.hasLanes && !plan.isLow)) return plan;
+  return { ...plan, ...savings[2], hasEvents: below >= leastEvents };
 }
 
 /** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */
@@ -270,7 +294,8 @@ function split(room: StageRoom): StagePlan {
   const spare = heightWithout(room, withoutLanes) - splitHeight.enough;
   if (width >= leastForBoth && nodes <= mostFullRows && spare >= leastRing) {
     const goodRing = Math.max(good, leastRing);
-    const hasLanes = heightWithout(room, withLanes) >= goodRing + splitHeight.good;
+    const hasLanes =
+      room.showsDetails && heightWithout(room, withLanes) >= goodRing + splitHeight.good;
     const pictureHeight = Math.min(goodRing, (leastRing + spare) / 2);
     const isLow = tableIn(0.5, false) > pictureHeight;
     return { ring: "beside", hasTimeline: true, hasLanes, isLow, ...rest, pictureHeight };
@@ -284,24 +309,10 @@ function split(room: StageRoom): StagePlan {
   return { ring: "none", ...saving, ...rest, pictureHeight };
 }
 
-/** There is no ring, and the inspector stands below the log table. */
-function withoutRing(parts: Parts): StagePlan {
-  const { width, inspector } = parts;
-  const isLog = parts.isLog === true;
-  const isNarrow = width < narrowBelow && !isLog;
-  const isRead = inspector === "events" || isNarrow;
-  const possible = isNarrow ? savings.filter(({ hasLanes }) => !hasLanes) : savings;
-  const fits = (saving: Saving) =>
-    heightWithout(parts, saving) - heightOfLogTable(parts, saving.isLow) >=
-    (isRead ? leastInspector : isLog ? 0 : leastEvents);
-  const hasRows = heightWithout(parts, savings[3]) >= heightOfLogTable(parts, true);
-  const saving = possible.find(fits) ?? (hasRows ? savings[3] : lowest(parts.nodes));
-  const place = inspector === "rail" ? "rail" : isRead ? "below" : "none";
-  return {
-    ring: "none",
-    ...saving,
-    hasLegend: false,
-    hasEvents: place !== "below" && !isNarrow,
-    inspector: place,
-  };
+function withoutRing(room: StageRoom): StagePlan {
+  const below = room.isLog === true ? 0 : leastEvents;
+  const saving =
+    savingsFor(room).find((each) => heightBelowTable(room, each) >= below) ??
+    (heightBelowTable(room, savings[3]) >= 0 ? savings[3] : lowest(room.nodes));
+  return { ring: "none", ...saving, hasLegend: false, hasEvents: true, inspector: "none" };
 }

@@ -2,28 +2,7 @@ import type { Say } from "../../wording/index.ts";
 import { linkState, type Ends } from "./link-look.ts";
 import { offeredBy } from "./offered.ts";
 import type { PanelAction } from "./panel-action.ts";
-import {
-  isLive,
-  type FlightPicture,
-  type NodePicture,
-  type Picture,
-} from "../protocol/protocol.ts";
-
-/** The buttons that cut a node off from the others, or end its election timeout at once. */
-export function nodeFaults(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
-  const canAct = isLive(picture.source);
-  const isWaiting = canAct && node.life === "running" && node.role !== "leader";
-  return [
-    {
-      command: "isolateNode",
-      icon: "circle-slash",
-      text: say("Isolate"),
-      key: "I",
-      isEnabled: canAct && picture.members.length > 1,
-    },
-    { command: "timeOutNode", icon: "bell", text: say("Time Out"), key: "T", isEnabled: isWaiting },
-  ];
-}
+import { isLive, type FlightPicture, type Picture } from "../protocol/protocol.ts";
 
 /** The buttons that act on a message while it is on its way. */
 export function messageFaults(

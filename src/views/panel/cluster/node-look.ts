@@ -82,6 +82,17 @@ export function nameIn({ members }: Pick<Picture, "members">): (id: NodeId) => s
   return (id) => names.get(id) ?? id;
 }
 
+/** Whether a node looks the same, apart from its timers. Every heartbeat changes those. */
+export function isSameButTimers(one: NodePicture, other: NodePicture): boolean {
+  const keyOf = (node: NodePicture) =>
+    JSON.stringify({
+      ...node,
+      electionDeadline: node.electionDeadline === null,
+      heartbeatDeadline: node.heartbeatDeadline === null,
+    });
+  return one === other || keyOf(one) === keyOf(other);
+}
+
 /** How much time a node's timer has left, and the same as a part of the longest timeout. */
 export function timerOf(
   node: NodePicture,
@@ -131,9 +142,9 @@ function candidateText(node: NodePicture, picture: Picture, say: Say): string {
       : say("candidate · {0} votes", now.counted);
   }
   if (old === undefined) {
-    return now.needed === 1
-      ? say("candidate · {0}/1 vote", now.counted)
-      : say("candidate · {0}/{1} votes", now.counted, now.needed);
+    return now.counted === 1
+      ? say("candidate · 1 vote, needs {0}", now.needed)
+      : say("candidate · {0} votes, needs {1}", now.counted, now.needed);
   }
   const { counted, needed } = old;
   return say("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
@@ -159,7 +170,7 @@ export function timerText(node: NodePicture, picture: Picture, time: number, say
   const timer = timerOf(node, picture, time);
   if (timer === null) return "";
   const left = roundedMillis(timer.millis);
-  return node.role === "leader" ? say("heartbeat {0}", left) : say("{0} left", left);
+  return node.role === "leader" ? say("heartbeat in {0}", left) : say("timeout in {0}", left);
 }
 
 /** Rounds up to tens of milliseconds, because single milliseconds flicker and cannot be read. */
@@ -201,4 +212,14 @@ function stateLabel(node: NodePicture, picture: Picture, say: Say): string {
     node.lastLogIndex,
     node.commitIndex,
   );
+}
+
+/** The `data-vscode-context` of an element whose context menu is that of this node. */
+export function nodeMenuContext({ id, life }: NodePicture): string {
+  return JSON.stringify({
+    webviewSection: "node",
+    node: id,
+    nodeState: life,
+    preventDefaultContextMenuItems: true,
+  });
 }

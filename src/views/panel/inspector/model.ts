@@ -1,6 +1,5 @@
 import { unreachable, type NodeId } from "../../../raft/index.ts";
 import type { PanelModel } from "../model.ts";
-import { nodeFaults } from "../cluster/fault-actions.ts";
 import { offeredBy } from "../cluster/offered.ts";
 import type { PanelAction } from "../cluster/panel-action.ts";
 import {
@@ -58,46 +57,28 @@ export function isWithFiles(source: Picture["source"]): boolean {
 }
 
 /**
- * The buttons for a node. There are none if the user can only watch, as in a scenario, a saved
- * run, or a run that has failed.
+ * The buttons for a node; its menu has the other actions. There are none if the user can only watch, as in
+ * a scenario, a saved run, or a run that has failed.
  */
 export function nodeActions(node: NodePicture, picture: Picture, say: Say): readonly PanelAction[] {
   const { source } = picture;
   if (isOnlyWatched(source) || hasDiagnosis(source)) return [];
   const canAct = isLive(source);
   const isUp = canAct && node.life === "running";
-  const leader = shownLeaderIn(picture);
-  const hasFiles = isWithFiles(source);
   const life: PanelAction =
     node.life === "running"
       ? { command: "crashNode", icon: "zap", text: say("Crash"), isEnabled: canAct }
       : { command: "restartNode", icon: "debug-restart", text: say("Restart"), isEnabled: canAct };
-  const transfer: PanelAction = {
-    command: "transferLeadership",
-    icon: "crown",
-    text: say("Make Leader"),
-    isEnabled: isUp && leader !== undefined,
-  };
   return offeredBy<PanelAction>(source, [
     life,
     { command: "submitEntryToNode", icon: "add", text: say("Submit Here"), isEnabled: isUp },
-    { command: "readValue", icon: "eye", text: say("Read Here"), isEnabled: isUp },
-    ...(leader?.id === node.id ? [] : [transfer]),
-    ...nodeFaults(node, picture, say),
-    { command: "openNodeAccount", icon: "note", text: say("Node Output"), isEnabled: hasFiles },
     {
-      command: "openReplicatedLog",
-      icon: "list-ordered",
-      text: say("Replicated Log"),
-      isEnabled: hasFiles,
+      command: "isolateNode",
+      icon: "circle-slash",
+      text: say("Isolate"),
+      key: "I",
+      isEnabled: canAct && picture.members.length > 1,
     },
-    {
-      command: "followAccounts",
-      icon: "library",
-      text: say("Output of All Nodes"),
-      isEnabled: true,
-    },
-    { command: "removeNode", icon: "trash", text: say("Remove"), isEnabled: canAct },
   ]);
 }
 

@@ -242,6 +242,8 @@ export interface FlightPicture {
   readonly success: boolean | null;
   /** How many entries the message carries. An AppendEntries without entries is a heartbeat. */
   readonly entries: number;
+  /** The newest command that it carries, or else its last entry. `isCommitted` is what the sender knew. */
+  readonly entry?: { readonly text: string; readonly term: Term; readonly isCommitted: boolean };
   /** The content of the message in a few words: `prev 12/t3, 13 to 14`. */
   readonly label: string;
   readonly sent: Millis;

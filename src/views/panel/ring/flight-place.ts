@@ -23,6 +23,7 @@ const guessedWay = 500;
  * visible for `fadeMillis`. `cutAt` is the part of the way at which the link is cut now.
  *
  * The network drops a message on a cut link only when it would arrive. Until then it waits at the cut.
+ * It may drop a message to a crashed node at once. That message still travels, or the link would look cut.
  */
 export function flightPlace(
   flight: Pick<FlightPicture, "sent" | "arrival" | "end">,
@@ -37,10 +38,12 @@ export function flightPlace(
   const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
   // The link may have healed since it stopped the message, or may heal before the message arrives.
   const most = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
-  if (lost !== null && time >= lost.time) {
-    const faded = (time - lost.time) / fadeMillis;
+  const isToDownNode = lost?.how === "down";
+  const lostAt = isToDownNode ? Math.max(lost.time, arrival ?? 0) : lost?.time;
+  if (lostAt !== undefined && time >= lostAt) {
+    const faded = (time - lostAt) / fadeMillis;
     if (faded >= 1) return null;
-    const part = Math.min(most, Math.max(0.12, (lost.time - sent) / way));
+    const part = Math.min(most, isToDownNode ? 1 : Math.max(0.12, (lostAt - sent) / way));
     return { part, isLost: true, strength: 1 - faded };
   }
   if (arrives !== null && time >= arrives) return null;

@@ -30,19 +30,18 @@ export const mostInRing = 31;
 /** The least distance between two circles on the ring. */
 const gap = 12;
 
-/** In a low space, the nodes get the room that their texts would take. */
-export function isLowRing(width: number, height: number): boolean {
-  return height < (isFlatRing(width, height) ? 246 : 300);
-}
-
-function isFlatRing(width: number, height: number): boolean {
-  return width > height * 1.5;
-}
+/** The height of a line of text beside a node. */
+export const labelLineHeight = 14;
+/** Nodes shrink to this radius to make room for their texts and messages, but no further. */
+const readableRadius = 25;
+const minRadius = 9;
+/** A ring does not grow beyond this radius. In a low space, it stays `flatReach` wide, as an ellipse. */
+const [maxReach, flatReach] = [190, 150];
 
 /** The size of the nodes of a cluster, if they have enough room. */
 export function nodeSize(count: number): Pick<RingLayout, "kind" | "radius"> {
   if (count > mostInFull) return { kind: "compact", radius: 20 };
-  return { kind: "full", radius: count <= 5 ? 29 : 25 };
+  return { kind: "full", radius: count <= 3 ? 41 : count <= 5 ? 37 : 31 };
 }
 
 /** Null if a ring does not fit; the page then shows only rows. */
@@ -50,54 +49,52 @@ export function ringLayout(
   ids: readonly NodeId[],
   width: number,
   height: number,
+  labelLines = 2,
 ): RingLayout | null {
   const count = ids.length;
   if (count === 0 || count > mostInRing || width < 120 || height < 110) return null;
-  const size = nodeSize(count);
-  const { kind } = size;
-  const isFull = kind === "full";
-  const isFlat = isFull && isFlatRing(width, height);
-  let radius = isFlat || isLowRing(width, height) ? Math.min(size.radius, 25) : size.radius;
-  const reach = reachOf({ kind, radius }, isFlat, width, height);
-  // A ring with an odd number of nodes reaches higher above its centre than below it, so the centre
-  // moves down.
-  const sink =
-    isFull && count % 2 === 1 && count > 1 ? (reach.y * (1 - Math.cos(Math.PI / count))) / 2 : 0;
-  const centre = { x: width / 2, y: height / 2 + sink };
-  const places = new Map(
-    ids.map((id, at): [NodeId, Point] => {
-      if (count === 1) return [id, centre];
-      const angle = -Math.PI / 2 + (at * 2 * Math.PI) / count;
-      return [
-        id,
-        { x: centre.x + reach.x * Math.cos(angle), y: centre.y + reach.y * Math.sin(angle) },
-      ];
-    }),
-  );
-  const apart = leastDistance([...places.values()]);
-  while (radius > 9 && apart < 2 * radius + gap) radius--;
-  if (apart < 2 * radius + 2) return null;
-  return { radius, kind, centre, places, fields: new Map() };
+  const { kind, radius: maxRadius } = nodeSize(count);
+  const fit = (radius: number, margin: Point, minGap: number): RingLayout | null => {
+    const inner = { x: width / 2 - radius - margin.x, y: height / 2 - radius - margin.y };
+    // In a flatter ring, the link between two nodes would touch a third.
+    if (inner.x < 0 || inner.y < (count > 2 ? 1.1 * radius : 0)) return null;
+    const { centre, places } = ellipse(ids, { x: width / 2, y: height / 2 }, inner);
+    if (leastDistance([...places.values()]) < 2 * radius + minGap) return null;
+    return { radius, kind, centre, places, fields: new Map() };
+  };
+  const labelMargin = { x: 26, y: 18 + labelLines * labelLineHeight };
+  for (let radius = maxRadius; radius >= readableRadius; radius--) {
+    const wayLength = radius * (count <= 3 ? 3.6 : count <= 5 ? 2.2 : 1.1);
+    const layout = fit(radius, labelMargin, wayLength);
+    if (layout !== null) return layout;
+  }
+  // In a low space, the nodes get the room that their texts would take.
+  for (let radius = Math.min(maxRadius, readableRadius); radius >= minRadius; radius--) {
+    const layout = fit(radius, { x: 12, y: 10 }, radius === minRadius ? 2 : gap);
+    if (layout !== null) return layout;
+  }
+  return null;
 }
 
-/** How far the middles of the nodes are from the centre of the ring, at most. */
-function reachOf(
-  { kind, radius }: Pick<RingLayout, "kind" | "radius">,
-  isFlat: boolean,
-  width: number,
-  height: number,
-): Point {
-  const [wide, high] = [width / 2 - radius, height / 2 - radius];
-  if (kind === "full" && isLowRing(width, height)) {
-    return { x: Math.min(wide - 18, (high - 10) * 2.2), y: high - 10 };
-  }
-  // Room for two lines of text above the topmost node and below the lowest one, and for the ballots
-  // around candidates.
-  const around = kind === "full" ? { x: 40, y: isFlat ? 48 : 56 } : { x: 10, y: 10 };
-  const y = Math.min(high - around.y, 200);
-  if (isFlat) return { x: Math.min(wide - 70, Math.max(y * 3.2, 170)), y };
-  const round = Math.max(0, Math.min(wide - around.x, y));
-  return { x: round, y: round };
+/** Places the nodes clockwise from the top, at most `inner` away from `middle` in each direction. */
+function ellipse(
+  ids: readonly NodeId[],
+  middle: Point,
+  inner: Point,
+): Pick<RingLayout, "centre" | "places"> {
+  if (ids.length === 1) return { centre: middle, places: new Map(ids.map((id) => [id, middle])) };
+  const angleOf = (at: number) => (at * 2 * Math.PI) / ids.length;
+  // A ring with an odd number of nodes reaches higher above its centre than below it.
+  const below = Math.max(...ids.map((_, at) => -Math.cos(angleOf(at))));
+  const maxX = inner.x / Math.max(0.5, ...ids.map((_, at) => Math.sin(angleOf(at))));
+  const y = Math.min((2 * inner.y) / (1 + below), maxX * 1.15, maxReach);
+  const x = Math.min(maxX, Math.max(y, flatReach));
+  const centre = { x: middle.x, y: middle.y + (y * (1 - below)) / 2 };
+  const places = ids.map((id, at): [NodeId, Point] => [
+    id,
+    { x: centre.x + x * Math.sin(angleOf(at)), y: centre.y - y * Math.cos(angleOf(at)) },
+  ]);
+  return { centre, places: new Map(places) };
 }
 
 /** The distance between the two places that are closest to each other. */
@@ -155,6 +152,10 @@ export function overlaps(one: Box, other: Box): boolean {
   );
 }
 
+export function overlapsAny(box: Box, others: readonly Box[]): boolean {
+  return others.some((other) => overlaps(box, other));
+}
+
 /**
  * The first place beside a message where its text covers nothing; null if there is none. The search
  * begins with the side `preferred`, where the text stood before.
@@ -167,7 +168,7 @@ export function freePlace(
   preferred = 0,
 ): { readonly box: Box; readonly side: number } | null {
   const { width, height } = size;
-  const away = { x: 16, y: 11 };
+  const away = { x: 16, y: 12 };
   const places = [
     { left: at.x + away.x, top: at.y - height / 2 },
     { left: at.x - away.x - width, top: at.y - height / 2 },
@@ -183,7 +184,7 @@ export function freePlace(
       box.top >= 2 &&
       box.left + width <= space.width - 2 &&
       box.top + height <= space.height - 2;
-    if (isInside && !taken.some((other) => overlaps(box, other))) return { box, side };
+    if (isInside && !overlapsAny(box, taken)) return { box, side };
   }
   return null;
 }

@@ -138,12 +138,13 @@ function reachIn(box: Box, count: number, radius: number, kind: RingLayout["kind
   const [x, y] = [box.width / 2 - edge, box.height / 2 - edge - 5];
   // Two lines of text stand above the upper nodes and below the lower ones, if the box is high enough.
   const words = kind === "full" && y > 90 ? 38 : 0;
-  const enough = count === 1 ? 0 : 40 * count;
+  const enough = count === 1 ? 0 : 50 * count;
   return { x: Math.max(0, Math.min(x, enough)), y: Math.max(0, Math.min(y - words, enough)) };
 }
 
 function fits({ places, fields, radius, kind }: RingLayout): boolean {
-  const gap = radius === leastRadius ? 2 : kind === "full" ? 26 : 12;
+  // Nodes grow large only if that leaves room for an entry to travel between them.
+  const gap = radius === leastRadius ? 2 : kind === "full" ? Math.max(26, 5 * (radius - 22)) : 12;
   return (
     leastDistance([...places.values()]) >= 2 * radius + gap &&
     [...fields.values()].every(({ box }) => {

@@ -1,11 +1,17 @@
 import type { NodeId } from "../../../raft/index.ts";
-import { overlaps, type Box, type Point, type RingLayout } from "./ring-layout.ts";
+import {
+  labelLineHeight,
+  overlapsAny,
+  type Box,
+  type Point,
+  type RingLayout,
+} from "./ring-layout.ts";
 
 /** How much room the text beside a node needs. */
 export interface WordSize {
   readonly id: NodeId;
-  /** The width of both lines together; `titleWidth` is the width of the first line alone. */
-  readonly width: number;
+  /** The width of both lines together, if there are two; `titleWidth` is that of the first line alone. */
+  readonly width?: number;
   readonly titleWidth: number;
   /** The width of a shorter form of the first line, if it has one. */
   readonly shortWidth?: number;
@@ -24,7 +30,6 @@ export interface WordPlace {
   readonly isShort?: true;
 }
 
-const lineHeight = 14;
 const margin = 4;
 
 /**
@@ -51,9 +56,7 @@ export function placeWords(
     const whole = ([2, 1] as const).flatMap((lines) => candidates(size, node, field.centre, lines));
     const place = [...whole, ...shortCandidates(size, node, field.centre)]
       .filter(({ box }) => belongsTo(node, box, places))
-      .find(
-        ({ box }) => isInside(box, field.box) && !covered.some((other) => overlaps(box, other)),
-      );
+      .find(({ box }) => isInside(box, field.box) && !overlapsAny(box, covered));
     if (place === undefined) continue;
     found.set(size.id, place);
     covered.push(place.box);
@@ -78,7 +81,8 @@ function candidates(
   lines: 1 | 2,
 ): readonly WordPlace[] {
   const wide = lines === 2 ? width : titleWidth;
-  const height = lines * lineHeight;
+  if (wide === undefined) return [];
+  const height = lines * labelLineHeight;
   const [dx, dy] = [node.x - centre.x, node.y - centre.y];
   const right = dx < -1 ? -1 : 1;
   const out = dy <= away * 0.4 ? -1 : 1;

@@ -168,6 +168,7 @@ function clusterTools(
       label: say("Partition"),
     }),
     ...(isOfOwnNodes(source) ? [faultSeries(canAct, say)] : []),
+    tool("timeOutNode", "bell", say("Time Out Node"), { key: "T", isEnabled: hasUp, ...of(node) }),
     tool("readValue", "eye", say("Read Value…"), { isEnabled: hasUp, ...of(node) }),
     tool("addNode", "server-environment", say("Add Node"), { isEnabled: hasUp }),
   ];

@@ -132,6 +132,13 @@ export class StageView implements View {
     for (const part of this.#parts) part.draw(model, time);
   }
 
+  /** Call this before the inspector closes, which would lose the focus. */
+  leaveInspector(): void {
+    if (document.activeElement?.closest(".inspector") == null) return;
+    const nodes = this.element.querySelectorAll<SVGElement>("[data-node][tabindex='0']");
+    [...nodes].find((node) => node.getClientRects().length > 0)?.focus();
+  }
+
   /** Moves the messages on the ring, and leaves the rest of the page as it is. */
   drawMessages(model: PanelModel, time: number): void {
     this.#ring.drawMessages(model, time);
@@ -177,6 +184,7 @@ export class StageView implements View {
     // then be wrong.
     const height = Math.max(leastPicture, plan.pictureHeight ?? room.height - timeline);
     style.setProperty("--picture-height", `${Math.round(height)}px`);
+    style.setProperty("--below-height", `${Math.round(plan.belowHeight ?? 0)}px`);
     dataset["ring"] = plan.ring;
     dataset["inspector"] = plan.inspector;
     classList.toggle("has-events", plan.hasEvents);

@@ -1,14 +1,17 @@
+import { shortened } from "../../../cluster/index.ts";
 import type { History, Journey, Moment } from "../../../run/history/index.ts";
 import { messagesAround, type FlightPicture, type PictureChange } from "../../panel/index.ts";
 import type { Message, Millis } from "../../../raft/index.ts";
 import { lostShownMillis, type MessageId } from "../../../trace/index.ts";
-import { messageLabel, type Words } from "../../wording/sentences/index.ts";
+import { entryText, messageLabel, type Words } from "../../wording/sentences/index.ts";
 
 /**
  * Of the messages that were sent since the last update, at most this many are told, the newest
  * ones.
  */
 const mostAtOnce = 400;
+/** A longer text would cover the nodes between which its entry travels. */
+const maxEntryLength = 10;
 
 /** The messages that one panel shows: first all that are on their way, then what has changed. */
 export class FlightFeed {
@@ -109,11 +112,22 @@ export function flightPicture(journey: Journey, seq: number, words: Words): Flig
     term,
     success: successOf(message),
     entries: message.kind === "AppendEntries" ? message.entries.length : 0,
+    ...entryIn(message, words),
     label: messageLabel(message, words),
     sent,
     arrival,
     end: end === null || end.seq > seq ? null : { time: end.time, how: end.how },
   };
+}
+
+function entryIn(message: Message, words: Words): Pick<FlightPicture, "entry"> {
+  if (message.kind !== "AppendEntries") return {};
+  const { entries, prevLogIndex, leaderCommit } = message;
+  const entry = entries.findLast(({ kind }) => kind === "command") ?? entries.at(-1);
+  if (entry === undefined) return {};
+  const text = entry.kind === "noOp" ? words.say("no-op") : entryText(entry, words);
+  const isCommitted = prevLogIndex + 1 + entries.lastIndexOf(entry) <= leaderCommit;
+  return { entry: { text: shortened(text, maxEntryLength), term: entry.term, isCommitted } };
 }
 
 function successOf(message: Message): boolean | null {

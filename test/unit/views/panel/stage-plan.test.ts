@@ -82,11 +82,11 @@ test("with room for all nothing is saved: ring, full rows, lanes and the key to 
   assert.equal(inspector, "rail");
 });
 
-test("in a page of middle width the ring stands above the log table, and what is selected beside both", () => {
+test("in a page of middle width the ring stands above the log table, and what is selected below both", () => {
   const plan = stagePlan(room(5, 800, 820));
   assert.deepEqual([plan.ring, plan.inspector], ["above", "none"]);
   const selected = stagePlan(room(5, 800, 820, { hasSelection: true }));
-  assert.deepEqual([selected.ring, selected.inspector], ["above", "rail"]);
+  assert.deepEqual([selected.ring, selected.inspector], ["above", "below"]);
 });
 
 test("a played log keeps its lanes at every width, even at the cost of the ring", () => {
@@ -97,13 +97,37 @@ test("a played log keeps its lanes at every width, even at the cost of the ring"
 });
 
 test("in a low page the lanes go before the ring does", () => {
-  const plan = stagePlan(room(5, 800, 520));
-  assert.deepEqual([plan.ring, plan.hasLanes, plan.isLow], ["above", false, true]);
+  const plan = stagePlan(room(5, 560, 520));
+  assert.deepEqual([plan.ring, plan.hasLanes], ["above", false]);
 });
 
-test("where there is no room below the log table, what is selected covers the ring", () => {
-  const plan = stagePlan(room(9, 1000, 420, { hasSelection: true }));
-  assert.deepEqual([plan.ring, plan.inspector], ["beside", "ring"]);
+test("a selection neither hides the ring nor takes it to another place", () => {
+  for (const nodes of [3, 5, 9]) {
+    for (let width = 340; width <= 1400; width += 20) {
+      for (let height = 200; height <= 800; height += 20) {
+        for (const showsDetails of [false, true]) {
+          const asked = room(nodes, width, height, { showsDetails });
+          const { ring } = stagePlan({ ...asked, hasSelection: true });
+          assert.equal(ring, stagePlan(asked).ring, JSON.stringify(asked));
+        }
+      }
+    }
+  }
+});
+
+test("without room below the log table, what is selected gets a column, or else covers the table", () => {
+  const place = (width: number) => stagePlan(room(5, width, 240, { hasSelection: true })).inspector;
+  assert.deepEqual([place(1000), place(700)], ["rail", "table"]);
+});
+
+test("without Details, there are no lanes, and no inspector until something is selected", () => {
+  const { hasLanes, inspector } = stagePlan(room(5, 1600, 830, { showsDetails: false }));
+  assert.deepEqual([hasLanes, inspector], [false, "none"]);
+});
+
+test("beside the log files on a laptop, the ring, the table, the events and the timeline are all there", () => {
+  const { ring, hasEvents, hasTimeline } = stagePlan(room(3, 525, 565, { showsDetails: false }));
+  assert.deepEqual([ring, hasEvents, hasTimeline], ["above", true, true]);
 });
 
 test("a beat with a focus has its part alone at every width, and no column beside it", () => {

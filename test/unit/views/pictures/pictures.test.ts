@@ -64,7 +64,7 @@ longTest("the ring has every node with its role, and explains only the signs tha
 });
 
 test("the sides of a partition are named, even if their nodes were no neighbours", () => {
-  hasTexts(pictureOf("apart"), ["minority 2/5", "majority 3/5"]);
+  hasTexts(pictureOf("apart"), ["minority: 2 of 5", "majority: 3 of 5"]);
 });
 
 test("the logs are as wide as the picture, and end with the newest entry", () => {

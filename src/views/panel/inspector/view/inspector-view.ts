@@ -15,7 +15,7 @@ import { findingsPart } from "./findings.ts";
 import { messagePart } from "./message.ts";
 import type { InspectorScene } from "./parts.ts";
 import { rulesPart } from "./rules.ts";
-import { used } from "../../drawing/view/rove.ts";
+import { keepForButton, used } from "../../drawing/view/rove.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /**
@@ -45,6 +45,9 @@ export class InspectorView implements View {
       if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
     });
     resized.observe(this.element);
+    this.element.addEventListener("keydown", (event) => {
+      if (event.target instanceof HTMLButtonElement) keepForButton(event);
+    });
   }
 
   draw(model: PanelModel, time: number): void {
@@ -57,6 +60,7 @@ export class InspectorView implements View {
       this.#asked = "";
       if (selection !== null) this.#tab = tabOf(selection);
     }
+    if (!model.showsDetails) this.#tab = tabOf(selection);
     this.#askForNode(model);
     const before = this.#drawn;
     const { runs } = picture.clock;
@@ -107,6 +111,15 @@ export class InspectorView implements View {
   #page(model: PanelModel, scene: InspectorScene): TemplateResult {
     const { say } = scene;
     const tab = this.#tab;
+    const close =
+      model.selection === null || isBugHunt(scene.picture.source)
+        ? nothing
+        : closeButton(say("Close"), () => this.#surroundings.select(null));
+    if (!model.showsDetails) {
+      return template`${close}<div class="pane" role="group" tabindex="0" aria-label=${say("Inspector")}>
+        ${this.#pane(model, scene)}
+      </div>`;
+    }
     return template`<div class="tabs">
         <div class="tablist" role="tablist" aria-label=${say("Inspector")} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
         ${inspectorTabs.map(
@@ -117,11 +130,7 @@ export class InspectorView implements View {
         )}
         </div>
         <span class="grow"></span>
-        ${
-          model.selection === null || isBugHunt(scene.picture.source)
-            ? nothing
-            : closeButton(say("Close"), () => this.#surroundings.select(null))
-        }
+        ${close}
       </div>
       <div class="pane" role="tabpanel" id="inspector-pane" tabindex="0" aria-labelledby=${`tab-${tab}`}>
         ${this.#pane(model, scene)}
@@ -163,7 +172,6 @@ export class InspectorView implements View {
   }
 
   #key(event: KeyboardEvent): void {
-    if (event.key === "Enter" || event.key === " ") return event.stopPropagation();
     const isTab = event.target instanceof Element && event.target.getAttribute("role") === "tab";
     const next = isTab ? tabAfter(this.#tab, event.key) : undefined;
     if (next === undefined) return;

@@ -4,6 +4,7 @@ import { nodeActions, peersOf } from "../model.ts";
 import {
   ballotTallies,
   isSavingKnown,
+  nodeMenuContext,
   shownRoleText,
   roundedMillis,
 } from "../../cluster/node-look.ts";
@@ -41,11 +42,12 @@ export function nodePart(
   const isUp = node.life === "running";
   return html`<h2>
       ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, say)}</span>
+      ${member?.address ? html`<span class="lighter">· ${member.address}</span>` : nothing}
     </h2>
-    ${member?.address ? html`<p class="lead">${member.address}</p>` : nothing}
+    ${detail?.program === undefined ? html`<p class="node-summary">${summary(node, scene)}</p>` : nothing}
     ${isChosen || detail?.program !== undefined ? nothing : html`<p class="hint muted">${say("Select a node, a link, an entry or a message to see its details.")}</p>`}
     ${node.failure === null ? nothing : html`<p class="failure">${node.failure}</p>`}
-    ${actionButtons(nodeActions(node, picture, say), { node: node.id }, scene)}
+    ${actionButtons(nodeActions(node, picture, say), { node: node.id }, scene, menuButton(node, scene))}
     ${detail?.program === undefined ? nothing : programPart(node, detail.program, scene)}
     ${outlookBox(isChosen ? "node" : "cluster", scene)}
     <h3>${isUp ? say("Persistent state") : say("Persistent state, on disk")}</h3>
@@ -58,6 +60,36 @@ export function nodePart(
       { name: "log[ ]", value: logText(node, scene) },
     ])}
     ${logTable(detail, scene)} ${isUp ? volatilePart(node, detail, scene) : lostPart(scene)}`;
+}
+
+/** The node's state in one line, which is in sight however low the inspector is. */
+function summary(node: NodePicture, { nameOf, say }: InspectorScene): string {
+  const { currentTerm, votedFor, lastLogIndex, commitIndex, life } = node;
+  return [
+    say("term {0}", currentTerm),
+    ...(votedFor === null ? [] : [say("voted for {0}", nameOf(votedFor))]),
+    lastLogIndex === 0 ? say("no entries") : say("log up to {0}", lastLogIndex),
+    ...(life === "running" && commitIndex > 0 ? [say("committed up to {0}", commitIndex)] : []),
+  ].join(" · ");
+}
+
+/** Opens the same menu as a right click on the node. */
+function menuButton(node: NodePicture, { say }: InspectorScene): TemplateResult {
+  const open = (event: Event) => {
+    const button = event.currentTarget;
+    if (!(button instanceof Element)) return;
+    event.stopPropagation();
+    const { left: clientX, bottom: clientY } = button.getBoundingClientRect();
+    button.dispatchEvent(new MouseEvent("contextmenu", { bubbles: true, clientX, clientY }));
+  };
+  return html`<button
+    class="button small node-menu"
+    aria-haspopup="menu"
+    data-vscode-context=${nodeMenuContext(node)}
+    @click=${open}
+  >
+    ${say("More…")}
+  </button>`;
 }
 
 /** A node of a played log. */

@@ -59,6 +59,7 @@ export function actionButtons(
   all: readonly PanelAction[],
   target: Target,
   { picture, send }: InspectorScene,
+  more: TemplateResult | typeof nothing = nothing,
 ): TemplateResult | typeof nothing {
   const actions = offeredBy(picture.source, all);
   if (actions.length === 0) return nothing;
@@ -75,6 +76,7 @@ export function actionButtons(
           <i class=${`codicon codicon-${icon}`} aria-hidden="true"></i>${text}
         </button>`,
     )}
+    ${more}
   </div>`;
 }
 

@@ -1,6 +1,6 @@
 import { flightCaption } from "../flight-place.ts";
 import type { FlightPicture } from "../../protocol/protocol.ts";
-import { freePlace, type Box, type Point } from "../ring-layout.ts";
+import { freePlace, type Box } from "../ring-layout.ts";
 import { move, Pool, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
@@ -17,19 +17,16 @@ export class CaptionLayer {
   }
 
   draw(
-    points: ReadonlyMap<FlightPicture, Point>,
+    messages: ReadonlyMap<FlightPicture, Box>,
     isStill: boolean,
     space: { readonly width: number; readonly height: number },
     covered: () => readonly Box[],
   ): void {
-    const worth = [...points].filter(([flight]) => isWorthWords(flight, isStill));
+    const worth = [...messages].filter(([flight]) => isWorthWords(flight, isStill));
     if (worth.length === 0 || (!isStill && worth.length > mostInMotion)) return this.clear();
-    const taken = [...covered()];
-    // No text may cover a message either.
-    for (const { x, y } of points.values()) {
-      taken.push({ left: x - 9, top: y - 9, width: 18, height: 18 });
-    }
-    const placed = worth.flatMap(([flight, at]) => {
+    const taken = [...covered(), ...messages.values()];
+    const placed = worth.flatMap(([flight, { left, top, width, height }]) => {
+      const at = { x: left + width / 2, y: top + height / 2 };
       const text = flightCaption(flight);
       const size = { width: textWidth(text, "10.5px mono") + 4, height: 14 };
       const side = this.#captions.get(flight.id)?.side ?? 0;

@@ -2,10 +2,11 @@ import { unreachable, type Millis } from "../../../../raft/index.ts";
 import { flightPlace, isLostFlight, steppedPart } from "../flight-place.ts";
 import { nameIn } from "../../cluster/node-look.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
-import { pointOn, type LinkLane, type Point } from "../ring-layout.ts";
+import { pointOn, type Box, type LinkLane } from "../ring-layout.ts";
 import type { Say } from "../../../wording/index.ts";
-import { circle, cross, deadEnd } from "../../drawing/view/shapes.ts";
-import { move, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { circle, cross, square, tick } from "../../drawing/view/shapes.ts";
+import { move, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { entryChip, type EntryChip } from "./entry-chip.ts";
 
 /** How to draw a message. */
 export interface FlightLook {
@@ -13,6 +14,9 @@ export interface FlightLook {
   /** The part of the lane at which the link is cut; null if it is whole. */
   readonly cutAt: number | null;
   readonly isSmall: boolean;
+  /** The message is drawn as the entry that it carries. */
+  readonly hasChip: boolean;
+  readonly showsDetails: boolean;
   /** The message hops along an arrow that shows its whole way. */
   readonly isStepped: boolean;
   readonly isSelected: boolean;
@@ -22,71 +26,52 @@ export interface FlightLook {
   readonly say: Say;
 }
 
-/** How far the bar of a lost message stands ahead of it, in pixels. */
-const barAhead = 12;
+/** How far the bar of a lost message stands ahead of its edge, in pixels. */
+const barGap = 5;
 
-/** One message on the ring. Its shape shows the kind of message, its colour the sender's term. */
+/**
+ * One message on the ring. Its shape shows the kind of message, its colour the sender's term. It has only the
+ * elements that it shows, because a cluster at rest makes new messages all the time.
+ */
 export class FlightMark {
   readonly element = svg("g", { class: "flight", role: "button", tabindex: -1 });
-  readonly #way = svg("path", { class: "flight-way" });
   readonly #mover = svg("g");
-  readonly #halo = svg("path", { class: "flight-halo", d: circle(12) });
-  readonly #tail = svg("path", { class: "flight-tail" });
-  readonly #ahead = svg("path", { class: "flight-ahead" });
-  readonly #shape = svg("path", { class: "flight-shape" });
-  readonly #sign = svg("path", { class: "flight-sign" });
-  readonly #lost = svg("path", {
-    class: "flight-lost",
-    d: deadEnd(7),
-    transform: `translate(${barAhead} 0)`,
-  });
-  readonly #title = svg("title");
+  #bar: SVGElement | null = null;
+  #chip: EntryChip | null = null;
   #dressed: FlightPicture | null = null;
   #look: FlightLook | null = null;
+  /** The part of the lane from the middle of the message to its bar. */
+  #reachPart = 0;
   #opacity = "";
 
-  constructor() {
-    this.#mover.append(this.#halo, this.#tail, this.#ahead, this.#shape, this.#sign, this.#lost);
-    this.element.append(this.#title, this.#way, this.#mover);
-  }
-
-  /** Answers the place of the message; null if it is not visible. */
-  draw(flight: FlightPicture, look: FlightLook, time: number): Point | null {
-    const stop = look.cutAt === null ? null : stopBefore(look.cutAt, look.lane);
-    const place = flightPlace(flight, time, look.fadeMillis, stop);
+  /** Answers the space that the message covers; null if it is not visible. */
+  draw(flight: FlightPicture, look: FlightLook, time: number): Box | null {
+    const { lane, cutAt, isStepped, fadeMillis } = look;
+    const place = flightPlace(flight, time, fadeMillis, cutAt);
     show(this.element, place !== null);
     if (place === null) return null;
-    const { lane, isStepped } = look;
     if (flight !== this.#dressed || !isSameLook(look, this.#look)) this.#dress(flight, look);
-    const part = isStepped ? Math.min(steppedPart(place.part), stop ?? 1) : place.part;
-    // The receiver would cover the bar of a message that is lost as it arrives.
-    const point = pointOn(lane, place.isLost ? Math.min(part, stopBefore(1, lane)) : part);
-    move(this.#mover, point.x, point.y, lane.degrees);
-    show(this.#lost, place.isLost);
-    show(this.#ahead, !place.isLost);
+    // A message stops before a cut, and before a receiver that would cover its bar.
+    const isStopped = isLostFlight(flight) || (cutAt !== null && flight.end === null);
+    const stop = isStopped ? Math.max(0, (cutAt ?? 1) - this.#reachPart) : 1;
+    // A chip begins and ends clear of the nodes, so that its text can be read all the way.
+    const inset = this.#chip === null ? 0 : Math.min(0.4, 0.7 * this.#reachPart);
+    const part = isStepped ? steppedPart(place.part) : place.part;
+    const { x, y } = pointOn(lane, Math.min(stop, inset + part * (1 - 2 * inset)));
+    move(this.#mover, x, y);
+    if (this.#bar !== null) show(this.#bar, place.isLost);
     const opacity = place.isLost ? String(Math.round(place.strength * 50) / 50) : "";
     if (this.#opacity !== opacity) this.element.style.opacity = this.#opacity = opacity;
-    return point;
-  }
-
-  #drawWay({ lane, cutAt, isStepped }: FlightLook): void {
-    if (!isStepped) return set(this.#way, { d: "" });
-    const { from, along } = lane;
-    const to = pointOn(lane, cutAt ?? 1);
-    const barb = (side: number) =>
-      `${to.x - along.x * 6 - along.y * side} ${to.y - along.y * 6 + along.x * side}`;
-    const head = `M${barb(3.5)}L${to.x} ${to.y}L${barb(-3.5)}`;
-    set(this.#way, { d: `M${from.x} ${from.y}L${to.x} ${to.y}${head}` });
+    const { width = 18, height = 18 } = this.#chip ?? {};
+    return { left: x - width / 2, top: y - height / 2, width, height };
   }
 
   /** Draws all of the message except its place. */
   #dress(flight: FlightPicture, look: FlightLook): void {
     this.#dressed = flight;
     this.#look = look;
-    const { isSmall, isStepped, isSelected, lane, picture, say } = look;
-    this.#drawWay(look);
-    const isReply = flight.success !== null;
-    const size = isSmall ? 4.2 : 7.2;
+    const { isStepped, isSelected, lane, picture, say } = look;
+    this.#drawBody(flight, look);
     const nameOf = nameIn(picture);
     const label = say(
       "{0} from {1} to {2}, term {3}: {4}",
@@ -94,10 +79,10 @@ export class FlightMark {
       nameOf(flight.from),
       nameOf(flight.to),
       flight.term,
-      flight.label,
+      this.#chip === null ? flight.label : `${flight.label} (${this.#chip.element.textContent})`,
     );
     set(this.element, {
-      class: `flight${isReply ? " is-reply" : ""}${isSelected ? " is-selected" : ""}`,
+      class: `flight${flight.success === null ? "" : " is-reply"}${isSelected ? " is-selected" : ""}`,
       "data-flight": flight.id,
       "data-to": flight.to,
       "aria-label": label,
@@ -109,25 +94,44 @@ export class FlightMark {
       }),
     });
     this.element.style.setProperty("--term", termColour(flight.term));
-    setText(this.#title, label);
-    const reach = shapeSize(flight, size);
-    set(this.#tail, { d: `M${isSmall ? -10 : -26} 0H${-reach - 1}` });
-    const isPointed = ["RequestVote", "PreVote", "TimeoutNow", "ReadIndex"].includes(flight.kind);
-    set(this.#ahead, { d: isSmall || isStepped || isPointed ? "" : `M${reach + 3.5} -3l4 3l-4 3` });
-    set(this.#shape, { d: flightShape(flight, size) });
-    // Signs stand upright, whichever way the message goes.
-    const upright = `rotate(${-Math.round(lane.degrees * 10) / 10})`;
-    set(this.#sign, {
-      d: isSmall ? "" : flightSign(flight),
-      class: `flight-sign${isReply ? "" : " is-inside"}`,
-      transform: upright,
-    });
+    const way = isStepped ? [wayArrow(lane, look.cutAt ?? 1)] : [];
+    this.element.replaceChildren(svg("title", {}, label), ...way, this.#mover);
+  }
+
+  #drawBody(flight: FlightPicture, { lane, isSmall, hasChip, showsDetails }: FlightLook): void {
+    const { from, to, along, degrees } = lane;
+    const transform = `rotate(${Math.round(degrees)})`;
+    const path = (name: string, d: string) => svg("path", { class: name, d, transform });
+    const isHeartbeat = flight.kind === "AppendEntries" && flight.entries === 0;
+    const isRoutineReply = flight.kind === "AppendEntriesReply" && flight.success === true;
+    const isDot = isSmall || isHeartbeat || (isRoutineReply && !showsDetails);
+    const size = isDot ? 4 : 7.2;
+    const chip = (this.#chip = hasChip ? entryChip(flight) : null);
+    const reach =
+      chip === null ? size : (Math.abs(along.x) * chip.width + Math.abs(along.y) * chip.height) / 2;
+    this.#reachPart = (reach + barGap) / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
+    this.#bar = isLostFlight(flight) ? path("flight-lost", `M${reach + barGap} -7v14`) : null;
+    const hasTail = showsDetails && chip === null;
+    const hasSign = !isDot && flight.success !== null;
+    const parts = [
+      svg("circle", { class: "flight-halo", r: chip === null ? 11 : chip.width / 2 + 4 }),
+      hasTail ? path("flight-tail", `M${isSmall ? -10 : -26} 0H${-size - 1}`) : null,
+      chip?.element ?? path("flight-shape", flightShape(flight, size)),
+      hasSign ? svg("path", { class: "flight-sign", d: replySign(flight) }) : null,
+      this.#bar,
+    ];
+    this.#mover.replaceChildren(...parts.filter((part) => part !== null));
   }
 }
 
-/** Where a message stops so that its bar stands at this part of the lane. */
-function stopBefore(part: number, { from, to }: LinkLane): number {
-  return Math.max(0, part - barAhead / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y)));
+/** An arrow along the lane, up to this part of it. */
+function wayArrow(lane: LinkLane, part: number): SVGElement {
+  const { from, along } = lane;
+  const to = pointOn(lane, part);
+  const barb = (side: number) =>
+    `${to.x - along.x * 6 - along.y * side} ${to.y - along.y * 6 + along.x * side}`;
+  const head = `M${barb(3.5)}L${to.x} ${to.y}L${barb(-3.5)}`;
+  return svg("path", { class: "flight-way", d: `M${from.x} ${from.y}L${to.x} ${to.y}${head}` });
 }
 
 function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
@@ -135,6 +139,8 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
     look.lane === other?.lane &&
     look.cutAt === other.cutAt &&
     look.isSmall === other.isSmall &&
+    look.hasChip === other.hasChip &&
+    look.showsDetails === other.showsDetails &&
     look.isStepped === other.isStepped &&
     look.isSelected === other.isSelected &&
     look.say === other.say
@@ -142,10 +148,7 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
 }
 
 /** The shape of a message that travels to the right. */
-function flightShape(
-  { kind, entries }: Pick<FlightPicture, "kind" | "entries">,
-  size: number,
-): string {
+function flightShape({ kind, entries }: FlightPicture, size: number): string {
   switch (kind) {
     case "RequestVote":
     case "PreVote":
@@ -157,7 +160,7 @@ function flightShape(
     case "ReadIndexReply":
       return `M${size * 1.35} 0L${-size * 0.85} ${size * 1.15}L${-size * 0.85} ${-size * 1.15}Z`;
     case "AppendEntries":
-      return circle(entries === 0 ? size * 0.52 : size);
+      return entries === 0 ? circle(size) : square(size * 0.8, 2);
     case "AppendEntriesReply":
     case "InstallSnapshot":
     case "InstallSnapshotReply":
@@ -167,25 +170,8 @@ function flightShape(
   }
 }
 
-function shapeSize({ kind, entries }: FlightPicture, size: number): number {
-  return kind === "AppendEntries" && entries === 0 ? size * 0.52 : size;
-}
-
-/** The sign inside a message: what a reply says, or a bar for each entry. */
-function flightSign({
-  kind,
-  success,
-  entries,
-}: Pick<FlightPicture, "kind" | "success" | "entries">): string {
-  if (success !== null) {
-    // There is less room in the triangle of a vote.
-    if (kind !== "AppendEntriesReply") return success ? "M-2.4 0.2l1.6 1.7l2.7-3.2" : cross(1.7);
-    return success ? "M-3 0.3l2.1 2.2l3.9-4.6" : cross(2.5);
-  }
-  if (kind !== "AppendEntries") return "";
-  const bars = Math.min(entries, 3);
-  return Array.from({ length: bars }, (_, at) => {
-    const x = (at - (bars - 1) / 2) * 3.2;
-    return `M${x} -3v6`;
-  }).join("");
+/** A tick or a cross. There is less room for it in the triangle of a vote. */
+function replySign({ kind, success }: FlightPicture): string {
+  if (kind === "AppendEntriesReply") return success === true ? tick : cross(2.5);
+  return success === true ? "M-2.4 0.2l1.6 1.7l2.7-3.2" : cross(1.7);
 }

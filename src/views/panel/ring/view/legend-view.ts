@@ -1,6 +1,6 @@
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
-import { isPlayedByHand, isPlayedLog } from "../../protocol/source.ts";
+import { isPlayedLog } from "../../protocol/source.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { isLostFlight } from "../flight-place.ts";
 import { FlightMark } from "./flight-mark.ts";
@@ -17,11 +17,13 @@ export class LegendView implements View {
   readonly element = html("div", "legend");
   #drawn = "";
 
-  draw({ picture, strings }: PanelModel): void {
+  draw({ picture, strings, showsDetails }: PanelModel): void {
     if (picture === null) return;
     const say = sayIn(strings);
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
-    const rows = [messages(picture, term, say), nodes(picture, term, say)];
+    const signs = [...messages(picture, term, showsDetails, say), ...timer(picture, say)];
+    // The roles are written beside the nodes, so they need no legend by default.
+    const rows = showsDetails ? [signs, nodes(picture, term, say)] : [signs];
     const key = JSON.stringify([term, rows]);
     if (key === this.#drawn) return;
     this.#drawn = key;
@@ -29,7 +31,12 @@ export class LegendView implements View {
   }
 }
 
-function messages(picture: Picture, term: number, say: Say): readonly Meaning[] {
+function messages(
+  picture: Picture,
+  term: number,
+  showsDetails: boolean,
+  say: Say,
+): readonly Meaning[] {
   const { clock, timing } = picture;
   // While time goes on, a kind stays from one heartbeat to the next. Otherwise the legend would flicker.
   const since = clock.runs ? clock.time - 2 * timing.heartbeatMillis : Infinity;
@@ -50,14 +57,15 @@ function messages(picture: Picture, term: number, say: Say): readonly Meaning[] 
     end: null,
   };
   const kinds: readonly (readonly [string, FlightPicture])[] = [
-    [say("AppendEntries"), { ...plain, entries: 2 }],
     [say("heartbeat"), plain],
-    [say("RequestVote"), { ...plain, kind: "RequestVote" }],
+    [showsDetails ? say("AppendEntries") : say("entries"), { ...plain, entries: 1 }],
     [say("reply"), { ...plain, kind: "AppendEntriesReply", success: true }],
+    [showsDetails ? say("RequestVote") : say("vote request"), { ...plain, kind: "RequestVote" }],
+    [say("vote"), { ...plain, kind: "RequestVoteReply", success: true }],
   ];
   const shown = kinds
     .filter(([, flight]) => seen.has(signOf(flight)))
-    .map(([text, flight]): Meaning => [text, () => flightSign(flight, say)]);
+    .map(([text, flight]): Meaning => [text, () => flightSign(flight, showsDetails, say)]);
   return flights.some(isLostFlight) ? [...shown, [say("lost"), () => lostSign(term)]] : shown;
 }
 
@@ -72,16 +80,23 @@ function lostSign(term: number): SVGElement {
   return sign;
 }
 
-function signOf({ kind, success, entries }: FlightPicture): string {
-  return success === null ? `${kind} ${entries > 0}` : "reply";
+function signOf({ kind, entries }: FlightPicture): string {
+  return `${kind.replace("PreVote", "RequestVote")} ${entries > 0}`;
 }
 
-function flightSign(flight: FlightPicture, say: Say): SVGElement {
+function flightSign(flight: FlightPicture, showsDetails: boolean, say: Say): SVGElement {
   const mark = new FlightMark();
   const middle = { x: 10, y: 9 };
-  const degrees = flight.kind === "RequestVote" ? -90 : 0;
+  const degrees = flight.kind.startsWith("RequestVote") ? -90 : 0;
   const lane = { from: middle, to: middle, degrees, along: { x: 1, y: 0 } };
-  const still = { isSmall: false, isStepped: false, isSelected: false, fadeMillis: 1 };
+  const still = {
+    isSmall: false,
+    hasChip: false,
+    showsDetails,
+    isStepped: false,
+    isSelected: false,
+    fadeMillis: 1,
+  };
   mark.draw(flight, { lane, cutAt: null, ...still, picture: { members: [] }, say }, 0);
   for (const name of ["data-flight", "tabindex", "role", "aria-label"]) {
     mark.element.removeAttribute(name);
@@ -100,7 +115,6 @@ function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonl
   const down = isPlayedLog(source) ? say("stopped") : say("crashed");
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
-  const hasTimers = !source.isObserved && !isPlayedByHand(source) && up.length > 0;
   const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [
     [has("follower"), say("follower"), sign({})],
     [has("candidate"), say("candidate"), sign({ role: "candidate" })],
@@ -108,7 +122,6 @@ function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonl
     [up.length < all.length, down, sign({ isDown: true })],
     [isUnknown, say("role unknown"), doubt(false)],
     [isHearsay, say("known only from other nodes' lines"), doubt(true)],
-    [hasTimers, say("time left"), () => timerSign(term)],
   ];
   return meanings.filter(([isShown]) => isShown).map(([, ...meaning]) => meaning);
 }
@@ -120,11 +133,11 @@ function nodeSign(look: NodeLook): SVGElement {
   return sign.element;
 }
 
-function timerSign(term: number): SVGElement {
-  const timer = svg("path", { class: "timer", d: arc(6.5, 0.65) });
-  move(timer, 10, 9);
-  timer.style.setProperty("--term", termColour(term));
-  return timer;
+function timer({ nodes: all }: Picture, say: Say): readonly Meaning[] {
+  const sign = () =>
+    svg("path", { class: "timer", d: arc(6.5, 0.65), transform: "translate(10 9)" });
+  const hasTimers = all.some(({ electionDeadline }) => electionDeadline !== null);
+  return hasTimers ? [[say("election timer"), sign]] : [];
 }
 
 function item([text, sign]: Meaning): HTMLElement {

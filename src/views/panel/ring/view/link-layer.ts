@@ -11,6 +11,9 @@ import { Pool, setText, set, svg } from "../../drawing/view/svg.ts";
 import { configurationOf, shownLeaderIn } from "../../cluster/voting.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
+/** With more nodes, a line for every link would hide the messages. Only those of the leader are drawn. */
+const maxInMesh = 5;
+
 /** What was drawn last. */
 interface Drawn {
   readonly cutLinks: Picture["cutLinks"];
@@ -89,8 +92,10 @@ export class LinkLayer {
     set(this.#tears, { d: tears.join("") });
 
     const pairs = ids.flatMap((from, at) => ids.slice(at + 1).map((to) => ({ from, to })));
-    const isShown = ({ from, to }: Ends) =>
-      layout.kind === "full" || from === leader || to === leader;
+    const isDisturbed = (ends: Ends) =>
+      layout.kind === "full" && lookOfWay(wayOf(picture, ends)) !== "";
+    const isShown = (ends: Ends) =>
+      ids.length <= maxInMesh || ends.from === leader || ends.to === leader || isDisturbed(ends);
     const isAcross = ({ from, to }: Ends) => fields.get(from) !== fields.get(to);
     const lane = ({ from, to }: Ends, aside = 0) => {
       const { places, centre, radius } = layout;
@@ -155,11 +160,12 @@ class HullMark {
   /** Answers the place of the side's name. */
   draw({ nodes, isMajority }: Side, field: Box, members: number, say: Say): Box {
     const long = isMajority
-      ? say("majority {0}/{1}", nodes.length, members)
-      : say("minority {0}/{1}", nodes.length, members);
+      ? say("majority: {0} of {1}", nodes.length, members)
+      : say("minority: {0} of {1}", nodes.length, members);
     const widthOf = (text: string) => textWidth(text, "600 11.5px") + 14;
     // The name may reach a little into the gaps beside a narrow field.
-    const text = widthOf(long) <= field.width + 12 ? long : `${nodes.length}/${members}`;
+    const text =
+      widthOf(long) <= field.width + 12 ? long : say("{0} of {1}", nodes.length, members);
     const kind = isMajority ? " is-majority" : "";
     const { left, top, ...size } = field;
     set(this.#outline, { x: left, y: top, ...size, class: `hull${kind}` });

@@ -1,8 +1,11 @@
 import type { Ballot } from "../../../../run/history/index.ts";
 import {
   isHanging,
+  isSameButTimers,
   isStaleLeader,
+  isTermKnown,
   nodeLabel,
+  nodeMenuContext,
   shortTermOf,
   shownRoleText,
   roundedMillis,
@@ -35,6 +38,7 @@ export interface NodeScene {
   readonly layout: RingLayout;
   readonly isSelected: boolean;
   readonly isFocusable: boolean;
+  readonly showsDetails: boolean;
   readonly say: Say;
 }
 
@@ -49,10 +53,12 @@ interface Drawn extends Omit<NodeScene, "picture"> {
 
 function isSame(drawn: Drawn, before: Drawn | null): boolean {
   return (
-    drawn.node === before?.node &&
+    before !== null &&
+    isSameButTimers(drawn.node, before.node) &&
     drawn.layout === before.layout &&
     drawn.isSelected === before.isSelected &&
     drawn.isFocusable === before.isFocusable &&
+    drawn.showsDetails === before.showsDetails &&
     drawn.isStale === before.isStale &&
     drawn.blame === before.blame &&
     drawn.role === before.role &&
@@ -83,9 +89,9 @@ export class NodeMark {
   readonly #inner = svg("path", { class: "node-inner" });
   readonly #mark = svg("path", { class: "node-mark" });
   readonly #name = svg("text", { class: "node-name", ...words });
-  readonly #term = svg("text", { class: "node-term mono", ...words });
+  readonly #term = svg("text", { class: "node-term", ...words });
   readonly #title = svg("text", { class: "node-title", ...words });
-  readonly #sub = svg("text", { class: "node-sub mono", ...words });
+  readonly #sub = svg("text", { class: "node-sub", ...words });
   readonly #blame = new BlameMark(this.element, 8);
   #isShort = false;
   readonly #ballots: Pool<string, BallotMark>;
@@ -106,11 +112,21 @@ export class NodeMark {
 
   /** Draws all that does not depend on the time. */
   draw(node: NodePicture, at: Point, scene: NodeScene): void {
-    const { picture, layout, isSelected, isFocusable, say } = scene;
+    const { picture, layout, isSelected, isFocusable, showsDetails, say } = scene;
     const isStale = isStaleLeader(node, picture);
     const role = shownRoleText(node, picture, say);
     const blame = blameOf(node.id, picture);
-    const drawn = { node, layout, isSelected, isFocusable, isStale, blame, role, say };
+    const drawn = {
+      node,
+      layout,
+      isSelected,
+      isFocusable,
+      showsDetails,
+      isStale,
+      blame,
+      role,
+      say,
+    };
     if (isSame(drawn, this.#drawn)) return;
     this.#drawn = drawn;
     const { radius, kind } = layout;
@@ -130,12 +146,7 @@ export class NodeMark {
     const hangs = isHanging(node, picture);
     set(this.element, {
       class: nodeClasses(look) + (hangs ? " is-hanging" : "") + (isSelected ? " is-selected" : ""),
-      "data-vscode-context": JSON.stringify({
-        webviewSection: "node",
-        node: node.id,
-        nodeState: node.life,
-        preventDefaultContextMenuItems: true,
-      }),
+      "data-vscode-context": nodeMenuContext(node),
     });
     this.#label = nodeLabel(node, picture, say);
     this.element.style.setProperty("--term", termColour(node.currentTerm));
@@ -144,7 +155,7 @@ export class NodeMark {
     set(this.#outline, { d: outline });
     set(this.#inner, { d: inner ?? "" });
     // A recorded node has no timers. If it hangs, their track marks that.
-    const hasTrack = hangs || node.electionDeadline !== null || node.heartbeatDeadline !== null;
+    const hasTrack = hangs || (showsDetails && timerOf(node, picture, 0) !== null);
     set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
     set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
     this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
@@ -162,8 +173,8 @@ export class NodeMark {
 
   /** Draws what depends only on the time. */
   tick(node: NodePicture, scene: NodeScene, time: number): void {
-    const { picture, layout, say } = scene;
-    const timer = timerOf(node, picture, time);
+    const { picture, layout, showsDetails, say } = scene;
+    const timer = showsDetails || node.role !== "leader" ? timerOf(node, picture, time) : null;
     // While time goes on, the time left would be wrong before a screen reader has read it. So the
     // label leaves it out.
     const isStill = !picture.clock.runs && timer !== null;
@@ -174,7 +185,8 @@ export class NodeMark {
       d: timer === null ? "" : arc(this.#timerRadius(node, layout.radius), timer.part),
       class: `timer${isLow ? " is-low" : ""}`,
     });
-    if (layout.kind === "full") setText(this.#sub, timerText(node, picture, time, say));
+    if (showsDetails && layout.kind === "full")
+      setText(this.#sub, timerText(node, picture, time, say));
   }
 
   /** Puts the text beside the node at its place. Hides the text that found no place. */
@@ -196,23 +208,25 @@ export class NodeMark {
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
     const isSmall = radius < leastForSigns;
-    if (role === "candidate" && life === "running")
-      return isSmall ? radius * 1.16 + 3 : radius + 10;
-    return radius + (isSmall ? 4 : 7);
+    if (role === "candidate" && life === "running") return radius * 1.16 + (isSmall ? 3 : 5);
+    // The timer of a leader must clear the corners of its square.
+    return Math.max(radius + (isSmall ? 4 : 7), role === "leader" ? radius * 1.27 : 0);
   }
 
   #drawLarge(node: NodePicture, scene: NodeScene, mark: string | null): void {
     const { radius } = scene.layout;
-    const isCrowned = mark !== null && node.life === "running";
-    set(this.#mark, { d: mark ?? "", class: "node-mark" });
-    const isTight = radius < 27;
-    const isDown = node.life !== "running";
-    move(this.#mark, 0, isDown ? (isTight ? -11.5 : -14) : -radius * 0.48);
-    this.#write(node, scene, isTight ? 12 : 13);
-    set(this.#name, { y: isCrowned || isDown ? (isTight ? 4 : 5) : 1 });
-    setText(this.#term, shortTermOf(node));
-    set(this.#term, { y: isCrowned || isDown ? (isTight ? 15 : 18) : 15 });
-    textSize(this.#term, isTight ? 10 : 11);
+    const scale = radius / 29;
+    // A crown or a cross above the texts pushes them down.
+    const nameLine = (mark === null ? -1 : 4) * scale;
+    const transform = `translate(0 ${-radius * 0.48}) scale(${scale})`;
+    set(this.#mark, { d: mark ?? "", class: "node-mark", transform });
+    this.#write(node, scene, Math.min(14, 13 * scale));
+    set(this.#name, { y: nameLine });
+    const size = Math.min(13, Math.max(9.5, 10.5 * scale));
+    const term = scene.say("term {0}", isTermKnown(node) ? node.currentTerm : "?");
+    setText(this.#term, textWidth(term, `${size}px`) <= 1.6 * radius ? term : shortTermOf(node));
+    set(this.#term, { y: nameLine + 1.2 * size });
+    textSize(this.#term, size);
   }
 
   /** A small leader wears its crown on top, because inside the crown would cover its name. */
@@ -221,8 +235,11 @@ export class NodeMark {
     const hasTerm = layout.radius > 15;
     this.#write(node, scene, hasTerm ? 11 : 9.5);
     textSize(this.#term, 9);
-    set(this.#mark, { d: mark === crown ? crown : "", class: "node-mark is-on-top" });
-    move(this.#mark, 0, -layout.radius * 0.9 - 5);
+    set(this.#mark, {
+      d: mark === crown ? crown : "",
+      class: "node-mark is-on-top",
+      transform: `translate(0 ${-layout.radius * 0.9 - 5})`,
+    });
     set(this.#name, { y: hasTerm ? 0 : 4 });
     setText(this.#term, hasTerm ? (node.life === "running" ? shortTermOf(node) : "✕") : "");
     set(this.#term, { y: 10.5 });
@@ -253,7 +270,7 @@ export class NodeMark {
         const [dx, dy] = [there.x - at.x, there.y - at.y];
         const angle = Math.atan2(dy, dx);
         // In a small ring, the answer stands in the middle between the nodes, so that it covers no name.
-        const away = Math.min(layout.radius + 17, Math.hypot(dx, dy) / 2);
+        const away = Math.min(layout.radius * 1.16 + 14, Math.hypot(dx, dy) / 2);
         return [[peer, { ballot, x: away * Math.cos(angle), y: away * Math.sin(angle) }]];
       },
     );
@@ -283,7 +300,8 @@ function sizeIn(room: number, names: readonly string[], wanted: number): number 
 }
 
 /** Measures the text beside a node. */
-export function wordSizeOf(node: NodePicture, { picture, layout, say }: NodeScene): WordSize {
+export function wordSizeOf(node: NodePicture, scene: NodeScene): WordSize {
+  const { picture, layout, showsDetails, say } = scene;
   const isRunning = node.life === "running";
   const role = shownRoleText(node, picture, say);
   const title = textWidth(role, "600 12px");
@@ -292,24 +310,24 @@ export function wordSizeOf(node: NodePicture, { picture, layout, say }: NodeScen
   const sub =
     isRunning && node.logged === undefined
       ? node.role === "leader"
-        ? say("heartbeat {0}", "000 ms")
-        : say("{0} left", "000 ms")
+        ? say("heartbeat in {0}", "000 ms")
+        : say("timeout in {0}", "000 ms")
       : timerText(node, picture, 0, say);
   const isPlain = isRunning && node.role === "follower" && !isHanging(node, picture);
   const isAsking = isRunning && node.role === "candidate";
   return {
     id: node.id,
-    width: Math.max(title, textWidth(sub, "10.5px mono")),
+    ...(showsDetails && { width: Math.max(title, textWidth(sub, "10.5px")) }),
     titleWidth: title,
     ...(isAsking && { shortWidth: textWidth(shortOf(role), "600 12px") }),
     weight: isPlain ? 0 : isRunning ? 2 : 1,
-    away: layout.radius + (isAsking ? 25 : 12),
+    away: isAsking ? layout.radius * 1.16 + 9 : layout.radius + 12,
   };
 }
 
-/** The votes of `candidate · 2/3 votes`. The diamond already shows the role. */
+/** The role without its votes, which the ballots show too. */
 function shortOf(role: string): string {
-  return role.split(" · ").at(-1) ?? role;
+  return role.split(" · ")[0] ?? role;
 }
 
 /**

@@ -9,18 +9,12 @@ import {
   type NodePicture,
   type Picture,
 } from "../../protocol/protocol.ts";
-import {
-  laneOf,
-  isLowRing,
-  ringLayout,
-  type Box,
-  type Point,
-  type RingLayout,
-} from "../ring-layout.ts";
+import { laneOf, overlapsAny, ringLayout, type Box, type RingLayout } from "../ring-layout.ts";
 import { placeWords, type WordPlace } from "../word-places.ts";
 import { cutOn, sideLayout } from "../side-layout.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { CaptionLayer } from "./caption-layer.ts";
+import { flightPlace } from "../flight-place.ts";
 import { FlightMark, type FlightLook } from "./flight-mark.ts";
 import { html } from "../../drawing/view/html.ts";
 import { Lasso } from "./lasso.ts";
@@ -40,6 +34,7 @@ interface Drawn {
   readonly picture: Picture;
   readonly selection: PanelModel["selection"];
   readonly layout: RingLayout;
+  readonly showsDetails: boolean;
   readonly say: Say;
 }
 
@@ -84,11 +79,11 @@ export class RingView implements View {
   }
 
   draw(model: PanelModel, time: number): void {
-    const { picture, selection, strings, group } = model;
+    const { picture, selection, strings, group, showsDetails } = model;
     if (picture === null) return;
     this.#group = group;
     const before = this.#drawn;
-    const layout = this.#layoutOf(picture);
+    const layout = this.#layoutOf(picture, showsDetails);
     if (layout === null) return;
     const isSame =
       before !== null &&
@@ -99,11 +94,11 @@ export class RingView implements View {
       before.picture.source === picture.source &&
       before.selection === selection;
     const say = isSame ? before.say : sayIn(strings);
-    if (!isSame) this.#drawStill(picture, layout, selection, say);
-    const scene: NodeScene = { picture, layout, say, isSelected: false, isFocusable: false };
+    const scene = { picture, layout, showsDetails, say, isSelected: false, isFocusable: false };
+    if (!isSame) this.#drawStill(scene, selection);
     for (const node of picture.nodes) this.#nodes.get(node.id)?.tick(node, scene, time);
     this.#drawFlights(model, layout, time, say);
-    this.#drawn = { picture, selection, layout, say };
+    this.#drawn = { picture, selection, layout, showsDetails, say };
   }
 
   /** Moves the messages, and leaves all else as it was drawn last. */
@@ -111,12 +106,11 @@ export class RingView implements View {
     if (this.#drawn !== null) this.#drawFlights(model, this.#drawn.layout, time, this.#drawn.say);
   }
 
-  #layoutOf(picture: Picture): RingLayout | null {
+  #layoutOf(picture: Picture, showsDetails: boolean): RingLayout | null {
     const before = this.#drawn;
     const { members, cutLinks } = picture;
-    if (before?.picture.members === members && before.picture.cutLinks === cutLinks) {
-      return before.layout;
-    }
+    const isSame = before?.picture.members === members && before.picture.cutLinks === cutLinks;
+    if (isSame && before.showsDetails === showsDetails) return before.layout;
     this.#ways = new Map();
     this.#placed = "";
     const { width, height } = this.#size;
@@ -124,21 +118,16 @@ export class RingView implements View {
     const sides = sidesOf(picture).map(({ nodes }) => nodes);
     // The eye must follow nodes that move to their sides. After a resize, they are in place at once.
     this.#svg.classList.toggle("is-gliding", before !== null && !isMotionReduced());
-    return sideLayout(sides, width, height) ?? ringLayout(ids, width, height);
+    return sideLayout(sides, width, height) ?? ringLayout(ids, width, height, showsDetails ? 2 : 1);
   }
 
   /** Draws what stands still while time goes on. */
-  #drawStill(
-    picture: Picture,
-    layout: RingLayout,
-    selection: PanelModel["selection"],
-    say: Say,
-  ): void {
-    this.#svg.setAttribute("aria-label", say("Cluster"));
+  #drawStill(scene: NodeScene, selection: PanelModel["selection"]): void {
+    const { picture, layout, say } = scene;
+    set(this.#svg, { "aria-label": say("Cluster") });
     this.#links.draw(picture, layout, selection, say);
     const first = picture.nodes[0]?.id;
     const focused = this.#nodes.get(this.#focused ?? "") === undefined ? first : this.#focused;
-    const scene = { picture, layout, say, isSelected: false, isFocusable: false };
     const placed = picture.nodes.flatMap((node) => {
       const at = layout.places.get(node.id);
       return at === undefined ? [] : [[node.id, { node, at }] as const];
@@ -153,21 +142,22 @@ export class RingView implements View {
   #placeWords(nodes: readonly NodePicture[], scene: NodeScene): void {
     const { layout } = scene;
     const { taken } = this.#links;
-    // A low ring has room for few texts, so its followers have none.
-    const sizes = nodes
-      .map((node) => wordSizeOf(node, scene))
-      .filter(({ weight }) => weight > 0 || !isLowRing(this.#size.width, this.#size.height));
+    const sizes = nodes.map((node) => wordSizeOf(node, scene));
     const placed = JSON.stringify([sizes, taken, this.#size]);
     if (placed === this.#placed) return;
     this.#placed = placed;
-    this.#words = placeWords(sizes, layout, taken, this.#size);
+    const all = placeWords(sizes, layout, taken, this.#size);
+    // If only some followers had a text, they would seem to differ from the others.
+    const notFollowers = sizes.filter(({ weight }) => weight > 0);
+    this.#words =
+      all.size === sizes.length ? all : placeWords(notFollowers, layout, taken, this.#size);
     for (const { id } of nodes) {
       this.#nodes.get(id)?.write(this.#words.get(id), layout.places.get(id) ?? layout.centre);
     }
   }
 
   #drawFlights(
-    { picture, selection }: PanelModel,
+    { picture, selection, showsDetails }: PanelModel,
     layout: RingLayout,
     time: number,
     say: Say,
@@ -177,34 +167,38 @@ export class RingView implements View {
     const isStepped = isMotionReduced();
     const fadeMillis = lostShownIn(picture.source, picture.timing);
     const isStill = isStepped || !picture.clock.runs;
-    this.#svg.classList.toggle("is-still", isStill);
     const selected = selection?.kind === "message" ? selection.id : null;
-    const points = new Map<FlightPicture, Point>();
+    const boxes = new Map<FlightPicture, Box>();
     const focused = focusedFlight();
     const flights = picture.flights
       .slice(-mostFlights)
-      .filter(({ from, to }) => layout.places.has(from) && layout.places.has(to));
+      .filter(({ from, to }) => layout.places.has(from) && layout.places.has(to))
+      .filter((flight) => flightPlace(flight, time, fadeMillis) !== null);
+    const withChip = isSmall ? new Set() : firstWithEntry(flights, time);
+    const texts = [...[...this.#words.values()].map(({ box }) => box), ...this.#links.taken];
+    const look = { isSmall, isStepped, showsDetails, say, picture, fadeMillis };
     this.#flights.draw(
       flights.map((flight) => [flight.id, flight] as const),
       (mark, flight) => {
         const way = this.#way(flight, picture, layout);
         const isSelected = flight.id === selected;
-        const look = { ...way, isSmall, isStepped, isSelected, say, picture, fadeMillis };
-        const point = mark.draw(flight, look, time);
-        if (point !== null) points.set(flight, point);
+        const draw = (hasChip: boolean) =>
+          mark.draw(flight, { ...look, ...way, isSelected, hasChip }, time);
+        let box = draw(withChip.has(flight));
+        // In motion, a chip covers a text only for an instant.
+        if (isStill && box !== null && withChip.has(flight)) {
+          if (overlapsAny(box, texts)) box = draw(false);
+          else texts.push(box);
+        }
+        if (box !== null) boxes.set(flight, box);
       },
     );
     // If a message with the focus has arrived, its receiver gets the focus.
-    if (focused !== null && (!focused.isConnected || focused.style.display === "none")) {
+    if (focused?.isConnected === false) {
       this.#nodes.get(focused.dataset["to"] ?? "")?.focus();
     }
-    if (isSmall) return this.#captions.clear();
-    const words = [...this.#words.values()].map(({ box }) => box);
-    this.#captions.draw(points, isStill, this.#size, () => [
-      ...nodeBoxes(layout),
-      ...words,
-      ...this.#links.taken,
-    ]);
+    if (isSmall || !showsDetails) return this.#captions.clear();
+    this.#captions.draw(boxes, isStill, this.#size, () => [...nodeBoxes(layout), ...texts]);
   }
 
   /** The way of a message. It stays the same until the layout or the cuts change. */
@@ -241,6 +235,15 @@ export class RingView implements View {
       this.#focused = element.getAttribute("data-node");
     });
   }
+}
+
+/** For each link, the oldest message with entries that still travels. More chips would cover each other. */
+function firstWithEntry(flights: readonly FlightPicture[], time: number): Set<FlightPicture> {
+  const travelling = flights.filter(
+    (flight) => flight.entry !== undefined && flightPlace(flight, time)?.isLost === false,
+  );
+  const byLink = new Map(travelling.toReversed().map((each) => [`${each.from} ${each.to}`, each]));
+  return new Set(byLink.values());
 }
 
 function focusedFlight(): SVGElement | null {

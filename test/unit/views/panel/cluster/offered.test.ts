@@ -24,7 +24,7 @@ test("a student's own nodes have the tools that work with them, and no pause", (
   assert.deepEqual(offered, wanted);
   assert.deepEqual(
     nodeActions(node("n1"), live, say).map(({ text }) => text),
-    ["Crash", "Submit Here", "Read Here", "Isolate", "Output of All Nodes"],
+    ["Crash", "Submit Here", "Isolate"],
   );
 });
 

@@ -90,7 +90,7 @@ function texts(lines: readonly EventLine[]): readonly string[] {
   return lines.map(({ text }) => text);
 }
 
-test("a node offers all that can be done with it: transfer, reading and removal, too", () => {
+test("a node has three buttons, which are enabled as far as they can act", () => {
   const nodes = [
     holding("n1", 3, 3, { role: "leader", peers: {} }),
     holding("n2", 3, 3),
@@ -103,16 +103,8 @@ test("a node offers all that can be done with it: transfer, reading and removal,
       .map(({ command }) => command)
       .join(" ");
   };
-  const live = liveSource;
-  const files = "openNodeAccount openReplicatedLog followAccounts";
-  assert.equal(
-    offered("n2", live),
-    `crashNode submitEntryToNode readValue transferLeadership isolateNode timeOutNode ${files} removeNode`,
-  );
-  assert.equal(
-    offered("n1", live),
-    `crashNode submitEntryToNode readValue isolateNode ${files} removeNode`,
-  );
-  assert.equal(offered("n3", live), `restartNode isolateNode ${files} removeNode`);
-  assert.equal(offered("n2", stoppedSource), files, "the files are there after a stop");
+  assert.equal(offered("n2", liveSource), "crashNode submitEntryToNode isolateNode");
+  assert.equal(offered("n1", liveSource), "crashNode submitEntryToNode isolateNode");
+  assert.equal(offered("n3", liveSource), "restartNode isolateNode");
+  assert.equal(offered("n2", stoppedSource), "");
 });

@@ -122,6 +122,13 @@ test("a lost message stays where it was lost, and fades", () => {
   assert.equal(flightPlace(lost, 900), null);
 });
 
+test("a message to a crashed node is lost at that node, even if the network drops it at once", () => {
+  const dropped = flight(1, { sent: 0, arrival: 200, end: { time: 0, how: "down" } });
+  assert.deepEqual(flightPlace(dropped, 100), { part: 0.5, isLost: false, strength: 1 });
+  assert.deepEqual(flightPlace(dropped, 200), { part: 1, isLost: true, strength: 1 });
+  assert.equal(flightPlace({ ...dropped, arrival: null }, 10)?.part, 1);
+});
+
 test("a message on a cut link waits at the cut, and is lost there", () => {
   const waiting = flight(1, { sent: 0, arrival: 200 });
   const lost = { ...waiting, end: { time: 200, how: "cut" } } as const;

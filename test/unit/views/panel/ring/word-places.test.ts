@@ -63,8 +63,10 @@ test("all nodes of a small cluster have both lines", () => {
 });
 
 test("where there is little room, who matters more keeps its words", () => {
-  const { layout, words } = scene(9, 360, 300);
-  const space = { width: 360, height: 300 };
+  const space = { width: 280, height: 120 };
+  const { layout: ring, words } = scene(2, space.width, space.height);
+  const places = new Map(words.map(({ id }, at) => [id, { x: 95 + 90 * at, y: 80 }]));
+  const layout = { ...ring, places };
   const all = placeWords(words, layout, [], space);
   const without = words.find(({ id }) => all.get(id)?.lines !== 2);
   assert(without !== undefined, "there was room for all");

@@ -20,7 +20,7 @@ test("by default, the toolbar has the buttons of the lab, and the menu has the r
     [left, right].map((buttons) => buttons.map(({ label }) => label).join(", ")),
     ["Submit, Crash, Restart, Partition, Log Files", "Pause, 1×"],
   );
-  assert.equal(menu.flat().length, 14);
+  assert.equal(menu.flat().length, 15);
 });
 
 test("no crash, pause, speed, stop or visit to the past moves a button", () => {

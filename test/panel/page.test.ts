@@ -240,7 +240,7 @@ test("a run whose beginning is no longer kept says so where its timeline begins"
         assert.equal(await told.count(), 0);
         await tell({ ...opened, picture: { ...opened.picture, timeline } });
         await told.waitFor();
-        const why = "The 1234 events before this time are no longer kept.";
+        const why = "The first 1234 events are no longer kept.";
         assert.equal(await page.locator(".timeline-picture title", { hasText: why }).count(), 1);
       },
       { width },

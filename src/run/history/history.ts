@@ -141,7 +141,7 @@ export class History {
   }
 
   /** The overview of the run that the panel draws as its timeline. */
-  get timeline(): Pick<Timeline, "terms" | "marks" | "lanes" | "chapters"> {
+  get timeline(): Pick<Timeline, "leaders" | "marks" | "lanes" | "chapters"> {
     return this.#timeline;
   }
 

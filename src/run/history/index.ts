@@ -22,6 +22,6 @@ export {
 export { momentOfStatement } from "./statement-moment.ts";
 export { excerptOf, type Excerpt } from "./excerpt.ts";
 export { momentWorthSeeing } from "./worth-seeing.ts";
-export type { Chapter, Mark, MarkKind, Stretch, Timeline, TermSpan } from "./timeline.ts";
+export type { Chapter, Mark, MarkKind, Stretch, Timeline, LeaderSpan } from "./timeline.ts";
 export { NewestEvents } from "./newest-events.ts";
 export { runningRetention } from "./retention.ts";

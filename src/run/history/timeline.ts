@@ -1,11 +1,20 @@
 import { getOrInsert } from "../../platform/index.ts";
-import type { LogIndex, Millis, NodeId, Role, Term } from "../../raft/index.ts";
+import {
+  isQuorum,
+  type LogIndex,
+  type Millis,
+  type NodeId,
+  type Role,
+  type Term,
+} from "../../raft/index.ts";
 import type { Finding } from "../../rules/index.ts";
 import {
   beginning,
+  leaderIn,
   type ClusterView,
   type LoggedFact,
   type Moment,
+  type NodeView,
   type TraceEvent,
 } from "../../trace/index.ts";
 import { Growing } from "./growing.ts";
@@ -34,10 +43,13 @@ export interface Mark {
   readonly finding: Finding | null;
 }
 
-/** A term lasts until the next one begins. Term 0 is the time before the first term. */
-export interface TermSpan {
-  readonly term: Term;
+/** Who led from a time on, until the next span begins. Before the first span there was no leader. */
+export interface LeaderSpan {
   readonly from: Millis;
+  /** Null without a leader, however many elections fail. */
+  readonly leader: NodeId | null;
+  /** The leader's term; 0 without a leader, and if a played log does not give it. */
+  readonly term: Term;
 }
 
 /** The role and the term of a node from a time on, until its next stretch begins. */
@@ -77,23 +89,21 @@ const markLimit = 10_000;
 /** The state of a timeline at some moment. From it, `upTo` can rebuild the timeline as it was then. */
 export interface Cut {
   readonly seq: number;
-  readonly terms: number;
+  readonly leaders: number;
   readonly lanes: ReadonlyMap<NodeId, number>;
   readonly born: ReadonlySet<NodeId>;
   readonly lastOf: ReadonlyMap<MarkKind, Millis>;
-  readonly term: Term;
   readonly commitIndex: LogIndex;
 }
 
-/** An overview of the run: its terms, its important events, and the role of each node at any time. */
+/** An overview of the run: its leaders, its important events, and the role of each node at any time. */
 export class Timeline {
-  #terms = new Growing<TermSpan>();
+  #leaders = new Growing<LeaderSpan>();
   #marks = new Growing<Mark>();
   readonly #lanes = new Map<NodeId, Growing<Stretch>>();
   #chapters: readonly Chapter[] = [];
   #born = new Set<NodeId>();
   #lastOf = new Map<MarkKind, Millis>();
-  #term: Term = 0;
   #commitIndex: LogIndex = 0;
 
   /** `from` is the moment before the first event. */
@@ -109,20 +119,19 @@ export class Timeline {
   cut(seq: number): Cut {
     return {
       seq,
-      terms: this.#terms.end,
+      leaders: this.#leaders.end,
       lanes: new Map([...this.#lanes].map(([id, { end }]) => [id, end])),
       born: new Set(this.#born),
       lastOf: new Map(this.#lastOf),
-      term: this.#term,
       commitIndex: this.#commitIndex,
     };
   }
 
   /** A copy of the timeline as it was at that moment. */
-  upTo({ seq, terms, lanes, born, lastOf, term, commitIndex }: Cut): Timeline {
+  upTo({ seq, leaders, lanes, born, lastOf, commitIndex }: Cut): Timeline {
     const timeline = new Timeline(beginning);
     const marks = this.#marks.items.filter((mark) => mark.seq <= seq);
-    timeline.#terms = this.#terms.upTo(terms);
+    timeline.#leaders = this.#leaders.upTo(leaders);
     timeline.#marks = new Growing(marks, this.#marks.end - this.#marks.items.length);
     for (const [id, end] of lanes) {
       const lane = this.#lanes.get(id);
@@ -131,13 +140,12 @@ export class Timeline {
     timeline.#chapters = this.#chapters.filter((chapter) => chapter.seq <= seq);
     timeline.#born = new Set(born);
     timeline.#lastOf = new Map(lastOf);
-    timeline.#term = term;
     timeline.#commitIndex = commitIndex;
     return timeline;
   }
 
-  get terms(): Pick<Growing<TermSpan>, "items" | "since" | "end"> {
-    return this.#terms;
+  get leaders(): Pick<Growing<LeaderSpan>, "items" | "since" | "end"> {
+    return this.#leaders;
   }
 
   get marks(): Pick<Growing<Mark>, "items" | "since" | "end"> {
@@ -162,6 +170,7 @@ export class Timeline {
     if (event.kind === "testBegan") this.#beginTest(event);
     if (event.kind === "testEnded") this.#endTest(event);
     if (event.kind === "appeared") this.#endOthers(event);
+    if (after.nodes.size !== before.nodes.size) this.#noteLeader(event.time, after);
   }
 
   note(finding: Finding): void {
@@ -182,7 +191,7 @@ export class Timeline {
 
   /** Forgets everything that had ended by `time`. */
   forgetBefore(time: Millis): void {
-    this.#terms.forgetFirst(endedBy(this.#terms, time));
+    this.#leaders.forgetFirst(endedBy(this.#leaders, time));
     for (const lane of this.#lanes.values()) lane.forgetFirst(endedBy(lane, time));
     const kept = this.#marks.items.findIndex((mark) => mark.time >= time);
     this.#marks.forgetFirst(kept === -1 ? this.#marks.items.length : kept);
@@ -190,12 +199,10 @@ export class Timeline {
     if (first > 0) this.#chapters = this.#chapters.slice(first);
   }
 
-  /** A test has a new cluster, so terms and indices start again at 0. */
+  /** A test has a new cluster, so indices start again at 0. */
   #beginTest({ name, time, seq }: Extract<TraceEvent, { readonly kind: "testBegan" }>): void {
     this.#chapters = [...this.#chapters, { name, from: time, seq: seq + 1, end: null }];
-    if (this.#term > 0) this.#terms.push({ term: 0, from: time });
     this.#born = new Set();
-    this.#term = 0;
     this.#commitIndex = 0;
   }
 
@@ -220,15 +227,22 @@ export class Timeline {
     const node = view.nodes.get(id);
     if (node === undefined) return;
     const { currentTerm: term, role, life } = node;
-    if (term > this.#term) {
-      this.#term = term;
-      this.#terms.push({ term, from: time });
-    }
     const known = node.logged?.hasRole === false ? "unknown" : role;
     const what = life.kind === "running" ? known : "down";
     const lane = getOrInsert(this.#lanes, id, () => new Growing());
     const last = lane.newest;
-    if (last?.what !== what || last.term !== term) lane.push({ from: time, what, term });
+    if (last?.what === what && last.term === term) return;
+    lane.push({ from: time, what, term });
+    // A leader that adopts a newer term steps down with its next event. It has not won that term.
+    const isSteppingDown =
+      last?.what === "leader" && what === "leader" && node.logged === undefined;
+    if (!isSteppingDown) this.#noteLeader(time, view);
+  }
+
+  #noteLeader(from: Millis, view: ClusterView): void {
+    const { id: leader = null, currentTerm: term = 0 } = actingLeader(view) ?? {};
+    const last = this.#leaders.newest;
+    if (last?.leader !== leader || last.term !== term) this.#leaders.push({ from, leader, term });
   }
 
   /** Shows the node as down from now on, because it was removed or the next test does not have it. */
@@ -287,6 +301,17 @@ export class Timeline {
         return undefined;
     }
   }
+}
+
+/** The leader, unless it is stale: so many voters have a newer term that it can commit nothing more. */
+function actingLeader(view: ClusterView): NodeView | undefined {
+  const leader = leaderIn(view);
+  if (leader === undefined) return undefined;
+  const { configuration, currentTerm } = leader;
+  // A played log may give neither the term nor the voters.
+  if (currentTerm === 0 || configuration.voters.length === 0) return leader;
+  const mayFollow = (id: NodeId) => (view.nodes.get(id)?.currentTerm ?? 0) <= currentTerm;
+  return isQuorum(configuration, mayFollow) ? leader : undefined;
 }
 
 function markOfFact(fact: LoggedFact): MarkKind | undefined {

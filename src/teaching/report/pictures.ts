@@ -44,7 +44,7 @@ function widthOf(kind: PictureKind, { picture }: PictureRequest["opened"]): numb
   return isSmall ? ringWidth : pageWidth;
 }
 
-/** This many entries fit beside each other on a page. */
+/** At most this many entries fit beside each other on a page. */
 const logTableColumns = 24;
 
 /** Draws the figures of one run and numbers them. */
@@ -90,7 +90,9 @@ export class Figures {
     session.seek(seq);
     const update = session.nextUpdate();
     invariant(update?.kind === "opened", "a panel that knows nothing is told everything");
-    return update;
+    if (this.#options.hasOnlyLogs !== true) return update;
+    const { values: _, ...logTable } = update.picture.logTable;
+    return { ...update, picture: { ...update.picture, logTable } };
   }
 }
 
@@ -100,6 +102,8 @@ export interface FiguresOptions {
   readonly members: readonly Member[];
   readonly words: Words;
   readonly draw: Draw;
+  /** The run was made up from log files, so its state machines mean nothing. */
+  readonly hasOnlyLogs?: boolean;
 }
 
 function alternativeOf(kind: PictureKind, { say }: Words): string {

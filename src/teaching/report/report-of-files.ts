@@ -26,6 +26,7 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     members: rowsOf(lab),
     words,
     draw,
+    hasOnlyLogs: true,
   });
   const sections: readonly Section[] = [
     questionsSection(questions, say),

@@ -146,7 +146,7 @@ const pages: Readonly<Record<StopId, Page>> = {
         size,
       ),
       say(
-        "Each row is one node's log, and the number in a cell is the entry's term. The cell is hatched because the entry is not committed yet: it could still be lost.",
+        "Each row is one node's log, and the term stands above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
       ),
     ],
     section: "§5.3",
@@ -163,7 +163,7 @@ const pages: Readonly<Record<StopId, Page>> = {
         size,
       ),
       say(
-        "The bar in {0}'s row is its commit index, and has moved past entry {1}. The followers have the entry, but do not know yet that it is committed.",
+        "Entry {1} is filled now, and {0}'s commit index has reached it. The followers do not know yet that it is committed, so their state machines are still empty.",
         first,
         entry,
       ),
@@ -176,7 +176,7 @@ const pages: Readonly<Record<StopId, Page>> = {
     title: say("The followers learn that it is committed"),
     text: [
       say(
-        "Every AppendEntries carries the leader's commit index. All the bars have now moved past entry {0}, and every node has applied it.",
+        "Every AppendEntries carries the leader's commit index. Every node has now applied entry {0}, so x is 1 in all state machines.",
         entry,
       ),
       say("All nodes apply the same commands in the same order, so they all reach the same state."),
@@ -242,7 +242,7 @@ const pages: Readonly<Record<StopId, Page>> = {
         first,
       ),
       say(
-        "The empty entry before it is a no-op, which {0} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.",
+        "The entry before it is a no-op, an empty entry that {0} appended when it was elected. A leader counts replicas only for entries from its own term. Committing the no-op also commits all earlier entries.",
         second,
       ),
     ],

@@ -233,7 +233,7 @@ function eventsAfter(
 }
 
 function timelineAfter(before: TimelinePicture, change: TimelineChange): TimelinePicture {
-  const { start, forgotten, end, terms = [], marks = [], lanes = {} } = change;
+  const { start, forgotten, end, leaders = [], marks = [], lanes = {} } = change;
   const chapters = change.chapters ?? before.chapters;
   const all = { ...before.lanes };
   for (const [id, stretches] of Object.entries(lanes)) {
@@ -243,7 +243,7 @@ function timelineAfter(before: TimelinePicture, change: TimelineChange): Timelin
     start,
     forgotten,
     end,
-    terms: terms.length === 0 ? before.terms : since(start, [...before.terms, ...terms]),
+    leaders: leaders.length === 0 ? before.leaders : since(start, [...before.leaders, ...leaders]),
     marks:
       marks.length === 0
         ? before.marks

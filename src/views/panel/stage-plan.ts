@@ -74,8 +74,6 @@ export const narrowBelow = 520;
  * stands there.
  */
 const [leastForBoth, leastForWide] = [580, 880];
-/** The heights of the log table's legend and of its scroll bar. */
-const [tableLegendHeight, scrollHeight] = [24, 16];
 /** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
 /** The height of the prints and the variables if they stand side by side. */
@@ -204,11 +202,10 @@ function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): Sta
 }
 
 /** The height of the log table with all its rows. */
-function heightOfLogTable({ nodes, width }: StageRoom, isLow: boolean): number {
-  const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow });
+function heightOfLogTable({ nodes, width, showsDetails }: StageRoom, isLow: boolean): number {
+  const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow, showsDetails });
   const rows = Math.min(nodes, mostSingleRows);
-  const legend = shape.density === "narrow" ? 0 : tableLegendHeight;
-  return logTableHeight(shape, rows) + legend + scrollHeight;
+  return logTableHeight(shape, rows);
 }
 
 function heightWithout({ height, timeline }: StageRoom, { hasTimeline, hasLanes }: Saving): number {

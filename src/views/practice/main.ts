@@ -1,6 +1,5 @@
 import { render } from "lit";
 import { connectToHost } from "../frame/view/index.ts";
-import { hatchPatterns, logTableHatch, svg } from "../panel/view/index.ts";
 import { sayIn } from "../wording/index.ts";
 import { announcementOf, frameAnnouncement } from "./announcement.ts";
 import {
@@ -42,12 +41,7 @@ class Page {
   open(): void {
     this.#spoken.className = "visually-hidden";
     this.#spoken.role = "status";
-    const stripes = svg(
-      "svg",
-      { class: "stripes", "aria-hidden": "true" },
-      hatchPatterns(logTableHatch, 1.1),
-    );
-    document.body.append(this.#main, this.#spoken, stripes);
+    document.body.append(this.#main, this.#spoken);
     listenToInput(this.#main);
     window.addEventListener("resize", () => this.#draw());
     this.#main.addEventListener("scroll", () => this.#countHidden(), { capture: true });

@@ -1,107 +1,118 @@
-import { isEmpty, type LogTableCell } from "./model.ts";
-import type { LogTableShape } from "./shape.ts";
+import type { LogIndex } from "../../../raft/index.ts";
+import { noOpCommand } from "../protocol/protocol.ts";
+import {
+  isEmpty,
+  sliceColumns,
+  type LogTableCell,
+  type LogTableColumn,
+  type LogTableModel,
+} from "./model.ts";
 
-/** Where the columns stand, and which of them are wide enough for commands. */
+/** The columns that fit, and where they stand. */
 export interface LogTableColumns {
-  /**
-   * The left edge of each column. One more column follows the last entry, because nextIndex may
-   * point there.
-   */
+  /** Has only these columns. */
+  readonly model: LogTableModel;
+  /** The left edge of each column, and then the right edge of the last one. */
   readonly lefts: readonly number[];
   readonly widths: readonly number[];
-  readonly hasCommand: readonly boolean[];
+}
+
+export interface ColumnOptions {
+  readonly left: number;
+  readonly right: number;
+  /** The first index to show; null shows the end of the logs. */
+  readonly first: LogIndex | null;
+  readonly measure: (text: string, font: string) => number;
 }
 
 /** The approximate width of a character of the editor's font, as a part of the font size. */
 export const characterWidth = 0.62;
+export const commandSize = 12;
+/** As in the style sheet. */
+export const cellFonts = {
+  command: `700 ${commandSize}px mono`,
+  prefix: "10px mono",
+  noOp: "10px",
+};
+/** The least width of a cell that is not text, and the gap between its two texts. */
+export const [cellPadding, prefixGap] = [9, 4];
 
-/** The font sizes of the command and of the term, in a cell that shows both. */
-export const commandSize = 11;
-export const smallTermSize = 8.5;
+/** Stands for a no-op in a cell that is too narrow for the word. */
+export const noOpDot = "•";
 
-/** The space in a cell that is not text: at its sides, and between term and command. */
-const around = 14;
-/** The width of a column for a short command like `x=1`. */
-const usualCommand = 40;
-/** How many letters of a command a cell can show. The largest limit that lets all columns fit is used. */
-const mostLetters = [48, 24, 12] as const;
+const minColumnWidth = 22;
+/** A cell with a command looks cramped without this much more room. */
+const commandMargin = 9;
 
-/**
- * How many columns fit, not counting the empty column after the last entry, to which nextIndex may
- * point.
- */
-export function columnsThatFit(shape: LogTableShape, width: number): number {
-  const { left, right, least, commands } = shape;
-  const room = width - left - right - least;
-  const told = Math.min(commands, Math.floor(room / usualCommand));
-  const others = Math.floor((room - told * usualCommand) / least);
-  return Math.max(1, Math.min(200, told + others));
+/** Ways to save width, in the order in which they are used. If the last one is not enough, the table scrolls. */
+const savings = [
+  { namesNoOps: true, maxCommandWidth: 300 },
+  { namesNoOps: false, maxCommandWidth: 300 },
+  { namesNoOps: false, maxCommandWidth: 180 },
+  { namesNoOps: false, maxCommandWidth: 110 },
+] as const;
+
+/** How many columns fit if all are narrow. The page asks the host for this many. */
+export function maxColumns(width: number): number {
+  return Math.max(1, Math.min(200, Math.floor(width / minColumnWidth)));
 }
 
-/**
- * The width that each column wants for its commands. Long commands are cut, so that all columns fit
- * if possible. The inspector shows the whole command.
- */
-export function commandWidths(
-  columns: readonly (readonly LogTableCell[])[],
-  { left, right, least }: LogTableShape,
-  width: number,
-): readonly number[] {
-  let widths: readonly number[] = [];
-  for (const most of mostLetters) {
-    widths = columns.map((cells) => commandWidth(cells, most));
-    const all = widths.reduce((sum, wide) => sum + Math.max(wide, least), left + least + right);
-    if (all <= width) return widths;
+export function placeColumns(model: LogTableModel, options: ColumnOptions): LogTableColumns {
+  const { left, right, first } = options;
+  const room = Math.max(minColumnWidth, right - left);
+  let wanted: readonly number[] = [];
+  for (const saving of savings) {
+    wanted = model.columns.map((column) =>
+      Math.min(room, columnWidth(column, model, saving, options)),
+    );
+    if (countThatFit(wanted, room) === model.last) break;
   }
-  return widths;
-}
-
-/** The width at which each of these cells shows up to `most` letters of its command. */
-function commandWidth(cells: readonly LogTableCell[], most: number): number {
-  let widest = 0;
-  for (const cell of cells) {
-    if (isEmpty(cell)) continue;
-    const { kind, term, command } = cell;
-    const letters = Math.min(command.length, most) * commandSize;
-    const small = String(term).length + (kind === "conflicting" ? 1 : 0);
-    widest = Math.max(widest, (letters + small * smallTermSize) * characterWidth);
-  }
-  return Math.ceil(widest + around);
-}
-
-/**
- * Gives each column its place. Columns get the width of their commands while there is room: first
- * the chosen column, then the others from the newest to the oldest. Columns without that width show
- * only terms.
- */
-export function placeColumns(
-  shape: LogTableShape,
-  width: number,
-  wanted: readonly number[],
-  chosen: number | null = null,
-): LogTableColumns {
-  const { left, right, least, most, commands } = shape;
-  const widths = wanted.map(() => least);
-  const hasCommand = wanted.map(() => false);
-  let spare = width - left - right - (wanted.length + 1) * least;
-  const newestFirst = wanted.map((_, at) => wanted.length - 1 - at).filter((at) => at !== chosen);
-  const order =
-    chosen === null || wanted[chosen] === undefined ? newestFirst : [chosen, ...newestFirst];
-  for (const at of commands === 0 ? [] : order) {
-    const more = Math.max(0, (wanted[at] ?? least) - least);
-    if (more > spare && at === chosen) continue;
-    if (more > spare) break;
-    widths[at] = least + more;
-    hasCommand[at] = true;
-    spare -= more;
-  }
-  const plain = hasCommand.filter((has) => !has).length;
-  const wider = plain === 0 ? 0 : Math.max(0, Math.min(most - least, spare / (plain + 1)));
+  // No room stays empty after the last entry while earlier entries are out of sight.
+  const lastPage = wanted.length - countThatFit(wanted.toReversed(), room);
+  const from = first === null ? lastPage : Math.max(0, Math.min(lastPage, first - model.first));
+  const to = from + countThatFit(wanted.slice(from), room);
+  const widths = wanted.slice(from, to);
   const lefts = [left];
-  for (const [at, has] of hasCommand.entries()) {
-    const wide = (widths[at] ?? least) + (has ? 0 : wider);
-    widths[at] = wide;
-    lefts.push((lefts[at] ?? left) + wide);
+  for (const width of widths) lefts.push((lefts.at(-1) ?? left) + width);
+  return { model: sliceColumns(model, from, to), lefts, widths };
+}
+
+/** The text before a command. A cell gives its term if the term above it is another one, or if it has no command. */
+export function cellPrefix(cell: LogTableCell, column: LogTableColumn): string {
+  if (isEmpty(cell) || (cell.term === column.term && cell.command !== "")) return "";
+  return `t${cell.term}`;
+}
+
+function columnWidth(
+  column: LogTableColumn,
+  { first, rows }: LogTableModel,
+  { namesNoOps, maxCommandWidth }: (typeof savings)[number],
+  { measure }: ColumnOptions,
+): number {
+  const commandWidth = (command: string) => {
+    if (command === "") return 0;
+    if (command === noOpCommand) {
+      return namesNoOps ? measure(command, cellFonts.noOp) + 6 : measure(noOpDot, cellFonts.noOp);
+    }
+    return Math.min(maxCommandWidth, measure(command, cellFonts.command)) + commandMargin;
+  };
+  const widths = rows.map(({ cells }) => {
+    const cell = cells[column.index - first];
+    if (cell === undefined) return 0;
+    const prefix = cellPrefix(cell, column);
+    const prefixWidth = prefix === "" ? 0 : measure(prefix, cellFonts.prefix) + prefixGap;
+    return cellPadding + prefixWidth + commandWidth(cell.command);
+  });
+  // The index and the short name of the term stand above the column.
+  const headLength = Math.max(String(column.index).length, `t${column.term ?? ""}`.length);
+  return Math.ceil(Math.max(minColumnWidth, headLength * 7 + 5, ...widths));
+}
+
+function countThatFit(widths: readonly number[], room: number): number {
+  let sum = 0;
+  for (const [at, width] of widths.entries()) {
+    sum += width;
+    if (sum > room) return at;
   }
-  return { lefts, widths: [...widths, least], hasCommand };
+  return widths.length;
 }

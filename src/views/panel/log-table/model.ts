@@ -1,26 +1,18 @@
 import {
   invariant,
-  isJoint,
   isQuorum,
   type Configuration,
   type LogIndex,
   type NodeId,
   type Term,
 } from "../../../raft/index.ts";
-import {
-  isBugHunt,
-  type LogTablePicture,
-  type NodePicture,
-  type Picture,
-  type Source,
-} from "../protocol/protocol.ts";
+import type { LogTablePicture, NodePicture, Picture, RecentValues } from "../protocol/protocol.ts";
 import { isSavingKnown } from "../cluster/node-look.ts";
 import {
   configurationOf,
   hasNewerLog,
   isMajorityKnown,
   shownLeaderIn,
-  talliesOf,
   votersIn,
 } from "../cluster/voting.ts";
 
@@ -37,14 +29,11 @@ export interface LogTableModel {
   readonly rows: readonly LogTableRow[];
   /** The number of voters. */
   readonly count: number;
-  /** The number of copies that an entry needs at least; null if we do not know all members. */
-  readonly quorum: number | null;
-  /** An old and a new configuration count together, so an entry needs a majority of each (§6). */
-  readonly isJoint: boolean;
+  /** The lines of a played log may leave out copies and commits. */
+  readonly isLogged: boolean;
   /** The highest commitIndex of all nodes. */
   readonly commitIndex: LogIndex;
   readonly leader: NodePicture | null;
-  readonly hasEmptyEntry: boolean;
 }
 
 export interface LogTableColumn {
@@ -76,10 +65,11 @@ export interface LogTableRow {
   readonly cells: readonly LogTableCell[];
   /** The lowest commitIndex of the nodes in this row. */
   readonly commitIndex: LogIndex;
-  /**
-   * What the leader knows about this node. Null for the leader itself, for several nodes,
-   * without a leader, and while the table leaves these values out.
-   */
+  /** How many entries shorter than the reference log this log is. It is 0 unless a committed entry is missing. */
+  readonly behind: number;
+  /** Null if the node is down, if its state machine is unknown, and if the nodes of this row differ in it. */
+  readonly values: RecentValues | null;
+  /** What the leader knows about this node. Null for the leader itself, for several nodes, and without a leader. */
   readonly nextIndex: LogIndex | null;
   readonly matchIndex: LogIndex | null;
 }
@@ -129,8 +119,7 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
   const configuration = configurationOf(picture);
-  const hasPeers = selected !== null || needsPeers(picture.source);
-  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration, hasPeers };
+  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration, reference };
   const rows = rowsOf(scene, selected);
   return {
     first: logTable.first,
@@ -138,13 +127,19 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
     columns: columnsOf(scene),
     rows,
     count: votersIn(configuration).length,
-    quorum: isMajorityKnown(picture)
-      ? Math.max(...talliesOf(configuration, () => false).map(({ needed }) => needed))
-      : null,
-    isJoint: isJoint(configuration),
+    isLogged: nodes.some(({ logged }) => logged !== undefined),
     commitIndex,
     leader,
-    hasEmptyEntry: logTable.hasEmptyEntry === true,
+  };
+}
+
+/** The model with only the columns from position `from` to just before position `to`. */
+export function sliceColumns(model: LogTableModel, from: number, to: number): LogTableModel {
+  return {
+    ...model,
+    first: model.first + from,
+    columns: model.columns.slice(from, to),
+    rows: model.rows.map((row) => ({ ...row, cells: row.cells.slice(from, to) })),
   };
 }
 
@@ -176,13 +171,7 @@ interface Scene {
   readonly commitIndex: LogIndex;
   readonly leader: NodePicture | null;
   readonly configuration: Configuration;
-  /** Whether the leader's nextIndex and matchIndex are shown. */
-  readonly hasPeers: boolean;
-}
-
-/** A lesson may speak of nextIndex and matchIndex, and a bug may be in them. They only distract a newcomer. */
-function needsPeers(source: Source): boolean {
-  return (source.lesson !== undefined && !source.isGuided) || isBugHunt(source);
+  readonly reference: NodePicture | undefined;
 }
 
 function columnsOf(scene: Scene): readonly LogTableColumn[] {
@@ -294,11 +283,23 @@ function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonl
   return [...sorted.slice(0, mostGroups - 1), sorted.slice(mostGroups - 1).flat()];
 }
 
+function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): number {
+  // The lines of a played log may not show all entries of a node.
+  if (node.logged !== undefined || node.lastLogIndex >= commitIndex) return 0;
+  return Math.max(commitIndex, reference?.lastLogIndex ?? 0) - node.lastLogIndex;
+}
+
+function sharedValues({ picture }: Scene, nodes: readonly NodePicture[]): RecentValues | null {
+  const all = nodes.map(({ id }) => picture.logTable.values?.[id]);
+  const areSame = new Set(all.map((values) => JSON.stringify(values))).size === 1;
+  return areSame ? (all[0] ?? null) : null;
+}
+
 function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {
   const [node] = nodes;
   invariant(node !== undefined, "a row is of at least one node");
   const isSingle = nodes.length === 1;
-  const peer = isSingle && scene.hasPeers ? scene.leader?.peers?.[node.id] : undefined;
+  const peer = isSingle ? scene.leader?.peers?.[node.id] : undefined;
   const isPeer = peer !== undefined && node.id !== scene.leader?.id;
   return {
     key: isSingle ? node.id : `${nodes.length} like ${node.id}`,
@@ -306,6 +307,8 @@ function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {
     nodes,
     cells: cellsOf(scene, node),
     commitIndex: Math.min(...nodes.map((each) => each.commitIndex)),
+    behind: entriesBehind(scene, node),
+    values: sharedValues(scene, nodes),
     nextIndex: isPeer ? peer.nextIndex : null,
     matchIndex: isPeer ? peer.matchIndex : null,
   };

@@ -1,5 +1,7 @@
 import { unreachable } from "../../../raft/index.ts";
 import { isEmpty, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
+import { loggedIndexes, missingLogText } from "../cluster/logged-node.ts";
+import type { RecentValues } from "../protocol/protocol.ts";
 import type { Say } from "../../wording/index.ts";
 
 /** What a screen reader says of a cell: `index 13, x=1, term 3, on node1: uncommitted`. */
@@ -27,6 +29,37 @@ export function cellLabel(
     name,
     words.join(", "),
   );
+}
+
+/** The note after a row's last entry, longest form first; none if all is well with the node. */
+export function rowNotes({ node, nodes, cells, behind }: LogTableRow, say: Say): readonly string[] {
+  if (node.logged !== undefined) {
+    const missing = node.logged.isHearsay ? [missingLogText(say)] : [];
+    const parts = [...loggedIndexes(node.logged, say), ...missing];
+    return parts.map((_, at) => parts.slice(at).join(" · "));
+  }
+  const areAlike = nodes.every(
+    ({ life, lastLogIndex }) => life === node.life && lastLogIndex === node.lastLogIndex,
+  );
+  if (!areAlike) return [say("logs differ")];
+  const lag = behind === 0 ? [] : [say("{0} behind", behind)];
+  const differs = cells.some(({ kind }) => kind === "conflicting");
+  const notes = differs ? [say("log differs"), say("differs")] : lag;
+  if (node.life === "running") return notes;
+  const down = node.life === "failed" ? say("failed") : say("crashed");
+  return [...notes.map((text) => `${down}, ${text}`), down];
+}
+
+/** The values of a state machine, longest form first. The shorter forms keep the values that were set last. */
+export function valuesTexts({ texts, isComplete }: RecentValues, say: Say): readonly string[] {
+  if (texts.length === 0) return [isComplete ? say("empty") : "…"];
+  return texts.map((_, dropped) => {
+    const kept = texts
+      .slice(0, texts.length - dropped)
+      .toSorted()
+      .join(", ");
+    return isComplete && dropped === 0 ? kept : `${kept} …`;
+  });
 }
 
 /** A number, and then the command of an entry. An entry that a scenario starts with has none to show. */

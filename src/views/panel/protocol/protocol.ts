@@ -9,7 +9,7 @@ import type {
   Timing,
 } from "../../../raft/index.ts";
 import type { SourcePlace } from "../../../rules/index.ts";
-import type { Ballot, Chapter, MarkKind, Stretch, TermSpan } from "../../../run/history/index.ts";
+import type { Ballot, Chapter, MarkKind, Stretch, LeaderSpan } from "../../../run/history/index.ts";
 import type { Member } from "../../../cluster/index.ts";
 import type { Strings, CitedSentence, Outlook } from "../../wording/index.ts";
 import type { Disturbance, FigureRule, LoggedNode, OriginalMessage } from "../../../trace/index.ts";
@@ -273,8 +273,19 @@ export interface LogTablePicture {
   readonly commands: readonly string[];
   /** The commands of nodes whose entry differs from the one that counts. */
   readonly others: readonly OtherCommand[];
-  /** One of `commands` stands for a leader's empty entry. */
-  readonly hasEmptyEntry?: true;
+  /** The state machine of each running node. Missing for another program, whose state machine is unknown. */
+  readonly values?: Readonly<Record<NodeId, RecentValues>>;
+}
+
+/** Stands in the log table for the command of the entry with which a leader begins its term. */
+export const noOpCommand = "no-op";
+
+/** The values that a state machine has set last. */
+export interface RecentValues {
+  /** Such as `x: 2`, newest first. */
+  readonly texts: readonly string[];
+  /** False if the state machine may have further names. */
+  readonly isComplete: boolean;
 }
 
 /** The command in one node's entry, with at most 40 characters. */
@@ -290,8 +301,8 @@ export interface TimelinePicture {
   /** How many earlier events were dropped. The user can no longer travel to them. */
   readonly forgotten: number;
   readonly end: Millis;
-  /** Oldest first; a term lasts until the next begins. */
-  readonly terms: readonly TermSpan[];
+  /** Oldest first; each lasts until the next begins. A leader is given by its name, since it may have left the cluster. */
+  readonly leaders: readonly LeaderSpan[];
   /** Oldest first. If there would be too many marks, one commit mark stands for several commits. */
   readonly marks: readonly MarkPicture[];
   /** The stretches of each node, oldest first. Each one lasts until the next begins. */

@@ -6,8 +6,8 @@ import { momentTime } from "../cluster/moment-time.ts";
 export const markOrder = [
   "finding",
   "branch",
-  "crash",
   "leader",
+  "crash",
   "election",
   "restart",
   "cut",
@@ -35,15 +35,21 @@ export function thinned(
   for (const time of bookmarks) take(Math.round(at(time) - left));
   const kept: PlacedMark[] = [];
   for (const kind of markOrder) {
+    const droppedLeaders: number[] = [];
     for (const mark of marks) {
       if (mark.kind !== kind) continue;
       const x = at(mark.time);
       if (x < left || x > right) continue;
       const place = Math.round(x - left);
-      if (taken[place] === 1) continue;
+      if (taken[place] === 1) {
+        if (kind === "leader") droppedLeaders.push(place);
+        continue;
+      }
       kept.push({ mark, x });
       take(place);
     }
+    // A lesser mark must not stand where a leader's mark had no room.
+    for (const place of droppedLeaders) take(place);
   }
   return kept.toSorted((one, other) => one.x - other.x);
 }

@@ -1,5 +1,5 @@
 import type { Millis } from "../../../raft/index.ts";
-import type { Stretch, TermSpan } from "../../../run/history/index.ts";
+import type { Stretch } from "../../../run/history/index.ts";
 import {
   isGoingOn,
   type ClockPicture,
@@ -13,16 +13,20 @@ export interface TimeSpan {
   readonly to: Millis;
 }
 
+/** The run from its kept beginning to its newest time. */
+export function elapsedSpan({ start, end }: TimelinePicture, clock: ClockPicture): TimeSpan {
+  return { from: start, to: Math.max(end, clock.end, start + 1) };
+}
+
 /**
- * The time that the upper part of the timeline shows: the whole run. While the run goes on, this part ends
+ * The time that the bar above the lanes shows: the whole run. While the run goes on, this part ends
  * at a round time in the future. So it fills up, and its scale changes only now and then.
  */
 export function wholeSpan(
   timeline: TimelinePicture,
   { clock, source }: Pick<Picture, "clock" | "source">,
 ): TimeSpan {
-  const from = timeline.start;
-  const end = Math.max(timeline.end, clock.end, from + 1);
+  const { from, to: end } = elapsedSpan(timeline, clock);
   if (!isGoingOn(source)) return { from, to: end };
   const length = Math.max(end - from, 5000);
   const step = roundStep(length / 8);
@@ -206,17 +210,4 @@ export function lanePieces(
     });
   }
   return pieces;
-}
-
-export interface TermBand extends TimeSpan {
-  readonly term: number;
-}
-
-export function termBands(terms: readonly TermSpan[], { from, to }: TimeSpan): readonly TermBand[] {
-  return terms.flatMap((span, at): readonly TermBand[] => {
-    const end = terms[at + 1]?.from ?? to;
-    return span.term === 0 || end <= from || span.from >= to
-      ? []
-      : [{ term: span.term, from: Math.max(from, span.from), to: Math.min(to, end) }];
-  });
 }

@@ -2,8 +2,7 @@
 // file is loaded.
 export { momentTime } from "../cluster/moment-time.ts";
 export { sayIn, timeText, type Say } from "../../wording/index.ts";
-export { characterWidth, columnsThatFit, commandSize } from "../log-table/columns.ts";
-export { logTableShape } from "../log-table/shape.ts";
+export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { loading, modelAfter, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
 export { nodeLabel } from "../cluster/node-look.ts";
@@ -21,7 +20,7 @@ export {
   type TimeSpan,
 } from "../timeline/model.ts";
 export { hatchPatterns } from "../drawing/view/hatch.ts";
-export { CellMark, logTableHatch, type CellSize } from "../log-table/view/cell.ts";
+export { CellMark } from "../log-table/view/cell.ts";
 export { LogTableView } from "../log-table/view/log-table-view.ts";
 export { LegendView } from "../ring/view/legend-view.ts";
 export { isMotionReduced } from "../drawing/view/motion.ts";

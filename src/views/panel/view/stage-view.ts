@@ -11,7 +11,6 @@ import { RingView } from "../ring/view/ring-view.ts";
 import { setText } from "../drawing/view/svg.ts";
 import { sayIn } from "../../wording/index.ts";
 import { StatusView } from "../toolbar/view/status-view.ts";
-import { TimelineLegend } from "../timeline/view/legend.ts";
 import { loadOf, timelineShape } from "../timeline/view/shape.ts";
 import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
@@ -33,7 +32,6 @@ export class StageView implements View {
   readonly #logTable: LogTableView;
   readonly #timeline: TimelineView;
   readonly #legend = new LegendView();
-  readonly #timelineLegend = new TimelineLegend();
   readonly #heading = html("h1", "visually-hidden");
   readonly #parts: readonly View[];
   readonly #regions: Readonly<Record<"ring" | "logTable" | "timeline", HTMLElement>>;
@@ -44,7 +42,6 @@ export class StageView implements View {
   #plan: StagePlan | null = null;
   #planned = "";
   #height = 0;
-  #legendHeight = 0;
   #headHeight = { width: 0, height: 0 };
 
   constructor(surroundings: ViewContext, { onResize, toggleDetails }: StageHandlers) {
@@ -65,7 +62,6 @@ export class StageView implements View {
       this.#toolbar,
       this.#logTable,
       this.#timeline,
-      this.#timelineLegend,
       this.#legend,
       this.#ring,
       group,
@@ -73,12 +69,7 @@ export class StageView implements View {
     this.#regions = {
       ring: html("section", "region ring-region", this.#ring.element, this.#legend.element),
       logTable: html("section", "region log-table-region", this.#logTable.element),
-      timeline: html(
-        "section",
-        "region timeline-region",
-        this.#timeline.element,
-        this.#timelineLegend.element,
-      ),
+      timeline: html("section", "region timeline-region", this.#timeline.element),
     };
     const pictures = [
       [this.#regions.ring, "cluster"],
@@ -168,8 +159,8 @@ export class StageView implements View {
       isSlide: isSlide(),
       focus: picture.beat?.focus ?? null,
       timeline: {
-        lanes: timelineShape(load, width, false).height + 1 + this.#legendHeight,
-        run: timelineShape(load, width, true).height + 1 + this.#legendHeight,
+        lanes: timelineShape(load, width, false).height + 1,
+        run: timelineShape(load, width, true).height + 1,
       },
     };
     const planned = JSON.stringify(room);
@@ -203,9 +194,6 @@ export class StageView implements View {
       before.width === width && taken < before.height && taken > before.height - 25;
     this.#headHeight = { width, height: isLineLess ? before.height : taken };
     this.#height = height;
-    // The legend has no height while the timeline is left out, but the plan needs that height.
-    if (this.#plan?.hasTimeline !== false)
-      this.#legendHeight = this.#timelineLegend.element.offsetHeight;
     this.#toolbar.resize(width);
     this.#arrange();
     this.#fit();
@@ -229,7 +217,7 @@ export class StageView implements View {
       (picture?.source.lesson !== undefined && this.#plan.ring === "beside");
     const isFull = isShort || (isSlide() && this.#plan.ring === "beside");
     const isNarrow = clientWidth < narrowBelow && !isFull;
-    this.#logTable.resize(clientWidth, { isNarrow, isLow });
+    this.#logTable.resize(clientWidth, { isNarrow, isLow, hasRing: this.#plan.ring !== "none" });
     this.#timeline.resize(timeline.clientWidth, !hasLanes);
   }
 }

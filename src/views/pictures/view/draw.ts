@@ -30,10 +30,10 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
   switch (kind) {
     case "cluster":
       return picture.members.length > mostInRing
-        ? logsPicture(model, still, width)
+        ? logsPicture(model, width)
         : clusterPicture(model, still, width);
     case "logs":
-      return logsPicture(model, still, width);
+      return logsPicture(model, width);
     case "time":
       return timePicture(still, sayIn(strings), width, span);
     default:

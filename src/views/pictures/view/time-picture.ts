@@ -124,9 +124,10 @@ function usualSpan({ timeline, timing, clock }: Picture): TimeSpan {
 function shapeOf({ nodes }: Picture, width: number): TimelineShape {
   const lane = nodes.length > mostHighLanes ? lowLane : laneHeight;
   const lanesEnd = top + nodes.length * lane;
+  const height = lanesEnd + 24;
   const unused = { chapters: 0, marks: 0, band: 0, bandHeight: 0 };
   const form = { isNarrow: false, isDense: false, isPaper: true };
-  const sides = { left: 64, right: width - 14, width, height: lanesEnd + 24 };
+  const sides = { left: 64, right: width - 14, width, height, pictureHeight: height };
   return { ...unused, ...form, ...sides, lanes: top, lane, lanesEnd };
 }
 

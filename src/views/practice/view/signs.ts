@@ -1,11 +1,5 @@
 import { html, type TemplateResult } from "lit";
-import {
-  CellMark,
-  NodeSign,
-  termColour,
-  type CellSize,
-  type NodeLook,
-} from "../../panel/view/index.ts";
+import { CellMark, NodeSign, termColour, type NodeLook } from "../../panel/view/index.ts";
 import type { BoardEntry, BoardNode } from "../board.ts";
 
 // The signs of the cluster panel for nodes and entries, in larger sizes.
@@ -23,27 +17,28 @@ export function nodeSignView(node: BoardNode): TemplateResult {
   </svg>`;
 }
 
-/** An entry is solid if it is committed, striped if it is not, and tinted if the board does not tell. */
+interface EntrySize {
+  readonly width: number;
+  readonly height: number;
+  /** The entry is wide enough to show its command. */
+  readonly hasCommand: boolean;
+}
+
+/** An entry is filled if it is committed, dashed if it is not, and tinted if the board does not tell. */
 export function entrySignView(
   { term, text }: BoardEntry,
   isCommitted: boolean | null,
-  size: CellSize,
+  { width, height, hasCommand }: EntrySize,
   tip = "",
 ): TemplateResult {
   const mark = new CellMark();
   const kind = isCommitted === null ? "onDisk" : isCommitted ? "committed" : "uncommitted";
-  mark.draw(
-    { kind, term, command: text, isApplied: false, isSaved: true, isBroken: false },
-    size,
-    false,
-  );
+  // Puzzles are about terms, so a term without a command gets the large letters.
+  const [prefix, command] = hasCommand && text !== "" ? [String(term), text] : ["", String(term)];
+  mark.draw({ kind, term, prefix, command, width, height });
   mark.label(tip);
   for (const name of ["role", "tabindex"]) mark.element.removeAttribute(name);
-  return html`<svg
-    class="entry-sign"
-    viewBox=${`0 0 ${size.width} ${size.height}`}
-    aria-hidden="true"
-  >
+  return html`<svg class="entry-sign" viewBox=${`0 0 ${width} ${height}`} aria-hidden="true">
     ${mark.element}
   </svg>`;
 }

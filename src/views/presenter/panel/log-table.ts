@@ -1,8 +1,10 @@
 import { isStartEntry, shortened, type Member } from "../../../cluster/index.ts";
 import { entriesThatCount, entryHeldBy, type Moment } from "../../../run/history/index.ts";
-import type { LogTablePicture, OtherCommand } from "../../panel/index.ts";
+import { noOpCommand, type LogTablePicture, type OtherCommand } from "../../panel/index.ts";
 import { lastIndex, type Entry, type LogIndex } from "../../../raft/index.ts";
+import { isObserved } from "../../../trace/index.ts";
 import { entryText, type Words } from "../../wording/sentences/index.ts";
+import { recentValues } from "./recent-values.ts";
 
 /** The part of the logs that a panel can show. */
 export interface LogTableWindow {
@@ -27,7 +29,7 @@ export function logTablePicture(
   const first = Math.max(1, wanted === null ? last - columns + 1 : Math.min(wanted, last));
   const to = Math.min(last, first + columns - 1);
   const textOf = (entry: Entry) =>
-    entry.kind === "noOp" ? words.say("empty") : shortened(entryText(entry, words), commandLength);
+    entry.kind === "noOp" ? noOpCommand : shortened(entryText(entry, words), commandLength);
   const commandOf = (entry: Entry | undefined, index: LogIndex) =>
     entry === undefined || isStartEntry(entry, index) ? "" : textOf(entry);
   /**
@@ -58,13 +60,12 @@ export function logTablePicture(
     return [id, terms] as const;
   });
   const commands = counted.map((entry, at) => commandOf(entry, first + at));
-  const hasEmptyEntry = counted.some((entry) => entry?.kind === "noOp");
   return {
     first,
     last,
     rows: Object.fromEntries(rows),
     commands,
     others,
-    ...(hasEmptyEntry && { hasEmptyEntry }),
+    ...(!isObserved(moment) && { values: recentValues(moment) }),
   };
 }

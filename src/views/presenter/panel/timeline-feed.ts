@@ -1,4 +1,4 @@
-import type { History, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
+import type { History, LeaderSpan, Mark, Stretch, Timeline } from "../../../run/history/index.ts";
 import type { MarkPicture, TimelineChange, TimelinePicture } from "../../panel/index.ts";
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
@@ -13,7 +13,7 @@ export class TimelineFeed {
   readonly #words: Words;
   readonly #pictures = new WeakMap<Mark, MarkPicture>();
   readonly #lanes = new Map<NodeId, number>();
-  #terms = 0;
+  #leaders = 0;
   #marks = 0;
   #chapters: Timeline["chapters"] = [];
   #start: Millis = 0;
@@ -35,7 +35,7 @@ export class TimelineFeed {
       start: start.time,
       forgotten: start.seq,
       end,
-      terms: thinned(timeline.terms.items, mostMarks, ({ from }) => from, apart),
+      leaders: this.#named(timeline.leaders.items),
       marks: this.#seenMarks(timeline.marks.items, apart),
       lanes: Object.fromEntries(lanes),
       ...(timeline.chapters.length === 0 ? {} : { chapters: timeline.chapters }),
@@ -45,7 +45,7 @@ export class TimelineFeed {
   /** What is new since the last call; undefined if nothing is. */
   change(): TimelineChange | undefined {
     const { timeline, start, end } = this.#history;
-    const terms = timeline.terms.since(this.#terms);
+    const leaders = this.#named(timeline.leaders.since(this.#leaders));
     const marks = timeline.marks.since(this.#marks);
     const { chapters } = timeline;
     const hasChapters = chapters !== this.#chapters;
@@ -54,22 +54,30 @@ export class TimelineFeed {
       return stretches.length === 0 ? [] : [[id, stretches] as const];
     });
     const isSame = this.#start === start.time && this.#end === end && marks.length === 0;
-    if (isSame && !hasChapters && terms.length === 0 && lanes.length === 0) return undefined;
+    if (isSame && !hasChapters && leaders.length === 0 && lanes.length === 0) return undefined;
     this.#note();
     return {
       start: start.time,
       forgotten: start.seq,
       end,
-      ...(terms.length === 0 ? {} : { terms }),
+      ...(leaders.length === 0 ? {} : { leaders }),
       ...(marks.length === 0 ? {} : { marks: marks.flatMap((mark) => this.#picture(mark)) }),
       ...(lanes.length === 0 ? {} : { lanes: Object.fromEntries(lanes) }),
       ...(hasChapters ? { chapters } : {}),
     };
   }
 
+  /** No span is left out, because its time would seem to belong to the leader before it. */
+  #named(spans: readonly LeaderSpan[]): readonly LeaderSpan[] {
+    const { nameOf } = this.#words;
+    return spans.map((span) =>
+      span.leader === null ? span : { ...span, leader: nameOf(span.leader) },
+    );
+  }
+
   #note(): void {
     const { timeline, start, end } = this.#history;
-    this.#terms = timeline.terms.end;
+    this.#leaders = timeline.leaders.end;
     this.#marks = timeline.marks.end;
     this.#chapters = timeline.chapters;
     for (const [id, lane] of timeline.lanes) this.#lanes.set(id, lane.end);

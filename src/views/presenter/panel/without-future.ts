@@ -41,7 +41,7 @@ function timelineUpTo(timeline: TimelinePicture, { seq, time }: Horizon): Timeli
   return {
     ...timeline,
     end: time,
-    terms: timeline.terms.filter(hasBegun),
+    leaders: timeline.leaders.filter(hasBegun),
     marks: timeline.marks.filter((mark) => mark.seq <= seq),
     lanes: Object.fromEntries(lanes),
   };

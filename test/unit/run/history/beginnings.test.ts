@@ -67,8 +67,9 @@ test("its timeline begins with what each node was", () => {
     const what = life.kind === "running" ? role : "down";
     assert.deepEqual(timeline.lanes.get(id)?.items, [{ from: from.time, what, term }]);
   }
-  const newest = Math.max(...[...from.view.nodes.values()].map((node) => node.currentTerm));
-  assert.deepEqual(timeline.terms.items, [{ term: newest, from: from.time }]);
+  const { leader, term } =
+    whole.timeline.leaders.items.findLast((span) => span.from <= from.time) ?? {};
+  assert.deepEqual(timeline.leaders.items, [{ from: from.time, leader, term }]);
 });
 
 test("a fork that is told the same events shows the same run", () => {
@@ -87,7 +88,7 @@ test("a fork that is told the same events shows the same run", () => {
       if (at.seq % 300 === 7) fork.note(findingOf("election-safety", "y", at));
     }
     assert.deepEqual(told(fork, 0), told(whole, 0), `seed ${seed}, fork at ${cut}`);
-    assert.deepEqual(fork.timeline.terms.items, whole.timeline.terms.items);
+    assert.deepEqual(fork.timeline.leaders.items, whole.timeline.leaders.items);
     assert.deepEqual(fork.timeline.marks.items, whole.timeline.marks.items);
     assert.deepEqual(
       [...fork.timeline.lanes].map(([id, { items }]) => [id, items]),

@@ -93,14 +93,14 @@ test("an entry is in the recorded logs, and nothing is said about the copies tha
 
 test("each test is a chapter with its own members, and ends with its verdict", () => {
   const history = run();
-  const { chapters, terms } = history.timeline;
+  const { chapters, leaders } = history.timeline;
   assert.deepEqual(
     chapters.map(({ name, end }) => `${name} ${end?.outcome}`),
     ["TestInitialElection3A passed", "TestBackup3B failed"],
   );
   assert.deepEqual(
-    terms.items.map(({ term }) => term),
-    [1, 0, 1, 2],
+    leaders.items.map(({ term }) => term),
+    [0, 1, 0, 1, 0],
   );
   const [first, second] = chapters;
   assert(first?.end != null && second !== undefined);

@@ -6,6 +6,7 @@ import { Chance } from "../../../../src/sources/simulator/index.ts";
 import { Recorder, type NodeHappening } from "../../../../src/trace/index.ts";
 import { findingOf } from "../../../support/findings.ts";
 import { longTest } from "../../../support/long-test.ts";
+import { SampleCluster } from "../../../support/sample-pictures.ts";
 import { historyOf, runOf } from "./runs.ts";
 
 // The timeline, which shows a run at a glance, says the same as the moments to which it leads.
@@ -31,21 +32,44 @@ longTest("a lane tells at any time what its node was, and in which term", () => 
   }
 });
 
-longTest("the terms come in order, and each begins when its first node is in it", () => {
-  for (const seed of seeds) {
-    const { events } = runOf(seed);
-    const { items } = historyOf(events).timeline.terms;
-    const first = new Map<number, number>();
-    for (const event of events) {
-      if (event.kind === "termChanged" && !first.has(event.term)) first.set(event.term, event.time);
+longTest(
+  "each leadership begins with its win, and no two times without a leader are neighbours",
+  () => {
+    for (const seed of seeds) {
+      const history = historyOf(runOf(seed).events);
+      const { leaders, marks } = history.timeline;
+      const wins = marks.items
+        .filter(({ kind }) => kind === "leader")
+        .map(({ time, seq, event: { node } }) => {
+          return `${node} ${history.moment(seq).view.nodes.get(node ?? "")?.currentTerm} ${time}`;
+        });
+      assert(leaders.items.length > 1, repeat(seed));
+      for (const [at, { from, leader, term }] of leaders.items.entries()) {
+        if (leader === null) assert.notEqual(leaders.items[at + 1]?.leader, null, repeat(seed));
+        else assert(wins.includes(`${leader} ${term} ${from}`), repeat(seed));
+      }
     }
-    for (const { term, from } of items) assert.equal(from, first.get(term), repeat(seed));
-    assert.deepEqual(
-      items.map(({ term }) => term),
-      items.map(({ term }) => term).toSorted((one, other) => one - other),
-    );
-    assert.equal(items.at(-1)?.term, Math.max(...first.keys()));
-  }
+  },
+);
+
+test("from a leader's crash on there is one gap, whatever fails in it, and though a stale leader lives", () => {
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  const stale = cluster.leader ?? assert.fail();
+  cluster.act({ kind: "partition", groups: [[stale], [cluster.follower(0), cluster.follower(1)]] });
+  cluster.run(60_000, () => cluster.leader !== stale);
+  const second = cluster.leader ?? assert.fail();
+  cluster.run(1000);
+  const crashed = cluster.simulator.now;
+  cluster.act({ kind: "crash", node: second });
+  cluster.run(30_000);
+  const { items } = cluster.history.timeline.leaders;
+  assert.equal(cluster.leader, stale);
+  assert.deepEqual(
+    items.map(({ leader }) => leader),
+    [null, stale, null, second, null],
+  );
+  assert.equal(items.at(-1)?.from, crashed);
 });
 
 longTest("a mark leads to the moment at which what it says has just happened", () => {
@@ -128,10 +152,10 @@ test("a timeline that has forgotten still covers all from its start", () => {
   const history = historyOf(events, 512);
   const { start } = history;
   assert(start.seq > 0);
-  const { terms, lanes, marks } = history.timeline;
-  const [firstTerm, secondTerm] = terms.items;
-  assert(firstTerm && firstTerm.from <= start.time);
-  assert(secondTerm === undefined || secondTerm.from > start.time);
+  const { leaders, lanes, marks } = history.timeline;
+  const [firstSpan, secondSpan] = leaders.items;
+  assert(firstSpan && firstSpan.from <= start.time);
+  assert(secondSpan === undefined || secondSpan.from > start.time);
   for (const { items } of lanes.values()) {
     assert((items[0]?.from ?? Infinity) <= start.time);
     assert((items[1]?.from ?? Infinity) > start.time);

@@ -181,6 +181,7 @@ test("it is committed when the leader knows of 3 copies; all have it and only th
   assert.equal(copies("committed", cast.entry), members.length);
   for (const { id, commitIndex } of running("committed")) {
     assert.equal(commitIndex >= cast.entry, id === cast.first, id);
+    assert.equal(history.stateMachine(id, at("committed")).size > 0, id === cast.first, id);
   }
   assert.equal(node("committed", cast.first).lastApplied, cast.entry);
   assert.equal(history.stateMachine(cast.first, at("committed")).get("x"), "1");
@@ -189,7 +190,7 @@ test("it is committed when the leader knows of 3 copies; all have it and only th
   says("committed", `${cast.first} now knows that 3 of 5 nodes have stored the entry`);
   assert.equal(termAt(state.log, cast.entry), state.currentTerm);
   says("committed", "the entry is from the leader's own term");
-  says("committed", `past entry ${cast.entry}`);
+  says("committed", `Entry ${cast.entry} is filled now`);
 });
 
 test("then all know, and all come to the same state", () => {
@@ -197,7 +198,7 @@ test("then all know, and all come to the same state", () => {
     assert.equal(lastApplied, cast.entry);
     assert.deepEqual([...history.stateMachine(id, at("known"))], [["x", "1"]]);
   }
-  says("known", `past entry ${cast.entry}`);
+  says("known", `applied entry ${cast.entry}`);
 });
 
 test("the crash is the leader's, and what it had sent is still on its way", () => {

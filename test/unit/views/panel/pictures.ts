@@ -75,7 +75,7 @@ export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = 
     cutLinks: [],
     disturbances: [],
     logTable: { first: 1, last: 0, rows: {}, commands: [], others: [] },
-    timeline: { start: 0, forgotten: 0, end: 0, terms: [], marks: [], lanes: {} },
+    timeline: { start: 0, forgotten: 0, end: 0, leaders: [], marks: [], lanes: {} },
     messages: [],
     events: [],
     event: null,

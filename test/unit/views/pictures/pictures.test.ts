@@ -73,12 +73,9 @@ test("the logs are as wide as the picture, and end with the newest entry", () =>
   const { last } = opened.picture.logTable;
   const wide = pictureOf("normal", { kind: "logs", opened, width: 900 });
   const narrow = pictureOf("normal", { kind: "logs", opened, width: 420 });
-  hasTexts(wide, ["1", String(last), "commitIndex", "uncommitted"]);
-  assert(!textsIn(wide).includes("not durable"), "every entry is saved");
-  const nodes = opened.picture.nodes.map((node) => ({ ...node, savedIndex: 1 }));
-  const unsaved = { ...opened, picture: { ...opened.picture, nodes } };
-  hasTexts(pictureOf("", { kind: "logs", opened: unsaved, width: 900 }), ["not durable"]);
+  hasTexts(wide, ["1", String(last), "term 1", "committed", "state machine"]);
   hasTexts(narrow, [String(last)]);
+  assert(textsIn(narrow).some((text) => text.endsWith(" earlier")));
   assert(!textsIn(narrow).includes("4"), "the first entries have no room");
   for (const { svg, width } of [wide, narrow]) assert(Math.max(...placesIn(svg)) <= width);
 });

@@ -34,6 +34,15 @@ export function cutToFit(text: string, room: number, font: string): string {
   return `${text.slice(0, length)}…`;
 }
 
+/** The first of these texts that is not wider than `room`. */
+export function firstThatFits(
+  texts: readonly string[],
+  room: number,
+  font: string,
+): string | undefined {
+  return texts.find((text) => textWidth(text, font) <= room);
+}
+
 function measured(canvas: CanvasRenderingContext2D, text: string, font: string): number {
   const isMono = font.endsWith(" mono");
   const style = getComputedStyle(document.documentElement);

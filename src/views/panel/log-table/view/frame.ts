@@ -1,115 +1,140 @@
-import type { LogIndex } from "../../../../raft/index.ts";
-import type { LogTableColumns } from "../columns.ts";
-import type { LogTableModel } from "../model.ts";
-import type { LogTableShape } from "../shape.ts";
-import { isOnlyWatched, isPlayedLog, type Source } from "../../protocol/protocol.ts";
+import { commitBrackets, termBrackets, type Bracket } from "../brackets.ts";
+import { noOpDot } from "../columns.ts";
+import { isOnlyWatched, isPlayedLog, noOpCommand, type Source } from "../../protocol/protocol.ts";
 import type { Say } from "../../../wording/index.ts";
-import { stackHeight, stackTop } from "./head.ts";
-import { textWidth } from "../../drawing/view/text-size.ts";
-import { setText, set, show, svg } from "../../drawing/view/svg.ts";
+import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
+import { Pool, setText, set, show, svg, termColour } from "../../drawing/view/svg.ts";
+import { captionFont, gridMargin, type GridScene } from "./scene.ts";
 
-interface FrameScene {
-  readonly model: LogTableModel;
-  readonly shape: LogTableShape;
-  readonly columns: LogTableColumns;
-  readonly selected: LogIndex | null;
-  readonly say: Say;
-  readonly width: number;
-  readonly height: number;
-  readonly source: Source;
-}
+/** The baselines of the two lines of text above the rows. */
+const [termLine, indexLine] = [16, 34];
 
-/**
- * The parts of the log table that belong to no row: the majority's line, the frame of the selected
- * column, and the captions.
- */
+/** The parts of the log table that belong to no row: captions, brackets, and the frames of the selection and the cursor. */
 export class LogTableFrame {
   readonly below = svg("g");
   readonly above = svg("g", { class: "log-table-frame" });
-  readonly #wash = svg("rect", { class: "column-wash", rx: 3 });
-  readonly #outline = svg("rect", { class: "column-outline", rx: 3 });
-  readonly #majority = svg("path", { class: "majority" });
-  readonly #captions = {
-    index: svg("text", { class: "log-table-caption" }),
-    majority: svg("text", { class: "log-table-caption" }),
-    copies: svg("text", { class: "log-table-caption" }),
-  };
+  readonly #selection = svg("rect", { class: "column-outline", rx: 5 });
+  readonly #cursor = svg("rect", { class: "cell-cursor", rx: 6 });
+  readonly #index = caption("start");
+  readonly #earlier = caption("start");
+  readonly #noOpKey = caption("start");
+  readonly #values = [caption("end"), caption("end")] as const;
+  readonly #terms = new Pool<number, BracketMark>(this.below, () => new BracketMark());
+  readonly #commits = new Pool<number, BracketMark>(this.below, () => new BracketMark());
   /** The two lines of the sentence that explains an empty log table. */
-  readonly #empty = [
-    svg("text", { class: "log-table-empty" }),
-    svg("text", { class: "log-table-empty" }),
-  ] as const;
+  readonly #empty = [termLine, termLine + 14].map((y) =>
+    svg("text", { class: "log-table-empty", x: gridMargin, y }),
+  );
 
   constructor() {
-    this.below.append(this.#wash, ...Object.values(this.#captions), ...this.#empty);
-    this.above.append(this.#majority, this.#outline);
+    this.below.append(this.#index, this.#earlier, this.#noOpKey, ...this.#values, ...this.#empty);
+    this.above.append(this.#selection, this.#cursor);
   }
 
-  draw(scene: FrameScene): void {
-    this.#drawSelection(scene);
-    this.#drawCaptions(scene);
-    this.#drawEmpty(scene);
-    const { model, shape, columns } = scene;
-    const y = majorityY(model);
-    const hasLine = y !== null && shape.density !== "narrow" && model.columns.length > 0;
-    const end = columns.lefts.at(-1) ?? shape.left;
-    set(this.#majority, { d: hasLine ? `M${shape.left - 2} ${y}H${end}` : "" });
-  }
-
-  /** Says why there are no columns. The text has two lines if it would not fit into one. */
-  #drawEmpty({ model, shape, source, say, width }: FrameScene): void {
-    for (const line of this.#empty) show(line, model.last === 0);
-    if (model.last > 0) return;
-    const text = emptyText(source, say);
-    const isWide = shape.left + textWidth(text, emptySize) < width;
-    const left = isWide ? shape.left : 12;
-    const [first, second] = inTwoLines(text, width - left - 4);
-    // There is little room above low rows.
-    const top = second === "" ? Math.max(18, shape.top - 24) : Math.max(13, shape.top - 40);
-    for (const [at, line] of [first, second].entries()) {
-      const element = this.#empty[at];
-      if (element === undefined) continue;
-      setText(element, line);
-      set(element, { x: left, y: top + at * 14 });
-    }
-  }
-
-  #drawSelection({ model, shape, columns, selected, height }: FrameScene): void {
-    const at = selected === null ? -1 : selected - model.first;
-    const isShown = at >= 0 && at < model.columns.length;
-    show(this.#wash, isShown);
-    show(this.#outline, isShown);
-    if (!isShown) return;
-    const place = {
-      x: (columns.lefts[at] ?? 0) - 1,
-      y: shape.density === "narrow" ? 2 : 5,
-      width: (columns.widths[at] ?? 0) + 2,
-      height: height - (shape.density === "narrow" ? 4 : 8),
-    };
-    set(this.#wash, place);
-    const isBroken = model.columns[at]?.isBroken === true;
-    set(this.#outline, { ...place, class: `column-outline${isBroken ? " is-broken" : ""}` });
-  }
-
-  #drawCaptions({ model, shape, source, say }: FrameScene): void {
-    const { index, majority, copies } = this.#captions;
-    for (const caption of [index, majority, copies]) show(caption, model.columns.length > 0);
-    const isNarrow = shape.density === "narrow";
-    const anchor = { "text-anchor": isNarrow ? "start" : "end", x: isNarrow ? 12 : shape.left - 6 };
-    setText(index, say("index"));
-    set(index, { ...anchor, y: isNarrow ? 14 : 18 });
-    const copiesText = isNarrow ? say("copies of {0}", model.count) : say("copies");
-    setText(copies, isPlayedLog(source) ? say("copies seen") : copiesText);
-    set(copies, { ...anchor, y: isNarrow ? 26 : stackTop + stackHeight + 12 });
-    setText(
-      majority,
-      isNarrow || model.quorum === null
-        ? ""
-        : model.isJoint
-          ? say("majorities")
-          : say("majority {0}", model.quorum),
+  /** `hasDots`: some cell shows a no-op as a dot. */
+  draw(scene: GridScene, hasDots: boolean): void {
+    const { model, shape, left, right, lefts, picture, say } = scene;
+    const bottom = shape.top + model.rows.length * shape.row;
+    const empty = model.last === 0 ? emptyText(picture.source, say) : "";
+    const lines = inTwoLines(empty, right - gridMargin);
+    for (const [at, line] of this.#empty.entries()) setText(line, lines[at] ?? "");
+    write(this.#index, model.last === 0 ? "" : say("index"), gridMargin, indexLine);
+    const earlier = model.first === 1 ? [] : [say("{0} earlier", model.first - 1), say("earlier")];
+    const pointed = earlier.map((text) => `‹ ${text}`);
+    write(
+      this.#earlier,
+      firstThatFits(pointed, left - gridMargin, captionFont) ?? "",
+      gridMargin,
+      termLine,
     );
-    set(majority, { ...anchor, y: (majorityY(model) ?? 0) + 4 });
+    write(this.#noOpKey, hasDots ? `${noOpDot} = ${noOpCommand}` : "", gridMargin, bottom + 14);
+    this.#drawValuesCaption(scene);
+    const above = {
+      line: termLine + 4,
+      text: termLine,
+      minX: left,
+      maxX: (lefts.at(-1) ?? left) + 6,
+    };
+    const below = {
+      line: bottom + 1.5,
+      text: bottom + 14,
+      minX: hasDots ? left : gridMargin,
+      maxX: right,
+    };
+    this.#terms.draw(termBrackets(model, say).entries(), (mark, each) =>
+      mark.draw(each, above, scene),
+    );
+    this.#commits.draw(commitBrackets(model, say).entries(), (mark, each) =>
+      mark.draw(each, below, scene),
+    );
+    this.#drawSelection(scene, bottom);
+    this.#drawCursor(scene);
+  }
+
+  #drawValuesCaption({ model, lefts, right, say }: GridScene): void {
+    const hasValues = model.last > 0 && model.rows.some(({ values }) => values !== null);
+    const room = right - (lefts.at(-1) ?? 0);
+    const [first, second] = inTwoLines(hasValues ? say("state machine") : "", room);
+    write(this.#values[0], first, right, second === "" ? indexLine : indexLine - 13);
+    write(this.#values[1], second, right, indexLine);
+  }
+
+  #drawSelection({ model, lefts, widths, selection }: GridScene, bottom: number): void {
+    const at = selection?.kind === "entry" ? selection.index - model.first : -1;
+    const [width, y] = [widths[at], termLine + 7];
+    show(this.#selection, width !== undefined);
+    if (width !== undefined)
+      set(this.#selection, { x: lefts[at] ?? 0, y, width, height: bottom - y });
+  }
+
+  #drawCursor({ model, shape, lefts, widths, cursor }: GridScene): void {
+    const at = cursor === null ? -1 : cursor.index - model.first;
+    const row = model.rows.findIndex(({ nodes }) => nodes.some(({ id }) => id === cursor?.node));
+    const cell = model.rows[row]?.cells[at];
+    const isShown = cell !== undefined && cell.kind !== "missing";
+    show(this.#cursor, isShown);
+    if (!isShown) return;
+    set(this.#cursor, {
+      x: (lefts[at] ?? 0) - 0.5,
+      y: shape.top + row * shape.row - 2,
+      width: (widths[at] ?? 0) + 1,
+      height: shape.cell + 4,
+    });
+  }
+}
+
+function caption(anchor: "start" | "end"): SVGTextElement {
+  return svg("text", { class: "log-table-caption", "text-anchor": anchor });
+}
+
+function write(element: SVGTextElement, text: string, x: number, y: number): void {
+  setText(element, text);
+  set(element, { x, y });
+}
+
+/** The heights of the lines and the texts of some brackets. The outer texts may reach to `minX` and `maxX`. */
+type BracketRow = Readonly<Record<"line" | "text" | "minX" | "maxX", number>>;
+
+class BracketMark {
+  readonly #title = svg("title");
+  readonly #line = svg("path");
+  readonly #text = svg("text");
+  readonly element = svg("g", {}, this.#title, this.#line, this.#text);
+
+  draw({ kind, texts, term = 0, from, to }: Bracket, row: BracketRow, scene: GridScene): void {
+    const { lefts, widths } = scene;
+    const [start, end] = [(lefts[from] ?? 0) + 1.5, (lefts[to] ?? 0) - 1.5];
+    const minX = from === 0 ? row.minX : start;
+    const maxX = to === widths.length ? row.maxX : end;
+    const font = kind === "term" ? `600 ${captionFont}` : captionFont;
+    const text = firstThatFits(texts, maxX - minX, font) ?? "";
+    const width = textWidth(text, font);
+    const x = Math.max(minX, Math.min(maxX - width, (start + end - width) / 2));
+    set(this.element, { class: `bracket is-${kind}` });
+    this.element.style.setProperty("--term", termColour(term));
+    set(this.#line, { d: `M${start} ${row.line}H${end}` });
+    write(this.#text, text, x, row.text);
+    setText(this.#title, texts[0] ?? "");
   }
 }
 
@@ -130,9 +155,4 @@ function inTwoLines(text: string, width: number): readonly [string, string] {
   let count = words.length - 1;
   while (count > 1 && textWidth(words.slice(0, count).join(" "), emptySize) > width) count--;
   return [words.slice(0, count).join(" "), words.slice(count).join(" ")];
-}
-
-function majorityY({ quorum, count }: LogTableModel): number | null {
-  if (quorum === null) return null;
-  return stackTop + stackHeight * (1 - quorum / Math.max(count, 1));
 }

@@ -10,11 +10,12 @@ interface LogTable {
   readonly elementAt: (row: number, at: number) => SVGElement | undefined;
   readonly scrollTo: (index: LogIndex) => void;
   readonly select: ViewContext["select"];
+  readonly send: ViewContext["send"];
 }
 
 /**
  * Lets the user move through the log table and select in it with the keyboard. The Tab key stops at
- * only one part of the log table.
+ * only one part of the log table. The host learns which entry has the pointer or the focus.
  */
 export class LogTableKeys {
   readonly #svg: SVGSVGElement;
@@ -23,6 +24,9 @@ export class LogTableKeys {
   #stop: SVGElement | undefined;
   /** True while the log table has the focus, even if the focused element was removed from the picture. */
   #hasFocus = false;
+  #hovered: EventTarget | null = null;
+  /** The index that the host was told last. */
+  #pointed: LogIndex | null = null;
 
   constructor(element: SVGSVGElement, logTable: LogTable) {
     this.#svg = element;
@@ -34,18 +38,39 @@ export class LogTableKeys {
       if (place !== null) this.#place = place;
       this.#hasFocus = true;
       this.#inContext(place);
+      this.#point();
     });
     element.addEventListener("focusout", ({ target, relatedTarget }) => {
       const isTakenOut = relatedTarget === null && target instanceof Element && !target.isConnected;
       if (!isTakenOut) this.#hasFocus = false;
+      const staysInside = relatedTarget instanceof Element && element.contains(relatedTarget);
+      if (!staysInside) this.#point();
     });
-    element.addEventListener("pointerover", ({ target }) => this.#inContext(this.#placeOf(target)));
+    element.addEventListener("pointerover", ({ target }) => {
+      this.#inContext(this.#placeOf(target));
+      this.#hovered = target;
+      this.#point();
+    });
+    element.addEventListener("pointerleave", () => {
+      this.#hovered = null;
+      this.#point();
+    });
+  }
+
+  /** The focus that a click leaves behind points at nothing, so the highlight goes with the pointer. */
+  #point(): void {
+    const hasKeyboard = this.#hasFocus && this.#svg.querySelector(":focus-visible") !== null;
+    const index = this.#placeOf(this.#hovered)?.index ?? (hasKeyboard ? this.#place.index : null);
+    if (index === this.#pointed) return;
+    this.#pointed = index;
+    this.#logTable.send({ kind: "point", index });
   }
 
   /** Call this after the log table was drawn, because the window may have moved under the focus. */
   draw(selected: LogIndex | null): void {
     const model = this.#logTable.model();
     if (model === null) return;
+    this.#point();
     const chosen = this.#hasFocus ? null : (selected ?? model.columns.at(-1)?.index ?? null);
     const index = this.#place.index ?? chosen;
     const row = Math.max(index === null ? 0 : -1, Math.min(this.#place.row, model.rows.length - 1));
@@ -86,6 +111,7 @@ export class LogTableKeys {
     if (next === null) return;
     used(event);
     this.#place = next;
+    this.#hovered = null;
     if (next.index !== null) this.#logTable.scrollTo(next.index);
     const element = this.#elementFor(next);
     // A place that is not in the window yet gets the focus when it is drawn.

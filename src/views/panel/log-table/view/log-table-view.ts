@@ -1,68 +1,62 @@
-import type { LogIndex } from "../../../../raft/index.ts";
-import { logTableModel, type LogTableModel, type LogTableRow } from "../model.ts";
-import { columnsThatFit, commandWidths, placeColumns } from "../columns.ts";
-import { logTableHeight, logTableShape, type LogTableRoom } from "../shape.ts";
+import { placeColumns } from "../columns.ts";
+import { logTableModel } from "../model.ts";
+import { gridHeight, logTableShape, type LogTableRoom } from "../shape.ts";
 import { cellLabel } from "../words.ts";
 import type { PanelModel } from "../../model.ts";
-import { nameIn } from "../../cluster/node-look.ts";
+import { blameOf } from "../../cluster/failure.ts";
+import { isHanging, nameIn } from "../../cluster/node-look.ts";
 import type { Picture } from "../../protocol/protocol.ts";
-import { sayIn, type Say } from "../../../wording/index.ts";
-import { hatchPatterns } from "../../drawing/view/hatch.ts";
+import { sayIn } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
-import { logTableHatch } from "./cell.ts";
+import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+import type { ViewContext, View } from "../../drawing/view/view.ts";
 import { LogTableFrame } from "./frame.ts";
 import { ColumnHead } from "./head.ts";
 import { LogTableLegend } from "./legend.ts";
 import { LogTableKeys } from "./keys.ts";
-import { RowMark, type RowScene } from "./row.ts";
-import { LogTableScroll } from "./scroll.ts";
 import { ReadableTable } from "./readable-table.ts";
-import { move, Pool, set, svg } from "../../drawing/view/svg.ts";
-import type { ViewContext, View } from "../../drawing/view/view.ts";
+import { labelsEnd } from "./row-label.ts";
+import { RowMark, tailWidth } from "./row.ts";
+import { gridMargin, type GridScene } from "./scene.ts";
+import { LogTableScroll } from "./scroll.ts";
 
 /** How often the texts for screen readers are written again. */
 const readableMillis = 1000;
 /** In a log table with up to this many cells, all cells are named at once after each change. */
 const mostAtOnce = 400;
 
-/** What was drawn last. Nothing is drawn again while this stays the same. */
-interface Drawn {
-  readonly picture: Picture;
-  readonly selection: PanelModel["selection"];
-  readonly width: number;
-  readonly room: LogTableRoom;
-  readonly model: LogTableModel;
-  readonly scene: RowScene;
-}
-
 /** The logs as the paper draws them: a row for each node, and a column for each index. */
 export class LogTableView implements View {
   readonly element = html("div", "log-table");
-  readonly #svg = svg("svg", { role: "group" });
+  readonly #svg = svg("svg", { role: "group", class: "log-table-picture" });
   readonly #frame = new LogTableFrame();
   readonly #heads: Pool<number, ColumnHead>;
   readonly #rows: Pool<string, RowMark>;
   readonly #table = new ReadableTable();
   readonly #legend = new LogTableLegend();
   readonly #scroll: LogTableScroll;
-  readonly #legends: LogTableKeys;
+  readonly #keys: LogTableKeys;
   #width = 0;
   #room: LogTableRoom = { isNarrow: false, isLow: false };
-  #drawn: Drawn | null = null;
+  #panel: PanelModel | null = null;
+  #scene: GridScene | null = null;
+  /** What the last drawing was made from. Nothing is drawn again while this stays the same. */
+  #inputs: readonly unknown[] = [];
   #isWaiting = false;
 
   constructor({ send, select }: ViewContext) {
     const [heads, rows] = [svg("g"), svg("g")];
     this.#heads = new Pool(heads, () => new ColumnHead());
     this.#rows = new Pool(rows, () => new RowMark());
-    this.#svg.append(hatchPatterns(logTableHatch, 1.1), this.#frame.below, heads, rows);
-    this.#svg.append(this.#frame.above);
-    this.#scroll = new LogTableScroll(send, this.element);
-    this.#legends = new LogTableKeys(this.#svg, {
-      model: () => this.#drawn?.model ?? null,
+    this.#svg.append(this.#frame.below, heads, rows, this.#frame.above);
+    this.#scroll = new LogTableScroll(send, this.element, () => this.#drawAll());
+    this.#keys = new LogTableKeys(this.#svg, {
+      model: () => this.#scene?.model ?? null,
       elementAt: (row, at) => this.#elementAt(row, at),
       scrollTo: (index) => this.#scroll.reveal(index),
       select,
+      send,
     });
     this.element.append(this.#svg, this.#scroll.element, this.#legend.element, this.#table.element);
   }
@@ -70,135 +64,105 @@ export class LogTableView implements View {
   resize(width: number, room: LogTableRoom): void {
     this.#width = width;
     this.#room = room;
+    this.#inputs = [];
   }
 
-  draw({ picture, selection, strings }: PanelModel, time: number): void {
+  draw(panel: PanelModel): void {
+    const { picture, selection, cursor, showsDetails } = panel;
     if (picture === null || this.#width <= 0) return;
-    const before = this.#drawn;
-    if (before === null || !this.#isSame(before, picture, selection)) {
-      this.#drawAll(picture, selection, sayIn(strings));
-    }
-    const drawn = this.#drawn;
-    if (drawn?.scene.shape.density !== "narrow") return;
-    for (const row of drawn.model.rows) this.#rows.get(row.key)?.tick(row, drawn.scene, time);
+    if (panel === this.#panel && this.#inputs.length > 0) return;
+    const hasCursorMoved = cursor !== (this.#panel?.cursor ?? null);
+    this.#panel = panel;
+    const { logTable, source } = picture;
+    const inputs = [logTable, source, nodesKey(picture), selection, cursor, showsDetails];
+    if (inputs.every((input, at) => input === this.#inputs[at])) return;
+    this.#inputs = inputs;
+    this.#drawAll();
+    if (hasCursorMoved) this.#scroll.followCursor(cursor?.index ?? null);
   }
 
-  #isSame(drawn: Drawn, picture: Picture, selection: PanelModel["selection"]): boolean {
-    return (
-      drawn.picture.nodes === picture.nodes &&
-      drawn.picture.logTable === picture.logTable &&
-      drawn.picture.source === picture.source &&
-      drawn.selection === selection &&
-      drawn.width === this.#width &&
-      drawn.room === this.#room
-    );
-  }
-
-  #drawAll(picture: Picture, selection: PanelModel["selection"], say: Say): void {
-    const before = this.#drawn;
+  #sceneOf({ selection, cursor, showsDetails, strings }: PanelModel, picture: Picture): GridScene {
+    const say = sayIn(strings);
+    const room = { ...this.#room, showsDetails };
     const model = logTableModel(picture, selection?.kind === "node" ? selection.node : null);
-    const shape = logTableShape(picture.members.length, this.#room);
-    const fit = columnsThatFit(shape, this.#width);
-    const selected = selection?.kind === "entry" ? selection.index : null;
-    const cells = model.columns.map((_, at) => model.rows.flatMap((row) => row.cells[at] ?? []));
-    const wanted = commandWidths(cells, shape, this.#width);
-    const chosen = selected === null ? null : selected - model.first;
-    const columns = placeColumns(shape, this.#width, wanted, chosen);
-    const scene: RowScene = {
-      model,
-      shape,
-      picture,
-      columns,
-      nameOf: nameIn(picture),
-      say,
-      isCommittedNow: committedSince(before, model, picture),
-      selected: selection?.kind === "node" ? selection.node : null,
-    };
-    this.#drawn = { picture, selection, width: this.#width, room: this.#room, model, scene };
-    const height = logTableHeight(shape, model.rows.length);
-    set(this.#svg, {
-      width: this.#width,
-      height,
-      class: `log-table-picture is-${shape.density}`,
-      "aria-label": say("Logs"),
+    const [left, right] = [labelsEnd({ model, picture, room, say }), this.#width - gridMargin];
+    // A picture file shows the first columns of the window if the user has scrolled back.
+    const isScrolledPaper =
+      room.isPaper === true && model.first + model.columns.length <= model.last;
+    const columns = placeColumns(model, {
+      left,
+      right: right - tailWidth(model, this.#width, say),
+      first: isScrolledPaper ? model.first : this.#scroll.first,
+      measure: textWidth,
     });
-    const { source } = picture;
-    this.#frame.draw({ model, shape, columns, selected, say, width: this.#width, height, source });
-    this.#drawHeads(scene, selected);
-    this.#drawRows(scene);
-    this.#legend.draw(model, shape, this.#width, say);
-    this.#scroll.draw({ model, fit, say, left: shape.left });
-    this.#legends.draw(selected);
+    const shape = logTableShape(picture.members.length, room);
+    return { ...columns, picture, selection, cursor, room, shape, left, right, say };
+  }
+
+  #drawAll(): void {
+    if (this.#panel?.picture == null) return;
+    const before = this.#scene;
+    const scene = this.#sceneOf(this.#panel, this.#panel.picture);
+    this.#scene = scene;
+    const { model, shape, selection, say } = scene;
+    const height = gridHeight(shape, model.rows.length);
+    set(this.#svg, { width: this.#width, height, "aria-label": say("Logs") });
+    this.#heads.draw(model.columns.entries(), (head, column) => head.draw(column, scene));
+    const rows = model.rows.map((row, at) => [row.key, { row, at }] as const);
+    this.#rows.draw(rows, (mark, { row, at }) => {
+      mark.draw(row, scene);
+      move(mark.element, 0, shape.top + at * shape.row);
+    });
+    const cells = [...this.#rows.items()].flatMap((row) => [...row.cells.items()]);
+    const hasDots = cells.some(({ showsDot }) => showsDot);
+    this.#frame.draw(scene, hasDots);
     if (this.#room.isPaper === true) return;
-    const isFew = model.rows.length * model.columns.length <= mostAtOnce;
-    if (isFew || before?.model.columns.length !== model.columns.length) this.#nameCells(scene);
+    this.#legend.draw(scene);
+    this.#scroll.draw(scene);
+    if (cells.length <= mostAtOnce || before?.widths.length !== scene.widths.length) {
+      this.#nameCells(scene);
+    }
+    this.#keys.draw(selection?.kind === "entry" ? selection.index : null);
     if (this.#isWaiting) return;
     this.#isWaiting = true;
     setTimeout(() => this.#makeReadable(), before === null ? 0 : readableMillis);
   }
 
-  #drawHeads({ model, shape, columns, say }: RowScene, selected: LogIndex | null): void {
-    const { isPaper = false } = this.#room;
-    const places = model.columns.map((column, at) => [at, { column, at }] as const);
-    this.#heads.draw(places, (head, { column, at }) => {
-      const width = columns.widths[at] ?? shape.least;
-      const isSelected = column.index === selected;
-      head.draw(column, { model, shape, width, say, isSelected, isPaper });
-      move(head.element, columns.lefts[at] ?? 0, 0);
-    });
-  }
-
-  #drawRows(scene: RowScene): void {
-    const { model, shape } = scene;
-    const places = model.rows.map((row, at) => [row.key, { row, at }] as const);
-    this.#rows.draw(places, (mark, { row, at }) => {
-      mark.draw(row, scene);
-      move(mark.element, 0, shape.top + at * shape.row);
-    });
-  }
-
   /** The element at a place. Row -1 holds the heads of the columns; place -1 is the label of a row. */
   #elementAt(row: number, at: number): SVGElement | undefined {
     if (row < 0) return this.#heads.get(at)?.element;
-    const key = this.#drawn?.model.rows[row]?.key;
+    const key = this.#scene?.model.rows[row]?.key;
     const mark = key === undefined ? undefined : this.#rows.get(key);
-    return at < 0 ? mark?.label : mark?.cell(at)?.element;
+    return (at < 0 ? mark?.label : mark?.cells.get(at))?.element;
   }
 
   /** Writes the texts for screen readers: the names of the cells that have changed, and the table. */
   #makeReadable(): void {
     this.#isWaiting = false;
-    const drawn = this.#drawn;
-    if (drawn === null) return;
-    const { model, picture, scene } = drawn;
-    this.#nameCells(scene);
-    this.#table.draw({ model, picture, nameOf: scene.nameOf, say: scene.say });
+    if (this.#scene === null) return;
+    const { model, picture, say } = this.#scene;
+    this.#nameCells(this.#scene);
+    this.#table.draw({ model, picture, nameOf: nameIn(picture), say });
   }
 
-  #nameCells({ model, nameOf, say }: RowScene): void {
+  #nameCells({ model, picture, say }: GridScene): void {
+    const nameOf = nameIn(picture);
     for (const row of model.rows) {
       const name = row.nodes.map(({ id }) => nameOf(id)).join(", ");
       const mark = this.#rows.get(row.key);
       for (const at of row.cells.keys()) {
-        mark?.cell(at)?.label(cellLabel(model, row, at, { name, say }));
+        mark?.cells.get(at)?.label(cellLabel(model, row, at, { name, say }));
       }
     }
   }
 }
 
-/**
- * Finds the cells whose entries were committed since the last drawing. Finds none while time stands
- * still.
- */
-function committedSince(
-  before: Drawn | null,
-  { first }: LogTableModel,
-  { clock }: Picture,
-): (row: LogTableRow, at: number) => boolean {
-  if (before === null || !clock.runs || !before.picture.clock.runs) return () => false;
-  const rows = new Map(before.model.rows.map((row) => [row.key, row]));
-  const moved = first - before.model.first;
-  return (row, at) =>
-    row.cells[at]?.kind === "committed" &&
-    rows.get(row.key)?.cells[at + moved]?.kind === "uncommitted";
+/** All that the table may show of the nodes. Each heartbeat changes their timers, so those are left out. */
+function nodesKey(picture: Picture): string {
+  const nodes = picture.nodes.map((node) => [
+    { ...node, electionDeadline: null, heartbeatDeadline: null },
+    isHanging(node, picture),
+    blameOf(node.id, picture),
+  ]);
+  return JSON.stringify(nodes);
 }

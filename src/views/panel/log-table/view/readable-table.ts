@@ -1,4 +1,4 @@
-import { cellWord } from "../words.ts";
+import { cellWord, valuesTexts } from "../words.ts";
 import { isEmpty, type LogTableCell, type LogTableModel, type LogTableRow } from "../model.ts";
 import { isTermKnown, shownRoleText } from "../../cluster/node-look.ts";
 import { isPlayedLog, type Picture } from "../../protocol/protocol.ts";
@@ -22,12 +22,14 @@ export class ReadableTable {
 
   draw({ model, picture, nameOf, say }: TableScene): void {
     const columns = model.columns.slice(-mostColumns);
+    const hasValues = picture.logTable.values !== undefined;
     const heads = [
       say("Node"),
       say("Role"),
       "currentTerm",
       "commitIndex",
       ...columns.map(({ index }) => say("Index {0}", index)),
+      ...(hasValues ? [say("State machine")] : []),
     ];
     const rows = model.rows.map((row) => [
       row.nodes.map(({ id }) => nameOf(id)).join(", "),
@@ -35,6 +37,7 @@ export class ReadableTable {
       isTermKnown(row.node) ? String(row.node.currentTerm) : say("unknown"),
       commitText(row, say),
       ...row.cells.slice(-mostColumns).map((cell) => cellText(cell, row, say)),
+      ...(hasValues ? [stateText(row, say)] : []),
     ]);
     const isLog = isPlayedLog(picture.source);
     const copies = [
@@ -43,6 +46,7 @@ export class ReadableTable {
       "",
       isLog ? "" : String(model.commitIndex),
       ...columns.map((column) => String(column.copies)),
+      ...(hasValues ? [""] : []),
     ];
     const told = JSON.stringify([heads, rows, copies]);
     if (told === this.#written) return;
@@ -71,6 +75,10 @@ function headCell(text: string, scope: "col" | "row"): HTMLTableCellElement {
 function commitText({ node, commitIndex }: LogTableRow, say: Say): string {
   if (node.logged !== undefined) return String(node.logged.commitIndex ?? say("unknown"));
   return node.life === "running" ? String(commitIndex) : say("lost");
+}
+
+function stateText({ values }: LogTableRow, say: Say): string {
+  return values === null ? "" : (valuesTexts(values, say)[0] ?? "");
 }
 
 function cellText(cell: LogTableCell, row: LogTableRow, say: Say): string {

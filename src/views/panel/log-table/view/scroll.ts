@@ -1,20 +1,12 @@
 import type { LogIndex } from "../../../../raft/index.ts";
-import type { LogTableModel } from "../model.ts";
+import { maxColumns } from "../columns.ts";
 import { firstAfter, type ScrollState } from "../scrolling.ts";
-import type { Say } from "../../../wording/index.ts";
 import { capturePointer } from "../../drawing/view/capture-pointer.ts";
 import { beginsDrag, isReleased } from "../../drawing/view/drag.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { used } from "../../drawing/view/rove.ts";
 import type { Send } from "../../drawing/view/view.ts";
-
-interface ScrollScene {
-  readonly model: LogTableModel;
-  /** How many columns fit. */
-  readonly fit: number;
-  readonly left: number;
-  readonly say: Say;
-}
+import type { GridScene } from "./scene.ts";
 
 /** How far the wheel must turn to scroll by one column. */
 const wheelStep = 30;
@@ -29,14 +21,18 @@ export class LogTableScroll {
   readonly #thumb = html("div", "scroll-thumb");
   readonly #jump = html("button", "scroll-jump");
   readonly #send: Send;
-  #scene: ScrollScene | null = null;
+  readonly #redraw: () => void;
+  #scene: GridScene | null = null;
   /** The first visible index; null follows the end of the logs. */
   #first: LogIndex | null = null;
+  /** The table followed the end of the logs until the cursor of a file led away from it. */
+  #isLedByCursor = false;
   #asked = "";
   #turned = 0;
 
-  constructor(send: Send, logTable: HTMLElement) {
+  constructor(send: Send, logTable: HTMLElement, redraw: () => void) {
     this.#send = send;
+    this.#redraw = redraw;
     this.#track.append(this.#thumb);
     this.element.append(this.#track, this.#jump);
     this.#jump.addEventListener("click", () => this.#go(null));
@@ -44,12 +40,19 @@ export class LogTableScroll {
     this.#track.addEventListener("pointerdown", (event) => this.#grab(event));
   }
 
-  draw(scene: ScrollScene): void {
+  get first(): LogIndex | null {
+    return this.#first;
+  }
+
+  draw(scene: GridScene): void {
     this.#scene = scene;
-    const { model, fit, left, say } = scene;
+    const { model, left, say } = scene;
+    const fit = model.columns.length;
+    const hasReachedEnd = model.first + fit > model.last && model.first <= (this.#first ?? 0);
+    if (hasReachedEnd) this.#first = null;
     this.#ask();
     const isLong = model.last > fit;
-    this.element.hidden = !isLong;
+    this.element.classList.toggle("is-unused", !isLong);
     if (!isLong) return;
     this.element.style.marginLeft = `${left}px`;
     this.#thumb.style.left = `${((model.first - 1) / model.last) * 100}%`;
@@ -63,30 +66,44 @@ export class LogTableScroll {
 
   /** Scrolls until the column of an index is visible. */
   reveal(index: LogIndex): void {
-    const state = this.#state();
-    if (state === null) return;
-    const first = this.#first ?? Math.max(1, state.last - state.fit + 1);
-    if (index < first) this.#go(firstAfter(state, index - first));
-    if (index >= first + state.fit) this.#go(firstAfter(state, index - first - state.fit + 1));
+    if (this.#scene === null) return;
+    const { first, last, columns } = this.#scene.model;
+    const isVisible = index >= first && index < first + columns.length;
+    if (!isVisible && index <= last) this.#go(index === last ? null : index);
+  }
+
+  /** Shows the entry at the cursor of a file. When the cursor leaves, new entries come into sight again. */
+  followCursor(index: LogIndex | null): void {
+    const wasFollowing = this.#first === null || this.#isLedByCursor;
+    if (index !== null) this.reveal(index);
+    else if (wasFollowing) this.#go(null);
+    this.#isLedByCursor = wasFollowing;
   }
 
   #state(): ScrollState | null {
     if (this.#scene === null) return null;
-    const { model, fit } = this.#scene;
-    return { first: this.#first, last: model.last, fit };
+    const { last, columns } = this.#scene.model;
+    return { first: this.#first, last, fit: columns.length };
   }
 
   #go(first: LogIndex | null): void {
+    this.#isLedByCursor = false;
+    if (this.#scene === null || first === this.#first) return;
     this.#first = first;
+    // The host sends nothing if its window stays the same, which it may at both ends of the logs.
+    const known = this.#scene.picture.logTable;
+    const hasEnd = known.first + known.commands.length > known.last;
+    if (first === null ? hasEnd : first === known.first) this.#redraw();
     this.#ask();
   }
 
   #ask(): void {
-    const { fit } = this.#scene ?? { fit: 0 };
-    const wanted = `${this.#first} ${fit}`;
-    if (fit === 0 || wanted === this.#asked) return;
+    if (this.#scene === null) return;
+    const columns = maxColumns(this.#scene.right);
+    const wanted = `${this.#first} ${columns}`;
+    if (wanted === this.#asked) return;
     this.#asked = wanted;
-    this.#send({ kind: "look", first: this.#first, columns: fit });
+    this.#send({ kind: "look", first: this.#first, columns });
   }
 
   #wheel(event: WheelEvent, logTable: HTMLElement): void {

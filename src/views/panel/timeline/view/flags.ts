@@ -4,7 +4,7 @@ import type { Say } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { html } from "../../drawing/view/html.ts";
 import { rove, used } from "../../drawing/view/rove.ts";
-import { Pool, svg } from "../../drawing/view/svg.ts";
+import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { TimelineShape } from "./shape.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
 
@@ -42,11 +42,16 @@ export class TimelineFlags {
 
   draw({ picture, shape, scale, say }: FlagsScene): void {
     const { bookmarks, clock } = picture;
-    this.element.setAttribute("aria-label", say("Bookmarks"));
+    set(this.element, { "aria-label": say("Bookmarks") });
     const all = bookmarks.map((bookmark) => [bookmark.seq, bookmark] as const);
     this.#flags.draw(all, (flag, bookmark) => {
       const isHere = clock.position === "past" && clock.seq === bookmark.seq;
-      flag.draw(bookmark, scale.at(bookmark.time), { shape, isHere, say, source: picture.source });
+      flag.draw(bookmark, Math.round(scale.at(bookmark.time)), {
+        shape,
+        isHere,
+        say,
+        source: picture.source,
+      });
     });
     if (this.element.querySelector('[tabindex="0"]') === null) {
       this.element.querySelector(".timeline-flag")?.setAttribute("tabindex", "0");
@@ -106,7 +111,7 @@ class Flag {
     if (key === this.#drawn) return;
     this.#drawn = key;
     const { element } = this;
-    element.style.left = `${Math.round(x)}px`;
+    element.style.left = `${x}px`;
     element.style.top = `${shape.marks - 3}px`;
     // The note stands on the side that has more room.
     element.classList.toggle("is-right", x > shape.width / 2);

@@ -1,4 +1,6 @@
 import type { UnknownSpan } from "../../../../trace/index.ts";
+import { nameIn } from "../../cluster/node-look.ts";
+import { firstThatFits } from "../../drawing/view/text-size.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
 import type { Scale } from "../model.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
@@ -12,11 +14,11 @@ interface Box {
   readonly width: number;
   readonly height: number;
   /** Empty for the frame around the lanes, which still show what is known there. */
-  readonly word: string;
+  readonly words: readonly string[];
   readonly text: string;
 }
 
-/** Marks the times of a played log in which a leadership may be missing. */
+/** Marks the times of a played log in which a leadership may be missing, or may have ended. */
 export class TimelineGaps {
   readonly element = svg("g");
   readonly #boxes = new Pool<number, GapMark>(this.element, () => new GapMark());
@@ -27,28 +29,34 @@ export class TimelineGaps {
       const x = Math.min(Math.max(shape.left, at(from)), shape.right - leastWidth);
       return [{ x, width: Math.max(leastWidth, Math.min(shape.right, at(to)) - x), text }];
     };
-    const band = { y: shape.band, height: shape.bandHeight, word: say("unknown") };
-    const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, word: "" };
+    const band = { y: shape.band, height: shape.bandHeight, words: [say("unknown"), "?"] };
+    const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };
     const boxes = (picture.source.story?.gaps ?? []).flatMap((gap): readonly Box[] => [
       ...placed(gap, scale).map((place) => ({ ...place, ...band })),
       ...(lanes === null ? [] : placed(gap, lanes.scale).map((place) => ({ ...place, ...frame }))),
     ]);
-    this.#boxes.draw([...boxes.entries()], (mark, box) => mark.draw(box));
+    const nameOf = nameIn(picture);
+    const ends = (picture.source.story?.ends ?? []).flatMap(({ node, from, to }) => {
+      if (from >= to) return [];
+      const text = say("{0} may still lead", nameOf(node));
+      const words = [text, `${nameOf(node)}?`, "?"];
+      return placed({ from, to, text }, scale).map((place) => ({ ...place, ...band, words }));
+    });
+    this.#boxes.draw([...ends, ...boxes].entries(), (mark, box) => mark.draw(box));
   }
 }
 
 class GapMark {
   readonly #title = svg("title");
-  readonly #box = svg("rect", { rx: 1.5 });
-  readonly #word = svg("text", { class: "timeline-term mono", "text-anchor": "middle" });
+  readonly #box = svg("rect", { rx: 4 });
+  readonly #word = svg("text", { "text-anchor": "middle" });
   readonly element = svg("g", {}, this.#title, this.#box, this.#word);
 
-  draw({ word, text, ...place }: Box): void {
+  draw({ words, text, ...place }: Box): void {
     const { x, y, width, height } = place;
-    set(this.#box, { ...place, class: `timeline-gap${word === "" ? " is-frame" : ""}` });
+    set(this.#box, { ...place, class: `timeline-gap${words.length === 0 ? " is-frame" : ""}` });
     setText(this.#title, text);
-    const short = word === "" || width < 10 ? "" : "?";
-    setText(this.#word, width > word.length * 6.4 + 8 ? word : short);
+    setText(this.#word, firstThatFits(words, width - 4, "11px") ?? "");
     set(this.#word, { x: x + width / 2, y: y + height / 2 + 3.8 });
   }
 }

@@ -142,15 +142,7 @@ export class TimelineHandling {
 
   #showCursor(scene: RunScene, x: number, y: number): void {
     const drag = this.#dragAt(scene, x, y);
-    const isOnMark = this.#markAt(scene, x, y) !== undefined;
-    const cursor =
-      drag.kind === "brush"
-        ? drag.side === "both"
-          ? "grab"
-          : "ew-resize"
-        : isOnMark
-          ? "pointer"
-          : "";
+    const cursor = drag.kind !== "brush" ? "" : drag.side === "both" ? "grab" : "ew-resize";
     if (this.#svg.style.cursor !== cursor) this.#svg.style.cursor = cursor;
   }
 

@@ -89,7 +89,7 @@ export class TimelineLanes {
 
   /** Draws what moves with the time. */
   tick({ picture, shape, scale, window }: LanesScene, time: number): void {
-    const { left, right, lanes, lanesEnd, height } = shape;
+    const { left, right, lanes, lanesEnd, pictureHeight: height } = shape;
     const isLive = picture.clock.position === "live";
     const x = Math.max(left, Math.min(right, scale.at(time)));
     const end = isLive ? right + 1 : Math.max(x, Math.min(right, scale.at(picture.timeline.end)));
@@ -293,7 +293,11 @@ class Tick {
     this.element.append(this.#line, this.#text);
   }
 
-  draw(x: number, text: string, { lanes, lanesEnd, height, left, right }: TimelineShape): void {
+  draw(
+    x: number,
+    text: string,
+    { lanes, lanesEnd, pictureHeight: height, left, right }: TimelineShape,
+  ): void {
     this.#x = x;
     this.#half = text.length * 3.3;
     move(this.element, x, 0);

@@ -41,9 +41,13 @@ export class TimelinePrints {
       .toSorted((one, other) => Math.abs(one.x - x) - Math.abs(other.x - x))[0]?.mark;
   }
 
-  draw({ picture, shape, whole, scale, say }: RunScene, lanes: LanesScene | null): void {
-    const { printMarks: marks, nodes } = picture;
-    const key = JSON.stringify([shape, whole, lanes?.window, nodes.length]);
+  draw(
+    { picture, shape, whole, scale, bands, showsAllMarks, say }: RunScene,
+    lanes: LanesScene | null,
+  ): void {
+    const { printMarks, nodes } = picture;
+    const marks = showsAllMarks ? printMarks : null;
+    const key = JSON.stringify([shape, whole, lanes?.window, nodes.length, bands.length]);
     if (marks === this.#drawn?.marks && key === this.#drawn.key) return;
     this.#drawn = { marks, key };
     const top = shape.band + shape.bandHeight + 3;

@@ -1,6 +1,7 @@
 import type { Millis } from "../../../../raft/index.ts";
 import type { Say } from "../../../wording/index.ts";
 import type { Picture } from "../../protocol/protocol.ts";
+import type { LeaderBand } from "../leader-bands.ts";
 import type { Scale, TimeSpan } from "../model.ts";
 import type { TimelineShape } from "./shape.ts";
 
@@ -11,6 +12,9 @@ export interface RunScene {
   readonly whole: TimeSpan;
   readonly window: TimeSpan;
   readonly scale: Scale;
+  readonly bands: readonly LeaderBand[];
+  /** False if the only marks are findings and branches. */
+  readonly showsAllMarks: boolean;
   readonly say: Say;
 }
 

@@ -2,14 +2,17 @@ import type { Picture } from "../../protocol/protocol.ts";
 
 /** Where the parts of the timeline stand, in pixels. */
 export interface TimelineShape {
+  /** The timeline is only the bar of the leaders, without lanes and legend. */
   readonly isNarrow: boolean;
   readonly left: number;
   readonly right: number;
   readonly width: number;
+  /** The whole height, and the height without the legend. */
   readonly height: number;
+  readonly pictureHeight: number;
   /** The height at which the lines above the tests stand. It is used only if the timeline has tests. */
   readonly chapters: number;
-  /** The height at which the signs above the terms stand. */
+  /** The height at which the signs above the bar stand. */
   readonly marks: number;
   readonly band: number;
   readonly bandHeight: number;
@@ -25,6 +28,8 @@ export interface TimelineShape {
 
 const mostTallLanes = 9;
 const chapterHeight = 16;
+/** The width of a legend with every kind of mark, and the height of each of its lines. */
+const [legendWidth, legendLineHeight] = [940, 17];
 
 /** What decides how much room the timeline needs. */
 export interface TimelineLoad {
@@ -46,22 +51,31 @@ export function timelineShape(
   const lane = isDense ? Math.max(3, 110 / nodes) : 22;
   const base = { isNarrow, width, isDense, lane, chapters: 3 };
   if (isNarrow) {
-    const places = { marks: top + 11, band: top + 20, bandHeight: 16, lanes: 0 };
+    const places = { marks: top + 11, band: top + 16, bandHeight: 22, lanes: 0 };
     const sides = { left: 12, right: width - 12 };
-    return { ...base, ...places, ...sides, lanesEnd: top + 40, height: top + 56 };
+    return {
+      ...base,
+      ...places,
+      ...sides,
+      lanesEnd: top + 40,
+      height: top + 56,
+      pictureHeight: top + 56,
+    };
   }
   const lanes = top + 52;
   const lanesEnd = lanes + nodes * lane;
+  const pictureHeight = Math.ceil(lanesEnd + 24);
   return {
     ...base,
     left: 58,
     right: width - 14,
     marks: top + 14,
-    band: top + 22,
-    bandHeight: 15,
+    band: top + 19,
+    bandHeight: 18,
     lanes,
     lanesEnd,
-    height: Math.ceil(lanesEnd + 24),
+    pictureHeight,
+    height: pictureHeight + Math.ceil(legendWidth / Math.max(width, 300)) * legendLineHeight,
   };
 }
 

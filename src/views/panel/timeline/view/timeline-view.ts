@@ -5,8 +5,10 @@ import {
   type ClockPicture,
   type Picture,
 } from "../../protocol/protocol.ts";
+import { bandScale, leaderBands } from "../leader-bands.ts";
 import { momentText } from "../marks.ts";
 import {
+  elapsedSpan,
   firstZoom,
   scaleOf,
   spanOf,
@@ -20,11 +22,13 @@ import {
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { hatchPatterns } from "../../drawing/view/hatch.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
-import { set, svg } from "../../drawing/view/svg.ts";
+import { set, show, svg } from "../../drawing/view/svg.ts";
 import { TimelineFlags } from "./flags.ts";
 import { TimelineGaps } from "./gaps.ts";
 import { TimelineHandling } from "./handling.ts";
 import { timelineHatch, TimelineLanes } from "./lanes.ts";
+import { bandWidths } from "./leader-bar.ts";
+import { TimelineLegend } from "./legend.ts";
 import { TimelinePrints } from "./prints.ts";
 import { WholeRun } from "./whole-run.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
@@ -36,11 +40,14 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
  * playhead moves more often.
  */
 const redrawMillis = 100;
+/** Without lanes and without news, the bar only grows, and is drawn at this interval. */
+const growMillis = 1000;
 
 interface Drawn {
   readonly picture: Picture;
   readonly width: number;
   readonly isNarrow: boolean;
+  readonly showsDetails: boolean;
   readonly zoom: Zoom;
   readonly at: number;
   readonly run: RunScene;
@@ -55,6 +62,7 @@ export class TimelineView implements View {
   readonly #gaps = new TimelineGaps();
   readonly #run = new WholeRun(this.#gaps.element);
   readonly #lanes = new TimelineLanes();
+  readonly #legend = new TimelineLegend();
   readonly #live = html("button", "timeline-live");
   readonly #prints: TimelinePrints;
   readonly #flags: TimelineFlags;
@@ -73,7 +81,7 @@ export class TimelineView implements View {
     this.#prints = new TimelinePrints(send);
     this.#svg.append(this.#run.element, this.#prints.element, this.#lanes.element);
     this.#flags = new TimelineFlags({ send });
-    this.element.append(this.#svg, this.#flags.element, this.#live);
+    this.element.append(this.#svg, this.#flags.element, this.#live, this.#legend.element);
     this.#live.addEventListener("click", () => send({ kind: "run", command: "goLive" }));
     this.#handling = new TimelineHandling(this.#svg, send, {
       scene: () => this.#drawn?.run ?? null,
@@ -124,10 +132,12 @@ export class TimelineView implements View {
           isGoingOn(picture.source) ? { ...whole, to: Number.POSITIVE_INFINITY } : whole,
         );
     this.#zoom = zoom;
-    if (this.#isDue(picture, zoom)) this.#drawAll(picture, zoom, whole, sayIn(model.strings));
+    const isDue = this.#isDue(model, picture, zoom);
+    if (isDue) this.#drawAll(model, picture, zoom);
     const drawn = this.#drawn;
     if (drawn === null) return;
-    this.#run.tick(drawn.run, shown);
+    const hasPlayhead = drawn.lanes !== null || picture.clock.position === "past";
+    if (isDue || hasPlayhead) this.#run.tick(drawn.run, shown);
     if (drawn.lanes !== null) this.#lanes.tick(drawn.lanes, shown);
     this.#tell(picture, shown);
   }
@@ -138,9 +148,10 @@ export class TimelineView implements View {
     if (this.#last !== null) this.draw(this.#last.model, this.#last.time);
   }
 
-  #isDue(picture: Picture, zoom: Zoom): boolean {
+  #isDue({ showsDetails }: PanelModel, picture: Picture, zoom: Zoom): boolean {
     const drawn = this.#drawn;
-    if (drawn === null || drawn.zoom !== zoom) return true;
+    if (drawn?.showsDetails !== showsDetails) return true;
+    if (drawn.lanes !== null && drawn.zoom !== zoom) return true;
     if (drawn.width !== this.#width || drawn.isNarrow !== this.#isNarrow) return true;
     const isSame =
       drawn.picture.timeline === picture.timeline &&
@@ -148,29 +159,63 @@ export class TimelineView implements View {
       drawn.picture.printMarks === picture.printMarks &&
       drawn.picture.nodes === picture.nodes &&
       drawn.picture.bookmarks === picture.bookmarks &&
+      drawn.picture.source === picture.source &&
       drawn.picture.clock === picture.clock;
     if (isSame) return false;
     const isJump = !picture.clock.runs || drawn.picture.clock.position !== picture.clock.position;
-    return isJump || performance.now() - drawn.at >= redrawMillis;
+    const onlyGrows =
+      drawn.lanes === null &&
+      drawn.picture.timeline.leaders === picture.timeline.leaders &&
+      drawn.picture.timeline.marks === picture.timeline.marks &&
+      drawn.picture.source === picture.source &&
+      drawn.picture.bookmarks === picture.bookmarks;
+    return isJump || performance.now() - drawn.at >= (onlyGrows ? growMillis : redrawMillis);
   }
 
-  #drawAll(picture: Picture, zoom: Zoom, whole: TimeSpan, say: Say): void {
+  /** Without lanes the bar ends at the present. Above lanes it reaches into the future, as they do. */
+  #barOf(
+    picture: Picture,
+    shape: TimelineShape,
+    say: Say,
+  ): Pick<RunScene, "whole" | "bands" | "scale"> {
+    // The bar must not move under the pointer.
+    if (this.#handling.isDragging && this.#drawn !== null) return this.#drawn.run;
+    const { left, right, isNarrow } = shape;
+    const { timeline, clock } = picture;
+    const whole = isNarrow ? elapsedSpan(timeline, clock) : wholeSpan(timeline, picture);
+    const wantedWidths = bandWidths({ picture, say });
+    const bands = leaderBands(timeline.leaders, whole, { left, right, wantedWidths });
+    return { whole, bands, scale: bandScale(bands) };
+  }
+
+  #drawAll(model: PanelModel, picture: Picture, zoom: Zoom): void {
+    const { showsDetails } = model;
+    const say = sayIn(model.strings);
     const [width, isNarrow] = [this.#width, this.#isNarrow];
     const shape = timelineShape(loadOf(picture), width, isNarrow);
-    const { left, right, height } = shape;
+    const { left, right, pictureHeight: height } = shape;
     const window = spanOf(zoom);
     const run: RunScene = {
+      ...this.#barOf(picture, shape, say),
       picture,
       shape,
-      whole,
       window,
-      scale: scaleOf(whole, left, right),
+      showsAllMarks: showsDetails || !isNarrow,
       say,
     };
     const lanes: LanesScene | null = isNarrow
       ? null
       : { picture, shape, window, scale: scaleOf(window, left, right) };
-    this.#drawn = { picture, width, isNarrow, zoom, at: performance.now(), run, lanes };
+    this.#drawn = {
+      picture,
+      width,
+      isNarrow,
+      showsDetails,
+      zoom,
+      at: performance.now(),
+      run,
+      lanes,
+    };
     set(this.#svg, {
       width,
       height,
@@ -180,8 +225,14 @@ export class TimelineView implements View {
     set(this.#clip, { x: left, width: Math.max(0, right - left), height });
     this.#run.draw(run);
     this.#flags.draw(run);
-    this.#lanes.element.style.display = lanes === null ? "none" : "";
-    if (lanes !== null) this.#lanes.draw(lanes);
+    show(this.#lanes.element, lanes !== null);
+    show(this.#legend.element, lanes !== null);
+    if (lanes !== null) {
+      this.#lanes.draw(lanes);
+      this.#legend.draw(model);
+      this.#legend.element.style.height = `${shape.height - height}px`;
+      this.#live.style.top = `${height - 21}px`;
+    }
     this.#gaps.draw(run, lanes);
     this.#prints.draw(run, lanes);
     this.#drawLive(picture, shape, say);
@@ -189,7 +240,7 @@ export class TimelineView implements View {
 
   #drawLive({ clock, source }: Picture, { isNarrow }: TimelineShape, say: Say): void {
     // On a narrow page, the sentence above has the same button.
-    this.#live.hidden = clock.position === "live" || isNarrow || !isGoingOn(source);
+    show(this.#live, clock.position === "past" && !isNarrow && isGoingOn(source));
     if (this.#live.childElementCount > 0) return;
     this.#live.append(codicon("debug-continue"), say("Return to live"));
   }

@@ -6,8 +6,10 @@ import {
   referenceIn,
   type LogTableModel,
 } from "../../../../../src/views/panel/log-table/model.ts";
-import type { NodePicture, Source } from "../../../../../src/views/panel/protocol/protocol.ts";
-import { liveSource } from "../../../../support/sources.ts";
+import type { NodePicture } from "../../../../../src/views/panel/protocol/protocol.ts";
+import { commitBrackets, termBrackets } from "../../../../../src/views/panel/log-table/brackets.ts";
+import { rowNotes, valuesTexts } from "../../../../../src/views/panel/log-table/words.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { node as pictured, picture } from "../pictures.ts";
 
 // A log is written as its terms, one digit each. After it come other facts about the node.
@@ -136,21 +138,65 @@ test("without a leader the most up-to-date log counts: newest term first, then l
   assert.equal(referenceIn({ nodes })?.id, "n3");
 });
 
-test("the leader's nextIndex and matchIndex show with a selected node, in a lesson and in a seed's run", () => {
-  const leader = { ...leads("111", 1), peers: { n2: { nextIndex: 3, matchIndex: 2 } } };
-  const nodes = [node("n1", leader), node("n2", follows("11", 1))];
-  const shown = (selected: string | null, more: Partial<Source> = {}) =>
-    logTableModel(picture(nodes, { source: { ...liveSource, ...more } }), selected).rows.map(
-      ({ nextIndex, matchIndex }) => [nextIndex, matchIndex],
-    );
-  const none = [null, null];
-  assert.deepEqual(shown(null), [none, none]);
-  assert.deepEqual(shown("n1"), [none, [3, 2]]);
-  assert.deepEqual(shown(null, { lesson: { shows: "", total: null } }), [none, [3, 2]]);
-  assert.deepEqual(shown(null, { about: { kind: "recording", test: "T", seed: "1" } }), [
-    none,
-    [3, 2],
+test("a follower's row has the leader's nextIndex and matchIndex for it", () => {
+  const n1 = { ...leads("111", 1), peers: { n2: { nextIndex: 3, matchIndex: 2 } } };
+  const { rows } = logTableOf({ n1, n2: follows("11", 1) });
+  assert.deepEqual(
+    rows.map(({ nextIndex, matchIndex }) => [nextIndex, matchIndex]),
+    [
+      [null, null],
+      [3, 2],
+    ],
+  );
+});
+
+test("terms stand above their entries, and below them 'committed' or the number of copies", () => {
+  const model = logTableOf({ n1: leads("11222", 3), n2: follows("1122", 3), n3: follows("11", 2) });
+  assert.deepEqual(brackets(termBrackets, model), ["1-2 term 1", "3-5 term 2"]);
+  assert.deepEqual(brackets(commitBrackets, model), ["1-3 committed", "4-4 2 of 3", "5-5 1 of 3"]);
+});
+
+test("a stale leader's entry never stands over 'committed'", () => {
+  const model = logTableOf({ n1: leads("111", 2), n2: leads("1122", 4), n3: follows("1122", 4) });
+  assert.deepEqual(brackets(commitBrackets, model), [
+    "1-2 committed",
+    "3-4 only filled ones are committed",
   ]);
+  assert.deepEqual(
+    model.rows.map((row) => rowNotes(row, inEnglish)[0] ?? ""),
+    ["log differs", "", ""],
+  );
+});
+
+test("the text below says why a majority does not commit an entry, and that a committed one was lost", () => {
+  const waiting = logTableOf({ n1: leads("12", 1, 3), n2: follows("12", 1), n3: follows("1", 1) });
+  assert.equal(brackets(commitBrackets, waiting)[1], "2-2 2 of 3, but of an old term");
+  const broken = logTableOf({ n1: leads("13", 2, 3), n2: follows("12", 2) });
+  assert.equal(brackets(commitBrackets, broken)[1], "2-2 a committed entry was lost");
+});
+
+test("a row says that its node is down, and that it is behind if it lacks a committed entry", () => {
+  const { rows } = logTableOf({
+    n1: leads("1111", 3),
+    n2: follows("111", 3),
+    n3: follows("11", 2),
+    n4: { ...follows("1", 1), life: "crashed" },
+    n5: { ...follows("1111", 3), life: "crashed" },
+  });
+  assert.deepEqual(
+    rows.map((row) => rowNotes(row, inEnglish)[0] ?? ""),
+    ["", "", "2 behind", "crashed, 3 behind", "crashed"],
+  );
+});
+
+test("values keep their order, and with little room the newest stays", () => {
+  const texts = (isComplete: boolean, ...all: readonly string[]) =>
+    valuesTexts({ texts: all, isComplete }, inEnglish);
+  assert.deepEqual(texts(true, "y: 2", "x: 1"), ["x: 1, y: 2", "y: 2 …"]);
+  assert.deepEqual(
+    [texts(true), texts(false), texts(false, "x: 1")],
+    [["empty"], ["…"], ["x: 1 …"]],
+  );
 });
 
 test("a window in the middle of the logs has columns for its own indexes", () => {
@@ -186,6 +232,10 @@ test("the row of several nodes promises no more than the least of them", () => {
   const group = logTableOf(many).rows.find(({ nodes }) => nodes.length > 1);
   assert.equal(group?.commitIndex, 1);
 });
+
+function brackets(of: typeof termBrackets, model: LogTableModel): readonly string[] {
+  return of(model, inEnglish).map(({ from, to, texts }) => `${from + 1}-${to} ${texts[0]}`);
+}
 
 type Told = Partial<NodePicture> & { readonly log: string };
 

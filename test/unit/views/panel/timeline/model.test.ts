@@ -15,7 +15,6 @@ import {
   roundStep,
   scaleOf,
   spanOf,
-  termBands,
   ticksIn,
   wholeSpan,
   zoomAfter,
@@ -153,11 +152,14 @@ test("only the first stretch of a term is said to be of a new one", () => {
   );
 });
 
-test("a term lasts until the next, and those outside are left out", () => {
-  const terms = [1, 2, 3].map((term) => ({ term, from: (term - 1) * 1000 }));
-  assert.deepEqual(termBands(terms, { from: 1500, to: 2500 }), [
-    { term: 2, from: 1500, to: 2000 },
-    { term: 3, from: 2000, to: 2500 },
+test("a leader's mark is never dropped for a lesser one", () => {
+  const kept = (...marks: readonly MarkPicture[]) =>
+    thinned(marks, (time) => time, { left: 0, right: 1000, apart: 12 }).map(
+      (each) => each.mark.kind,
+    );
+  assert.deepEqual(kept(mark("crash", 100), mark("leader", 110), mark("commit", 114)), ["leader"]);
+  assert.deepEqual(kept(mark("finding", 100), mark("leader", 110), mark("commit", 114)), [
+    "finding",
   ]);
 });
 
@@ -251,7 +253,7 @@ function mark(kind: MarkPictureKind, time: number, seq = Math.round(time)): Mark
 }
 
 function timeline(end: number) {
-  return { start: 0, forgotten: 0, end, terms: [], marks: [], lanes: {} };
+  return { start: 0, forgotten: 0, end, leaders: [], marks: [], lanes: {} };
 }
 
 function clock(end: number) {

@@ -102,7 +102,7 @@ longTest(
   async () => {
     const steps = "node n1 log 1\nby hand\nelect n1 by n2\nlose n1 to n3\ntalk n1 n2";
     const pictures = await picturesOf(scenario(`messages of 1 entry\n${steps}`));
-    assert.deepEqual(pictures.at(-1)?.logTable.commands, ["", "empty"]);
+    assert.deepEqual(pictures.at(-1)?.logTable.commands, ["", "no-op"]);
     const told = pictures.map(({ event }) => event?.text).join("\n");
     assert.doesNotMatch(told, /entry=/);
     assert.match(told, /^node2 appends entry 1, from term 1$/m);

@@ -154,7 +154,7 @@ longTest("where logs conflict, each node's row has the command of its own entry"
           const said = own?.command ?? logTable.commands[at];
           assert.equal(
             said,
-            entry.kind === "noOp" ? "empty" : entryText(entry, { say: inEnglish, nameOf: String }),
+            entry.kind === "noOp" ? "no-op" : entryText(entry, { say: inEnglish, nameOf: String }),
             `seed ${seed}: ${index} on ${id} at ${seq}`,
           );
         }
@@ -399,7 +399,7 @@ test("a run that forgets its beginning says how much, and its timeline begins wh
   const fresh = sessionOf(history, simulator.members);
   for (const { timeline } of [updated(before, session), opened(fresh.nextUpdate())]) {
     assert.deepEqual([timeline.forgotten, timeline.start], [seq, time]);
-    for (const known of [timeline.terms, ...Object.values(timeline.lanes)]) {
+    for (const known of [timeline.leaders, ...Object.values(timeline.lanes)]) {
       assert((known[0]?.from ?? Infinity) <= time, "the timeline is empty at its start");
     }
   }

@@ -9,6 +9,8 @@ import { aboutOf, openRun, saveRun } from "../../../../../src/sources/saved/inde
 import { nodeLabel } from "../../../../../src/views/panel/cluster/node-look.ts";
 import { momentTime } from "../../../../../src/views/panel/cluster/moment-time.ts";
 import { sentenceOf, sentenceText } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { isMajorityKnown } from "../../../../../src/views/panel/cluster/voting.ts";
+import { majorityOf } from "../../../../../src/raft/index.ts";
 import { quotedParts } from "../../../../../src/views/panel/heads/quoted-lines.ts";
 import type { Picture } from "../../../../../src/views/panel/index.ts";
 import { logTableModel } from "../../../../../src/views/panel/log-table/model.ts";
@@ -69,7 +71,7 @@ function textsOf(run: Run): readonly string[] {
       ...labelsIn(picture),
       ...picture.events.map(({ text }) => text),
       ...picture.outlook.lines.map(({ text }) => text),
-      `majority: ${logTableModel(picture).quorum ?? "unknown"}`,
+      `majority: ${isMajorityKnown(picture) ? majorityOf(logTableModel(picture).count) : "unknown"}`,
     ].join("\n"),
   );
 }

@@ -110,7 +110,7 @@ test("until the guess, the page knows nothing of what follows the question; then
   const time = run.history.timeAt(seq);
   const later = () => {
     const { events, timeline, messages, clock } = page();
-    const spans = [...timeline.terms, ...Object.values(timeline.lanes).flat()];
+    const spans = [...timeline.leaders, ...Object.values(timeline.lanes).flat()];
     return [
       events.some((line) => line.seq > seq),
       timeline.marks.some((mark) => mark.seq > seq),

@@ -49,8 +49,7 @@ test("the panel counts only submitted entries, now and in the past", () => {
   assert.match(textOf(cluster), / 1 of 2 submitted entries committed;/);
   cluster.session.seek(elected);
   assert.match(textOf(cluster), /leads term \d with no submitted entries;/);
-  const { commands, hasEmptyEntry } = pictureOf(cluster).logTable;
-  assert.deepEqual([commands, hasEmptyEntry], [["empty"], true]);
+  assert.deepEqual(pictureOf(cluster).logTable.commands, ["no-op"]);
 });
 
 test("the length of a whole log comes with the number of its submitted entries", () => {

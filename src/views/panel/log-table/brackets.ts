@@ -1,0 +1,73 @@
+import type { Term } from "../../../raft/index.ts";
+import type { Say } from "../../wording/index.ts";
+import type { LogTableColumn, LogTableModel } from "./model.ts";
+
+/** A line along some neighbouring columns, with a text about them. */
+export interface Bracket extends BracketLabel {
+  /** The position of the first column, and the position after the last one. */
+  readonly from: number;
+  readonly to: number;
+}
+
+interface BracketLabel {
+  readonly kind: "term" | "committed" | "contested" | "open" | "broken";
+  /** The first text that fits is shown. */
+  readonly texts: readonly string[];
+  readonly term?: Term;
+}
+
+/** The terms, above their entries. */
+export function termBrackets({ columns }: LogTableModel, say: Say): readonly Bracket[] {
+  return joinEqual(
+    columns.map(({ term }) =>
+      term === null ? null : { kind: "term", term, texts: [say("term {0}", term), `t${term}`] },
+    ),
+  );
+}
+
+/** Says below the entries which are committed, and how many copies the others have. */
+export function commitBrackets(model: LogTableModel, say: Say): readonly Bracket[] {
+  // From here on, a plain "committed" would stand below an entry that is not.
+  const firstConflict = model.columns.findIndex((_, at) =>
+    model.rows.some(({ cells }) => cells[at]?.kind === "conflicting"),
+  );
+  const labels = model.columns.map((column, at): BracketLabel | null => {
+    if (column.isBroken) {
+      return { kind: "broken", texts: [say("a committed entry was lost"), say("lost")] };
+    }
+    if (!column.isCommitted) {
+      return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model, say) };
+    }
+    if (firstConflict === -1 || at < firstConflict) {
+      return { kind: "committed", texts: [say("committed"), "✓"] };
+    }
+    const texts = [
+      say("only filled ones are committed"),
+      say("committed if filled"),
+      say("logs differ"),
+      "≠",
+    ];
+    return { kind: "contested", texts };
+  });
+  return joinEqual(labels);
+}
+
+function copiesTexts(
+  { copies, isWaiting }: LogTableColumn,
+  { count, isLogged }: LogTableModel,
+  say: Say,
+): readonly string[] {
+  if (isLogged) return [say("seen on {0}", copies)];
+  const texts = [say("{0} of {1}", copies, count), `${copies}/${count}`];
+  return isWaiting ? [say("{0} of {1}, but of an old term", copies, count), ...texts] : texts;
+}
+
+function joinEqual(labels: readonly (BracketLabel | null)[]): readonly Bracket[] {
+  const brackets: Bracket[] = [];
+  for (const [at, label] of labels.entries()) {
+    if (label === null) continue;
+    const before = labels[at - 1]?.texts[0] === label.texts[0] ? brackets.pop() : undefined;
+    brackets.push({ ...label, from: before?.from ?? at, to: at + 1 });
+  }
+  return brackets;
+}

@@ -1,0 +1,127 @@
+import type { LogTableRow } from "../model.ts";
+import { mostFullRows } from "../shape.ts";
+import { blameOf } from "../../cluster/failure.ts";
+import {
+  isStaleLeader,
+  isTermKnown,
+  nameIn,
+  nodeLabel,
+  shortTermOf,
+  shownRoleText,
+} from "../../cluster/node-look.ts";
+import { shortNames } from "../../cluster/short-names.ts";
+import { BlameMark } from "../../drawing/view/blame-mark.ts";
+import { NodeSign } from "../../drawing/view/shapes.ts";
+import { setText, set, svg } from "../../drawing/view/svg.ts";
+import { cutToFit, textWidth } from "../../drawing/view/text-size.ts";
+import { captionFont, gridMargin, type GridScene } from "./scene.ts";
+
+type LabelScene = Pick<GridScene, "model" | "picture" | "room" | "say">;
+
+/** As in the style sheet. */
+const nameFont = "600 12px";
+const nameLeft = gridMargin + 19;
+const gap = 6;
+const maxNameWidth = 76;
+
+/** The beginning of a row: the sign of the node's role, and its name. Without a ring, also its role and term. */
+export class RowLabel {
+  readonly element = svg("g", { role: "button", tabindex: "-1" });
+  /** The whole text of the label, for screen readers and for the tooltip. */
+  readonly #title = svg("title");
+  readonly #area = svg("rect", { class: "head-area", x: gridMargin - 4, rx: 4 });
+  readonly #sign = new NodeSign(7);
+  readonly #name = svg("text", { class: "row-name", x: nameLeft, "aria-hidden": "true" });
+  readonly #status = svg("text", { class: "row-term", "aria-hidden": "true" });
+  readonly #blame = new BlameMark(this.element, 6);
+
+  constructor() {
+    this.element.append(this.#title, this.#area, this.#sign.element, this.#name, this.#status);
+  }
+
+  draw(row: LogTableRow, scene: GridScene): void {
+    const { shape, left, picture, selection } = scene;
+    const { node, nodes } = row;
+    const middle = shape.cell / 2;
+    const look = { role: node.role, isDown: node.life !== "running", term: node.currentTerm };
+    this.#sign.draw({ ...look, logged: node.logged, isStale: isStaleLeader(node, picture) });
+    const scale = shape.cell >= 18 ? 1 : 0.85;
+    this.#sign.element.style.transform = `translate(${gridMargin + 7}px, ${middle}px) scale(${scale})`;
+    this.#blame.draw(nodes.length === 1 ? blameOf(node.id, picture) : undefined, 25, middle - 6);
+    const name = rowName(row, scene);
+    setText(this.#name, name);
+    set(this.#name, { y: middle + 4 });
+    setText(this.#status, statusText(row, scene));
+    set(this.#status, { x: nameLeft + textWidth(name, nameFont) + gap, y: middle + 4 });
+    set(this.#area, { width: left - gridMargin + 3, height: shape.cell });
+    const isSelected = selection?.kind === "node" && nodes.some(({ id }) => id === selection.node);
+    set(this.element, {
+      class: `row-label${isSelected ? " is-selected" : ""}`,
+      "data-node": node.id,
+      "data-vscode-context": JSON.stringify({
+        webviewSection: "node",
+        node: node.id,
+        nodeState: node.life,
+        preventDefaultContextMenuItems: true,
+      }),
+    });
+    setText(this.#title, labelTitle(row, scene));
+  }
+}
+
+/** Where the longest label ends. The captions above and below the labels need some room, too. */
+export function labelsEnd(scene: LabelScene): number {
+  const widths = scene.model.rows.map((row) => {
+    const status = statusText(row, scene);
+    const statusWidth = status === "" ? 0 : gap + textWidth(status, captionFont);
+    return textWidth(rowName(row, scene), nameFont) + statusWidth;
+  });
+  return Math.ceil(nameLeft + Math.max(44, ...widths) + gap);
+}
+
+/** A long name is cut down to the part that differs, unless there are no entries beside it. */
+function rowName({ node, nodes }: LogTableRow, { model, picture, say }: LabelScene): string {
+  if (nodes.length > 1) {
+    return node.life === "running"
+      ? say("{0} followers", nodes.length)
+      : say("{0} down", nodes.length);
+  }
+  const name = nameIn(picture)(node.id);
+  if (model.last === 0 || textWidth(name, nameFont) <= maxNameWidth) return name;
+  const short = shortNames(picture.members.map((member) => member.name));
+  return cutToFit(short.get(name) ?? name, maxNameWidth, nameFont);
+}
+
+function statusText(
+  { node, nodes }: LogTableRow,
+  { model, picture, room, say }: LabelScene,
+): string {
+  // The ring of a large cluster has no room for words.
+  const isOnRing = room.hasRing === true && picture.nodes.length <= mostFullRows;
+  if (isOnRing || nodes.some(({ currentTerm }) => currentTerm !== node.currentTerm)) return "";
+  if (room.isNarrow && model.last > 0) return shortTermOf(node);
+  const term = isTermKnown(node) ? say("term {0}", node.currentTerm) : shortTermOf(node);
+  // A report may be made from files, which do not give the roles.
+  if (room.isPaper === true && !model.isLogged) return term;
+  // The name of a group has the role, and the note after the entries says that a node is down.
+  if (nodes.length > 1 || (node.life !== "running" && !model.isLogged)) return term;
+  // The number of votes would push all columns aside in each election.
+  const isCandidate = node.role === "candidate" && !model.isLogged;
+  return `${isCandidate ? say("candidate") : shownRoleText(node, picture, say)}, ${term}`;
+}
+
+function labelTitle(
+  { node, nodes, commitIndex }: LogTableRow,
+  { picture, say }: LabelScene,
+): string {
+  if (nodes.length === 1) return nodeLabel(node, picture, say);
+  const nameOf = nameIn(picture);
+  return say(
+    "{0}, {1}, term {2}, log up to {3}, committed up to {4}",
+    nodes.map(({ id }) => nameOf(id)).join(", "),
+    shownRoleText(node, picture, say),
+    node.currentTerm,
+    node.lastLogIndex,
+    commitIndex,
+  );
+}

@@ -1,0 +1,68 @@
+import { momentTime } from "../../cluster/moment-time.ts";
+import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
+import { textWidth } from "../../drawing/view/text-size.ts";
+import { isGoingOn } from "../../protocol/protocol.ts";
+import type { RunScene } from "./scene.ts";
+
+interface TimeLabel {
+  readonly text: string;
+  readonly className: string;
+  readonly left: number;
+  readonly right: number;
+}
+
+/** As in the style sheet. */
+const font = "10.5px mono";
+const gap = 10;
+
+/** The times below a bar without lanes. Its bands are not all to scale, so each says when it began. */
+export class BarTimes {
+  readonly element = svg("g");
+  readonly #texts = new Pool<number, { readonly element: SVGTextElement }>(this.element, () => ({
+    element: svg("text"),
+  }));
+
+  draw(scene: RunScene, time: number): void {
+    const shown: TimeLabel[] = [];
+    for (const label of scene.shape.isNarrow ? timeLabels(scene, time) : []) {
+      const isFree = shown.every(
+        ({ left, right }) => label.left > right + gap || label.right < left - gap,
+      );
+      if (isFree) shown.push(label);
+    }
+    this.#texts.draw(shown.entries(), ({ element }, { text, className, left }) => {
+      setText(element, text);
+      set(element, { class: `${className} mono`, x: left, y: scene.shape.pictureHeight - 4 });
+    });
+  }
+}
+
+/** The most important labels come first. */
+function timeLabels(
+  { picture, shape, whole, bands, scale, say }: RunScene,
+  time: number,
+): readonly TimeLabel[] {
+  const { source, clock, timeline } = picture;
+  /** `before` is the part of the text that stands to the left of `x`. */
+  const label = (text: string, x: number, before: number, className = "timeline-tick") => {
+    const width = textWidth(text, font);
+    const left = Math.round(
+      Math.max(shape.left, Math.min(shape.right - width, x - before * width)),
+    );
+    return { text, className, left, right: left + width };
+  };
+  const exactness = Math.max(isGoingOn(source) ? 100 : 1, (whole.to - whole.from) / 20);
+  const timeAt = (at: number) => momentTime(source, at, exactness);
+  const start =
+    timeline.forgotten > 0 ? `…${momentTime(source, whole.from, 1000)}` : timeAt(whole.from);
+  const present = source.state === "paused" ? say("paused") : say("live");
+  const now = momentTime(source, time, clock.runs ? 100 : 10);
+  return [
+    ...(clock.position === "past" ? [label(now, scale.at(time), 0.5, "timeline-now")] : []),
+    label(start, shape.left, 0),
+    label(isGoingOn(source) ? present : timeAt(timeline.end), shape.right, 1),
+    ...bands
+      .filter(({ left, right }) => right - left > 2 * gap)
+      .map(({ from, left }) => label(timeAt(from), left, 0)),
+  ];
+}

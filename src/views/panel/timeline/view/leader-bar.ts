@@ -1,0 +1,100 @@
+import type { LeaderSpan } from "../../../../run/history/index.ts";
+import { momentTime } from "../../cluster/moment-time.ts";
+import { shortNames } from "../../cluster/short-names.ts";
+import { Pool, set, setText, svg, termColour } from "../../drawing/view/svg.ts";
+import { firstThatFits, textWidth } from "../../drawing/view/text-size.ts";
+import { isGoingOn } from "../../protocol/protocol.ts";
+import type { LeaderBand } from "../leader-bands.ts";
+import type { RunScene } from "./scene.ts";
+
+/** As in the style sheet. */
+const fonts = { leader: "600 11px", gap: "11px" };
+/** The room at each side of a band's text, and the room between two bands. */
+const [padding, seam] = [5, 2];
+/** A time without a leader can be seen at this width, though it has no text. */
+const minGapWidth = 8;
+
+type BarScene = Pick<RunScene, "picture" | "say">;
+
+/** Who led when: a band for each leader in the colour of its term, and a grey one for each time without. */
+export class LeaderBar {
+  readonly element = svg("g");
+  readonly #bands = new Pool<number, BandMark>(this.element, () => new BandMark());
+
+  draw(scene: RunScene): void {
+    const textsOf = bandTexts(scene);
+    // A run may have more leaders than the bar has pixels.
+    const visible = scene.bands.filter(({ left, right }) => Math.round(right) > Math.round(left));
+    this.#bands.draw(visible.entries(), (mark, band) => mark.draw(band, textsOf(band), scene));
+  }
+}
+
+/** The widths that a band wants. Leaders get room for their names first, then gaps for their text, then terms. */
+export function bandWidths(scene: BarScene): (span: LeaderSpan) => readonly number[] {
+  const textsOf = bandTexts(scene);
+  return (span) => {
+    const widths = textsOf(span).map(
+      (text) => Math.ceil(textWidth(text, fontOf(span))) + 2 * padding + seam,
+    );
+    const [min, max] = [Math.min(...widths), Math.max(...widths)];
+    return span.leader === null ? [minGapWidth, max] : [min, min, max];
+  };
+}
+
+/** The texts for a band, longest first. */
+function bandTexts({ picture, say }: BarScene): (span: LeaderSpan) => readonly string[] {
+  const names = picture.members.map(({ name }) => name);
+  const areLong = names.some((name) => name.length > 10);
+  const short = shortNames(areLong ? names : []);
+  return ({ leader, term }) => {
+    // Another program may have had a leader that no message or line has shown.
+    if (leader === null)
+      return [picture.source.isObserved ? say("no leader seen") : say("no leader")];
+    const withTerm = term === 0 ? [] : [`${leader} · ${say("term {0}", term)}`];
+    return [...withTerm, leader, short.get(leader) ?? leader];
+  };
+}
+
+function fontOf({ leader }: LeaderSpan): string {
+  return leader === null ? fonts.gap : fonts.leader;
+}
+
+class BandMark {
+  readonly #title = svg("title");
+  readonly #box = svg("rect", { rx: 4 });
+  readonly #text = svg("text");
+  readonly element = svg("g", {}, this.#title, this.#box, this.#text);
+  #term = -1;
+
+  draw(band: LeaderBand, texts: readonly string[], scene: RunScene): void {
+    const { picture, shape, scale, bands, say } = scene;
+    const { leader, term, from, to } = band;
+    // With whole pixels, a long run changes its bar only now and then.
+    const x = Math.round(band.left);
+    const width = Math.max(1, Math.round(band.right) - x - seam);
+    // A played log may name a leader without its term.
+    if (term !== this.#term)
+      this.element.style.setProperty("--term", term === 0 ? "var(--muted)" : termColour(term));
+    this.#term = term;
+    set(this.element, { class: `timeline-band${leader === null ? " is-leaderless" : ""}` });
+    set(this.#box, { x, y: shape.band, width, height: shape.bandHeight });
+    // The text must end before a part that is covered because it is unknown.
+    const { gaps = [], ends = [] } = picture.source.story ?? {};
+    const covered = [...gaps, ...ends].filter(
+      (each) => each.to > Math.max(from, each.from) && each.from < to,
+    );
+    const future =
+      shape.isNarrow || !isGoingOn(picture.source) ? [] : [scale.at(picture.timeline.end)];
+    const end = Math.min(x + width, ...future, ...covered.map((each) => scale.at(each.from)));
+    const text = firstThatFits(texts, end - x - 2 * padding + 1, fontOf(band)) ?? "";
+    setText(this.#text, text);
+    set(this.#text, { x: x + padding, y: shape.band + shape.bandHeight / 2 + 4 });
+    const [whole = ""] = texts;
+    const time = (at: number) => momentTime(picture.source, at, 10);
+    const title =
+      band === bands.at(-1)
+        ? say("{0}, since {1}", whole, time(from))
+        : say("{0}, from {1} to {2}", whole, time(from), time(to));
+    setText(this.#title, title);
+  }
+}

@@ -1,0 +1,96 @@
+/** Tests the log table and the bar of the leaders in Chromium. */
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { decodePanelRequest } from "../../src/views/panel/index.ts";
+import { openSample, SampleCluster } from "../support/sample-pictures.ts";
+import { answering, drawn, showSample } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
+
+const server = await serverOfPage("panel");
+
+async function open(context: TestContext, width: number) {
+  const preview = await server.open({ theme: "dark", width, height: 900 });
+  context.after(() => preview.page.close());
+  return preview;
+}
+
+test("pointer and keys point at an entry, and a file's cursor brings its cell into sight", async (context) => {
+  const preview = await open(context, 525);
+  const { page, tell, requests } = preview;
+  const sample = openSample("normal", null);
+  await showSample(preview, sample);
+  const act = (action: () => Promise<void>) => answering(preview, sample, action);
+  const head = (index: number) => page.locator(`.log-table [data-index="${index}"]`);
+  assert.deepEqual([await head(2).count(), await head(16).count()], [0, 1]);
+
+  await act(() => tell({ kind: "cursor", entry: { node: "n3", index: 2 } }));
+  const cell = page.getByRole("button", { name: /^index 2, .* on node3/ });
+  const [frame, box] = [await page.locator(".cell-cursor").boundingBox(), await cell.boundingBox()];
+  assert(frame && box && Math.hypot(frame.x - box.x, frame.y - box.y) < 12);
+  await cell.hover();
+  await page.mouse.move(0, 0);
+  await act(() => tell({ kind: "cursor", entry: null }));
+  assert.deepEqual(
+    [await page.locator(".cell-cursor:visible").count(), await head(16).count()],
+    [0, 1],
+  );
+
+  await head(16).focus();
+  for (const key of ["ArrowLeft", "Home", "End", "Tab"]) await act(() => page.keyboard.press(key));
+  const pointed = (await requests())
+    .map(decodePanelRequest)
+    .flatMap((request) => (request?.kind === "point" ? [request.index] : []));
+  assert.deepEqual(pointed, [2, null, 16, 15, 1, 16, null]);
+});
+
+test("the bar names each leader, and only Details adds marks and legends", async (context) => {
+  const { page, tell } = await open(context, 1200);
+  const { opened } = openSample("normal", null);
+  assert(opened.kind === "opened");
+  await tell(opened);
+  await drawn(page);
+  assert.deepEqual(
+    await page.locator(".timeline-band text").allTextContents(),
+    ["node2 · term 1", "node1 · term 2", "node5 · term 5", "node2 · term 6"].flatMap((name) => [
+      "no leader",
+      name,
+    ]),
+  );
+  const layers = page.locator(".commit, .match, .next, .key-item, .timeline-mark");
+  assert.equal(await layers.filter({ visible: true }).count(), 0);
+  await page.locator(".toolbar .details").click();
+  await drawn(page);
+  assert.equal(await page.locator(".timeline-picture .timeline-mark.is-leader").count(), 4);
+  const legend = page.locator(".key-item:visible");
+  assert.deepEqual(await legend.allInnerTexts(), ["commitIndex", "matchIndex", "nextIndex"]);
+  const nodes = opened.picture.nodes.map((node) => ({ ...node, savedIndex: 1 }));
+  await tell({ kind: "changed", change: { nodes } });
+  await drawn(page);
+  assert.equal(await legend.last().innerText(), "not durable");
+});
+
+test("heartbeats change nothing in the log table", async (context) => {
+  const { page, tell } = await open(context, 700);
+  const cluster = new SampleCluster(3, 7);
+  cluster.elect();
+  cluster.submit(1, 3000);
+  await tell(cluster.pause().update());
+  await page.locator(".log-table table").waitFor({ state: "attached" });
+  await drawn(page);
+  const changes = await page.locator(".log-table").evaluateHandle((table) => {
+    const seen: string[] = [];
+    const observer = new MutationObserver((records) =>
+      seen.push(...records.map(({ type }) => type)),
+    );
+    observer.observe(table, { subtree: true, attributes: true, childList: true });
+    return seen;
+  });
+  cluster.run(2000);
+  await tell(cluster.update());
+  await drawn(page);
+  assert.deepEqual(await changes.jsonValue(), []);
+  cluster.submit(1, 3000);
+  await tell(cluster.update());
+  await drawn(page);
+  assert.notDeepEqual(await changes.jsonValue(), []);
+});

@@ -478,14 +478,14 @@ async function placesOf({ page }: Preview, clock: ClockPicture): Promise<Readonl
   return new Set(places);
 }
 
-test("when Restart leaves the toolbar, the focus stays in the toolbar", async () => {
+test("when no node is left to restart, Restart keeps its place and the focus", async () => {
   const { opened } = openSample("normal", null);
   assert(opened.kind === "opened");
   const nodes = opened.picture.nodes.map((node) => ({ ...node, life: "running" as const }));
   await withPage("normal", async ({ page, tell }) => {
     await page.locator(".toolbar [data-command='restartNode']").focus();
     await tell({ kind: "changed", change: { nodes } });
-    await page.locator(".toolbar .more:focus").waitFor();
+    await page.locator("[data-command=restartNode][aria-disabled=true]:focus").waitFor();
   });
 });
 

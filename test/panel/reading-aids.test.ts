@@ -19,7 +19,13 @@ async function withPage(
 ): Promise<void> {
   const shown = await loadSample(sample, selection);
   const state = keptOf(shown, selection);
-  const preview = await server.open({ theme: "dark", width, height: 900, state });
+  const preview = await server.open({
+    theme: "dark",
+    width,
+    height: 900,
+    state,
+    showsDetails: true,
+  });
   try {
     await showSample(preview, shown);
     await look(preview, (what) => answering(preview, shown, what));
@@ -89,11 +95,11 @@ test("a tool without room in the toolbar is in its menu", async () => {
     await page.locator(".toolbar .more").click();
     const seen = (tools: string) =>
       page
-        .locator(`.toolbar ${tools}[data-command]:visible`)
+        .locator(`.toolbar ${tools}[data-command]:not([aria-disabled=true]):visible`)
         .evaluateAll((all) => all.map((tool) => tool.getAttribute("data-command") ?? ""));
     const all = (await seen("")).toSorted();
     const counts = new Set<number>();
-    for (const width of [340, 400, 800, 1000]) {
+    for (const width of [340, 520, 800, 1000]) {
       await page.setViewportSize({ width, height: 900 });
       await drawn(page);
       assert.deepEqual((await seen("")).toSorted(), all);
@@ -103,14 +109,13 @@ test("a tool without room in the toolbar is in its menu", async () => {
   });
 });
 
-test("the toolbar has the buttons of the lab, each with a word", async () => {
+test("with Details, the toolbar has the buttons of the lab and of its past, each with a word", async () => {
   await withPage("n5", null, 1100, async ({ page, requests }) => {
     assert.deepEqual(
       await page.locator(".toolbar .tool[data-command]:visible").allInnerTexts(),
       [
-        ["Previous", "Resume", "1×"],
-        ["Submit", "Crash", "Partition"],
-        ["Node Output", "Report"],
+        ["Submit", "Crash", "Restart", "Partition", "Log Files", "Node Output", "Report"],
+        ["Previous", "Next", "Branch", "Resume", "1×"],
       ].flat(),
     );
     await page.locator(".toolbar .tool", { hasText: "Report" }).click();
@@ -141,7 +146,6 @@ test("the toolbar fits at every width, whatever the run and the moment", async (
   const samples = ["apart-past", "normal-past", "apart", "scenario-past", "paper"];
   for (const sample of drawsFewer ? samples.slice(0, 1) : samples) {
     await withPage(sample, null, 1600, async ({ page }) => {
-      // At each of these widths, the toolbar shows more.
       for (const width of [340, 380, 400, 480, 520, 560, 650, 740, 840, 980, 1100, 1200, 1340]) {
         await page.setViewportSize({ width, height: 900 });
         await drawn(page);

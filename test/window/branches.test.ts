@@ -7,6 +7,7 @@ import { after, before, suite, test } from "node:test";
 import type { Frame } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
+import { pressTool } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -39,9 +40,9 @@ suite(`branches in VS Code ${version}`, () => {
 
   test("by clicks: back in time, on from there without the leader, and back to the cluster", async () => {
     const first = await leader(panel);
-    await panel.locator('.toolbar [data-command="previousEvent"]').click();
+    await pressTool(panel, "previousEvent");
     await panel.locator(".chip.past").waitFor();
-    await panel.locator('.toolbar [data-command="goOnFromHere"]').click();
+    await pressTool(panel, "goOnFromHere");
     await shown(panel, "Branch 1");
     await panel.locator(".chip", { hasText: "Paused" }).waitFor();
 

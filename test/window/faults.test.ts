@@ -8,6 +8,7 @@ import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
+import { pressTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -80,8 +81,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     const next = await told(panel, new RegExp(`^(?!${old})(node\\d) leads`));
     assert.match(await sentence(panel), new RegExp(`${old} still believes it leads`));
     await panel.locator(".inspector-region .codicon-close").first().click();
-    await panel.locator('.toolbar [data-command="submitEntry"]').click();
-    await workbench.answer("kept=1");
+    await submitInBox(panel, "kept=1");
     await until("entries that conflict", async () =>
       (await panel.locator(conflicts).count()) > 0 ? true : undefined,
     );
@@ -108,10 +108,9 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator('.toolbar [data-command="setSpeed"]', { hasText: "0.02" }).waitFor();
     const candidate = neighbour(idOf(await told(panel, /^(node\d) leads/)));
     await panel.locator(ring(candidate)).click();
-    // Until the details show the candidate, their button belongs to the node that was selected before.
+    // Until the details show the candidate, the menu belongs to the node that was selected before.
     await panel.locator(".inspector h2", { hasText: candidate.replace("n", "node") }).waitFor();
-    await panel.locator('.inspector [data-command="timeOutNode"]').click();
-    // The page keeps the requests of earlier elections for a while, hidden.
+    await pressTool(panel, "timeOutNode");
     const requests = panel.locator('.ring [data-flight][aria-label^="RequestVote from"]:visible');
     await requests.nth(3).waitFor();
     await clearOf(panel.locator(`${ring(candidate)} .node-outline`), requests.first());

@@ -9,6 +9,7 @@ import { after, before, suite, test } from "node:test";
 import type { Frame, Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
+import { pressTool, submitInBox, switchDetails } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench } from "../support/workbench.ts";
 
@@ -140,15 +141,12 @@ suite(`a journey in VS Code ${version}`, () => {
     assert.notEqual(second, first);
 
     await panel.locator('.toolbar [data-command="submitEntry"]').click();
-    await workbench.answer("x=1");
     await committed(panel, 1);
     // The cells of a committed entry fill up slowly, and the picture must show them full.
     await workbench.page.waitForTimeout(500);
     await workbench.picture("journey-submitted");
 
-    await backBeforeCrash(panel, () =>
-      panel.locator('.toolbar [data-command="previousEvent"]').click(),
-    );
+    await backBeforeCrash(panel, () => pressTool(panel, "previousEvent"));
     assert.match(await sentence(panel), new RegExp(`^${first} leads`));
     await workbench.picture("journey-past");
     await panel.locator(".chip.past").click();
@@ -161,6 +159,8 @@ suite(`a journey in VS Code ${version}`, () => {
   test("who drags a line of the timeline is in the past, goes from event to event, and misses nothing", async () => {
     const panel = await workbench.panel();
     const isPast = panel.locator(".chip.past");
+    await switchDetails(panel, true);
+    await panel.locator(".stage.has-lanes").waitFor();
     const lines = panel.locator(".timeline-picture .timeline-playhead");
     assert.equal(await lines.count(), 2);
     for (const line of await lines.all()) {
@@ -191,12 +191,13 @@ suite(`a journey in VS Code ${version}`, () => {
       await workbench.press("l");
       await isPast.waitFor({ state: "detached" });
     }
+    await switchDetails(panel, false);
   });
 
   test("the outputs of three nodes side by side show the crash of their leader and the next election", async () => {
     const { page } = workbench;
     const panel = await workbench.panel();
-    await panel.locator('.toolbar [data-command="followAccounts"]').click();
+    await pressTool(panel, "followAccounts");
     const nodeOutputs = await workbench.nodeOutputs();
     assert.equal(await nodeOutputs.locator(".head .node").count(), 3);
     const crash = nodeOutputs.locator(".line.down").last();
@@ -219,7 +220,7 @@ suite(`a journey in VS Code ${version}`, () => {
       (await panel.locator(".ring .node.is-down").count()) === 1 ? true : undefined,
     );
     assert.match(await nodeOutputs.locator(".is-now").innerText(), /crashed/);
-    await panel.locator('.toolbar [data-command="previousEvent"]').click();
+    await pressTool(panel, "previousEvent");
     await until("the mark to follow", async () =>
       /crashed/.test(await nodeOutputs.locator(".is-now").last().innerText()) ? undefined : true,
     );
@@ -386,6 +387,7 @@ suite(`the next day in VS Code ${version}`, () => {
 
   test("a cluster has one panel, though the panel of the last session is still behind a file", async () => {
     await workbench.startCluster(3);
+    await switchDetails(await workbench.panel(), true);
     await leader(await workbench.panel());
     await workbench.openFile("raft-lab/node3.log");
     await workbench.reload();
@@ -393,6 +395,10 @@ suite(`the next day in VS Code ${version}`, () => {
     await leader(await workbench.panel());
     const tabs = workbench.page.locator(".tab", { hasText: "Raft Cluster" });
     await until("one tab", async () => ((await tabs.count()) === 1 ? true : undefined));
+  });
+
+  test("Details is still on", async () => {
+    await (await workbench.panel()).locator(".stage.has-details").waitFor();
   });
 
   test("a side bar that the user has closed stays closed when the next cluster starts", async () => {
@@ -410,8 +416,7 @@ suite(`the next day in VS Code ${version}`, () => {
 
   test("after the browser's tab has crashed, a new tab stops the old cluster and continues it", async () => {
     const old = await workbench.panel();
-    await old.locator('.toolbar [data-command="submitEntry"]').click();
-    await workbench.answer("survivor=1");
+    await submitInBox(old, "survivor=1");
     await old.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
     await committed(old, Number(/of (\d+) submitted entries/.exec(await sentence(old))?.[1]));
 

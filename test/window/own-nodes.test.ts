@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
 import { versionNamed } from "../../tools/vscode-server.mjs";
+import { pressTool } from "../support/panel-controls.ts";
 import { Workbench } from "../support/workbench.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
@@ -35,7 +36,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
     const panel = await workbench.panel();
     await isDone("leader");
     await list.locator(".project button", { hasText: "Test with Faults" }).waitFor();
-    assert.equal(await panel.locator('.toolbar [data-command="playOrPause"]').count(), 0);
+    assert(await panel.locator('.toolbar [data-command="playOrPause"]').isDisabled());
     await panel.getByText("How messages are read").click();
     assert.match(
       await panel.locator(".guesses").innerText(),
@@ -51,7 +52,7 @@ suite(`a student's own nodes in VS Code ${version}`, () => {
     await offered("Submit Entry");
     await workbench.answer("x=1");
     for (const id of ["entries", "agree"]) await isDone(id);
-    await panel.locator('.toolbar [data-command="followAccounts"]').click();
+    await pressTool(panel, "followAccounts");
     await (await workbench.nodeOutputs()).getByText("is the leader of term").first().waitFor();
     await workbench.picture("own-nodes");
 

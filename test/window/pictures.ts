@@ -12,6 +12,7 @@ import { questionSeed } from "../../src/teaching/answers/index.ts";
 import { levelOf, type PuzzleId } from "../../src/teaching/puzzles/index.ts";
 import { questionKinds, questionOf, questionTitleOf } from "../../src/teaching/questions/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
+import { pressTool, submitInBox } from "../support/panel-controls.ts";
 import { until } from "../support/until.ts";
 import { Workbench, type ThemeName } from "../support/workbench.ts";
 import { brokenLab } from "./broken-lab.ts";
@@ -140,8 +141,8 @@ async function branchScenes(): Promise<void> {
   await closeSideBar();
   await submit(panel, "x=1");
   await take("branch-origin");
-  for (let i = 0; i < 3; i++) await panel.locator('[data-command="previousEvent"]').click();
-  await panel.locator('[data-command="goOnFromHere"]').first().click();
+  for (let i = 0; i < 3; i++) await pressTool(panel, "previousEvent");
+  await pressTool(panel, "goOnFromHere");
   await panel.locator(".run", { hasText: "Branch 1" }).waitFor();
   await take("branch-begun");
   const leader = /^(node\d)/.exec(await sentence(panel))?.[1] ?? "node1";
@@ -462,15 +463,14 @@ async function told(panel: Frame, wanted: RegExp): Promise<void> {
 }
 
 async function submit(panel: Frame, text: string): Promise<void> {
-  await panel.locator('.toolbar [data-command="submitEntry"]').click();
-  await workbench.answer(text);
+  await submitInBox(panel, text);
   await workbench.page.waitForTimeout(1200);
 }
 
 /** Goes back from event to event until `isSo` answers true. */
 async function jumpTo(panel: Frame, isSo: () => Promise<boolean>): Promise<void> {
   await until("that moment", async () => {
-    await panel.locator('.toolbar [data-command="previousEvent"]').click();
+    await pressTool(panel, "previousEvent");
     await workbench.page.waitForTimeout(150);
     return (await isSo()) ? true : undefined;
   });

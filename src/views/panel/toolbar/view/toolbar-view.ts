@@ -59,7 +59,7 @@ export class ToolbarView implements View {
       this.#model = model;
       this.#drawTools();
     }
-    if (model.showsDetails) this.#drawClock(picture, time, sayIn(model.strings));
+    if (hasClock(model)) this.#drawClock(picture, time, sayIn(model.strings));
   }
 
   #drawTools(): void {
@@ -89,7 +89,7 @@ export class ToolbarView implements View {
     const { left, right, menu } = toolbarLayout(tools, space);
     render(
       template`${this.#buttons(left)}
-        <span class="clock mono">${showsDetails ? [this.#now, this.#place] : nothing}</span>
+        <span class="clock mono">${hasClock(this.#model) ? [this.#now, this.#place] : nothing}</span>
         ${back === undefined ? nothing : this.#backButton(back)}
         ${this.#buttons(right)}
         <button class="tool wordy details" aria-pressed=${String(showsDetails)}
@@ -243,6 +243,10 @@ function wayBack(picture: Picture, say: Say): WayBack | undefined {
         ? [say("At the likely fault"), say("Back to the likely fault")]
         : [say("At the fault"), say("Back to the fault")];
   return { seq, node: nodeAtFault(cause, picture), text: isThere ? there : away, isThere };
+}
+
+function hasClock({ showsDetails, picture }: PanelModel): boolean {
+  return showsDetails || picture?.clock.position === "past";
 }
 
 function labelWidth(label: string): number {

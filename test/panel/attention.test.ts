@@ -9,13 +9,19 @@ import { serverOfPage } from "./server-of-page.ts";
 
 const server = await serverOfPage("panel");
 
-test("a page at rest draws only for an update, until the user points at it", async () => {
+test("a page at rest draws by itself only while the cluster's time moves", async () => {
   const preview = await openLive();
   const { page } = preview;
-  assert(await drawsByItself(page));
   await rest(preview, 10_000);
   assert(!(await drawsByItself(page)));
-  await page.mouse.move(200, 200);
+  const { opened } = openSample("normal-live", null);
+  assert(opened.kind === "opened");
+  await page.evaluate(() => {
+    let now = performance.now();
+    performance.now = () => (now += 0.01);
+  });
+  const time = opened.picture.clock.time + 10_000;
+  await preview.tell({ kind: "changed", change: { clock: { ...opened.picture.clock, time } } });
   assert(await drawsByItself(page));
   await page.close();
 });

@@ -1,16 +1,9 @@
-import type { Picture } from "./protocol/protocol.ts";
+import type { Picture, PictureChange } from "./protocol/protocol.ts";
 
-/** The page stays lively for this long after news or an input. */
+/** The page stays lively for this long after news. */
 const livelyMillis = 3000;
 /** After this long without news or an input, the user probably works on something else. */
 const unattendedMillis = 60_000;
-
-/**
- * - `lively`: the page draws between the updates too, see `Frames`.
- * - `calm`: the page draws only when the host sends an update.
- * - `unattended`: as `calm`, and the host sends fewer updates.
- */
-export type AttentionLevel = "lively" | "calm" | "unattended";
 
 /**
  * Decides how often the page draws a cluster that runs. Heartbeats never end, and without a graphics card it
@@ -40,9 +33,22 @@ export class Attention {
     return now - this.#news >= livelyMillis;
   }
 
-  levelAt(now: number): AttentionLevel {
-    const quietMillis = now - this.#woken;
-    if (quietMillis < livelyMillis) return "lively";
-    return quietMillis < unattendedMillis ? "calm" : "unattended";
+  isUnattended(now: number): boolean {
+    return now - this.#woken >= unattendedMillis;
   }
 }
+
+/** Whether a change may come from heartbeats alone, so that only the ring must show it at once. */
+export function isRoutineChange(change: PictureChange): boolean {
+  return Object.keys(change).every((part) => routineParts.has(part));
+}
+
+const routineParts: ReadonlySet<string> = new Set<keyof PictureChange>([
+  "clock",
+  "nodes",
+  "flights",
+  "landed",
+  "timeline",
+  "rules",
+  "outlook",
+]);

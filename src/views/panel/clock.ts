@@ -6,6 +6,12 @@ import type { ClockPicture } from "./protocol/protocol.ts";
  */
 export const drawnBehindMillis = 60;
 
+/**
+ * While a cluster rests, the host sends each message at once, but the time alone only every 250 ms. So the
+ * clock may then run this far ahead of the last update, in real time.
+ */
+export const maxAheadMillis = 400;
+
 /** If the clock is ahead of the host, it gives up this part of its lead with each update. */
 const easing = 0.2;
 
@@ -13,8 +19,8 @@ const easing = 0.2;
  * The cluster's time between two updates from the host.
  *
  * Up to thirty times a second, the host sends the time up to which it knows all events. Between two
- * updates, the clock goes on at the same speed. It never goes beyond the time that the host sent,
- * because a node may have crashed there. It goes back only if the user travels back.
+ * updates, the clock goes on at the same speed. Unless the cluster rests, it does not go beyond the time that
+ * the host sent, because a node may have crashed there. While it runs, it goes back only if the user travels back.
  */
 export class DisplayClock {
   #told: ClockPicture | null = null;
@@ -35,7 +41,7 @@ export class DisplayClock {
       before.position === clock.position &&
       before.speed === clock.speed;
     const offset = clock.time - now * clock.speed;
-    if (isJump) this.#drawn = Number.NEGATIVE_INFINITY;
+    if (isJump || !clock.runs) this.#drawn = Number.NEGATIVE_INFINITY;
     if (!goesOn || offset > this.#offset) {
       this.#offset = offset;
     } else {
@@ -48,12 +54,13 @@ export class DisplayClock {
   }
 
   /** The cluster's time to draw at real time `now`. */
-  at(now: number): number {
+  at(now: number, isAtRest = false): number {
     const told = this.#told;
     if (told === null) return 0;
     const isEven = told.runs && told.isStepped !== true;
     const time = isEven ? this.#offset + (now - drawnBehindMillis) * told.speed : told.time;
-    this.#drawn = Math.max(this.#drawn, Math.min(time, told.time));
+    const limit = told.time + (isAtRest ? maxAheadMillis * told.speed : 0);
+    this.#drawn = Math.max(this.#drawn, Math.min(time, limit));
     return this.#drawn;
   }
 }

@@ -1,5 +1,5 @@
 import { connectToHost } from "../frame/view/index.ts";
-import { Attention } from "./attention.ts";
+import { Attention, isRoutineChange } from "./attention.ts";
 import { BeatView } from "./beats/view/beat-view.ts";
 import { DisplayClock } from "./clock.ts";
 import { Frames } from "./frames.ts";
@@ -25,11 +25,14 @@ import type { PanelRequest } from "./protocol/decode-request.ts";
 /** If the user wants reduced motion, messages hop at this interval of real time. */
 const hopMillis = 400;
 
+/** While the cluster rests, the page pauses after each frame: it draws twenty a second, or ten if it is unattended. */
+const pauseMillis = { atRest: 36, unattended: 86 };
+
 /**
- * While the cluster rests, the page pauses after each frame, and most frames move only the messages. Timers,
- * clocks and the timeline are spread over the whole page, so a frame that moves them costs far more.
+ * Without news, most frames move only the messages. A frame that moves the timers costs more, and one that
+ * draws the whole page far more. Details and the inspector have timers all over the page.
  */
-const rest = { pauseMillis: 36, wholeMillis: 160 };
+const intervalMillis = { timers: 160, whole: 1000 };
 
 /** The page. It keeps the model, and draws again when the model or the time changes. */
 class Page {
@@ -53,6 +56,10 @@ class Page {
   #isUnattended = false;
   /** The real time at which all parts of the page were drawn last. */
   #drawnWhole = Number.NEGATIVE_INFINITY;
+  #drawnTimers = Number.NEGATIVE_INFINITY;
+  /** The cluster's time in the last frame. */
+  #drawnTime = 0;
+  #hop: ReturnType<typeof setTimeout> | undefined;
 
   constructor() {
     this.#surroundings = {
@@ -142,18 +149,18 @@ class Page {
     this.#attention.take(picture, performance.now());
     this.#tellOfAttention();
     const goesOn = before.picture?.clock.runs === true && picture?.clock.runs === true;
-    if (goesOn && update.kind === "changed") this.#frames.drawSoon();
-    else this.#drawNext();
+    if (!goesOn || update.kind !== "changed") return this.#drawNext();
+    if (!isRoutineChange(update.change)) this.#drawnWhole = Number.NEGATIVE_INFINITY;
+    this.#frames.drawSoon();
   }
 
   #wake(): void {
     this.#attention.wake(performance.now());
     this.#tellOfAttention();
-    if (this.#model.picture?.clock.runs === true) this.#frames.drawSoon();
   }
 
   #tellOfAttention(): void {
-    const isUnattended = this.#attention.levelAt(performance.now()) === "unattended";
+    const isUnattended = this.#attention.isUnattended(performance.now());
     if (isUnattended === this.#isUnattended) return;
     this.#isUnattended = isUnattended;
     this.#host.send({ kind: "attention", isUnattended });
@@ -187,28 +194,43 @@ class Page {
     this.#frames.drawNext();
   }
 
-  /** While something moves on a lively page, each frame asks for another one. */
+  /** While the cluster's time moves, each frame asks for another one. */
   #draw(): void {
-    const { picture, phase } = this.#model;
-    const isReduced = isMotionReduced() && picture?.clock.runs === true;
+    const runs = this.#model.picture?.clock.runs === true;
+    const isReduced = runs && isMotionReduced();
     const now = performance.now();
-    const time = this.#clock.at(isReduced ? Math.floor(now / hopMillis) * hopMillis : now);
     const isAtRest = this.#attention.isAtRest(now);
-    this.#frames.leastPauseMillis = isAtRest ? rest.pauseMillis : 0;
-    if (isAtRest && now - this.#drawnWhole < rest.wholeMillis) {
-      (this.#beats.hasPicture ? this.#beats : this.#stage).drawMessages(this.#model, time);
-    } else {
-      this.#drawnWhole = now;
-      this.#beats.draw(this.#model, time);
-      const hasStage = phase === "open" && !this.#beats.hasPicture;
-      this.#stage.element.hidden = !hasStage;
-      this.#closed.element.hidden = phase !== "closed";
-      if (phase === "closed") this.#closed.draw(this.#model);
-      if (hasStage) this.#stage.draw(this.#model, time);
+    const time = this.#clock.at(isReduced ? now - (now % hopMillis) : now, isAtRest);
+    const pause = this.#isUnattended ? pauseMillis.unattended : pauseMillis.atRest;
+    this.#frames.leastPauseMillis = isAtRest ? pause : 0;
+    this.#drawParts(now, time, isAtRest);
+    if (isReduced) {
+      clearTimeout(this.#hop);
+      this.#hop = setTimeout(() => this.#drawNext(), hopMillis - (now % hopMillis));
+    } else if (runs && time !== this.#drawnTime) this.#frames.drawSoon();
+    this.#drawnTime = time;
+  }
+
+  /** Draws the parts that are due. */
+  #drawParts(now: number, time: number, isAtRest: boolean): void {
+    const model = this.#model;
+    const { phase, showsDetails, selection } = model;
+    const hasScene = this.#beats.hasPicture;
+    const wholeMillis =
+      isAtRest && selection === null ? intervalMillis.whole : intervalMillis.timers;
+    const isWholeDue = now - this.#drawnWhole >= wholeMillis;
+    if (isAtRest && !isWholeDue && now - this.#drawnTimers < intervalMillis.timers) {
+      return (hasScene ? this.#beats : this.#stage).drawMessages(model, time);
     }
-    if (picture?.clock.runs !== true) return;
-    if (isReduced) setTimeout(() => this.#drawNext(), hopMillis - (now % hopMillis));
-    else if (this.#attention.levelAt(now) === "lively") this.#frames.drawSoon();
+    this.#drawnTimers = now;
+    if (!isWholeDue && !showsDetails && !hasScene) return this.#stage.drawRing(model, time);
+    this.#drawnWhole = now;
+    this.#beats.draw(model, time);
+    const hasStage = phase === "open" && !this.#beats.hasPicture;
+    this.#stage.element.hidden = !hasStage;
+    this.#closed.element.hidden = phase !== "closed";
+    if (phase === "closed") this.#closed.draw(model);
+    if (hasStage) this.#stage.draw(model, time);
   }
 
   /** Shows what went wrong, because the page may now be incomplete or wrong. */

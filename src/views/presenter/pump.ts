@@ -4,9 +4,9 @@ export interface PumpSubject<Update> {
   readonly runs: boolean;
   /**
    * The next update; undefined if the page knows everything; `later` if other work should come
-   * first.
+   * first. `isAsked` is false if only time has passed since the last call.
    */
-  next(): Update | "later" | undefined;
+  next(isAsked: boolean): Update | "later" | undefined;
 }
 
 export interface PumpOptions<Update> {
@@ -87,9 +87,10 @@ export class Pump<Update> {
   async #pump(): Promise<void> {
     const { subject: subjectNow, isVisible, now, post } = this.#options;
     if (!isVisible() || this.#isEnded) return;
+    const isAsked = this.#isAsked;
     this.#isAsked = false;
     const subject = subjectNow();
-    const update = subject === undefined ? this.#closed() : subject.next();
+    const update = subject === undefined ? this.#closed() : subject.next(isAsked);
     if (update === "later") return this.ask();
     if (subject !== undefined) this.#toldClosed = "";
     if (update !== undefined || subject?.runs === true) this.#told = now();

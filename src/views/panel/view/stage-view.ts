@@ -130,6 +130,10 @@ export class StageView implements View {
     [...nodes].find((node) => node.getClientRects().length > 0)?.focus();
   }
 
+  drawRing(model: PanelModel, time: number): void {
+    this.#ring.draw(model, time);
+  }
+
   /** Moves the messages on the ring, and leaves the rest of the page as it is. */
   drawMessages(model: PanelModel, time: number): void {
     this.#ring.drawMessages(model, time);

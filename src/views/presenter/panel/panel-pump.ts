@@ -5,6 +5,8 @@ import { Pump, type PumpOptions } from "../pump.ts";
 const usualRestMillis = 33;
 /** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
 const [quietRestMillis, quietAfterMillis] = [50, 3000];
+/** Between two heartbeats, the page moves its clock on by itself. Each update costs VS Code more than a frame. */
+const clockOnlyMillis = 250;
 /** An unattended page gets ten. With fewer, the eye could no longer follow a heartbeat. */
 const unattendedRestMillis = 100;
 /**
@@ -36,8 +38,11 @@ export class PanelPump extends Pump<PanelUpdate> {
   constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
     let ticked = page.now();
     let lastNews = ticked;
-    const next = (session: Pumped) => {
+    const isQuiet = () => ticked - lastNews >= quietAfterMillis;
+    const next = (session: Pumped, isAsked: boolean) => {
       const time = page.now();
+      if (!isAsked && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
+        return undefined;
       if (session.isPlaying) session.tick(Math.min(time - ticked, longestTick));
       ticked = time;
       const update = session.nextUpdate();
@@ -46,11 +51,11 @@ export class PanelPump extends Pump<PanelUpdate> {
     };
     const subject = () => {
       const session = sessionNow();
-      return session && { runs: session.runs, next: () => next(session) };
+      return session && { runs: session.runs, next: (isAsked: boolean) => next(session, isAsked) };
     };
     const restMillis = () => {
       if (isUnattended()) return unattendedRestMillis;
-      return ticked - lastNews < quietAfterMillis ? usualRestMillis : quietRestMillis;
+      return isQuiet() ? quietRestMillis : usualRestMillis;
     };
     super({ ...page, restMillis, subject });
   }

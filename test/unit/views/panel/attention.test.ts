@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { Attention, type AttentionLevel } from "../../../../src/views/panel/attention.ts";
+import { Attention } from "../../../../src/views/panel/attention.ts";
 import { loading, modelAfter } from "../../../../src/views/panel/model.ts";
 import { SampleCluster } from "../../../support/sample-pictures.ts";
 
@@ -10,14 +10,16 @@ function watched() {
   cluster.elect();
   const attention = new Attention();
   let model = loading;
-  const pass = (millis: number): AttentionLevel => {
+  const pass = (millis: number) => {
     for (let passed = 0; passed < millis; passed += 500) {
       cluster.run(500);
       const update = cluster.session.nextUpdate();
       if (update !== undefined) model = modelAfter(model, update);
       attention.take(model.picture, cluster.simulator.now);
     }
-    return attention.levelAt(cluster.simulator.now);
+    const { now } = cluster.simulator;
+    if (attention.isUnattended(now)) return "unattended";
+    return attention.isAtRest(now) ? "calm" : "lively";
   };
   return { cluster, attention, pass };
 }
@@ -34,11 +36,11 @@ test("a command makes an unattended page lively", () => {
   assert.equal(pass(500), "lively");
 });
 
-test("an input makes an unattended page lively", () => {
+test("an input makes an unattended page calm", () => {
   const { cluster, attention, pass } = watched();
   assert.equal(pass(65_000), "unattended");
   attention.wake(cluster.simulator.now);
-  assert.equal(pass(500), "lively");
+  assert.equal(pass(500), "calm");
 });
 
 test("messages to a crashed node do not keep a page lively", () => {

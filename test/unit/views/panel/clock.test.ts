@@ -1,6 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { DisplayClock, drawnBehindMillis } from "../../../../src/views/panel/clock.ts";
+import {
+  DisplayClock,
+  drawnBehindMillis,
+  maxAheadMillis,
+} from "../../../../src/views/panel/clock.ts";
 import type { ClockPicture } from "../../../../src/views/panel/protocol/protocol.ts";
 import { Chance } from "../../../../src/sources/simulator/index.ts";
 
@@ -34,6 +38,15 @@ test("time waits where the host has told no more: a node may have crashed by the
   assert.equal(clock.at(500), 1000);
   clock.tell(told(1600), 600);
   assert.equal(clock.at(600), 1600 - drawnBehindMillis);
+});
+
+test("at rest, time goes on for a while without an update, and a pause shows its exact time", () => {
+  const clock = new DisplayClock();
+  clock.tell(told(1000), 0);
+  assert.equal(clock.at(250, true), 1250 - drawnBehindMillis);
+  assert.equal(clock.at(5000, true), 1000 + maxAheadMillis);
+  clock.tell(told(1100, { runs: false }), 5001);
+  assert.equal(clock.at(5002), 1100);
 });
 
 test("time does not go back when it is paused, nor when it goes on", () => {

@@ -113,10 +113,14 @@ export class FlightMark {
     this.#bar = isLostFlight(flight) ? path("flight-lost", `M${reach + barGap} -7v14`) : null;
     const hasTail = showsDetails && chip === null;
     const hasSign = !isDot && flight.success !== null;
+    const shape = flightShape(flight, size);
+    // Each transform in the page costs the browser time in every frame.
+    const isRound = shape === circle(size);
     const parts = [
       svg("circle", { class: "flight-halo", r: chip === null ? 11 : chip.width / 2 + 4 }),
       hasTail ? path("flight-tail", `M${isSmall ? -10 : -26} 0H${-size - 1}`) : null,
-      chip?.element ?? path("flight-shape", flightShape(flight, size)),
+      chip?.element ??
+        svg("path", { class: "flight-shape", d: shape, transform: isRound ? null : transform }),
       hasSign ? svg("path", { class: "flight-sign", d: replySign(flight) }) : null,
       this.#bar,
     ];

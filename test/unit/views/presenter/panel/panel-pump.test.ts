@@ -183,6 +183,18 @@ test("while a live cluster runs, the time is told though nothing happens", async
   assert.equal(state.posted.length, length);
 });
 
+test("between the heartbeats of a cluster at rest, the time alone is sent four times a second", async (t) => {
+  const { state, pump, pass } = pumped(t);
+  state.isLive = true;
+  pump.ask();
+  await pass(3100);
+  for (let at = 0; at < 1000; at++) {
+    state.pending = 1;
+    await pass(1);
+  }
+  assert.equal(state.posted.length, 4);
+});
+
 test("that there is nothing to see is told once, and again to a page that forgot", async (t) => {
   const { state, pump, pass } = pumped(t);
   state.hasSession = false;

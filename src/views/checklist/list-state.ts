@@ -9,6 +9,9 @@ export class ListState {
   /** The host's answer may lag behind the keys, so the typed text counts until the host has it. */
   readonly #typed = new Map<string, { readonly text: string; isKnown: boolean }>();
   #current: string | undefined;
+  #done: readonly string[] | undefined;
+  /** The steps that were ticked last. The student may do steps with the palette, and in any order. */
+  #latest: readonly string[] = [];
 
   constructor(passed: readonly string[]) {
     this.passed = new Set(passed);
@@ -17,8 +20,14 @@ export class ListState {
   /** `isTyping` is true while the keyboard is in an answer. */
   take({ items, current }: Checklist, isTyping: boolean): void {
     const chosen = items.find(({ id }) => id === this.chosen);
-    const asks = chosen?.state === "done" && chosen.question !== null;
-    if (current !== this.#current && !asks && !isTyping) this.chosen = undefined;
+    const done = items.filter(({ state }) => state === "done").map(({ id }) => id);
+    const before = this.#done ?? done.slice(0, -1);
+    const ticked = done.filter((id) => !before.includes(id));
+    this.#done = done;
+    if (ticked.length > 0) this.#latest = ticked;
+    const hasMovedOn = current !== this.#current || ticked.length > 0;
+    const asks = chosen !== undefined && this.#asks(chosen);
+    if (hasMovedOn && !asks && !isTyping) this.chosen = undefined;
     this.#current = current;
     for (const { id, question } of items) {
       const typed = this.#typed.get(id);
@@ -43,17 +52,18 @@ export class ListState {
     return this.#typed.get(id)?.text ?? question?.answer ?? "";
   }
 
-  /** A step that is done stays open for its question, because the panel still shows what has happened. */
+  /** The step that was done last stays open for its question, because the panel still shows what has happened. */
   openIn({ items, current }: Checklist): Item | undefined {
     const waits = (item: Item): boolean =>
-      item.state === "done" &&
-      item.question !== null &&
-      this.answerAt(item) === "" &&
-      !this.passed.has(item.id);
+      this.#asks(item) && this.answerAt(item) === "" && !this.passed.has(item.id);
     const isFinished = items.at(-1)?.state === "done";
     return (
       items.find(({ id }) => id === this.chosen) ??
       items.find((item) => item.id === current || (waits(item) && !isFinished))
     );
+  }
+
+  #asks({ id, state, question }: Item): boolean {
+    return state === "done" && question !== null && this.#latest.includes(id);
   }
 }

@@ -8,6 +8,7 @@ import { checklistOf, type WindowSituation } from "../../../../src/teaching/chec
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
 import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
+import type { Checklist } from "../../../../src/views/checklist/index.ts";
 import { ListState } from "../../../../src/views/checklist/list-state.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { fileOf } from "../../../marking/practice-class.ts";
@@ -66,13 +67,35 @@ test("a student who skips the tour is led on all the same", async () => {
 
 const asked = labQuestions(sayIn({}));
 
+function openedBy(list: Checklist, state = new ListState([])): string | undefined {
+  state.take(list, false);
+  return state.openIn(list)?.id;
+}
+
+test("the list goes along with a student who uses the palette, in any order", async () => {
+  const one = await student();
+  const state = new ListState([]);
+  const openedAfter = async (...steps: readonly string[]) => {
+    await one.does(...steps);
+    return openedBy(await one.list(), state);
+  };
+  assert.equal(await openedAfter(), "leader");
+  // The focus has been in the step's answer.
+  state.chosen = "leader";
+  assert.equal(await openedAfter('submit "x=1"'), "crash");
+  assert.equal(await openedAfter('submit "x=1"', "crash n1"), "crash");
+  assert.notEqual(openedBy(await one.list()), "leader");
+});
+
 test("a step that is done stays open until its question is answered or passed", async () => {
   const one = await student();
+  await one.does();
+  const state = new ListState([]);
+  assert.equal(openedBy(await one.list(), state), "leader");
+  state.type("leader", "node1");
   await one.does("crash n1");
   const list = await one.list();
-  const state = new ListState([]);
-  assert.equal(state.openIn(list)?.id, "leader");
-  state.type("leader", "node1");
+  state.take(list, true);
   assert.equal(state.openIn(list)?.id, "leader");
   state.pass("leader");
   assert.equal(state.openIn(list)?.id, "crash");
@@ -83,11 +106,11 @@ test("a step that is done stays open until its question is answered or passed", 
   await saveAnswers(one.places.report, new Map([[asked["leader"] ?? "", "node1"]]), sayIn({}));
   const reloaded = await one.list();
   assert.deepEqual(reloaded.items[1]?.question, { text: asked["leader"], answer: "node1" });
-  assert.equal(new ListState([]).openIn(reloaded)?.id, "crash");
+  assert.equal(openedBy(reloaded), "crash");
   assert.equal((await one.sees()).lines.at(-1), "report: [Write Lab Report]");
 
   await writeFile(join(one.places.workspace, "lab.jsonc"), '{ "questions": ["Why?"] }');
-  assert.equal(new ListState([]).openIn(await one.list())?.id, "entries");
+  assert.equal(openedBy(await one.list()), "entries");
 });
 
 test("a typed answer gives way to a later one in the report, but never to an older one", async () => {

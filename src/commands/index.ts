@@ -19,8 +19,8 @@ export { meantBy, whileRunning } from "./cluster/commands.ts";
 export { isOtherRun, refuseOverOtherRun, returnToLive, shownBy } from "./cluster/live-first.ts";
 export { allNodes, isCalled, nodeItems } from "./cluster/node-choice.ts";
 export { chosenNode } from "./cluster/node-commands.ts";
-export { nodeSummary } from "./cluster/node-summary.ts";
-export { crashesText, nodesText, sizes } from "./cluster/sizes.ts";
+export { isStaleLeaderIn, nodeSummary } from "./cluster/node-summary.ts";
+export { nodesText, pickSize, sizes } from "./cluster/sizes.ts";
 export { writeFinding } from "./cluster/write-finding.ts";
 export { sharedCommands } from "./commands.ts";
 export type {

@@ -177,12 +177,17 @@ export class Workbench {
   async startCluster(nodes: number): Promise<void> {
     const size = nodes === 1 ? "1 node" : `${nodes} nodes`;
     const [wanted, startOver] = [this.#row(size), this.#row("Start Over…")];
+    const other = this.#row("Other…");
     await until(`a cluster of ${size}`, async () => {
       await this.palette("Raft Lab: Start Raft Cluster");
       try {
-        await wanted.or(startOver).first().waitFor({ timeout: listMillis });
+        await wanted.or(startOver).or(other).first().waitFor({ timeout: listMillis });
         const isNew = (await wanted.count()) === 0;
-        if (isNew) await this.#clickPlaceOf("Start Over…");
+        if (isNew) {
+          if ((await startOver.count()) > 0) await this.#clickPlaceOf("Start Over…");
+          await this.#clickPlaceOf("Other…");
+          await other.waitFor({ state: "detached", timeout: listMillis });
+        }
         const every = "Start Every Node";
         const hasCrashed = !isNew && (await this.#row(every).count()) > 0;
         await this.#clickPlaceOf(hasCrashed ? every : size);

@@ -69,7 +69,6 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
 
     test("an entry arrives in logs that were open before the leader crashed, and causes no problem", async () => {
       await workbench.palette("Raft Lab: Open Replicated Log");
-      await workbench.choose("All Logs Side by Side");
       await editorsWith('"term"').nth(2).waitFor({ timeout });
       const first = await leader();
       await workbench.palette("Raft Lab: Crash Node");

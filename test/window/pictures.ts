@@ -405,7 +405,7 @@ async function nodeOutputsScene(): Promise<void> {
     const panel = await workbench.panel();
     await told(panel, / leads/);
     await closeSideBar();
-    await workbench.palette("Raft Lab: Follow Node Output");
+    await workbench.palette("Raft Lab: Show Node Output");
     const nodeOutputs = await workbench.nodeOutputs();
     await submit(panel, "x=1");
     const leader = await nodeOutputs.locator(".head .is-leader b").innerText();

@@ -72,7 +72,7 @@ export function nodeItems(
   return cluster.members.flatMap((member): readonly NodeItem[] => {
     const node = watch.view.nodes.get(member.id);
     if (node === undefined || !among(node)) return [];
-    const { word, facts, icon, colour } = nodeSummary(node, words.say);
+    const { word, facts, icon, colour } = nodeSummary(node, watch.view, words.say);
     const description = [word, ...facts].join(" · ");
     return [{ label: member.name, description, icon: { name: icon, colour }, node: member.id }];
   });

@@ -1,17 +1,31 @@
-import { unreachable, type Role } from "../../raft/index.ts";
-import type { NodeView } from "../../trace/index.ts";
+import { isQuorum, unreachable, type Role, type Term } from "../../raft/index.ts";
+import type { ClusterView, NodeView } from "../../trace/index.ts";
 import { roleText, type Say } from "../../views/wording/index.ts";
 
-/** A node in a row of a list: its role or state as a word, an icon and a colour, and its term and commit index. */
+/** A node in a row of a list. As on the panel, the icon shows its role or state, and the colour its term. */
 export function nodeSummary(
   node: NodeView | undefined,
+  view: ClusterView,
   say: Say,
 ): Look & { readonly facts: readonly string[] } {
   const facts = [
     ...(node === undefined ? [] : [say("term {0}", node.currentTerm)]),
     ...(node?.life.kind === "running" ? [say("commit {0}", node.commitIndex)] : []),
   ];
-  return { ...lookOf(node, say), facts };
+  return { ...lookOf(node, view, say), facts };
+}
+
+/** Whether a node still acts as the leader, though another one or too many voters are in a newer term. */
+export function isStaleLeaderIn(view: ClusterView, node: NodeView): boolean {
+  if (node.life.kind !== "running" || node.role !== "leader") return false;
+  const later = [...view.nodes.values()].filter(
+    ({ life, currentTerm }) => life.kind === "running" && currentTerm > node.currentTerm,
+  );
+  if (later.length === 0) return false;
+  const isReplaced = later.some(({ role }) => role === "leader");
+  return (
+    isReplaced || !isQuorum(node.configuration, (voter) => later.every(({ id }) => id !== voter))
+  );
 }
 
 interface Look {
@@ -20,24 +34,25 @@ interface Look {
   readonly colour: string;
 }
 
-function lookOf(node: NodeView | undefined, say: Say): Look {
-  const state = node?.life.kind ?? "crashed";
-  switch (state) {
-    case "crashed":
-      return { word: say("crashed"), icon: "circle-slash", colour: "disabledForeground" };
-    case "failed":
-      return { word: say("stopped by an error"), icon: "error", colour: "errorForeground" };
-    case "running":
-      return node === undefined || node.role !== "follower" || isVoterItself(node)
-        ? runningLook(node?.role ?? "follower", say)
-        : notVoting(node, say);
-    default:
-      return unreachable(state);
+function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
+  if (node === undefined || node.life.kind === "crashed") {
+    return { word: say("crashed"), icon: "circle-slash", colour: "disabledForeground" };
   }
+  if (node.life.kind === "failed") {
+    return { word: say("stopped by an error"), icon: "error", colour: "errorForeground" };
+  }
+  const { id, role, configuration, currentTerm } = node;
+  const colour = colourOf(currentTerm);
+  if (isStaleLeaderIn(view, node)) return { word: say("leader (stale)"), icon: "warning", colour };
+  if (role !== "follower" || isVoterItself(node)) {
+    return { word: roleText(role, say), icon: iconOf(role), colour };
+  }
+  const word = configuration.learners.includes(id) ? say("learner") : say("not a member");
+  return { word, icon: "circle-large-outline", colour };
 }
 
-function runningLook(role: Role["kind"], say: Say): Look {
-  return { word: roleText(role, say), ...roleLook(role) };
+function colourOf(term: Term): string {
+  return term === 0 ? "descriptionForeground" : `raftLab.term${((term - 1) % 6) + 1}`;
 }
 
 /** True if the node's vote counts, by the configuration in its own log (§6). */
@@ -45,19 +60,14 @@ function isVoterItself({ id, configuration }: NodeView): boolean {
   return configuration.voters.includes(id) || configuration.outgoing.includes(id);
 }
 
-function notVoting({ id, configuration }: NodeView, say: Say): Look {
-  const word = configuration.learners.includes(id) ? say("learner") : say("not a member");
-  return { word, icon: "circle-large-outline", colour: "charts.blue" };
-}
-
-function roleLook(role: Role["kind"]): Omit<Look, "word"> {
+function iconOf(role: Role["kind"]): string {
   switch (role) {
     case "leader":
-      return { icon: "raftlab-crown", colour: "charts.green" };
+      return "raftlab-crown";
     case "candidate":
-      return { icon: "megaphone", colour: "charts.orange" };
+      return "megaphone";
     case "follower":
-      return { icon: "circle-large-filled", colour: "charts.blue" };
+      return "circle-large-filled";
     default:
       return unreachable(role);
   }

@@ -1,14 +1,48 @@
 import type { Say } from "../../views/wording/index.ts";
+import type { Host } from "../host/host.ts";
+import type { PickItem } from "../host/questions.ts";
 
 /** The sizes that a cluster can have. */
 export const sizes: readonly number[] = [1, 2, 3, 4, 5, 6, 7, 8, 9];
+
+const commonSizes: readonly number[] = [3, 5];
+
+export interface SizeItem extends PickItem {
+  readonly size: number;
+}
+
+interface SizeQuestion {
+  readonly title: string;
+  readonly placeholder: string;
+  /** The size that Enter chooses. It is in the first list, even if it is not a common one. */
+  readonly preferred: unknown;
+  /** Further items at the end of the first list. */
+  readonly extras?: readonly SizeItem[];
+}
+
+/** Asks for the size of a new cluster. The uncommon sizes are behind "Other…". */
+export async function pickSize(
+  { preferred, extras = [], ...texts }: SizeQuestion,
+  host: Pick<Host, "pickOne" | "say">,
+): Promise<SizeItem | undefined> {
+  const { say } = host;
+  const all = sizes.map((size) => {
+    return { label: nodesText(size, say), description: crashesText(size, say), size };
+  });
+  const active = all.find(({ size }) => size === preferred);
+  const common = all.filter((item) => item === active || commonSizes.includes(item.size));
+  const other = { label: say("Other…"), description: say("any size from 1 to 9"), size: null };
+  const items = [...common, other, ...extras];
+  const chosen = await host.pickOne<SizeItem | typeof other>({ ...texts, items, active });
+  return chosen?.size === null ? await host.pickOne({ ...texts, items: all, active }) : chosen;
+}
 
 export function nodesText(count: number, say: Say): string {
   return count === 1 ? say("1 node") : say("{0} nodes", count);
 }
 
 /** Tells how many crashes a cluster survives: a majority must be up (§5.1). */
-export function crashesText(size: number, say: Say): string {
+function crashesText(size: number, say: Say): string {
   const crashes = Math.floor((size - 1) / 2);
   if (crashes === 0) return say("cannot survive a crash");
   return crashes === 1

@@ -293,7 +293,8 @@ export abstract class Panel {
   }
 
   async #execute(command: PanelCommand, target: Target): Promise<void> {
-    await (Object.keys(target).length === 0
+    // Log Files also closes the logs, which the same command in the palette does not.
+    await (Object.keys(target).length === 0 && command !== "openReplicatedLog"
       ? this.#host.execute(`raftLab.${command}`)
       : // Marks the call as one of the panel. A call with a node and no mark would count as one of a program.
         this.#host.execute(`raftLab.${command}`, { webviewSection: "button", ...target }));

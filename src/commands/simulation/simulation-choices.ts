@@ -1,7 +1,7 @@
 import { presets, speedRange, type PresetName } from "../../cluster/index.ts";
 import { paperOnly, rules, type RuleId } from "../../raft/index.ts";
 import { weatherOf, type SimulatorOptions } from "../../sources/simulator/index.ts";
-import { crashesText, nodesText, sizes } from "../cluster/sizes.ts";
+import { pickSize, sizes, type SizeItem } from "../cluster/sizes.ts";
 import type { SimulationArgument } from "../host/arguments.ts";
 import type { Host } from "../host/host.ts";
 import { experiments } from "./experiments.ts";
@@ -85,34 +85,17 @@ export function argumentFor(options: SimulatorOptions): SimulationArgument {
   return { size, seed, speed: null, timing: timing ?? null, isUnreliable, without: ignoring };
 }
 
-interface SizeItem {
-  readonly label: string;
-  readonly description: string;
-  readonly size: number;
-  readonly wantsMore: boolean;
-}
-
-function askSize(host: Host): Promise<SizeItem | undefined> {
-  const items = sizes.map((size): SizeItem => {
-    return {
-      label: nodesText(size, host.say),
-      description: crashesText(size, host.say),
-      size,
-      wantsMore: false,
-    };
-  });
+async function askSize(
+  host: Host,
+): Promise<{ readonly size: number; readonly wantsMore: boolean } | undefined> {
   const more: SizeItem = {
     label: host.say("5 nodes, with more options…"),
     description: host.say("choose the seed, the network, and rules to leave out"),
     size: 5,
-    wantsMore: true,
   };
-  return host.pickOne({
-    title: host.say("Start Simulation"),
-    placeholder: host.say("How many nodes?"),
-    items: [...items, more],
-    active: items.find(({ size }) => size === 5),
-  });
+  const texts = { title: host.say("Start Simulation"), placeholder: host.say("How many nodes?") };
+  const chosen = await pickSize({ ...texts, preferred: 5, extras: [more] }, host);
+  return chosen && { size: chosen.size, wantsMore: chosen === more };
 }
 
 /** Asks for the seed first, because users who want to repeat a run need it most. */

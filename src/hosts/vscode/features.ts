@@ -2,6 +2,9 @@
 import type { WebviewPanel } from "vscode";
 import { announce, TourGuide } from "../../commands/index.ts";
 import { ChecklistView } from "./checklist/checklist-view.ts";
+import { EntryPointing } from "./cluster/entry-pointing.ts";
+import { fileStack } from "./cluster/file-stack.ts";
+import { LogScrolling } from "./cluster/log-scrolling.ts";
 import { allCommands, runCommand, type AllCommands, type FeatureState } from "./commands.ts";
 import { NodeOutputView } from "./node-output/node-output-view.ts";
 import type { CourseTree } from "./practice/course-tree.ts";
@@ -78,8 +81,11 @@ export class Features {
     });
     contexts.follow(panel);
     writeOutput(channel, lab);
+    const scrolling = new LogScrolling(fileStack, lab);
     extension.subscriptions.push(
       panel,
+      scrolling,
+      new EntryPointing(this.#parts, scrolling),
       this.nodeOutput,
       this.checklist,
       this.practice,

@@ -60,7 +60,7 @@ export function hintOf(id: LabStepId, hasLogFiles: boolean, say: Say): string {
     case "tour":
       return say("New to Raft? The tour takes about seven minutes.");
     case "leader":
-      return say("The nodes elect a leader within seconds. It is the square with the crown.");
+      return say("The nodes elect a leader within seconds. A leader is a square with a crown.");
     case "crash":
       return say("When the leader crashes, the other nodes elect a new one. Watch the term.");
     case "majority":
@@ -126,7 +126,7 @@ export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
     buttons: [{ command: "raftLab.submitEntry" }, { command: "raftLab.restartNode" }],
   },
   agree: {
-    text: "**Open Replicated Log** for all nodes, and find your entry in each `.log`. The links above a log open that node's `.storage`, `.state_machine` and output.",
+    text: "**Open Replicated Log**, or press **Log Files** on the panel, and find your entry in each `.log`. The links above a log open that node's `.storage`, `.state_machine` and output.",
     buttons: [{ command: "raftLab.openReplicatedLog", argument: { all: true } }],
   },
   report: {

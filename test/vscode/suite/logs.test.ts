@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { suite, suiteTeardown, teardown, test } from "mocha";
 import * as vscode from "vscode";
 import type { LogsChecked, SameEntry } from "../../../src/hosts/vscode/ui/api.ts";
@@ -216,18 +217,33 @@ suite("the logs of nodes", () => {
     }
   });
 
-  test("the logs open side by side with their marks and links, until the panel comes to the front", async function () {
+  test("the logs open beside the panel with their marks and links, and closing them restores the layout", async function () {
     this.timeout(60_000);
     const folder = await folderWith({
       ...Object.fromEntries(names.map((name) => [name, good])),
       "127.0.0.1_8000.storage": '{"term": 9, "voted_for": null}',
+      "notes.txt": "",
     });
     const { executeCommand } = vscode.commands;
-    const groups = (count: number) =>
-      until(`${count} groups`, () => vscode.window.tabGroups.all.length === count || undefined);
+    const { tabGroups } = vscode.window;
+    const inFront = (...labels: readonly string[]) =>
+      until(labels.join(), () => {
+        const groups = tabGroups.all.toSorted((one, other) => one.viewColumn - other.viewColumn);
+        return (
+          groups.map(({ activeTab }) => activeTab?.label).join() === labels.join() || undefined
+        );
+      });
+    await executeCommand("workbench.action.closeAllEditors");
+    await executeCommand("vscode.setEditorLayout", {
+      orientation: 0,
+      groups: [{ size: 0.4 }, { size: 0.6 }],
+    });
     await executeCommand("raftLab.showPanel");
+    const notes = vscode.Uri.file(join(folder, "notes.txt"));
+    await vscode.window.showTextDocument(notes, { viewColumn: vscode.ViewColumn.Two });
+    const own = await executeCommand("vscode.getEditorLayout");
     await executeCommand("raftLab.openReplicatedLog", { all: true, folder });
-    await groups(3);
+    await inFront("Raft Cluster", "notes.txt", ...names);
     const uri = vscode.Uri.file(join(folder, "127.0.0.1_8000.log"));
     const link = await until("the link", async () => {
       const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", uri);
@@ -241,9 +257,19 @@ suite("the logs of nodes", () => {
     );
     assert.equal(mark?.label, "?");
     await executeCommand(link.command, link.arguments?.[0]);
-    await groups(4);
-    await executeCommand("raftLab.showPanel");
-    await groups(1);
+    await inFront("Raft Cluster", "notes.txt", "127.0.0.1_8000.storage", ...names.slice(1));
+    await tabGroups.close(
+      tabGroups.all.flatMap(({ viewColumn, tabs }) =>
+        viewColumn > vscode.ViewColumn.Two ? tabs : [],
+      ),
+    );
+    await until(
+      "the user's layout",
+      async () =>
+        isDeepStrictEqual(await executeCommand("vscode.getEditorLayout"), own) || undefined,
+    );
+    await inFront("Raft Cluster", "notes.txt");
+    await executeCommand("workbench.action.closeAllEditors");
   });
 
   test("a log of another name is told by what is in it, if the user says so", async function () {

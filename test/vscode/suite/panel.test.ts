@@ -173,7 +173,7 @@ suite("the panel", function () {
 
   test("shows what is now, after it was hidden and after it was closed", async () => {
     const first = await start();
-    await vscode.commands.executeCommand("raftLab.openNodeAccount", "n1");
+    await vscode.commands.executeCommand("workbench.action.files.newUntitledFile");
     await until("another tab in front", () =>
       panelTabs()[0]?.isActive === false ? true : undefined,
     );

@@ -1,4 +1,4 @@
-import { commands, Range, Uri, window } from "vscode";
+import { commands, Range, Uri, ViewColumn, window } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import type { Move } from "../../../teaching/checklist/index.ts";
 import type { LabPlaces } from "../../../teaching/checklist/node/index.ts";
@@ -69,7 +69,13 @@ export function makeMove(move: Move, places: LabPlaces): Thenable<unknown> {
     case "showFault": {
       const line = (move.line ?? 1) - 1;
       const selection = new Range(line, 0, line, 0);
-      return window.showTextDocument(Uri.joinPath(Uri.file(folder), move.file), { selection });
+      const file = Uri.joinPath(Uri.file(folder), move.file);
+      // A log that is open beside the panel must not open again in front of it.
+      const shown = window.visibleTextEditors.find(
+        ({ document }) => document.uri.fsPath === file.fsPath,
+      );
+      const viewColumn = shown?.viewColumn ?? ViewColumn.Active;
+      return window.showTextDocument(file, { selection, viewColumn });
     }
     default:
       return unreachable(move);

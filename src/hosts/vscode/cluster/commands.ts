@@ -2,17 +2,17 @@ import { commands, l10n } from "vscode";
 import {
   isOtherRun,
   isPanelArgument,
-  meantBy,
   refuseOverOtherRun,
   shownBy,
   whileRunning,
-  type CommandParts,
   type RunningCluster,
 } from "../../../commands/index.ts";
 import { allLogsArgument, linkedFileArgument } from "../ui/arguments.ts";
 import { refuse } from "../ui/notifications.ts";
 import type { WindowCommand, CommandHandlers } from "../window/command.ts";
-import { openAllLogs, openLinkedFile, openNodeFile, openStoredFile } from "./open-node-file.ts";
+import type { Parts } from "../window/parts.ts";
+import { openLogs } from "./open-logs.ts";
+import { openLinkedFile, openNodeFile, openStoredFile } from "./open-node-file.ts";
 import { startCluster } from "./start-command.ts";
 
 /** The commands that need the folder of a live cluster. */
@@ -27,10 +27,10 @@ export const liveClusterCommands = {
  * the present. They also exist after the cluster was stopped, and the next day. A simulation has no files.
  */
 function onFiles(which: "nodeOutput" | "log"): WindowCommand {
-  const open = (raw: unknown, cluster: RunningCluster, parts: CommandParts) => {
+  const open = (raw: unknown, cluster: RunningCluster, parts: Parts) => {
     const shown = isPanelArgument(raw) ? shownBy(parts.panel) : "live";
     if (isOtherRun(shown)) return refuseOverOtherRun(shown, parts.host);
-    if (!cluster.isOwnProgram) return openNodeFile(meantBy(raw, parts), cluster, which, parts.host);
+    if (!cluster.isOwnProgram) return openNodeFile(raw, cluster, which, parts);
     return which === "nodeOutput"
       ? commands.executeCommand("raftLab.followAccounts")
       : refuse(
@@ -39,12 +39,11 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
           ),
         );
   };
-  const whileThere = whileRunning(open);
   return async (raw, parts, isByHand) => {
     const linked = which === "nodeOutput" ? linkedFileArgument(raw) : null;
-    if (linked !== null) return await openLinkedFile(linked);
+    if (linked !== null) return await openLinkedFile(linked, parts);
     const all = which === "log" ? allLogsArgument(raw) : null;
-    if (all !== null) return await openAllLogs(all.folder, parts);
+    if (all !== null) return await openLogs({ ...all, index: null, from: "program" }, parts);
     const { latest, state } = parts.lab;
     if (latest !== undefined) return await open(raw, latest, parts);
     // Without a cluster, the panel can only show another run, whose nodes have no files.
@@ -52,6 +51,7 @@ function onFiles(which: "nodeOutput" | "log"): WindowCommand {
       const opened = await openStoredFile(raw, which, parts);
       if (opened !== "noCluster") return opened;
     }
+    const whileThere = whileRunning((_raw, running) => open(raw, running, parts));
     return await whileThere(raw, parts, isByHand);
   };
 }

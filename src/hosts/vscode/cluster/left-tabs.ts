@@ -8,9 +8,11 @@ import { panelView } from "../ui/manifest.ts";
  */
 export function leftTabs(): readonly Tab[] {
   const tabs = window.tabGroups.all.flatMap((group) => group.tabs);
-  return tabs.filter(
-    ({ input }) => input instanceof TabInputWebview && input.viewType.endsWith(panelView),
-  );
+  return tabs.filter(isPanelTab);
+}
+
+export function isPanelTab({ input }: Tab): boolean {
+  return input instanceof TabInputWebview && input.viewType.endsWith(panelView);
 }
 
 /** Closes those of the tabs that the user does not look at. */

@@ -1,6 +1,7 @@
 import { commands, l10n, workspace, type LogOutputChannel } from "vscode";
 import {
   nodesText,
+  pickSize,
   refuseBusy,
   runningCluster,
   sizes,
@@ -33,6 +34,7 @@ import {
   offerOutput,
   refuse,
   refuseFailed,
+  sayDone,
   type Offer,
   type Refused,
 } from "../ui/notifications.ts";
@@ -40,7 +42,7 @@ import type { Parts } from "../window/parts.ts";
 import { withProgress, withProgressIfLong } from "../ui/progress.ts";
 import { say } from "../ui/say.ts";
 import { readSettings, type ClusterFolder } from "../ui/settings.ts";
-import { firstChoices, sizeChoices, startsAnew } from "../ui/size-choices.ts";
+import { firstChoices, startsAnew } from "../ui/size-choices.ts";
 import { refuseUntrusted } from "../ui/trust.ts";
 
 /** VS Code keeps the size that was chosen last under this key, for all workspaces. */
@@ -53,7 +55,7 @@ export async function startCluster(
 ): Promise<Started | Refused | undefined> {
   const argument = startArgument(raw);
   if (!workspace.isTrusted) return refuseInRestrictedMode(argument);
-  if (parts.lab.started.kind !== "idle") return refuseBusy(parts);
+  if (parts.lab.started.kind !== "idle") return showStarted(argument, parts);
   const settings = readSettings(parts.extension);
   if (settings.kind === "bad") {
     return refuse(settings.text, offerSetting(settings.setting));
@@ -81,6 +83,18 @@ export async function startCluster(
   await parts.extension.globalState.update(rememberedSize, choice.size);
   const tuning = { preset, extensions, quickElections, snapshotAfter };
   return await startAndShow({ ...choice, tuning, wasAsked: argument.size === null }, parts);
+}
+
+/** A user who starts the cluster a second time is looking for it. Who asks for another one must stop it first. */
+function showStarted({ size, startAnew }: StartArgument, parts: Parts): Refused {
+  const { started, runs } = parts.lab;
+  const isOurs = started.kind === "running" && !started.running.isOwnProgram;
+  const run = isOurs ? runs.of(started.running.run) : undefined;
+  if (run === undefined || size !== null || startAnew) return refuseBusy(parts);
+  parts.panel.showRun(run);
+  const text = l10n.t("Your cluster is already running.");
+  sayDone(text);
+  return { refused: text };
 }
 
 /** A start for which all questions are answered. */
@@ -230,19 +244,14 @@ async function chosenSize(
         workspace.asRelativePath(folder.path, true),
       )
     : l10n.t("How many nodes?");
-  const items = sizeChoices();
-  const remembered = sizeIfNew ?? extension.globalState.get<unknown>(rememberedSize) ?? 3;
-  const choice = await pickOne({
-    title,
-    placeholder: hasFiles
-      ? l10n.t(
-          "How many nodes? Your steps and points start over; the files move to {0}",
-          `${folder.shown}/earlier/`,
-        )
-      : question,
-    items,
-    active: items.find((item) => item.size === remembered),
-  });
+  const preferred = sizeIfNew ?? extension.globalState.get<unknown>(rememberedSize) ?? 3;
+  const placeholder = hasFiles
+    ? l10n.t(
+        "How many nodes? Your steps and points start over; the files move to {0}",
+        `${folder.shown}/earlier/`,
+      )
+    : question;
+  const choice = await pickSize({ title, placeholder, preferred }, { pickOne, say });
   return choice && { size: choice.size, startAnew: hasFiles, folder };
 }
 

@@ -84,7 +84,7 @@ export class NodeOutputView implements Disposable {
     );
     showPage(view.webview, this.#extension.extensionUri, {
       name: "node-output",
-      title: l10n.t("Raft Node Output"),
+      title: l10n.t("Node Output"),
     });
   }
 

@@ -36,12 +36,14 @@ export function pickOne<Item extends PickItem>(
 /** Lets the user tick several items, or none. */
 export function pickSome<Item extends PickItem>(
   options: Omit<PickOptions<Item>, "active">,
+  ticked: readonly Item[] = [],
 ): Promise<readonly Item[] | undefined> {
   const pick = window.createQuickPick<Shown<Item>>();
   pick.title = options.title;
   pick.placeholder = options.placeholder;
   pick.items = options.items.map(shown);
   pick.canSelectMany = true;
+  pick.selectedItems = pick.items.filter(({ item }) => ticked.includes(item));
   pick.matchOnDescription = true;
   return accepted(pick, () => pick.selectedItems.map(({ item }) => item));
 }

@@ -1,5 +1,5 @@
 import { l10n } from "vscode";
-import { crashesText, nodesText, sizes } from "../../../commands/index.ts";
+import { nodesText } from "../../../commands/index.ts";
 import { say } from "./say.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { FolderContents, FoundCluster } from "../../../sources/live/index.ts";
@@ -44,19 +44,6 @@ export function firstChoices(
     ...present.flatMap((each) => withDown(each, down)),
     { label: l10n.t("Start Over…"), description, detail, size: null },
   ];
-}
-
-/** An answer to the question how many nodes a new cluster has. */
-export interface SizeChoice {
-  readonly label: string;
-  readonly description: string;
-  readonly size: number;
-}
-
-export function sizeChoices(): readonly SizeChoice[] {
-  return sizes.map((size) => {
-    return { label: nodesText(size, say), description: crashesText(size, say), size };
-  });
 }
 
 /**

@@ -29,9 +29,10 @@ export interface NodeRow {
   readonly accessibleLabel: string;
 }
 
-export function nodeRow(member: Member, node: NodeView | undefined, words: Words): NodeRow {
+export function nodeRow(member: Member, view: ClusterView, words: Words): NodeRow {
+  const node = view.nodes.get(member.id);
   const state = node?.life.kind ?? "crashed";
-  const { word, icon, colour, facts } = nodeSummary(node, say);
+  const { word, icon, colour, facts } = nodeSummary(node, view, say);
   return {
     label: member.name,
     description: [word, ...facts].join(" · "),

@@ -78,7 +78,7 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
       iconPath: new ThemeIcon(row.icon, new ThemeColor(row.colour)),
       contextValue: row.state,
       accessibilityInformation: { label: row.accessibleLabel },
-      command: { command: open, title: l10n.t("Open Node Output"), arguments: [member] },
+      command: { command: open, title: l10n.t("Open Node Output as a File"), arguments: [member] },
     });
   }
 
@@ -139,6 +139,6 @@ export class NodesView implements TreeDataProvider<Member>, Disposable {
   #rowOf(member: Member): NodeRow {
     const listed = this.#listed;
     if (listed === undefined || this.#lab.running === undefined) return stoppedRow(member);
-    return nodeRow(member, listed.watch.view.nodes.get(member.id), listed.words);
+    return nodeRow(member, listed.watch.view, listed.words);
   }
 }

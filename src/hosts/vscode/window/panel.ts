@@ -10,7 +10,13 @@ import {
   type WebviewPanel,
 } from "vscode";
 import { Panel, type Host, type Lab } from "../../../commands/index.ts";
-import type { PanelCommand, PanelUpdate } from "../../../views/panel/index.ts";
+import type { LogIndex } from "../../../raft/index.ts";
+import {
+  decodePanelRequest,
+  type NodeEntry,
+  type PanelCommand,
+  type PanelUpdate,
+} from "../../../views/panel/index.ts";
 import { hasLastRun, isLastRunOfOwnProgram } from "./last-run.ts";
 import { panelView } from "../ui/manifest.ts";
 import { PageLoad } from "./page-load.ts";
@@ -26,6 +32,7 @@ export class ClusterPanel extends Panel implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #lab: Lab;
   readonly #playedScenario = new EventEmitter<Uri>();
+  readonly #pointed = new EventEmitter<LogIndex | null>();
   readonly #focus = new PanelFocus();
   readonly #load = new PageLoad();
   readonly #trustListener = workspace.onDidGrantWorkspaceTrust(() => this.refresh());
@@ -33,6 +40,8 @@ export class ClusterPanel extends Panel implements Disposable {
 
   /** Fires with the file of a scenario, such as a lesson, when it was played to its end. */
   readonly onDidPlayScenario = this.#playedScenario.event;
+  /** Fires with the index at which the user points in the grid, and with null when they leave it. */
+  readonly onDidPoint = this.#pointed.event;
 
   constructor(extension: ExtensionContext, lab: Lab, host: Host) {
     super(lab, host);
@@ -81,10 +90,16 @@ export class ClusterPanel extends Panel implements Disposable {
     this.#playedScenario.fire(file);
   }
 
+  /** Highlights the cell of the entry on whose line the cursor is. */
+  showCursor(entry: NodeEntry | null): void {
+    void this.post({ kind: "cursor", entry });
+  }
+
   override dispose(): void {
     super.dispose();
     this.#trustListener.dispose();
     this.#playedScenario.dispose();
+    this.#pointed.dispose();
     this.#panel?.dispose();
   }
 
@@ -97,18 +112,20 @@ export class ClusterPanel extends Panel implements Disposable {
     panel.iconPath = panelIcon(extensionUri);
     panel.title = titleOfPanel();
     webview.onDidReceiveMessage((raw: unknown) => {
-      if (Reflect.get(Object(raw), "kind") === "ready") this.#load.set(true);
+      const request = decodePanelRequest(raw);
+      if (request?.kind === "point") return this.#pointed.fire(request.index);
+      if (request?.kind === "ready") this.#load.set(true);
       this.#hearFocus(raw);
       void this.hear(raw);
     });
     panel.onDidChangeViewState(() => {
       if (panel.visible) this.sendAgain();
-      else this.#load.set(false);
+      else this.#onUnload();
       if (!panel.active) this.#setFocus(false);
     });
     panel.onDidDispose(() => {
       if (this.#panel === panel) this.#panel = undefined;
-      this.#load.set(false);
+      this.#onUnload();
       this.#setFocus(false);
       this.pageClosed();
     });
@@ -149,6 +166,11 @@ export class ClusterPanel extends Panel implements Disposable {
   protected opensWithCluster(): boolean {
     const chosen: unknown = workspace.getConfiguration("raftLab").get("panel.openWithCluster");
     return chosen !== false;
+  }
+
+  #onUnload(): void {
+    this.#load.set(false);
+    this.#pointed.fire(null);
   }
 
   #hearFocus(raw: unknown): void {

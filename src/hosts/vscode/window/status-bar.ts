@@ -1,12 +1,12 @@
 import { StatusBarAlignment, window, type Disposable, type StatusBarItem } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
-import { nodesView } from "../ui/manifest.ts";
+import type { CommandId } from "../ui/manifest.ts";
 import { passingStatus, statusOf, type Status } from "./status.ts";
 import { Throttle } from "../ui/throttle.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { leaderIn } from "../../../trace/index.ts";
 
-/** Our item in the status bar. It shows the leader and the term, and is hidden while there is no cluster. */
+/** Our item in the status bar. It shows the leader and the term, opens the panel, and is hidden without a cluster. */
 export class StatusBar implements Disposable {
   readonly #lab: Lab;
   readonly #item: StatusBarItem;
@@ -17,8 +17,7 @@ export class StatusBar implements Disposable {
     this.#lab = lab;
     this.#item = window.createStatusBarItem("raftLab.status", StatusBarAlignment.Left, 50);
     this.#item.name = name;
-    // VS Code makes this command for every view.
-    this.#item.command = `${nodesView}.focus`;
+    this.#item.command = "raftLab.showPanel" satisfies CommandId;
     lab.onDidChange(() => this.#throttle.ask());
     lab.onDidHappen(() => this.#throttle.ask());
   }

@@ -4,6 +4,7 @@ import { sharedCommands } from "../../../../src/commands/commands.ts";
 import type { AllCommands } from "../../../../src/hosts/vscode/commands.ts";
 import { commandIds, type CommandId } from "../../../../src/hosts/vscode/ui/manifest.ts";
 import { byHand, labShowing, type Shows } from "../../commands/cluster/lab-showing.ts";
+import { editorWindow } from "./cluster/editor-window.ts";
 import { vscodeCalls } from "./vscode-calls.ts";
 import { standInForVscode } from "./vscode-stand-in.ts";
 
@@ -12,6 +13,7 @@ import { standInForVscode } from "./vscode-stand-in.ts";
 standInForVscode();
 const vscode = await import("vscode");
 const { allCommands, runCommand } = await import("../../../../src/hosts/vscode/commands.ts");
+const { fileStack } = await import("../../../../src/hosts/vscode/cluster/file-stack.ts");
 const { vscodeHost } = await import("../../../../src/hosts/vscode/ui/host.ts");
 
 const nothing = () => {};
@@ -24,13 +26,15 @@ const otherRuns = ["tour", "scenario", "run", "recording"] as const;
 function extension(shows: Shows) {
   const calls = vscodeCalls(vscode);
   const { lab, panel, done, isLive } = labShowing(shows);
+  editorWindow(vscode, 1000);
+  const { executeCommand: builtIn } = vscode.commands;
   Object.assign(vscode.commands, {
     executeCommand: (id: string, ...given: readonly unknown[]) => {
       const ours = commandIds.find((each) => each === id);
-      return ours === undefined ? Promise.resolve() : run(ours, ...given);
+      return ours === undefined ? Promise.resolve(builtIn(id, ...given)) : run(ours, ...given);
     },
   });
-  Object.assign(vscode.Uri, { file: (fsPath: string) => ({ fsPath }) });
+  Object.assign(vscode.Uri, { joinPath: () => ({ fsPath: "no such file" }) });
   Object.assign(vscode.workspace, { getConfiguration: () => ({ get: nothing }) });
   const parts = {
     host: Reflect.apply(vscodeHost, undefined, []),
@@ -65,16 +69,19 @@ function extension(shows: Shows) {
   const all: AllCommands = Reflect.apply(allCommands, undefined, [state]);
   const run = (id: CommandId, ...given: readonly unknown[]): Promise<unknown> =>
     Reflect.apply(runCommand, undefined, [all[id], given, parts]);
-  return { run, done, calls, isLive };
+  return { run, lab, done, calls, isLive };
 }
 
 test("the files of a node open while the panel shows the past", async () => {
   for (const id of opening) {
     for (const given of byHand("n2")) {
-      const { run, done, calls } = extension("past");
-      // Without an argument, these commands ask for a node.
+      const { run, lab, done, calls } = extension("past");
+      const files = { ...lab.running.files, folder: import.meta.dirname };
+      Object.assign(lab, { latestStarted: { ...lab.running, files } });
+      // Without an argument, Open Node Output asks for a node.
       calls.press(0);
       await run(id, ...given);
+      await fileStack.close();
       assert.deepEqual(done, ["open"], `${id} ${JSON.stringify(given)}`);
     }
   }

@@ -253,14 +253,14 @@ test("the past of a student's own nodes can be played at any speed", () => {
   assertShown({ ...running, ...on("ownNodes", "panel.past") }, ["playOrPause", "setSpeed"]);
 });
 
-test("without a cluster, no command that acts on one is shown", () => {
+test("without a cluster, no command that acts on one is shown but Crash Node, which offers to start one", () => {
   const readers = ["startCluster", "playOrPause", "followAccounts", "openReplicatedLog", "saveRun"];
   const acting = askedByName.filter((id) => !readers.includes(id));
   for (const [state, contexts] of Object.entries(states)) {
     if (contexts["raftLab.running"] === true) continue;
     assert.deepEqual(
       shown(contexts).filter((id) => acting.includes(id)),
-      [],
+      contexts["raftLab.savedRun"] === true ? [] : ["crashNode"],
       state,
     );
   }
@@ -317,7 +317,7 @@ test("a command that the first screen hides still answers its key", () => {
     const { enablement = "false" } = commands.find((each) => each.command === command) ?? {};
     return holds(when, {}) && holds(enablement, {});
   });
-  for (const id of ["stopCluster", "crashNode", "submitEntry", "openNodeAccount", "saveRun"]) {
+  for (const id of ["stopCluster", "restartNode", "submitEntry", "openNodeAccount", "saveRun"]) {
     assert(!shown({}).includes(id), id);
     assert(
       answering.some(({ command }) => command === `raftLab.${id}`),

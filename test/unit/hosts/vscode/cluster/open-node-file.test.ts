@@ -40,7 +40,7 @@ async function lineFor(index: number, happenings: readonly NodeHappening[]): Pro
     { node: "n1", index },
     running,
     "log",
-    new ScriptedHost(),
+    { host: new ScriptedHost(), panel: { isVisible: false } },
   ]);
   return line;
 }
@@ -86,7 +86,8 @@ test("the next day, before a cluster is started, the files of the last one are o
         Object.entries(settingDefaults).find(([id]) => id.endsWith(`.${name}`))?.[1],
     }),
   });
-  const open = (raw: unknown) => Reflect.apply(openStoredFile, undefined, [raw, "log", {}]);
+  const open = (raw: unknown) =>
+    Reflect.apply(openStoredFile, undefined, [raw, "log", { panel: { isVisible: false } }]);
   assert.equal(await open("node2"), "noCluster");
 
   const folder = join(root, "raft-lab");

@@ -135,6 +135,20 @@ test("in Restricted Mode, a user's start goes on once trust is granted, and a pr
   assert.deepEqual([starts.length, lab.running?.cluster.members.length], [1, 2]);
 });
 
+test("a user's second start shows the cluster, and a start of another one is refused", async (context) => {
+  const { calls, panel, lab, start } = await emptyWindow(context);
+  const shown: unknown[] = [];
+  Object.assign(panel, { showRun: (run: unknown) => shown.push(run) });
+  await start({ size: 1 });
+  for (const other of [{ size: 3 }, { startAnew: true }]) {
+    assert.deepEqual(await start(other), {
+      refused: "A cluster is already running. Stop it first.",
+    });
+  }
+  await start();
+  assert.deepEqual([shown, calls.shown], [[lab.runs.of(lab.run)], []]);
+});
+
 test("no node runs before the panel shows", async (context) => {
   const { root, panel, lab, start } = await emptyWindow(context);
   let seen: readonly string[] | undefined;
@@ -175,9 +189,9 @@ test("Start Over asks for the size, and moves the files away", async (context) =
   await start();
   assert.deepEqual(
     calls.shown.map(({ choices }) => choices[1]),
-    ["Start Over…", "2 nodes"],
+    ["Start Over…", "5 nodes"],
   );
-  assert.equal(lab.running?.cluster.members.length, 2);
+  assert.equal(lab.running?.cluster.members.length, 5);
   await lab.stopStarted();
   assert.equal((await readdir(join(root, "raft-lab", "earlier"))).length, 1);
 });

@@ -3,20 +3,11 @@ import { test } from "node:test";
 import { standInForVscode } from "../vscode-stand-in.ts";
 
 standInForVscode();
-const { firstChoices, sizeChoices, startsAnew } =
+const { firstChoices, startsAnew } =
   await import("../../../../../src/hosts/vscode/ui/size-choices.ts");
 
-test("an empty folder offers one to nine nodes, and says how many crashes each survives", () => {
-  const choices = sizeChoices();
-  assert.deepEqual(
-    choices.map(({ size }) => size),
-    [1, 2, 3, 4, 5, 6, 7, 8, 9],
-  );
+test("an empty folder has nothing to continue", () => {
   assert.deepEqual(firstChoices({ kind: "nothing" }, "raft-lab"), []);
-  assert.equal(choices[0]?.description, "cannot survive a crash");
-  assert.equal(choices[1]?.description, "cannot survive a crash");
-  assert.equal(choices[3]?.description, "survives 1 crashed node");
-  assert.equal(choices[4]?.description, "survives 2 crashed nodes");
 });
 
 test("a cluster that is there comes first; one Start Over moves its files and resets the list, and says both", () => {

@@ -19,7 +19,7 @@ const words = { say: inEnglish, nameOf: namesOf(members) };
 function rowOf(id: NodeId, view: ClusterView) {
   const member = members.find((each) => each.id === id);
   assert(member);
-  return nodeRow(member, view.nodes.get(id), words);
+  return nodeRow(member, view, words);
 }
 
 function rowsOf(view: ClusterView) {
@@ -54,6 +54,28 @@ test("the icons alone tell roles and crashes apart", () => {
     ...["n1", "n3"].map((id) => rowOf(id, down)),
   ];
   assert.equal(new Set(rows.map(({ icon }) => icon)).size, 5);
+});
+
+test("the colour of a row is that of its term, whatever its role", () => {
+  const rows = rowsOf(viewOf(["n1", { kind: "termChanged", term: 7 }]));
+  assert.deepEqual(
+    [...rows.values()].map(({ colour }) => colour),
+    ["raftLab.term1", "raftLab.term3", "raftLab.term3"],
+  );
+});
+
+test("a leader is stale once another node leads or a majority is in a newer term, but not for one such node", () => {
+  const newer = { kind: "termChanged", term: 4 } as const;
+  const shownIn = (view: ClusterView) => [rowOf("n2", view).description, statusIn(view).text];
+  assert.deepEqual(shownIn(viewOf(["n1", newer])), shownIn(viewOf()));
+  const stale = "leader (stale) · term 3 · commit 7";
+  assert.deepEqual(shownIn(viewOf(["n1", newer], ["n3", newer])), [
+    stale,
+    "$(circle-slash) no leader · term 4 · node2 is stale",
+  ]);
+  const replaced = viewOf(["n1", newer], ["n1", { kind: "roleChanged", role: "leader", term: 4 }]);
+  assert.deepEqual(shownIn(replaced), [stale, "$(raftlab-crown) node1 · term 4 · node2 is stale"]);
+  assert.notEqual(rowOf("n2", replaced).icon, rowOf("n1", replaced).icon);
 });
 
 test("a crashed node keeps its term and loses its role", () => {

@@ -42,7 +42,7 @@ test("a menu has the items whose clause holds, in their groups and their order",
   assert.deepEqual(menuOf({ webviewSection: "node", nodeState: "crashed" }), [
     ["Restart Node", "Remove Node…"],
     ["Isolate Node"],
-    ["(Follow Node Output)"],
+    ["(Show Node Output)"],
     ["Copy Node State"],
   ]);
   assert.deepEqual(menuOf({ webviewSection: "link", linkState: "whole" }), [

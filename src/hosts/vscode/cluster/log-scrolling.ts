@@ -1,0 +1,140 @@
+import {
+  commands,
+  Range,
+  TextEditorRevealType,
+  window,
+  workspace,
+  type Disposable,
+  type TextDocumentChangeEvent,
+  type TextEditor,
+} from "vscode";
+import type { Lab } from "../../../commands/index.ts";
+import type { fileStack } from "./file-stack.ts";
+import { logOwner } from "./log-owner.ts";
+
+/** With `editor.smoothScrolling`, an editor moves for 125 ms. */
+const glideMillis = 200;
+
+type Stack = Pick<typeof fileStack, "logEditors" | "onDidShowLogs">;
+
+/**
+ * The logs beside the panel follow their ends. When the user scrolls one of them up, all show the same entries,
+ * until the user scrolls to an end again.
+ */
+export class LogScrolling implements Disposable {
+  readonly #stack: Stack;
+  readonly #lab: Pick<Lab, "latestStarted">;
+  readonly #disposables: readonly Disposable[];
+  readonly #tops = new WeakMap<TextEditor, number>();
+  /** The editors that move without the user, each with its latest move. VS Code does not report who has scrolled. */
+  readonly #moving = new WeakMap<TextEditor, symbol>();
+  #isFollowing = true;
+
+  constructor(stack: Stack, lab: Pick<Lab, "latestStarted">) {
+    this.#stack = stack;
+    this.#lab = lab;
+    this.#disposables = [
+      stack.onDidShowLogs(({ isAtEnd }) => {
+        this.#isFollowing = isAtEnd;
+        this.#adoptEditors();
+        this.#follow();
+      }),
+      window.onDidChangeVisibleTextEditors(() => this.#adoptEditors()),
+      window.onDidChangeTextEditorVisibleRanges(({ textEditor }) => this.#onScroll(textEditor)),
+      workspace.onDidChangeTextDocument((change) => this.#onChange(change)),
+    ];
+  }
+
+  /** Brings these lines into sight, and the other logs back to their ends. A user who has scrolled keeps their place. */
+  peek(lines: ReadonlyMap<TextEditor, number>): void {
+    if (!this.#isFollowing) return;
+    for (const editor of this.#stack.logEditors) {
+      const line = lines.get(editor);
+      if (line === undefined) revealEnd(editor);
+      else this.#move(editor, line, TextEditorRevealType.InCenterIfOutsideViewport);
+    }
+  }
+
+  dispose(): void {
+    for (const each of this.#disposables) each.dispose();
+  }
+
+  /** A log gets a new editor when it is reloaded or comes to the front. VS Code then restores its old position. */
+  #adoptEditors(): void {
+    for (const editor of this.#stack.logEditors.filter((each) => !this.#tops.has(each))) {
+      this.#tops.set(editor, topOf(editor));
+      void this.#ignoreScrolling(editor).then(() => this.#follow());
+    }
+  }
+
+  #follow(): void {
+    if (this.#isFollowing) this.#stack.logEditors.forEach(revealEnd);
+  }
+
+  #onChange({ document, contentChanges: [change], reason }: TextDocumentChangeEvent): void {
+    // A node writes whole entries. `isDirty` is still false for the first key of a user's edit.
+    if (change === undefined || reason !== undefined || !change.text.includes("}")) return;
+    const editors = this.#stack.logEditors;
+    const changed = editors.find((editor) => editor.document === document);
+    if (changed === undefined) return;
+    // Short logs that were opened at an entry cannot be scrolled to their ends.
+    this.#isFollowing ||=
+      !document.isDirty &&
+      editors.every((editor) =>
+        editor === changed ? bottomOf(editor) >= change.range.end.line : showsEnd(editor),
+      );
+    if (this.#isFollowing) revealEnd(changed);
+  }
+
+  #onScroll(editor: TextEditor): void {
+    const top = topOf(editor);
+    const before = this.#tops.get(editor) ?? top;
+    this.#tops.set(editor, top);
+    if (top === before || this.#moving.has(editor)) return;
+    const editors = this.#stack.logEditors;
+    if (!editors.includes(editor)) return;
+    const isDownward = top > before;
+    // Following moves a log down. A log that gets shorter moves up, but still shows its end.
+    if (this.#isFollowing && (isDownward || showsEnd(editor))) return;
+    this.#isFollowing = isDownward && showsEnd(editor);
+    if (this.#isFollowing) return this.#follow();
+    const index = top + this.#firstIndexOf(editor);
+    for (const other of editors.filter((each) => each !== editor)) {
+      this.#move(other, Math.max(index - this.#firstIndexOf(other), 0), TextEditorRevealType.AtTop);
+    }
+  }
+
+  #move(editor: TextEditor, line: number, how: TextEditorRevealType): void {
+    editor.revealRange(new Range(line, 0, line, 0), how);
+    void this.#ignoreScrolling(editor);
+  }
+
+  async #ignoreScrolling(editor: TextEditor): Promise<void> {
+    const move = Symbol();
+    this.#moving.set(editor, move);
+    // However busy the window is, it reports the scrolling before it responds to a later command.
+    await Promise.allSettled([commands.executeCommand("vscode.getEditorLayout")]);
+    setTimeout(() => this.#moving.get(editor) === move && this.#moving.delete(editor), glideMillis);
+  }
+
+  #firstIndexOf({ document }: TextEditor): number {
+    return logOwner(document, this.#lab.latestStarted)?.firstIndex ?? 1;
+  }
+}
+
+function revealEnd(editor: TextEditor): void {
+  const last = editor.document.lineCount - 1;
+  if (!editor.document.isDirty) editor.revealRange(new Range(last, 0, last, 0));
+}
+
+function topOf({ visibleRanges }: TextEditor): number {
+  return visibleRanges[0]?.start.line ?? 0;
+}
+
+function bottomOf({ visibleRanges }: TextEditor): number {
+  return visibleRanges.at(-1)?.end.line ?? 0;
+}
+
+function showsEnd(editor: TextEditor): boolean {
+  return bottomOf(editor) >= editor.document.lineCount - 1;
+}

@@ -1,0 +1,121 @@
+import { l10n, Uri } from "vscode";
+import {
+  allNodes,
+  nodeItems,
+  type PickItem,
+  type RunningCluster,
+} from "../../../commands/index.ts";
+import type { LogIndex } from "../../../raft/index.ts";
+import { labFilesIn } from "../../../sources/files/node/index.ts";
+import { logFileBeginsAfter, storedNodes } from "../../../sources/live/index.ts";
+import { kindOf } from "../../../sources/text/index.ts";
+import type { NodeView } from "../../../trace/index.ts";
+import type { Opened } from "../ui/api.ts";
+import { pickSome } from "../ui/ask.ts";
+import { refuse, sayDone, type Refused } from "../ui/notifications.ts";
+import { readSettings } from "../ui/settings.ts";
+import type { Parts } from "../window/parts.ts";
+import { differingLogs } from "./node/differing-logs.ts";
+import { defaultStackSize, fileStack } from "./file-stack.ts";
+
+export interface LogsRequest {
+  /** Null stands for the lab's folder. */
+  readonly folder: string | null;
+  /** The entry to show; null for the ends of the logs. */
+  readonly index: LogIndex | null;
+  /** If the logs are open already, a user may choose others, and the panel's button also closes them. */
+  readonly from: "program" | "palette" | "panel";
+}
+
+interface LogItem extends PickItem {
+  readonly path: string;
+  readonly node: NodeView | undefined;
+  readonly beginsAfter: LogIndex;
+}
+
+/** Opens the replicated logs of a folder beside the panel. Returns undefined if the user wants none opened. */
+export async function openLogs(
+  { folder: given, index, from }: LogsRequest,
+  parts: Parts,
+): Promise<Opened | Refused | undefined> {
+  const { lab, panel } = parts;
+  // This is read first, so that a double click does not close what it has opened.
+  const visible = fileStack.logPaths;
+  const folder = given ?? labFolder(parts);
+  if (folder === undefined) return refuse(l10n.t("No cluster is running. Start one first."));
+  await lab.latestStarted?.files?.settled();
+  const logs = await logsIn(folder, lab.latestStarted);
+  if (logs.length === 0) return refuse(l10n.t("{0} has no replicated logs.", folder));
+
+  const shown = logs.filter(({ path }) => visible.includes(path));
+  const hasMore = logs.length > defaultStackSize;
+  // Of a larger cluster, the user may have chosen fewer than three.
+  const minShown = hasMore && from !== "program" ? 1 : Math.min(logs.length, defaultStackSize);
+  const isOpen = shown.length >= minShown;
+  const isRepeated = isOpen && panel.isVisible && index === null && from !== "program";
+  let chosen: readonly LogItem[] | undefined = shown;
+  if (!isOpen) chosen = await differingLogs(logs, defaultStackSize);
+  else if (isRepeated && hasMore) chosen = await askForLogs(logs, shown);
+  else if (isRepeated && from === "panel") chosen = [];
+  if (chosen === undefined) return undefined;
+
+  const [first] = chosen;
+  if (first === undefined) {
+    await fileStack.close();
+    return undefined;
+  }
+  const locations = chosen.map(({ path, beginsAfter }) => {
+    return { uri: Uri.file(path), line: index === null ? null : index - beginsAfter };
+  });
+  await fileStack.showLogs(locations, panel);
+  if (hasMore && !isOpen) {
+    sayDone(
+      l10n.t(
+        "{0} of {1} logs are open. Press Log Files again to choose others.",
+        chosen.length,
+        logs.length,
+      ),
+    );
+  }
+  return { file: first.path };
+}
+
+function labFolder({ lab, extension }: Parts): string | undefined {
+  const started = lab.latestStarted?.files?.folder;
+  if (started !== undefined) return started;
+  const settings = readSettings(extension);
+  return settings.kind === "bad" ? undefined : settings.folder.path;
+}
+
+function askForLogs(items: readonly LogItem[], shown: readonly LogItem[]) {
+  const placeholder = l10n.t("Which logs? Choose none to close them");
+  return pickSome({ title: l10n.t("Log Files"), placeholder, items }, shown);
+}
+
+/** If the folder names its members, their order counts, and nodes that have left are left out. */
+async function logsIn(
+  folder: string,
+  latest: RunningCluster | undefined,
+): Promise<readonly LogItem[]> {
+  const { names } = await labFilesIn(folder);
+  const all = names
+    .filter((name) => kindOf(name) === "log")
+    .map((label) => {
+      const path = Uri.joinPath(Uri.file(folder), label).fsPath;
+      return { label, path, node: undefined, beginsAfter: 0 };
+    });
+  const cluster = latest?.files?.folder === folder ? latest : undefined;
+  const rows = cluster?.watch.isEnded === false ? nodeItems(cluster, allNodes) : [];
+  const ofMembers = await Promise.all(
+    (await storedNodes(folder)).map(async ({ member, files }) => ({
+      label: member.name,
+      description: member.address,
+      ...rows.find(({ node }) => node === member.id),
+      path: Uri.file(files.log).fsPath,
+      node: cluster?.watch.view.nodes.get(member.id),
+      beginsAfter: await logFileBeginsAfter(files),
+    })),
+  );
+  const present = ofMembers.filter(({ path }) => all.some((log) => log.path === path));
+  return present.length > 0 ? present : all;
+}

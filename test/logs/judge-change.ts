@@ -6,12 +6,17 @@ import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import type { Change } from "./change-line.ts";
 import type { Files } from "./written-cluster.ts";
 
-/** The errors and warnings of `raft-lab check`, and those of the editor. */
-export function problemsOf(files: Files, ...changes: readonly Change[]) {
+export function changedFolder(files: Files, ...changes: readonly Change[]): LabFolder {
   const folder = new LabFolder();
   for (const [file, text] of files) {
     folder.set(file, changes.find((change) => change.file === file)?.text ?? text);
   }
+  return folder;
+}
+
+/** All errors and warnings, and those that the editor shows. */
+export function problemsOf(files: Files, ...changes: readonly Change[]) {
+  const folder = changedFolder(files, ...changes);
   return { check: asListed(folder.allProblems()), editor: asListed(condensedProblems(folder)) };
 }
 

@@ -1,6 +1,7 @@
 /**
  * `npm run trial -- logs:mistakes [N] [--seed S] [--misses]`: makes one mistake in a correct folder for each of N
- * seeds, and compares the problems of `raft-lab check` with those of the editor. `--misses` prints each miss.
+ * seeds, and compares all findings with the problems of the editor. A second table shows which place the editor,
+ * `raft-lab check`, the report and the marks name first. `--misses` prints each miss.
  *
  * The folders are from live clusters, from raftos and from simulated storms. The exit code is 1 if the editor loses
  * all errors of a folder, or finds more than `check` in a correct one.
@@ -11,7 +12,14 @@ import { Chance } from "../../src/sources/simulator/index.ts";
 import { kindOf, type Problem } from "../../src/sources/text/index.ts";
 import { figuresLine } from "../../tools/hunt/figures.ts";
 import { drawChange, hasTwoWitnesses, type Change } from "./change-line.ts";
-import { blamesOtherFile, correctFoldersIn, isAtChange, problemsOf } from "./judge-change.ts";
+import { firstPlacesIn } from "./first-places.ts";
+import {
+  blamesOtherFile,
+  changedFolder,
+  correctFoldersIn,
+  isAtChange,
+  problemsOf,
+} from "./judge-change.ts";
 import { toldText } from "./judge-files.ts";
 import type { Files } from "./written-cluster.ts";
 import { writeRun } from "./written-runs.ts";
@@ -51,6 +59,7 @@ const figures = {
   bothShown: 0,
 };
 const rows = new Map<string, Outcome[]>();
+const readers = new Map<string, { named: number; atChange: number; inUntouchedFile: number }>();
 /** For each folder, the last change that the editor showed in the right place. */
 const lastShown = new Map<Files, Change>();
 
@@ -74,15 +83,20 @@ for (let seed = first; seed < first + seeds; seed++) {
       ]
     : ["without two witnesses"];
   for (const name of names) rows.set(name, [...(rows.get(name) ?? []), { change, check, editor }]);
+  countFirstPlaces(files, { change, check, editor }, seed);
   if (isFirstRight(editor, change) && editor.length <= 2) tryWithLast(files, change, seed);
   else printMiss(`seed ${seed}, ${names[0]}`, [change], editor);
 }
 
-console.log("Each cell: check → editor");
+console.log("Each cell: all findings → editor");
 console.table(
   Object.fromEntries(
     [...rows.keys()].toSorted().map((name) => [name, rowOf(rows.get(name) ?? [])]),
   ),
+);
+console.log("The first place that each reader names");
+console.table(
+  Object.fromEntries([...readers].toSorted(([one], [other]) => one.localeCompare(other))),
 );
 console.log(figuresLine(figures));
 process.exitCode = figures.lost + figures.falseAlarms === 0 ? 0 : 1;
@@ -95,6 +109,29 @@ function hasFalseAlarm(files: Files): boolean {
 
 function isFirstRight([problem]: readonly Problem[], change: Change): boolean {
   return problem !== undefined && isAtChange(problem, change);
+}
+
+function countFirstPlaces(
+  files: Files,
+  { change, editor: [problem] }: Outcome,
+  seed: number,
+): void {
+  const editor = problem && `${problem.at.file}:${problem.at.range.start.line + 1}`;
+  const group = hasTwoWitnesses(change, files) ? "two witnesses" : "without";
+  const places = { editor, ...firstPlacesIn(changedFolder(files, change)) };
+  for (const [reader, place] of Object.entries(places)) {
+    if (place === undefined) continue;
+    const name = `${group}: ${reader}`;
+    const counts = readers.get(name) ?? { named: 0, atChange: 0, inUntouchedFile: 0 };
+    readers.set(name, counts);
+    const [file, number] = place.split(":");
+    const line = Number(number) - 1;
+    counts.named++;
+    if (file !== change.file) counts.inUntouchedFile++;
+    else if (change.from <= line && line <= change.to) counts.atChange++;
+    if (place !== editor)
+      printMiss(`seed ${seed}, ${reader} names ${place}, not ${editor}:`, [change], []);
+  }
 }
 
 /** Two mistakes that are shown alone should be shown together, too. */

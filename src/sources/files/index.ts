@@ -10,10 +10,12 @@ export {
   readMembers,
 } from "./documents/members-file.ts";
 export {
+  causesIn,
   condensedProblems,
   condenseInSteps,
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
+export { isSerious } from "./causes/cause.ts";
 export { entryNotesIn, type EntryNote } from "./editor/entry-notes.ts";
 export { logCaptionsOf, type LogCaption } from "./editor/log-captions.ts";
 export { firstLookAt } from "./editor/first-look.ts";

@@ -1,5 +1,5 @@
 import { firstSentence } from "../../platform/index.ts";
-import type { LabFolder } from "../../sources/files/index.ts";
+import { causesIn, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
@@ -111,7 +111,10 @@ function foundInFiles(
 } {
   const view = lab.view();
   const rank = ({ at }: Problem) => (edited.includes(at.file) ? 0 : 1);
-  const problems = [...lab.allProblems().values()].flat().toSorted((a, b) => rank(a) - rank(b));
+  const problems = {
+    findings: [...lab.allProblems().values()].flat(),
+    causes: causesIn(lab).toSorted((a, b) => rank(a) - rank(b)),
+  };
   return {
     found: {
       leader: leaderEvidenceIn(view),

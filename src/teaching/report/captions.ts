@@ -173,9 +173,11 @@ export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): 
   const nodes = [...moment.view.nodes.values()].filter(({ id }) => isMember(id, moment));
   const last = Math.max(0, ...nodes.map(({ log }) => lastIndex(log)));
   if (last === 0) return say("All logs are empty.");
-  const longest = nodes.find(({ log }) => lastIndex(log) === last)?.log;
-  const others = nodes.filter(({ log }) => longest !== undefined && !agree(longest, log));
-  const behind = nodes.filter((node) => !others.includes(node) && lastIndex(node.log) < last);
+  const reference = referenceLog(nodes.map(({ log }) => log));
+  const others = nodes.filter(({ log }) => !agree(reference, log));
+  const behind = nodes.filter(
+    (node) => !others.includes(node) && lastIndex(node.log) < lastIndex(reference),
+  );
   const isSame = others.length + behind.length === 0;
   const texts = [
     isSame
@@ -204,6 +206,19 @@ export function logsCaption(moment: Moment, commit: KnownCommit, words: Words): 
       ? [say("After their start, the nodes must learn this again.")]
       : [];
   return [...texts, ...(commit.known === "notAtAll" ? [] : [...committed, ...forgotten])].join(" ");
+}
+
+/** The log that contains the most other logs, so that a log which stands alone is the one that differs. */
+function referenceLog(logs: readonly Log[]): Log {
+  const ranked = logs.map((log) => {
+    const contained = logs.filter(
+      (other) => lastIndex(other) <= lastIndex(log) && agree(log, other),
+    );
+    return { log, count: contained.length };
+  });
+  return ranked.reduce((best, each) =>
+    (each.count - best.count || lastIndex(each.log) - lastIndex(best.log)) > 0 ? each : best,
+  ).log;
 }
 
 function commitTexts({ index: commit, known }: KnownCommit, { say }: Words): readonly string[] {

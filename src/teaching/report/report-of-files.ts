@@ -1,7 +1,7 @@
 import type { Member } from "../../cluster/index.ts";
 import { clusterCommit } from "../../run/history/index.ts";
-import type { FolderView, LabFolder } from "../../sources/files/index.ts";
-import type { Problem, Severity } from "../../sources/text/index.ts";
+import { causesIn, isSerious, type FolderView, type LabFolder } from "../../sources/files/index.ts";
+import type { Problem } from "../../sources/text/index.ts";
 import { messageOf } from "../../sources/files/node/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { logsCaption } from "./captions.ts";
@@ -115,20 +115,6 @@ function entriesBlocks(lab: LabFolder, figures: Figures, words: Words): readonly
 
 const mostProblems = 16;
 
-/** If two files contradict each other, both have a problem. The report names it only once. */
-function withoutMirrored(all: readonly Problem[]): readonly Problem[] {
-  const told: Set<string>[] = [];
-  return all.filter(({ code, at, because }) => {
-    const places = [at, ...because].map((each) => {
-      return `${code} ${each.file}:${each.range.start.line}`;
-    });
-    const known = told.find((group) => places.some((place) => group.has(place)));
-    if (known === undefined) told.push(new Set(places));
-    else for (const place of places) known.add(place);
-    return known === undefined;
-  });
-}
-
 export function contradictionsSection(lab: LabFolder, { say }: Pick<Words, "say">): Section {
   return { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, say) };
 }
@@ -145,28 +131,18 @@ export function ownContradictions(
 }
 
 export function hasContradictions(lab: LabFolder): boolean {
-  return problemsIn(lab).length > 0;
+  return [...lab.allProblems().values()].flat().some(isContradiction);
 }
 
-function problemsIn(lab: LabFolder): readonly Problem[] {
-  const isTold = ({ severity }: Problem): boolean => severity === "error" || severity === "warning";
-  return [...lab.allProblems().values()].flat().filter(isTold);
+function isContradiction(problem: Problem): boolean {
+  return isSerious(problem);
 }
 
 function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
-  const all = problemsIn(lab);
+  const all = causesIn(lab).filter(isContradiction);
   if (all.length === 0)
     return [paragraph(say("Raft Lab found no contradictions between the files."))];
-  const rank: Readonly<Record<Severity, number>> = {
-    error: 0,
-    warning: 1,
-    information: 2,
-    hint: 3,
-  };
-  const sorted = withoutMirrored(all).toSorted(
-    (one, other) => rank[one.severity] - rank[other.severity],
-  );
-  const rows = sorted.slice(0, mostProblems).map((problem) => {
+  const rows = all.slice(0, mostProblems).map((problem) => {
     const { file, range } = problem.at;
     const severity = problem.severity === "error" ? say("error") : say("warning");
     return [severity, `${file}:${range.start.line + 1}`, messageOf(problem)];
@@ -176,7 +152,7 @@ function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
     { title: say("Where"), looks: "code" },
     { title: say("What is wrong") },
   ] as const;
-  const left = sorted.length - rows.length;
+  const left = all.length - rows.length;
   return [
     { kind: "table", caption: say("What Raft Lab found"), columns, rows },
     ...(left > 0 ? [paragraph(say("The table leaves out {0} more.", left))] : []),

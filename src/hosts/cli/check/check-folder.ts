@@ -1,5 +1,11 @@
 import { join, posix } from "node:path";
-import { checksOn, type JudgedCheck } from "../../../sources/files/index.ts";
+import {
+  causesIn,
+  checksOn,
+  isSerious,
+  type JudgedCheck,
+  type LabFolder,
+} from "../../../sources/files/index.ts";
 import type { ClusterAccount } from "../../../sources/logs/index.ts";
 import type { Problem, Severity } from "../../../sources/text/index.ts";
 import {
@@ -38,6 +44,8 @@ export interface CheckedFolder extends LogsRead {
   readonly files: number;
   /** Sorted by file, line and character. */
   readonly findings: readonly PrintedFinding[];
+  /** The lines from which the findings follow. Empty if the findings are at these lines already. */
+  readonly causes: readonly PrintedFinding[];
   /** Finds the leaders in the printed logs. `folder` is put before the names of files. */
   readonly accountsIn: (folder: string) => readonly ClusterAccount[];
 }
@@ -52,23 +60,38 @@ export async function checkFolder(folder: string): Promise<CheckedFolder> {
 }
 
 /** Checks files against each other. `linesFolder` is where the search for their `raft-lines.json` began. */
-export function checkFound(found: FoundFiles, linesFolder = ""): CheckedFolder {
+export function checkFound(
+  found: Pick<FoundFiles, "toLab" | "paths" | "lines" | "notices" | "skipped">,
+  linesFolder = "",
+): CheckedFolder {
   const lab = found.toLab();
   const named = (file: string) => found.paths.get(file) ?? file;
-  const problems = lab.files.flatMap((file) => lab.problems(file).map(fromProblem));
-  const findings = problems.map((finding) => ({
-    ...finding,
-    file: named(finding.file),
-    related: finding.related.map((each) => ({ ...each, file: named(each.file) })),
-  }));
+  const printed = (problem: Problem) => withPaths(fromProblem(problem), named);
+  const findings = lab.files.flatMap((file) => lab.problems(file).map(printed));
   const read = lab.whatWasRead();
   return {
     files: lab.judged.length - read.dropped,
     findings: [...readingFindings(found, linesFolder), ...findings].toSorted(inOrder),
+    causes: causesToPrint(lab).map(printed),
     accountsIn: (folder) => lab.accounts((file) => join(folder, named(file))),
     read,
     skipped: found.skipped,
   };
+}
+
+/** A finding in the log of another program is never condensed, so it is not printed twice. */
+function causesToPrint(lab: LabFolder): readonly Problem[] {
+  const printedLogs = new Set(lab.view().labLogs.map(({ file }) => file));
+  const isOfNodeFile = ({ at }: Problem) => !printedLogs.has(at.file);
+  const causes = causesIn(lab).filter(isOfNodeFile);
+  const findings = lab.files.toSorted().flatMap((file) => lab.problems(file));
+  const addsNothing =
+    locationsOf(causes) === locationsOf(findings.filter(isSerious).filter(isOfNodeFile));
+  return addsNothing ? [] : causes;
+}
+
+function locationsOf(problems: readonly Problem[]): string {
+  return problems.map(({ at }) => `${at.file}:${at.range.start.line}`).join("\n");
 }
 
 /**
@@ -83,7 +106,7 @@ export async function checksOnFolder(folder: string): Promise<readonly JudgedChe
 
 /** The files that were skipped or only partly read, and the mistakes in `raft-lines.json`. */
 export function readingFindings(
-  { lines, notices }: FoundFiles,
+  { lines, notices }: Pick<FoundFiles, "lines" | "notices">,
   linesFolder = "",
 ): readonly PrintedFinding[] {
   const mistakes = (lines?.problems ?? []).map(({ range, message }): PrintedFinding => {
@@ -102,7 +125,10 @@ export function readingFindings(
 
 /** The same finding, but its files are named by their paths from the folder that the user named. */
 export function moved(finding: PrintedFinding, below: string): PrintedFinding {
-  const path = (file: string): string => (below === "" ? file : posix.join(below, file));
+  return withPaths(finding, (file) => (below === "" ? file : posix.join(below, file)));
+}
+
+function withPaths(finding: PrintedFinding, path: (file: string) => string): PrintedFinding {
   const related = finding.related.map((each) => ({ ...each, file: path(each.file) }));
   return { ...finding, file: path(finding.file), related };
 }

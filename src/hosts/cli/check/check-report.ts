@@ -10,6 +10,8 @@ import { readingText, type LogsRead } from "./reading-text.ts";
 export interface CheckReport extends LogsRead {
   /** The names of their files are paths from the folder that the user named. */
   readonly findings: readonly PrintedFinding[];
+  /** The lines from which the findings follow. They are not counted, and the JSON leaves them out. */
+  readonly causes: readonly PrintedFinding[];
   /** The leaders in the printed logs. */
   readonly accounts: readonly ClusterAccount[];
   readonly files: number;
@@ -18,12 +20,12 @@ export interface CheckReport extends LogsRead {
 }
 
 /**
- * Prints each finding on a line, in the form of a compiler's message. Indented lines below it name the
+ * Prints each cause and then each finding on a line, in the form of a compiler's message. Indented lines name the
  * places that it refers to. Of printed logs, it then says what was read, and gives the answer about their
  * leaders. A summary ends the text. Unless `isWhole`, long series of one finding are folded.
  */
 export function textReport(report: CheckReport, folder: string, isWhole = false): string {
-  const { findings, accounts, files, folders } = report;
+  const { causes, findings, accounts, files, folders } = report;
   const counts = (["error", "warning"] as const)
     .map((severity) => counted(countOf(findings, severity), severity))
     .join(", ");
@@ -34,7 +36,9 @@ export function textReport(report: CheckReport, folder: string, isWhole = false)
   const reading = readingText(report);
   const end = reading.indexOf("\n") + 1;
   const summary = `${reading.slice(0, end)}${answerText(accounts)}${reading.slice(end)}`;
-  return `${findingsText(isWhole ? findings : folded(findings), folder)}${summary}${looked}: ${said}.\n`;
+  const shown = (all: readonly PrintedFinding[]) => (isWhole ? all : folded(all));
+  const list = findingsText(shown(causes), folder, "cause") + findingsText(shown(findings), folder);
+  return `${list}${summary}${looked}: ${said}.\n`;
 }
 
 function answerText(accounts: readonly ClusterAccount[]): string {
@@ -75,11 +79,16 @@ function folded(findings: readonly PrintedFinding[]): readonly PrintedFinding[] 
   return [...shown.values()];
 }
 
-export function findingsText(findings: readonly PrintedFinding[], folder: string): string {
+/** A `label` takes the place of the severity, so that a script which counts errors skips the line. */
+export function findingsText(
+  findings: readonly PrintedFinding[],
+  folder: string,
+  label?: "cause",
+): string {
   const at = (file: string, ...place: readonly (number | null)[]): string =>
     [oneLine(join(folder, file)), ...place.filter((each) => each !== null)].join(":");
   const lines = findings.flatMap((finding) => [
-    `${at(finding.file, finding.line, finding.character)} ${finding.severity} ${finding.code} ${finding.message}\n`,
+    `${at(finding.file, finding.line, finding.character)} ${label ?? finding.severity} ${finding.code} ${finding.message}\n`,
     ...finding.related.map(({ file, line, message }) => `    ${at(file, line)} ${message}\n`),
   ]);
   return lines.join("");

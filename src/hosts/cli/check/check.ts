@@ -34,6 +34,9 @@ their names. You can name single files instead, or - for standard input.
   --help         show this help
   --version      show the version
 
+One changed line can break several rules in several files. The text then begins
+with that line, marked "cause". It is not counted as a finding.
+
 Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
   ${exampleNames.join(", ")}
 
@@ -172,11 +175,13 @@ async function checkFolders(
       );
   // Several folders may have the same `raft-lines.json`. Its mistakes are told once.
   const findings = new Map<string, PrintedFinding>();
+  const causes: (readonly PrintedFinding[])[] = [];
   const accounts: (readonly ClusterAccount[])[] = [];
   let [files, logs] = [0, noLogsRead];
   for await (const found of all) {
     const checked = checkFound(found);
     files += checked.files;
+    causes.push(checked.causes.map((each) => moved(each, found.below)));
     if (form !== "json") accounts.push(checked.accountsIn(join(folder, found.below)));
     logs = withLogsRead(logs, checked, (file) => join(folder, found.below, file));
     for (const finding of checked.findings.map((each) => moved(each, found.below))) {
@@ -188,6 +193,7 @@ async function checkFolders(
   const judged = {
     ...logs,
     accounts: accounts.flat(),
+    causes: causes.flat(),
     findings: [...findings.values()],
     files,
     folders: folders.length,

@@ -53,7 +53,7 @@ export function withConsequences(cause: Problem, consequences: readonly Problem[
     const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
     return shown === undefined ? [] : [{ ...shown.at, message: withoutOwner(factIn(shown)) }];
   });
-  return { ...cause, because: [...cause.because, ...related] };
+  return { ...cause, because: [...cause.because, ...related], consequences };
 }
 
 /** The first sentence of a problem says what was found. Advice for implementers follows it. */

@@ -1,7 +1,7 @@
 import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
-import { isSerious } from "./cause.ts";
+import { isError, isSerious } from "./cause.ts";
 import { withForks } from "./forks.ts";
 import { withOddLogLines } from "./odd-log-lines.ts";
 import { withOddOutputLines } from "./odd-output-lines.ts";
@@ -9,6 +9,18 @@ import { withOddStates } from "./odd-states.ts";
 import { withOddVotes } from "./odd-votes.ts";
 
 export type ProblemsByFile = ReadonlyMap<string, readonly Problem[]>;
+
+/**
+ * The errors and warnings that the editor shows, in its order: errors first, then by file and line. `check`, the
+ * report and the marks name these first, so that they all point at the same line.
+ */
+export function causesIn(folder: LabFolder): readonly Problem[] {
+  const byFile = condensedProblems(folder);
+  const all = [...byFile.keys()].toSorted().flatMap((file) => byFile.get(file) ?? []);
+  return all
+    .filter(isSerious)
+    .toSorted((one, other) => Number(isError(other)) - Number(isError(one)));
+}
 
 /**
  * The problems of a folder as the editor shows them. One wrong line breaks several rules in several files. Here it

@@ -147,13 +147,14 @@ function factOf(problem: Problem, { output, line }: OutputLine, view: FolderView
 function contradictions(suspect: Suspect, rivals: readonly Suspect[]): readonly Problem[] {
   const { explained } = suspect;
   return [...new Set(explained.map(({ at }) => at.file))].flatMap((own) => {
-    const [first, ...others] = explained.filter(({ at }) => at.file === own);
+    const inFile = explained.filter(({ at }) => at.file === own);
+    const [first] = inFile;
     if (first === undefined) return [];
     const unnamed = [suspect, ...rivals]
       .map(placeOf)
       .filter((place) => !namedPlaces(first).some((named) => isSameLine(named, place)))
       .map(({ file, range }) => ({ file, range, message: "This line contradicts it." }));
     const text = `${factIn(first)} Raft does not allow this. ${undecided}`;
-    return withConsequences({ ...first, text, because: [...first.because, ...unnamed] }, others);
+    return withConsequences({ ...first, text, because: [...first.because, ...unnamed] }, inFile);
   });
 }

@@ -39,8 +39,14 @@ export const countedProblems: Partial<Record<Problem["rule"], Counting>> = {
   "state-machine-safety": { against: "agree" },
 };
 
+/** All findings decide the points. Their causes only say where to look. */
+export interface FolderProblems {
+  readonly findings: readonly Problem[];
+  readonly causes: readonly Problem[];
+}
+
 /** Whether the files of the nodes agree with each other. */
-export function agreementIn(view: FolderView, problems: readonly Problem[]): RequirementEvidence {
+export function agreementIn(view: FolderView, problems: FolderProblems): RequirementEvidence {
   const found = countedIn(view, problems, "agree") ?? packedIn(view);
   if (found !== undefined) return found;
   const logs = view.logs.filter(({ shape }) => shape.entries.length > 0);
@@ -50,10 +56,10 @@ export function agreementIn(view: FolderView, problems: readonly Problem[]): Req
 }
 
 /** Whether the files show that a rule of Raft was broken. */
-export function rulesIn(view: FolderView, problems: readonly Problem[]): RequirementEvidence {
+export function rulesIn(view: FolderView, problems: FolderProblems): RequirementEvidence {
   const found = countedIn(view, problems, "rules") ?? packedIn(view);
   if (found !== undefined) return found;
-  const hint = problems.find(({ rule, at }) => {
+  const hint = problems.findings.find(({ rule, at }) => {
     const isOfLabLog = view.labLogs.some(({ file }) => file === at.file);
     return isOfLabLog && countedProblems[rule]?.against === "rules";
   });
@@ -70,8 +76,15 @@ export function rulesIn(view: FolderView, problems: readonly Problem[]): Require
 }
 
 /** Problems that cost no points, but that the teacher may want to know. */
-export function uncountedIn(view: FolderView, problems: readonly Problem[]): readonly string[] {
-  const left = problems.filter((each) => each.severity === "error" && !isCounted(view, each));
+export function uncountedIn(
+  view: FolderView,
+  { findings, causes }: FolderProblems,
+): readonly string[] {
+  const costsPoints = (problem: Problem) => isCounted(view, problem);
+  const arePointsLost = findings.some(costsPoints);
+  const left = causes.filter(
+    (cause) => cause.severity === "error" && !(arePointsLost && explains(cause, costsPoints)),
+  );
   const codes = new Map(left.map((each) => [`${each.code} ${each.at.file}`, each]));
   return [...codes.values()].map(({ code, text, at }) => {
     return `${at.file}, line ${at.range.start.line + 1}, costs no points (${code}): ${text}`;
@@ -80,33 +93,20 @@ export function uncountedIn(view: FolderView, problems: readonly Problem[]): rea
 
 function countedIn(
   view: FolderView,
-  problems: readonly Problem[],
+  { findings, causes }: FolderProblems,
   against: Counting["against"],
 ): RequirementEvidence | undefined {
-  // If the logs hold different versions of an entry, the version on the fewest nodes is usually the wrong
-  // one.
-  const [first] = problems
-    .filter((each) => isCounted(view, each) && countedProblems[each.rule]?.against === against)
-    .map((each) => ({ ...each, holders: holdersOf(view, each) }))
-    .toSorted((one, other) => one.holders - other.holders);
-  if (first === undefined) return undefined;
-  const { file, range } = first.at;
-  return missed(`${file}: ${first.text}`, { file, line: range.start.line + 1 });
+  const costsPoints = (problem: Problem) =>
+    isCounted(view, problem) && countedProblems[problem.rule]?.against === against;
+  const finding = findings.find(costsPoints);
+  if (finding === undefined) return undefined;
+  const { at, text } = causes.find((cause) => explains(cause, costsPoints)) ?? finding;
+  return missed(`${at.file}: ${text}`, { file: at.file, line: at.range.start.line + 1 });
 }
 
-/**
- * How many logs hold the entry that the problem is about. If it is about no entry, this is the number of all
- * logs.
- */
-function holdersOf({ logs }: FolderView, { at: { file, range } }: Problem): number {
-  const { line } = range.start;
-  const own = logs.find((log) => log.file === file)?.shape;
-  const entry = own?.entries[line];
-  if (own === undefined || entry === undefined) return logs.length;
-  return logs.filter(({ shape }) => {
-    const other = shape.entries[line + own.firstIndex - shape.firstIndex];
-    return other?.hash === entry.hash && other.term === entry.term;
-  }).length;
+/** Whether the cause is such a problem, or has one as a consequence. */
+function explains(cause: Problem, matches: (problem: Problem) => boolean): boolean {
+  return matches(cause) || (cause.consequences ?? []).some(matches);
 }
 
 function isCounted(view: FolderView, { rule, severity, at: { file }, because }: Problem): boolean {

@@ -52,7 +52,7 @@ test("a failed requirement names the file and the line that show it", () => {
   assert.deepEqual(agree?.place, { file: "127.0.0.1_8001.log", line: 3 });
   assert.match(
     agree?.reason ?? "",
-    /^127\.0\.0\.1_8001\.log: node2: Entry 3 of term \d+ has a different command/,
+    /^127\.0\.0\.1_8001\.log: node2: Entry 3 is \{.*\} here, but \{.*\} on node1 and node3\.$/,
   );
 });
 

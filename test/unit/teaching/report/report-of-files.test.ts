@@ -67,6 +67,6 @@ test("logs that contradict each other are told once, and not as the same", () =>
   );
   assert.deepEqual(
     found?.rows.map(([kind, where]) => `${kind} ${where?.split(":")[1]}`),
-    ["warning 5", "warning 6"],
+    ["warning 5"],
   );
 });

@@ -1,0 +1,40 @@
+import { checkFound } from "../../src/hosts/cli/check/check-folder.ts";
+import { textReport } from "../../src/hosts/cli/check/check-report.ts";
+import type { LabFolder } from "../../src/sources/files/index.ts";
+import { judgeEvidence, usualTask } from "../../src/teaching/marking/index.ts";
+import { contradictionsSection } from "../../src/teaching/report/report-of-files.ts";
+import { inEnglish } from "../../src/views/wording/sentences/index.ts";
+
+/** The first `FILE:LINE` that each reader shows to its user; undefined if it names none. */
+export function firstPlacesIn(lab: LabFolder) {
+  return { check: firstOfCheck(lab), report: firstOfReport(lab), marks: firstOfMarks(lab) };
+}
+
+/** The text that `raft-lab check` prints for these files. */
+export function checkTextOf(lab: LabFolder): string {
+  const found = { toLab: () => lab, paths: new Map(), lines: null, notices: [], skipped: [] };
+  return textReport({ ...checkFound(found), accounts: [] }, "");
+}
+
+function firstOfCheck(lab: LabFolder): string | undefined {
+  const [, file, line = "1"] =
+    /^([^\s:]+)(?::(\d+):\d+)? (?:cause|error|warning) /m.exec(checkTextOf(lab)) ?? [];
+  return file && `${file}:${line}`;
+}
+
+function firstOfReport(lab: LabFolder): string | undefined {
+  const [table] = contradictionsSection(lab, { say: inEnglish }).blocks;
+  return table?.kind === "table" ? table.rows[0]?.[1] : undefined;
+}
+
+/** The reason for lost points of `agree` or `rules`, or else the first problem that costs none. */
+function firstOfMarks(lab: LabFolder): string | undefined {
+  const { requirements, uncounted } = judgeEvidence({ lab, folder: "", run: null }, usualTask);
+  const { place } =
+    requirements.find(
+      ({ id, verdict }) => (id === "agree" || id === "rules") && verdict === "missed",
+    ) ?? {};
+  if (place) return `${place.file}:${place.line}`;
+  const [, file, line] = /^(\S+), line (\d+)/.exec(uncounted[0] ?? "") ?? [];
+  return file && `${file}:${line}`;
+}

@@ -1,0 +1,90 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { judgeEvidence, usualTask } from "../../../../../src/teaching/marking/index.ts";
+import { reportOfFiles } from "../../../../../src/teaching/report/report-of-files.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { checkTextOf, firstPlacesIn } from "../../../../logs/first-places.ts";
+import { blocksOf } from "../../../teaching/report/told-run.ts";
+import { lab, log, members, nodeOutput, one, three, two } from "../lab.ts";
+
+// Tests what `check`, the report and the marks say about one changed line.
+
+type Texts = Readonly<Record<string, string>>;
+
+const entries = "1:1 2:2 2:3";
+const correct: Texts = Object.fromEntries(
+  [one, two, three].flatMap((node, at) => [
+    [node.log, log(entries)],
+    [node.state, '{"x": 3}'],
+    [`node${at + 1}.log`, nodeOutput("2 follower commit index is now 3")],
+  ]),
+);
+
+function labWith(changed: Texts) {
+  return lab({ "cluster.json": members, ...correct, ...changed });
+}
+
+function reportWith(changed: Texts) {
+  return reportOfFiles(labWith(changed), {
+    say: inEnglish,
+    draw: ({ width }) => ({ svg: "<svg/>", width, height: 100 }),
+  });
+}
+
+function marksWith(changed: Texts) {
+  return judgeEvidence({ lab: labWith(changed), folder: "", run: null }, usualTask);
+}
+
+for (const [mistake, changed, line] of [
+  ["another value", "1:1 2:2 2:7", 3],
+  ["a higher term", "9:1 2:2 2:3", 1],
+  ["a dropped line", "2:2 2:3", 1],
+  ["a lost end", "1:1 2:2", 2],
+] as const) {
+  test(`check, the report and the marks name the line with ${mistake} first`, () => {
+    for (const node of [one, two, three]) {
+      const place = `${node.log}:${line}`;
+      assert.deepEqual(firstPlacesIn(labWith({ [node.log]: log(changed) })), {
+        check: place,
+        report: place,
+        marks: place,
+      });
+    }
+  });
+}
+
+test("check prints all findings after the cause, and counts only them", () => {
+  const text = checkTextOf(labWith({ [two.log]: log("1:1 2:2 2:7") }));
+  assert.deepEqual(text.match(/(?<=^127\S+ )\w+/gm), ["cause", "error", "error", "error", "error"]);
+  assert.match(text, /: 4 errors, 0 warnings\.\n$/);
+});
+
+test("check prints no cause that would repeat the only finding", () => {
+  assert.doesNotMatch(checkTextOf(labWith({ [two.state]: '{"x": 8}' })), / cause /);
+});
+
+test("each missed requirement names its own cause, and not a problem that costs no points", () => {
+  const { requirements, uncounted } = marksWith({
+    [one.state]: "{",
+    [two.log]: log("1:1 2:2 2:7"),
+    "node3.log": nodeOutput(...[2, 7, 2, 2].map((term) => `${term} follower becomes follower`)),
+  });
+  assert.deepEqual(
+    ["agree", "rules"].map((wanted) => requirements.find(({ id }) => id === wanted)?.place),
+    [
+      { file: two.log, line: 3 },
+      { file: "node3.log", line: 2 },
+    ],
+  );
+  assert.deepEqual(
+    uncounted.map((text) => text.split(",")[0]),
+    [one.state],
+  );
+});
+
+test("the report's caption names the log that stands alone, also if it is the first or the longest", () => {
+  for (const changed of ["1:1 2:2 2:7", `1:1 ${entries}`]) {
+    const [figure] = blocksOf(reportWith({ [one.log]: log(changed) }), "figure");
+    assert.match(figure?.caption ?? "", /entry \d\. The log of node1 has different entries\./);
+  }
+});

@@ -664,6 +664,12 @@ const progress = {
       "Uncommitted entries may differ for a while. If they still differ after a new leader has appended entries, that leader is not repairing its followers' logs.",
     foundIn: ["files"],
   },
+  "entry-not-from-leader": {
+    claim: "A follower stores only entries that a leader has created.",
+    section: "§5.3",
+    otherwise: "The leader may create another entry with the same index and term.",
+    foundIn: ["files"],
+  },
   "election-storm": {
     claim: "A leader stays in office much longer than an election takes.",
     section: "§5.6",
@@ -717,6 +723,13 @@ const form = {
     otherwise: "Raftos does not start from the file.",
     foundIn: ["files"],
   },
+  "blank-last-line": {
+    claim: "A log file does not end with a blank line.",
+    section: "",
+    otherwise: "Raftos does not start from the file. Its entries are still checked.",
+    foundIn: ["files"],
+    printedAs: { files: { code: "malformed-line" } },
+  },
   "missing-final-newline": {
     claim: "A log file ends with a newline.",
     section: "",
@@ -767,7 +780,7 @@ const form = {
   "unknown-lines": {
     claim: "Node output is in a form that Raft Lab knows.",
     section: "",
-    otherwise: "The file is not checked, so a broken rule would not be reported.",
+    otherwise: "The lines are not checked, so a broken rule would not be reported.",
     foundIn: ["files"],
   },
   "clocks-differ": {

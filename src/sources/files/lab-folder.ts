@@ -33,6 +33,7 @@ import { addressOfFile, type FolderView } from "./documents/folder-view.ts";
 import { foldsOf } from "./editor/folds.ts";
 import { hoverAt } from "./editor/hover.ts";
 import { judge, type Judgement } from "./rules/judgement.ts";
+import { committedPrefixOf } from "./rules/standing.ts";
 import { logIn } from "./documents/log-in.ts";
 import { isMembersFile } from "./documents/members-file.ts";
 import { outlineOf } from "./editor/outline.ts";
@@ -194,10 +195,11 @@ export class LabFolder {
 
   /** The log of each node, and the last entry that the files show to be committed; 0 if they show none. */
   logs(): readonly StoredLog[] {
-    const { view, commitment } = this.#judged();
+    const judgement = this.#judged();
+    const { view } = judgement;
     return view.logs.map((document) => {
       const name = view.names.get(addressOfFile(document));
-      const committed = commitment.known.get(document)?.index ?? 0;
+      const committed = committedPrefixOf(document, judgement);
       return { node: name ?? addressOfFile(document), log: logIn(document), committed };
     });
   }

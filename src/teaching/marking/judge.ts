@@ -3,7 +3,7 @@ import { causesIn, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
 import { entriesIn } from "./evidence/entries.ts";
-import { agreementIn, isOfRaftLab, rulesIn, uncountedIn } from "./evidence/findings.ts";
+import { agreementIn, rulesIn, uncountedIn } from "./evidence/findings.ts";
 import { better, untold, type RequirementEvidence } from "./evidence/found.ts";
 import { crashIn, leaderEvidenceIn } from "./evidence/leaders.ts";
 import { foundInRuns, isRunOfOwnNodes, type RunInFile } from "./evidence/run.ts";
@@ -37,7 +37,7 @@ export function judgeEvidence(
   const [ofStory, ofRun] = [foundInRuns(story, task), foundInRuns(saved, task)];
   const ofTasks = earlierTasks.flatMap((each) => foundInRuns([each], task) ?? []);
   const isOfOwnFiles =
-    saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !isOfRaftLab(lab.view());
+    saved.some(({ opened }) => isRunOfOwnNodes(opened)) && lab !== null && !lab.view().isOfRaftLab;
   const requirements = task.requirements.flatMap(({ id, points: most }): MarkedRequirement | [] => {
     if (id === "practice") return [];
     const file = placed(ofFiles?.found[id], folder);

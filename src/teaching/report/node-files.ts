@@ -167,9 +167,10 @@ function comparedText(all: readonly Stored[], ending: Ending, say: Words["say"])
     : say("The {0} file is the same on {1}.", ending, names);
 }
 
+/** Blank lines at the end make no other version of a file. */
 function linesOf(text: string): readonly string[] {
   const lines = text.split(/\r?\n/);
-  return lines.at(-1) === "" ? lines.slice(0, -1) : lines;
+  return lines.slice(0, lines.findLastIndex((line) => line.trim() !== "") + 1);
 }
 
 /** The lines of a file. A long one shows its start, its end, and the place where it first differs from others. */

@@ -135,7 +135,7 @@ export function hasContradictions(lab: LabFolder): boolean {
 }
 
 function isContradiction(problem: Problem): boolean {
-  return isSerious(problem);
+  return isSerious(problem) && problem.rule !== "blank-last-line";
 }
 
 function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {

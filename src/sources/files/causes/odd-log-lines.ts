@@ -109,6 +109,7 @@ function isAboutForm({ rule }: Problem): boolean {
 const rulesOfForm: readonly Problem["rule"][] = [
   "malformed-line",
   "torn-line",
+  "blank-last-line",
   "missing-final-newline",
   "long-line",
   "odd-number",

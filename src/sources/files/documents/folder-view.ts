@@ -17,6 +17,8 @@ export interface FolderView {
   readonly storages: readonly StorageDocument[];
   readonly states: readonly StateDocument[];
   readonly members: MembersDocument | undefined;
+  /** Whether Raft Lab wrote the files. With raftos there is no cluster.json, and the scripts print no terms. */
+  readonly isOfRaftLab: boolean;
   /** Logs that other programs print, sorted by name. So the order in which they were read changes no result. */
   readonly labLogs: readonly LabLog[];
   readonly logOf: ReadonlyMap<string, LogDocument>;
@@ -48,6 +50,9 @@ export function viewOf(documents: readonly Document[]): FolderView {
     storages,
     states,
     members,
+    isOfRaftLab:
+      members !== undefined ||
+      nodeOutputs.some(({ lines }) => lines.lines.some(({ term }) => term !== null)),
     labLogs: documents
       .filter((each): each is LabLog => each.kind === "labLog")
       .toSorted((one, other) => (one.file < other.file ? -1 : 1)),

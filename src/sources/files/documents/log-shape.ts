@@ -10,7 +10,7 @@ export interface LogShape {
   readonly entries: readonly StoredEntryLine[];
   /** The index of the first entry. */
   readonly firstIndex: number;
-  /** True if every line is in `entries`. Only a last line that was cut off may be missing. */
+  /** True if every line is in `entries`. Only blank last lines, or one that was cut off, may be missing. */
   readonly isWhole: boolean;
   /** True if raftos wrote the log with MessagePack, its default. Such a log cannot be read as text. */
   readonly isPacked: boolean;
@@ -39,12 +39,17 @@ export function shapeOf(lines: readonly StoredLogLine[]): LogShape {
     entries,
     firstIndex,
     isWhole:
-      entries.length === lines.length ||
+      entries.length === blankEndOf(lines) ||
       (entries.length === lines.length - 1 && lines.at(-1)?.kind === "cut"),
     isPacked: lines.slice(0, 3).some(({ kind }) => kind === "messagePack"),
     lastTerm,
     lastTermLine,
   };
+}
+
+/** The first of the blank lines that end a log; the number of lines if the last one is not blank. */
+export function blankEndOf(lines: readonly StoredLogLine[]): number {
+  return lines.findLastIndex(({ kind }) => kind !== "blank") + 1;
 }
 
 /** The entry at an index; undefined if the log has none there, or none whose index is sure. */

@@ -57,17 +57,5 @@ export function entryMarkOf(
 ): keyof typeof entryMarks {
   const standing = storedStandingOf(log, index, judgement);
   if (standing === "uncommitted" || standing === "unknown") return "open";
-  return standing === "committed" && !isDisputed(log, index, judgement) ? "committed" : "differs";
-}
-
-/** A node's output still calls an entry committed after its line was edited. Then the other logs count. */
-function isDisputed(log: LogDocument, index: number, judgement: Judgement): boolean {
-  const versions = judgement.differences.get(index)?.versions ?? [];
-  const own = versions.find(({ logs }) => logs.includes(log));
-  return versions.some(
-    (other) =>
-      other !== own &&
-      other.logs.length >= (own?.logs.length ?? 0) &&
-      other.logs.some((each) => storedStandingOf(each, index, judgement) === "committed"),
-  );
+  return standing === "committed" ? "committed" : "differs";
 }

@@ -16,7 +16,7 @@ import { entryOf } from "../documents/log-shape.ts";
 import { wholeLine } from "../rules/log-lines-rule.ts";
 import { offsetAt, rangeIn } from "../documents/object-file.ts";
 import { commandInLine } from "./outline.ts";
-import { storedStandingOf } from "../rules/standing.ts";
+import { isDisputed, storedStandingOf } from "../rules/standing.ts";
 
 type Line = readonly HoverPart[];
 
@@ -100,6 +100,12 @@ function whereElse(
 }
 
 function standingLine(log: LogDocument, index: number, judgement: Judgement): Line {
+  if (isDisputed(log, index, judgement)) {
+    return [
+      text("Raft never lets logs differ in this way. Was one of these lines changed? "),
+      section("5.3"),
+    ];
+  }
   const known = judgement.commitment.known.get(log);
   const standing = storedStandingOf(log, index, judgement);
   switch (standing) {
@@ -171,7 +177,7 @@ function storageHover(document: StorageDocument, place: Position, view: FolderVi
     votedFor === null
       ? [
           text(
-            `votedFor: ${node} has no vote saved for term ${term}. Raftos forgets its vote when it starts or steps down. `,
+            `votedFor: ${node} has no vote saved for term ${term}. ${view.isOfRaftLab ? "" : "Raftos forgets its vote when it starts or steps down. "}`,
           ),
         ]
       : [

@@ -33,7 +33,11 @@ export interface KnownCommitted {
 export type Explanations = ReadonlyMap<string, StateOrigin | undefined>;
 
 export function commitmentOf(view: FolderView, explanations: Explanations): Commitment {
-  const witnesses = [...stateWitnesses(view, explanations), ...nodeOutputWitnesses(view)].toSorted(
+  // Output names only an index. In a cluster of one node, only the state can show that the line was edited.
+  const isLoneLogDoubtful =
+    view.logs.length === 1 && [...explanations.values()].includes(undefined);
+  const ofOutput = isLoneLogDoubtful ? [] : nodeOutputWitnesses(view);
+  const witnesses = [...stateWitnesses(view, explanations), ...ofOutput].toSorted(
     (one, other) => other.index - one.index,
   );
   const known = new Map<LogDocument, KnownCommitted>();

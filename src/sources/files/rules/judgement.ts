@@ -9,6 +9,8 @@ import { ownerOf, viewOf, type FolderView } from "../documents/folder-view.ts";
 import { judgeLines } from "./log-lines-rule.ts";
 import { judgeLogs } from "./logs-rule.ts";
 import { judgeMembers } from "./members-rule.ts";
+import { checkOutputForm } from "./output-form-rule.ts";
+import { checkAddedEntries } from "./added-entry-rule.ts";
 import { explainStates, judgeState, judgeStorage } from "./state-rule.ts";
 
 /** All that the present files of a folder show. */
@@ -33,7 +35,7 @@ export function* judge(
   const view = viewOf(documents);
   const found = new Findings(ownersIn(view));
   for (const log of view.logs) {
-    judgeLines(log, found);
+    judgeLines(log, view, found);
     yield;
   }
   const comparison = yield* compareLogs(view.logs);
@@ -49,6 +51,9 @@ export function* judge(
   for (const state of view.states) yield* judgeState(state, view, known, found);
   judgeMembers(view, found);
   judgeNodeOutput(view, found);
+  yield;
+  for (const output of view.nodeOutputs) checkOutputForm(output, view, found);
+  checkAddedEntries(view, found);
   yield;
   const clusters = yield* clustersInSteps(view.labLogs);
   yield* judgeLabLogs(view.labLogs, clusters, found);

@@ -7,10 +7,13 @@ import {
   type TextRange,
 } from "../../text/index.ts";
 import type { StoredEntryLine, StoredLogLine } from "../documents/log-line.ts";
+import type { FolderView } from "../documents/folder-view.ts";
+import { blankEndOf } from "../documents/log-shape.ts";
 
 const kinds = {
   malformed: { rule: "malformed-line", severity: "error" },
   torn: { rule: "torn-line", severity: "error" },
+  blankEnd: { rule: "blank-last-line", severity: "warning" },
   unended: { rule: "missing-final-newline", severity: "information" },
   long: { rule: "long-line", severity: "information" },
   packed: { rule: "messagepack", severity: "error" },
@@ -20,24 +23,34 @@ const kinds = {
 } as const satisfies Record<string, ProblemKind>;
 
 /** Reports what is wrong in a `.log` by itself. A log may skip terms, because elections may fail. */
-export function judgeLines(document: LogDocument, found: Findings): void {
+export function judgeLines(document: LogDocument, view: FolderView, found: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
     found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), text: packedText }));
     return;
   }
   const [first] = lines.lines;
-  if (first !== undefined && first.kind !== "entry" && isNoLog(document)) {
+  const blankEnd = blankEndOf(lines.lines);
+  if (blankEnd > 0 && first !== undefined && first.kind !== "entry" && isNoLog(document)) {
     found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
       text: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs. Line 1 ${first.reason}. ${entryForm}`,
     }));
     return;
   }
+  // Raftos appends no no-ops, so a log with one is not its own, even if it was copied here alone.
+  const isOfRaftos = !view.isOfRaftLab && shape.entries.every(({ writes }) => writes.length > 0);
   let before: { readonly line: number; readonly entry: StoredEntryLine } | undefined;
   for (const [line, read] of lines.lines.entries()) {
+    if (line === blankEnd) {
+      found.add(file, kinds.blankEnd, () => ({
+        range: wholeLine(document, line),
+        text: `This log ends with a blank line. ${blankAdvice(isOfRaftos)}`,
+      }));
+      break;
+    }
     if (read.kind !== "entry") {
-      judgeBroken(document, line, read, found);
+      judgeBroken(document, { line, read, isOfRaftos }, found);
       continue;
     }
     if (!read.isStrict) {
@@ -105,10 +118,15 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
   }
 }
 
+interface UnreadLine {
+  readonly line: number;
+  readonly read: Exclude<StoredLogLine, StoredEntryLine>;
+  readonly isOfRaftos: boolean;
+}
+
 function judgeBroken(
   document: LogDocument,
-  line: number,
-  read: Exclude<StoredLogLine, StoredEntryLine>,
+  { line, read, isOfRaftos }: UnreadLine,
   found: Findings,
 ): void {
   const { file, lines } = document;
@@ -119,14 +137,14 @@ function judgeBroken(
     case "long":
       found.add(file, kinds.long, () => ({
         range: rangeInLine(line, 0, 80),
-        text: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read. Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.`,
+        text: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read.${isOfRaftos ? tooLongForRaftos : ""}`,
       }));
       return;
     case "cut":
       if (isLast) {
         found.add(file, kinds.torn, () => ({
           range,
-          text: `The last line is incomplete: the node was stopped while writing it, or is still writing. If it stays that way, delete line ${line + 1}, or raftos will not start from this log. A leader that has the entry will send it again.`,
+          text: `The last line is incomplete: the node was stopped while writing it, or is still writing. If it stays that way, delete line ${line + 1}${isOfRaftos ? ", or raftos will not start from this log" : ""}. A leader that has the entry will send it again.`,
         }));
         return;
       }
@@ -136,16 +154,22 @@ function judgeBroken(
     case "messagePack":
       break;
   }
-  const advice =
-    read.kind === "blank"
-      ? "Raftos will not start from a log with a blank line: delete it."
-      : entryForm;
+  const advice = read.kind === "blank" ? blankAdvice(isOfRaftos) : entryForm;
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
   found.add(file, kinds.malformed, () => ({
     range,
     text: `Line ${line + 1} ${read.reason}. ${advice}${compared}`,
   }));
 }
+
+function blankAdvice(isOfRaftos: boolean): string {
+  return isOfRaftos
+    ? "Raftos will not start from a log with a blank line: delete it."
+    : "Each line of a log holds one entry, so delete it.";
+}
+
+const tooLongForRaftos =
+  " Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.";
 
 const notCompared = " The entries after it are not compared with the other logs until you fix it.";
 

@@ -1,4 +1,5 @@
 import type { LogDocument } from "../documents/documents.ts";
+import type { Version } from "./comparison.ts";
 import type { Judgement } from "./judgement.ts";
 import { entryOf } from "../documents/log-shape.ts";
 
@@ -8,7 +9,7 @@ import { entryOf } from "../documents/log-shape.ts";
  * - `committed`: the entry is known to be committed;
  * - `stale`: another entry at the same index is known to be committed, so a leader will replace this one;
  * - `conflict`: another log holds another entry at the same index, and either may stay. The entry with the
- *   newer term does not always win (Figure 8);
+ *   newer term does not always win (Figure 8). This is also the standing of a line that was edited after its commit;
  * - `uncommitted`: the files show some committed entries, but this entry is not among them;
  * - `unknown`: the files do not show any committed entry.
  */
@@ -20,14 +21,45 @@ export function storedStandingOf(
   judgement: Judgement,
 ): StoredEntryStanding {
   const { commitment, differences } = judgement;
-  if ((commitment.known.get(log)?.index ?? 0) >= index) return "committed";
+  if (isCalledCommitted(log, index, judgement)) {
+    return isDisputed(log, index, judgement) ? "conflict" : "committed";
+  }
   const difference = differences.get(index);
   if (difference !== undefined && entryOf(log.shape, index) !== undefined) {
     const others = difference.versions.filter((version) => !version.logs.includes(log));
     const isBeaten = others.some(({ logs }) =>
-      logs.some((other) => (commitment.known.get(other)?.index ?? 0) >= index),
+      logs.some((other) => isCalledCommitted(other, index, judgement)),
     );
     return isBeaten ? "stale" : "conflict";
   }
   return commitment.witnesses.length > 0 ? "uncommitted" : "unknown";
+}
+
+/** The last entry up to which all entries of the log are committed; 0 if the files show none. */
+export function committedPrefixOf(log: LogDocument, judgement: Judgement): number {
+  const known = judgement.commitment.known.get(log)?.index ?? 0;
+  const disputed = judgement.comparison.differences.find(
+    ({ index }) => index <= known && isDisputed(log, index, judgement),
+  );
+  return disputed === undefined ? known : disputed.index - 1;
+}
+
+/**
+ * True if at least as many logs have another entry here, and Raft cannot have written both: they have the same term,
+ * or both are called committed. A node's output still calls an entry committed after its line was edited.
+ */
+export function isDisputed(log: LogDocument, index: number, judgement: Judgement): boolean {
+  const versions = judgement.differences.get(index)?.versions ?? [];
+  const own = versions.find(({ logs }) => logs.includes(log));
+  if (own === undefined) return false;
+  const isCommitted = ({ logs }: Version) =>
+    logs.some((each) => isCalledCommitted(each, index, judgement));
+  return versions.some((other) => {
+    const isRival = other !== own && other.logs.length >= own.logs.length;
+    return isRival && (other.term === own.term || (isCommitted(own) && isCommitted(other)));
+  });
+}
+
+function isCalledCommitted(log: LogDocument, index: number, { commitment }: Judgement): boolean {
+  return (commitment.known.get(log)?.index ?? 0) >= index;
 }

@@ -34,7 +34,9 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "empty") {
     found.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
-      text: "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term. Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
+      text: view.isOfRaftLab
+        ? "This file is empty, but it should hold the node's term and vote."
+        : "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term. Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
     }));
     return;
   }
@@ -42,7 +44,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "object" && storage === undefined) {
     found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
-      text: 'This is not a raftos storage file. It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
+      text: 'This file has no valid term and vote. It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
     }));
   }
   const log = view.logOf.get(document.node);
@@ -100,7 +102,7 @@ export function* judgeState(
   const { file, node, text, object } = document;
   const log = view.logOf.get(node);
   if (object.kind === "empty") {
-    judgeEmptyState(document, log, commitment, found);
+    judgeEmptyState(document, view, commitment, found);
     return;
   }
   judgeObject(document, 'It should hold {"NAME": VALUE, …}.', found);
@@ -143,19 +145,23 @@ function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
 }
 
 function judgeEmptyState(
-  { file, text }: StateDocument,
-  log: LogDocument | undefined,
+  { file, node, text }: StateDocument,
+  view: FolderView,
   commitment: Commitment,
   found: Findings,
 ): void {
+  const log = view.logOf.get(node);
   // An empty file is not always an error: a leader of raftos also leaves one if it is asked for a value
   // before any entry is applied.
   const count = log?.shape.entries.length ?? 0;
   if (log === undefined || count === 0) return;
   const isSure = count > 1 || commitment.known.has(log);
+  const reason = view.isOfRaftLab
+    ? ""
+    : " Raftos empties the file before it writes to it, so a crash in between leaves it empty.";
   found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
     range: wholeRange(text),
-    text: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}. Raftos empties the file before it writes to it, so a crash in between leaves it empty. The node rebuilds it from the log when it starts.`,
+    text: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.${reason} The node rebuilds it from the log when it starts.`,
     because: [lineOf(log, count - 1, "The last entry of the log.")],
   }));
 }

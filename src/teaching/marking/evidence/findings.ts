@@ -114,18 +114,10 @@ function isCounted(view: FolderView, { rule, severity, at: { file }, because }: 
   if (severity !== "error" || counting === undefined) return false;
   if (counting.unlessCutOff === true && (because.length > 0 || hasCutLog(view, file))) return false;
   const isOfOther = view.labLogs.some((log) => log.file === file);
-  return counting.notOfRaftos !== true || isOfOther || isOfRaftLab(view);
+  return counting.notOfRaftos !== true || isOfOther || view.isOfRaftLab;
 }
 
 function hasCutLog({ states, logOf }: FolderView, file: string): boolean {
   const node = states.find((state) => state.file === file)?.node ?? "";
   return logOf.get(node)?.lines.isEnded === false;
-}
-
-/** Whether Raft Lab wrote the files. With raftos there is no cluster.json, and the scripts print no terms. */
-export function isOfRaftLab({ members, nodeOutputs }: FolderView): boolean {
-  return (
-    members !== undefined ||
-    nodeOutputs.some(({ lines }) => lines.lines.some(({ term }) => term !== null))
-  );
 }

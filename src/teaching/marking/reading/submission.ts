@@ -22,7 +22,6 @@ import {
   storyAmong,
   taskOfCarried,
 } from "../../../sources/saved/index.ts";
-import { isOfRaftLab } from "../evidence/findings.ts";
 import type { RunInFile } from "../evidence/run.ts";
 import { isGzippedLog, isOtherArchive, isRun } from "../file-types.ts";
 import type { Evidence } from "../judge.ts";
@@ -84,7 +83,7 @@ export async function readFiles(
   const evidence = { lab, folder: chosen.path, run: null };
   // A run of own nodes lies beside their files, and may show a broken rule that the files do not.
   const ownRun = files.filter(({ path }) => path === pathIn(chosen.path, carriedRun));
-  const hasOwnRun = ownRun.length > 0 && lab !== null && !isOfRaftLab(lab.view());
+  const hasOwnRun = ownRun.length > 0 && lab !== null && !lab.view().isOfRaftLab;
   const readsRuns = lab === null || hasOwnRun || needsRun(evidence);
   const story = readsRuns ? await readStory(files, chosen, problems) : [];
   // The parts of another cluster's story say nothing about these node files.

@@ -14,6 +14,17 @@ type Example = readonly [section: string, files: Record<string, string>, code?: 
 const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "malformed-line": ["", { [one.log]: `?\n${entry}\n` }],
   "torn-line": ["", { [one.log]: `${entry}\n{"te` }],
+  "blank-last-line": ["", { [one.log]: `${entry}\n\n` }, "malformed-line"],
+  "entry-not-from-leader": [
+    "§5.3",
+    {
+      "cluster.json": members,
+      [one.log]: log("1:1"),
+      [two.log]: log("1:1 1:2"),
+      "node1.log": nodeOutput("1 leader commit index is now 1"),
+      "node2.log": nodeOutput("1 follower commit index is now 1"),
+    },
+  ],
   "missing-final-newline": ["", { [one.log]: entry }],
   "long-line": ["", { [one.log]: `${" ".repeat(1_100_000)}\n` }],
   "odd-number": ["", { [one.log]: '{"term": 1, "command": {"x": NaN}}\n' }],

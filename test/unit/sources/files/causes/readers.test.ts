@@ -88,3 +88,17 @@ test("the report's caption names the log that stands alone, also if it is the fi
     assert.match(figure?.caption ?? "", /entry \d\. The log of node1 has different entries\./);
   }
 });
+
+test("the report lists the entry that was committed, and not the changed one", () => {
+  const tables = blocksOf(reportWith({ [one.log]: log("1:1 2:2 2:7") }), "table");
+  const { rows } = tables.find(({ caption }) => caption === "Entries") ?? assert.fail();
+  assert.deepEqual(rows[2]?.slice(0, 4), ["3", "2", "x=3", "yes"]);
+});
+
+test("a blank last line changes neither the marks nor the report, and hides no mistake", () => {
+  const blank = { [two.log]: `${log(entries)}\n` };
+  assert.deepEqual(marksWith(blank), marksWith({}));
+  assert.deepEqual(reportWith(blank), reportWith({}));
+  const edited = labWith({ ...blank, [two.state]: '{"x": 8}' });
+  assert.equal(firstPlacesIn(edited).marks, `${two.state}:1`);
+});

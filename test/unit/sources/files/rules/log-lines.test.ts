@@ -46,7 +46,12 @@ test("a last line is torn wherever it is cut", () => {
 test("a line that is cut in the middle of the log is malformed, and so is a blank one", () => {
   assert.deepEqual(toldOf(`${entry.slice(0, 9)}\n${entry}\n`), ["1 malformed-line error"]);
   assert.deepEqual(toldOf(`${entry}\n\n${entry}\n`), ["2 malformed-line error"]);
-  assert.deepEqual(toldOf("\n"), ["1 malformed-line error"]);
+});
+
+test("blank lines at the end of a log get one warning", () => {
+  assert.deepEqual(toldOf("\n"), ["1 malformed-line warning"]);
+  assert.deepEqual(toldOf("\n\n\n"), ["1 malformed-line warning"]);
+  assert.deepEqual(toldOf(`${entry}\r\n\r\n  `), ["2 malformed-line warning"]);
 });
 
 for (const [name, line] of [

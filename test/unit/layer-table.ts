@@ -336,6 +336,7 @@ export const layerTable: readonly Layer[] = [
       "sources/text",
       "sources/logs",
       "sources/files",
+      "sources/live",
       "sources/scenario",
       "views/wording",
     ],

@@ -1,5 +1,6 @@
 import { pathToFileURL } from "node:url";
 import {
+  CodeActionKind,
   CodeLensRefreshRequest,
   DidChangeWatchedFilesNotification,
   LSPErrorCodes,
@@ -32,6 +33,7 @@ import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
 import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
 import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
 import { Publisher } from "./publisher.ts";
+import { restoreActions } from "./restore-action.ts";
 import { ScenarioDiagnostics } from "./scenario-diagnostics.ts";
 import {
   legend,
@@ -158,6 +160,13 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
     about(uri, cancelled, ({ lab, file, uriOf }) => {
       const hover = lab.folder.hover(file, position);
       return hover === null ? null : toHover(hover, abilities().hoverFormat, uriOf);
+    }),
+  );
+  connection.onCodeAction(({ textDocument: { uri }, context }, cancelled) =>
+    about(uri, cancelled, ({ lab, file }) => {
+      const document = documents.get(uri);
+      const isCurrent = document !== undefined && lab.freshnessOf(file) === "current";
+      return isCurrent ? restoreActions(document, context.diagnostics) : [];
     }),
   );
   connection.onDocumentSymbol(({ textDocument: { uri } }, cancelled) =>
@@ -309,6 +318,7 @@ const whatWeDo: InitializeResult = {
   capabilities: {
     textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Incremental, save: true },
     hoverProvider: true,
+    codeActionProvider: { codeActionKinds: [CodeActionKind.QuickFix] },
     documentSymbolProvider: true,
     foldingRangeProvider: true,
     definitionProvider: true,

@@ -32,9 +32,9 @@ import {
   oneLine,
 } from "../../sources/files/node/index.ts";
 
-// Only this file converts our answers to the types of the Language Server Protocol.
+// This file converts our answers to the types of the Language Server Protocol.
 
-const source = "Raft Lab";
+export const problemSource = "Raft Lab";
 
 /** Returns the URI of a file in the same folder, by its name. */
 export type UriOf = (file: string) => string;
@@ -44,7 +44,7 @@ export function toDiagnostic(problem: Problem, uriOf: UriOf): Diagnostic {
   return {
     range: at.range,
     code,
-    source,
+    source: problemSource,
     severity: severities[severity],
     message: messageOf(problem),
     ...(because.length === 0
@@ -62,7 +62,7 @@ export function noticeToDiagnostic(notice: FileNotice): Diagnostic {
   return {
     range: atStart,
     code: noticeCodes[notice.kind],
-    source,
+    source: problemSource,
     severity: DiagnosticSeverity.Information,
     message: fileNoticeText(notice),
   };

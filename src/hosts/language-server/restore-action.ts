@@ -1,0 +1,52 @@
+import {
+  CodeActionKind,
+  type CodeAction,
+  type Diagnostic,
+  type TextEdit,
+} from "vscode-languageserver";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import { writtenTextOf } from "../../sources/live/written/index.ts";
+import { addressOfDocument, pathOf } from "./addresses.ts";
+import { problemSource } from "./to-lsp.ts";
+
+/**
+ * The quick fix for a problem in a file that differs from its node's wal. What the other nodes have is no proof of
+ * what this one wrote, so the files of raftos get none.
+ */
+export async function restoreActions(
+  document: TextDocument,
+  atCursor: readonly Diagnostic[],
+): Promise<CodeAction[]> {
+  const { uri, version } = document;
+  const { folder, file } = addressOfDocument(uri);
+  const path = pathOf(folder);
+  const diagnostics = atCursor.filter(({ source }) => source === problemSource);
+  if (path === null || diagnostics.length === 0) return [];
+  const text = document.getText().replaceAll("\r\n", "\n");
+  const written = await writtenTextOf(path, file, text);
+  if (written === undefined || written === text) return [];
+  const change = { textDocument: { uri, version }, edits: [smallestEdit(text, written)] };
+  return [
+    {
+      title: "Restore what the node wrote",
+      kind: CodeActionKind.QuickFix,
+      isPreferred: true,
+      diagnostics,
+      edit: { documentChanges: [change] },
+    },
+  ];
+}
+
+/** Leaves the common start and end alone, so that the cursor stays where it is. */
+function smallestEdit(before: string, after: string): TextEdit {
+  const maxCommon = Math.min(before.length, after.length);
+  let head = 0;
+  while (head < maxCommon && before[head] === after[head]) head++;
+  let tail = 0;
+  while (head + tail < maxCommon && before.at(-1 - tail) === after.at(-1 - tail)) tail++;
+  const lines = TextDocument.create("", "", 0, before);
+  return {
+    range: { start: lines.positionAt(head), end: lines.positionAt(before.length - tail) },
+    newText: after.slice(head, after.length - tail),
+  };
+}

@@ -1,0 +1,88 @@
+import assert from "node:assert/strict";
+import { appendFile, cp, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import { crc32 } from "node:zlib";
+import { TextDocumentEdit, TextEdit, type CodeAction } from "vscode-languageserver";
+import { TextDocument } from "vscode-languageserver-textdocument";
+import { append, logAfter } from "../../../../src/raft/index.ts";
+import { walPieces } from "../../../../src/sources/live/wal/wal.ts";
+import { log, TestEditor, uriOf } from "./test-editor.ts";
+
+const realLab = join(import.meta.dirname, "../../../released/e9fd98e/1-restarts/raft-lab");
+const range = { start: { line: 0, character: 0 }, end: { line: 0, character: 0 } };
+const stem = "127.0.0.1_8001";
+
+/** Opens a file in a copy of a real cluster's folder. */
+async function opened(t: TestContext, file: string) {
+  const editor = await TestEditor.open(t);
+  const folder = await mkdtemp(join(tmpdir(), "raft-lab-restore-"));
+  t.after(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
+  await cp(realLab, folder, { recursive: true });
+  const uri = uriOf(join(folder, file));
+  const original = await readFile(join(folder, file), "utf8");
+  await editor.show(uri, original, file.endsWith(".log") ? "raft-log" : "json");
+
+  /** Types this text, and applies the quick fix; undefined if there is none. */
+  async function restored(text: string, source = "Raft Lab"): Promise<string | undefined> {
+    await editor.change(uri, { text });
+    const context = { diagnostics: [{ range, source, message: "a problem" }] };
+    const [action] = await editor.ask<CodeAction[]>("textDocument/codeAction", uri, {
+      range,
+      context,
+    });
+    if (action === undefined) return undefined;
+    const [change] = action.edit?.documentChanges ?? [];
+    assert(TextDocumentEdit.is(change));
+    const edits = change.edits.filter((edit) => TextEdit.is(edit));
+    return TextDocument.applyEdits(TextDocument.create(uri, "", 0, text), edits);
+  }
+  return { folder, original, restored };
+}
+
+test("the quick fix restores a log after any edit", async (t) => {
+  const { original, restored } = await opened(t, `${stem}.log`);
+  const lines = original.split(/(?<=\n)/);
+  const forged = original.replace('"x": 1', '"x": "🚀"');
+  const dropped = lines.toSpliced(2, 1).join("");
+  for (const text of [forged, dropped, `${original}${lines.at(-1)}`, `${original}\n`, ""]) {
+    assert.equal(await restored(text), original);
+  }
+  assert.equal(await restored(forged.replaceAll("\n", "\r\n")), original.replaceAll("\n", "\r\n"));
+});
+
+test("the quick fix restores a term and a vote", async (t) => {
+  const { original, restored } = await opened(t, `${stem}.storage`);
+  assert.equal(await restored('{"term": 0, "voted_for": "me"}'), original);
+});
+
+test("an untouched file, and the problem of another extension, get no quick fix", async (t) => {
+  const { original, restored } = await opened(t, `${stem}.log`);
+  assert.equal(await restored(original), undefined);
+  assert.equal(await restored("changed", "spelling"), undefined);
+});
+
+test("without an undamaged wal there is no quick fix, although two other logs agree", async (t) => {
+  const { folder, restored } = await opened(t, `${stem}.log`);
+  await appendFile(join(folder, `${stem}.wal`), "torn");
+  assert.equal(await restored("changed"), undefined);
+  await rm(join(folder, `${stem}.wal`));
+  assert.equal(await restored("changed"), undefined);
+});
+
+test("after a snapshot, only the entries that the wal still has are restored", async (t) => {
+  const { folder, restored } = await opened(t, `${stem}.log`);
+  const { cluster } = JSON.parse(await readFile(join(folder, "cluster.json"), "utf8"));
+  const replaced = log("1: 1:x=1");
+  const saved = {
+    currentTerm: 2,
+    votedFor: null,
+    log: append(logAfter(2, 1), [{ kind: "noOp", term: 2 }]),
+  };
+  const beginning = { after: 0, bytes: replaced.length, crc: crc32(replaced) };
+  const wal = walPieces({ node: "n2", cluster }, saved, beginning, { length: 0, nextNumber: 0 });
+  await writeFile(join(folder, `${stem}.wal`), wal);
+  assert.equal(await restored(log("1: 1:x=1 9:")), log("1: 1:x=1 2:"));
+  assert.equal(await restored(log("1: 1:x=7 9:")), undefined);
+});

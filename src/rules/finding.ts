@@ -160,6 +160,9 @@ export function detailsOf({ rule, code, details }: Finding): string {
   return hasReason ? otherwise : "";
 }
 
+/** From Python 3.8 on, raftos prints an error with these words at each entry that a follower applies. */
+export const harmlessRaftosError = "'asyncio.futures' has no attribute 'InvalidStateError'";
+
 /** A run has this among its `missing` sentences if raftos broke a rule. The marking looks for these very words. */
 export const raftosExcuse = "raftos itself broke a rule. That costs no points if the logs agree.";
 

@@ -9,6 +9,7 @@ export {
 export {
   cite,
   detailsOf,
+  harmlessRaftosError,
   raftosExcuse,
   exportedFinding,
   importedFinding,

@@ -1,6 +1,5 @@
 import { Run, type RunSource } from "../../run/index.ts";
 import { paperTourSource, tourPoints, tourSources } from "../../teaching/tour/index.ts";
-import type { ReaderGuess } from "../../views/panel/index.ts";
 import type { Host } from "../host/host.ts";
 import type { Panel } from "../lab/panel.ts";
 import { Tour } from "./tour.ts";
@@ -8,10 +7,10 @@ import { Tour } from "./tour.ts";
 /** Shows the guided tour, or the same in the paper's words, on the panel. */
 export class TourGuide {
   readonly #panel: Panel;
-  readonly #ended: (guesses: readonly ReaderGuess[]) => void;
+  readonly #ended: () => void;
 
   /** `ended` is called when the user reaches the end page of the tour. */
-  constructor(panel: Panel, ended: (guesses: readonly ReaderGuess[]) => void) {
+  constructor(panel: Panel, ended: () => void) {
     this.#panel = panel;
     this.#ended = ended;
   }

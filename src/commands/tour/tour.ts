@@ -11,7 +11,7 @@ export interface TourOptions {
     /** What the reader now knows. */
     readonly points: readonly string[];
     /** Called each time that the reader goes on to the end page. A jump there does not count. */
-    readonly reached: (guesses: readonly ReaderGuess[]) => void;
+    readonly reached: () => void;
   };
 }
 
@@ -75,7 +75,7 @@ export class Tour implements Guide {
     const isEnd = end !== undefined && next === this.count - 1;
     if (!isEnd && this.#stops[next]?.run === panel.run) return false;
     if (!this.visit(next)) return end !== undefined;
-    if (isEnd) end.reached(this.#guesses);
+    if (isEnd) end.reached();
     return true;
   }
 

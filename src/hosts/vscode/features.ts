@@ -71,8 +71,8 @@ export class Features {
       failedLines,
       reports: this.reports,
       practice: this.practice,
-      guide: new TourGuide(panel, (guesses) => {
-        rememberTour(extension, guesses);
+      guide: new TourGuide(panel, () => {
+        rememberTour(extension);
         walkthrough.tick(["tour"]);
         this.checklist.refresh();
         this.practice.refresh();

@@ -38,8 +38,6 @@ export interface Labels {
 
 export interface Section {
   readonly heading: string;
-  /** Marks the section about the guided tour. A new report keeps it if the old one had it. */
-  readonly isTour?: boolean;
   readonly blocks: readonly Block[];
 }
 
@@ -126,10 +124,10 @@ export interface FileComparison {
   readonly files: readonly ShownFile[];
 }
 
+/** The text of a file. It is shown once for all nodes that have it. */
 export interface ShownFile {
-  readonly name: string;
-  /** The name of its node; empty if the node has none. */
-  readonly node: string;
+  /** The name of each file with this text, and of its node. The latter is empty if the node has none. */
+  readonly copies: readonly { readonly name: string; readonly node: string }[];
   readonly rows: readonly FileRow[];
 }
 

@@ -1,4 +1,5 @@
 import { objectText, shortened, type Member } from "../../cluster/index.ts";
+import { grouped } from "../../platform/index.ts";
 import { slice, type LogIndex } from "../../raft/index.ts";
 import type { FolderView } from "../../sources/files/index.ts";
 import { logLine, storageText } from "../../sources/live/index.ts";
@@ -134,11 +135,14 @@ function comparisonOf(
   const hidden = all.slice(mostFiles).map(({ node }) => node);
   if (hidden.length > 0)
     sentences.push(say("The files of {0} are left out.", listedNames(hidden, say)));
-  const files = all.slice(0, mostFiles).map((stored) => {
-    const { node, file } = stored;
-    const isNamed = !file.startsWith(node.replaceAll(":", "_"));
-    const rows = rowsOf(stored, ending === ".log" ? all : [], say);
-    return { name: file, node: isNamed ? node : "", rows };
+  const files = [...grouped(all.slice(0, mostFiles), versionOf).values()].flatMap((equal) => {
+    const [first] = equal;
+    if (first === undefined) return [];
+    const copies = equal.map(({ node, file }) => {
+      const isNamed = !file.startsWith(node.replaceAll(":", "_"));
+      return { name: file, node: isNamed ? node : "" };
+    });
+    return { copies, rows: rowsOf(first, ending === ".log" ? all : [], say) };
   });
   if (files.some(({ rows }) => rows.some(({ kind }) => kind === "different"))) {
     sentences.push(say("Lines that are not in every file are in bold."));
@@ -146,8 +150,12 @@ function comparisonOf(
   return { kind: "files", file: ending, text: sentences.join(" "), files };
 }
 
+function versionOf({ start, lines }: Stored): string {
+  return [start, ...lines].join("\n");
+}
+
 function comparedText(all: readonly Stored[], ending: Ending, say: Words["say"]): string {
-  const versions = new Set(all.map(({ start, lines }) => [start, ...lines].join("\n"))).size;
+  const versions = new Set(all.map(versionOf)).size;
   if (versions > 1) {
     return ending === ".storage"
       ? say("Each node stores its own term and vote, so these files may differ.")

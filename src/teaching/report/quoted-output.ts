@@ -1,3 +1,4 @@
+import { harmlessRaftosError } from "../../rules/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
@@ -31,6 +32,8 @@ interface LineAtMoment {
 
 /** The output of all nodes of a story. The report shows excerpts from it. */
 export class QuotedOutput {
+  /** True if raftos has printed its harmless error. Those lines are never quoted. */
+  readonly hasHarmlessErrors: boolean;
   readonly #lines: readonly LineAtMoment[];
   readonly #words: Words;
   readonly #shown = new Set<string>();
@@ -38,7 +41,11 @@ export class QuotedOutput {
   /** With `hasOwnLines`, only what the nodes have printed is quoted. Our lines look like those of the lab's scripts. */
   constructor({ parts }: Story, words: Words, hasOwnLines = false) {
     this.#words = words;
-    this.#lines = parts.flatMap((part) => linesOf(part, words, hasOwnLines));
+    const all = parts.flatMap((part) => linesOf(part, words, hasOwnLines));
+    this.#lines = hasOwnLines
+      ? all.filter(({ line }) => !line.text.includes(harmlessRaftosError))
+      : all;
+    this.hasHarmlessErrors = this.#lines.length < all.length;
   }
 
   /** How many lines there are, and how many of them the report shows. */

@@ -14,11 +14,10 @@ import { questionsSection } from "./questions.ts";
 import { labelsIn, type ReportOptions, type RunToReport } from "./report-of-run.ts";
 import { filesSection, leftOutSection, paragraph } from "./run-sections.ts";
 import { entriesTable } from "./tables.ts";
-import { tourSection } from "./tour-section.ts";
 
 /** Makes a report from the node files in a folder, whether raftos or Raft Lab wrote them. */
 export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
-  const { title, name, say, draw, questions = [], showsTour = false, leftOut = [] } = options;
+  const { title, name, say, draw, questions = [], leftOut = [] } = options;
   const words: Words = { say, nameOf: (id) => id };
   const view = lab.view();
   const figures = new Figures({
@@ -46,7 +45,6 @@ export function reportOfFiles(lab: LabFolder, options: ReportOptions): Report {
     filesSection(filesIn(view), words),
     contradictionsSection(lab, words),
     ...(options.practice === undefined ? [] : [options.practice]),
-    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     leftOutSection(leftOut, words),
   ];
   return {

@@ -30,8 +30,6 @@ import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
 import { toldByTask, type ToldRun } from "./tasks.ts";
 import { QuotedOutput } from "./quoted-output.ts";
-import type { ReaderGuess } from "../../views/panel/index.ts";
-import { tourSection } from "./tour-section.ts";
 
 /** A run, and the other data that its report needs. */
 export interface RunToReport {
@@ -67,8 +65,6 @@ export interface ReportOptions {
   readonly name?: string;
   /** The teacher's questions. If there are any, they replace ours. */
   readonly questions?: readonly string[];
-  readonly showsTour?: boolean;
-  readonly tourGuesses?: readonly ReaderGuess[];
   /** The section with the student's puzzles and practice questions. */
   readonly practice?: Section;
   /** Sentences about files that the report should carry, but cannot. */
@@ -79,17 +75,15 @@ export interface ReportOptions {
 
 /** Makes the report of a run that was recorded event by event. */
 export function reportOfRun(run: RunToReport, options: ReportOptions): Report {
-  const { title, name, say, draw, questions = [], showsTour = false, leftOut = [] } = options;
+  const { title, name, say, questions = [], leftOut = [] } = options;
   const { about } = run;
   const drawn = { count: 0 };
   const told = toldByTask(run, (each) => toldRun(each, options, drawn), say);
   const words: Words = { say, nameOf: (id) => id };
-  const figures = new Figures({ ...run, words, draw }, drawn);
   const sections = [
     questionsSection(questions, say),
     ...told.sections,
     ...(options.practice === undefined ? [] : [options.practice]),
-    ...(showsTour ? [tourSection(figures, options.tourGuesses ?? [], say)] : []),
     leftOutSection([...told.leftOut, ...leftOut], words),
   ] satisfies readonly Section[];
   return {
@@ -215,6 +209,13 @@ function leftOutTexts(
   const { length } = story.history.timeline.chapters;
   if (length > 1)
     texts.push(say("The recording contains {0} tests. This report is about one of them.", length));
+  if (nodeOutputs.hasHarmlessErrors) {
+    texts.push(
+      say(
+        "The node output leaves out a harmless AttributeError, which raftos prints from Python 3.8 on when a follower applies an entry.",
+      ),
+    );
+  }
   if (shown < all) {
     texts.push(
       say(

@@ -38,13 +38,6 @@ export function toHtml(report: Report, carried: readonly string[] = []): string 
   return pageHtml({ title, language: labels.language }, body.join("\n"));
 }
 
-const tourTag = '<section class="tour">';
-
-/** Whether the HTML of a report shows the end of the guided tour. */
-export function hasTour(html: string): boolean {
-  return html.includes(tourTag);
-}
-
 /** A line must not break between a time and its unit. */
 function prose(plain: string): string {
   return text(plain).replace(/(?<=\d) (?=m?s\b)/g, "&nbsp;");
@@ -54,9 +47,9 @@ function field(label: string, value: string | null): string {
   return `<div><dt>${text(label)}</dt><dd>${fieldHtml(label, value ?? "")}</dd></div>`;
 }
 
-function sectionHtml({ heading, blocks, isTour = false }: Section, labels: Labels): string {
+function sectionHtml({ heading, blocks }: Section, labels: Labels): string {
   const parts = blocks.map((block) => blockHtml(block, labels));
-  return `${isTour ? tourTag : "<section>"}\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
+  return `<section>\n<h2>${text(heading)}</h2>\n${parts.join("\n")}\n</section>`;
 }
 
 function blockHtml(block: Block, labels: Labels): string {
@@ -168,12 +161,15 @@ function columnHtml(lines: readonly ExcerptLine[]): string {
 }
 
 function filesHtml({ file, text: said, files }: FileComparison): string {
-  const boxes = files.map(({ name, node, rows }) => {
-    const whose = node === "" ? "" : ` <span>${text(node)}</span>`;
+  const boxes = files.map(({ copies, rows }) => {
+    const headings = copies.map(({ name, node }) => {
+      const whose = node === "" ? "" : ` <span>${text(node)}</span>`;
+      return `<h4>${text(name)}${whose}</h4>`;
+    });
     const lines = rows.map(({ kind, text: line }) => {
       return `<p class="${kind}">${kind === "gap" ? "… " : ""}${text(line)}</p>`;
     });
-    return `<div class="file"><h4>${text(name)}${whose}</h4>${lines.join("")}</div>`;
+    return `<div class="file">${headings.join("")}${lines.join("")}</div>`;
   });
   return `<h3>${text(file)}</h3><p>${text(said)}</p><div class="stored">${boxes.join("\n")}</div>`;
 }

@@ -185,9 +185,10 @@ function outputText({ caption, columns }: OutputColumns): readonly string[] {
 }
 
 function filesText({ file, text, files }: FileComparison): readonly string[] {
-  const parts = files.flatMap(({ name, node, rows }) => {
+  const parts = files.flatMap(({ copies, rows }) => {
     const lines = rows.map((row) => `${row.kind === "gap" ? "… " : ""}${visible(row.text)}`);
-    const heading = `#### ${inline(node === "" ? name : `${name} (${node})`)}`;
+    const names = copies.map(({ name, node }) => (node === "" ? name : `${name} (${node})`));
+    const heading = `#### ${inline(names.join(", "))}`;
     return [heading, fenced(lines)];
   });
   return [`### ${inline(file)}`, inline(text), ...parts];

@@ -1,6 +1,6 @@
 import type { Say } from "../../views/wording/index.ts";
 
-/** What a reader knows at the end of the tour. Its last page and the report list these. */
+/** What a reader knows at the end of the tour. Its last page lists these. */
 export function tourPoints(say: Say): readonly string[] {
   return [
     say("A majority elects the leader: never two in one term."),

@@ -16,7 +16,7 @@ import type { CommandHandler } from "../../../src/commands/lab/command.ts";
 import { Lab } from "../../../src/commands/lab/lab.ts";
 import { Panel } from "../../../src/commands/lab/panel.ts";
 import { TourGuide } from "../../../src/commands/tour/tour-guide.ts";
-import type { PanelUpdate, ReaderGuess } from "../../../src/views/panel/index.ts";
+import type { PanelUpdate } from "../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../src/views/wording/sentences/index.ts";
 
 /** A notification, a list or a box for a text, with its buttons or items. */
@@ -163,8 +163,8 @@ export function scriptedParts(context: TestContext) {
   const lab = new Lab();
   const panel = new ScriptedPanel(lab, host);
   /** The reader's guesses, each time that the tour was followed to its end. */
-  const tourEnds: (readonly ReaderGuess[])[] = [];
-  const guide = new TourGuide(panel, (guesses) => tourEnds.push(guesses));
+  const tourEnds: "ended"[] = [];
+  const guide = new TourGuide(panel, () => tourEnds.push("ended"));
   const commands = new Map<string, CommandHandler>(Object.entries(sharedCommands(guide)));
   context.after(() => {
     panel.dispose();

@@ -12,7 +12,6 @@ import { fileNameOf, uriOf } from "../ui/uri-of.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
-import { guessesOfTour, hasTakenTour } from "../window/tour-taken.ts";
 import { tellOfCopy } from "./hand-in.ts";
 import { isThere, labSubject, ownAnswers } from "./lab-subject.ts";
 import type { ReportEditors } from "./report-editors.ts";
@@ -23,14 +22,7 @@ import { chooseSubject, sourceOf, type ReportSubject } from "./report-source.ts"
 /** The report that a user or a program wants. */
 interface Wanted extends Pick<
   ReportTask,
-  | "replaces"
-  | "keepsBetter"
-  | "title"
-  | "name"
-  | "hasTakenTour"
-  | "tourGuesses"
-  | "answers"
-  | "isOfLab"
+  "replaces" | "keepsBetter" | "title" | "name" | "answers" | "isOfLab"
 > {
   readonly subject: ReportSubject;
   readonly out: Uri;
@@ -78,7 +70,7 @@ async function writeOfLab(subject: ReportSubject | undefined, parts: Writing): P
     return refuse(l10n.t("No cluster has run here yet, so there is nothing new to report."), start);
   }
   await workspace.fs.createDirectory(Uri.joinPath(out, ".."));
-  const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork(parts) };
+  const wanted = { subject, out, replaces: true, isOfLab: true, ...ownWork() };
   const result = await writeAfterAsking(wanted, parts);
   // If the report is open already, it may look just as before.
   if (result?.kind === "written") sayDone(l10n.t("The lab report is up to date."));
@@ -96,7 +88,7 @@ async function writeByHand(parts: Writing): Promise<Answer> {
   const replaces = await isThere(out);
   // Any other subject may be somebody else's work.
   const isOwn = subject.kind === "run" ? subject.run === parts.lab.run : subject.isStory === true;
-  const wanted = { subject, out, replaces, ...(isOwn && ownWork(parts)) };
+  const wanted = { subject, out, replaces, ...(isOwn && ownWork()) };
   const refusal = refusalOf(wanted);
   if (refusal !== undefined) return refusal;
   return await shown(answerOf(await writeAfterAsking(wanted, parts), wanted), out, parts);
@@ -141,13 +133,9 @@ async function confirmLoss(loss: ReportLoss, out: Uri, { editors }: Writing): Pr
 }
 
 /** What a report shows beside its subject, if that is the user's own work. */
-function ownWork({ extension }: Parts): Pick<Wanted, "hasTakenTour" | "tourGuesses" | "answers"> {
+function ownWork(): Pick<Wanted, "answers"> {
   const answers = ownAnswers();
-  return {
-    hasTakenTour: hasTakenTour(extension),
-    tourGuesses: guessesOfTour(extension),
-    ...(answers && { answers: answers.fsPath }),
-  };
+  return answers ? { answers: answers.fsPath } : {};
 }
 
 async function shown(answer: Answer, out: Uri, { editors }: Writing): Promise<Answer> {

@@ -25,7 +25,7 @@ import { ownContradictions } from "../report-of-files.ts";
 import { reportOfPractice } from "../report-of-practice.ts";
 import { reportOfRun, type ReportOptions } from "../report-of-run.ts";
 import { reportOfStory } from "../report-of-story.ts";
-import { hasTour, toHtml } from "../to-html.ts";
+import { toHtml } from "../to-html.ts";
 import { hasAnswers, toMarkdown } from "../to-markdown.ts";
 import { withTyped } from "../with-typed.ts";
 import { carry, continues, keepsPractice } from "./carry.ts";
@@ -53,9 +53,6 @@ export interface ReportRequest {
   readonly practice?: PracticeTask | undefined;
   /** The path of the student's file with answers. If it exists, it replaces any that the source has. */
   readonly answers?: string;
-  /** Whether the student has followed the guided tour to its end. */
-  readonly hasTakenTour?: boolean;
-  readonly tourGuesses?: ReportOptions["tourGuesses"];
   /** Whether an existing report may be replaced. What somebody has typed into it is kept. */
   readonly replaces: boolean;
   /** If true, an HTML report is not replaced by a worse one, so that the caller can ask first. It needs `score`. */
@@ -185,7 +182,6 @@ async function make(
   };
   const carried = isHtml ? await carry(originals, say) : { elements: [], leftOut: [] };
   const practice = answers && practicePart(answers.read, request.practice, say);
-  const old = isHtml ? await readReportFile(out) : null;
   const drawing = await loadDrawing();
   signal?.throwIfAborted();
   const title = request.title ?? (page === null ? undefined : titleIn(page));
@@ -194,10 +190,6 @@ async function make(
     ...(title !== undefined && { title }),
     ...(name !== undefined && { name }),
     questions: questions.length > 0 || page === null ? questions : questionsIn(page),
-    showsTour:
-      request.hasTakenTour === true ||
-      [page, old && textOfUserFile(old)].some((each) => hasTour(each ?? "")),
-    tourGuesses: request.tourGuesses ?? [],
     ...(practice && { practice: practice.section }),
     leftOut: [...story.problems, ...carried.leftOut, ...found.remarks],
     say,

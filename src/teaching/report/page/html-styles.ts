@@ -92,10 +92,11 @@ td.code { font: 0.8125rem/1.5 ui-monospace, "Cascadia Mono", Menlo, Consolas, mo
 .output .time { color: var(--quiet); font-variant-numeric: tabular-nums; }
 .output .standing { margin-top: 0.35rem; padding: 0 0.25rem; background: var(--mark); color: var(--quiet); }
 p.gap { color: var(--quiet); font-style: italic; }
-.stored { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(100%, 18rem), 1fr)); gap: 0.6rem; align-items: start; }
+.stored { display: grid; grid-template-columns: repeat(auto-fit, minmax(min(100%, 18rem), 1fr)); gap: 0.6rem; align-items: start; }
 .file { border: 1px solid var(--line); border-radius: 4px; padding-bottom: 0.3rem; }
 .file h4, .file p { margin: 0; padding: 0 0.5rem; font: 0.75rem/1.5 ui-monospace, "Cascadia Mono", Menlo, Consolas, monospace; overflow-wrap: anywhere; }
 .file h4 { display: flex; justify-content: space-between; gap: 0.5rem; margin-bottom: 0.3rem; padding-block: 0.2rem; background: var(--mark); font-weight: 600; }
+.file h4 + h4 { margin-top: -0.3rem; padding-top: 0; }
 .file h4 span { flex: none; color: var(--quiet); font-weight: 400; }
 .file .different { font-weight: 700; }
 /* Reports of release 0.2.0 show the files in a table. */

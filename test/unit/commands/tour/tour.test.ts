@@ -38,7 +38,7 @@ for (const [name, command] of [
     assert(runs.size > 1);
     assert.notEqual(beat().end, null);
     assert.equal(await press(command), last);
-    assert.deepEqual(tourEnds, [[]]);
+    assert.deepEqual(tourEnds, ["ended"]);
   });
 }
 
@@ -101,7 +101,7 @@ test("the end has the newest guess on each question that was not skipped, also a
   assert(guesses.length > 0);
   for (const _ of all) await press(back);
   for (const _ of all) await press(next);
-  assert.deepEqual([tourEnds, beat().end?.guesses], [[guesses], guesses]);
+  assert.deepEqual([tourEnds, beat().end?.guesses], [["ended"], guesses]);
 });
 
 test("at every beat, Try it yourself gives a paused branch with the same nodes, and its origin is that beat", async (context) => {

@@ -62,3 +62,14 @@ test("the output of scripts has each leader that they name, and no line of ours"
     .flatMap(({ lines }) => lines.flatMap(({ kind, text }) => (kind === "line" ? text : [])));
   assert.deepEqual(new Set(quoted), new Set(prints));
 });
+
+test("the harmless error of raftos is explained once, and any other error is quoted", async () => {
+  const harmless = "AttributeError: module 'asyncio.futures' has no attribute 'InvalidStateError'";
+  const own = "AttributeError: 'Node' object has no attribute 'port'";
+  const textWith = async (...prints: readonly string[]) =>
+    JSON.stringify(await reportOf({ entries: 1, wire: "raftos", prints }));
+  const text = await textWith(harmless, own, harmless);
+  assert.deepEqual([text.includes(harmless), text.includes(own)], [false, true]);
+  assert.equal(text.match(/harmless AttributeError/g)?.length, 1);
+  assert.doesNotMatch(await textWith(own), /harmless/);
+});

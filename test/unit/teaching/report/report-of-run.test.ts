@@ -5,8 +5,6 @@ import { History } from "../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { labQuestions } from "../../../../src/teaching/report/index.ts";
-import { tourPoints } from "../../../../src/teaching/tour/index.ts";
-import type { ReaderGuess } from "../../../../src/views/panel/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { blocksOf, textOf, ToldRun, usualLab } from "./told-run.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -156,8 +154,8 @@ test("without their folder, the files of the nodes are those that the nodes have
   const [log, state] = blocksOf(usual.report(), "files");
   assert.equal(log?.text, "The .log file is the same on node1, node2 and node3.");
   assert.deepEqual(
-    log?.files.map(({ name, node }) => `${name} ${node}`),
-    ["127.0.0.1_8000.log node1", "127.0.0.1_8001.log node2", "127.0.0.1_8002.log node3"],
+    log?.files.map(({ copies }) => copies.map(({ name, node }) => `${name} ${node}`)),
+    [["127.0.0.1_8000.log node1", "127.0.0.1_8001.log node2", "127.0.0.1_8002.log node3"]],
   );
   for (const { rows } of log?.files ?? []) {
     assert.deepEqual(
@@ -165,9 +163,11 @@ test("without their folder, the files of the nodes are those that the nodes have
       ['{"term": 1, "command": {"x": 1}}', '{"term": 1, "command": {"y": 2}}'],
     );
   }
-  assert.deepEqual(state?.files[2], {
-    name: "127.0.0.1_8002.state_machine",
-    node: "node3",
+  assert.deepEqual(state?.files[0], {
+    copies: [0, 1, 2].map((at) => ({
+      name: `127.0.0.1_800${at}.state_machine`,
+      node: `node${at + 1}`,
+    })),
     rows: [{ kind: "same", text: '{"x": 1, "y": 2, "z": 3}' }],
   });
 });
@@ -178,7 +178,7 @@ function folderWith(files: Readonly<Record<string, string>>) {
   return lab.view();
 }
 
-test("files in a folder are shown as they are, each under its name", () => {
+test("files in a folder are shown as they are, and equal ones once under all their names", () => {
   const files = folderWith({
     "127.0.0.1_1.log": "one\ntwo\n",
     "127.0.0.1_2.log": "one\nother\nthree\n",
@@ -188,11 +188,13 @@ test("files in a folder are shown as they are, each under its name", () => {
   });
   const [log, storage] = blocksOf(usual.report({ files }), "files");
   assert.deepEqual(
-    log?.files.map(({ name, rows }) => [name, ...rows.map(({ kind, text }) => `${kind} ${text}`)]),
+    log?.files.map(({ copies, rows }) => [
+      ...copies.map(({ name }) => name),
+      ...rows.map(({ kind, text }) => `${kind} ${text}`),
+    ]),
     [
-      ["127.0.0.1_1.log", "same one", "different two"],
+      ["127.0.0.1_1.log", "127.0.0.1_3.log", "same one", "different two"],
       ["127.0.0.1_2.log", "same one", "different other", "different three"],
-      ["127.0.0.1_3.log", "same one", "different two"],
     ],
   );
   assert.match(
@@ -283,41 +285,14 @@ test("a node with a conflicting entry has caught up only when that entry is repl
   assert.match(text, /deletes its conflicting entries, from index 2 on.*appends entry 2/);
 });
 
-test("the questions come first, and the end of the tour after the student's own work", () => {
-  const report = usual.report({}, [], { showsTour: true });
+test("the questions come first, and the figures are numbered in order", () => {
+  const report = usual.report();
   const figures = blocksOf(report, "figure");
   assert.equal(report.sections[0]?.heading, "Questions");
   assert.match(figures[0]?.caption ?? "", /starts an election in term 1/);
-  assert.match(
-    figures.at(-1)?.caption ?? "",
-    /^The tour's five nodes, after the network was repaired\. .* All logs are the same/,
-  );
   assert.deepEqual(
     figures.map(({ number }) => number),
-    [1, 2, 3, 4, 5, 6, 7],
-  );
-  assert.doesNotMatch(textOf(usual.report()), /guided tour/);
-});
-
-test("the tour's section lists what the reader now knows, and their guesses if they made any", () => {
-  const blocksWith = (tourGuesses: readonly ReaderGuess[]) =>
-    usual.report({}, [], { showsTour: true, tourGuesses }).sections.find(({ isTour }) => isTour)
-      ?.blocks ?? [];
-  assert.deepEqual(
-    blocksWith([]).map(({ kind }) => kind),
-    ["paragraph", "list", "figure"],
-  );
-  const [, list, table] = blocksWith([
-    { question: "Who leads?", chosen: "node1", answer: "node2" },
-  ]);
-  assert.deepEqual(list, { kind: "list", items: tourPoints(inEnglish) });
-  assert(table?.kind === "table");
-  assert.deepEqual(
-    [table.columns.map(({ title }) => title), ...table.rows],
-    [
-      ["Question", "Guess", "Answer"],
-      ["Who leads?", "node1", "node2"],
-    ],
+    [1, 2, 3, 4, 5, 6],
   );
 });
 
@@ -341,10 +316,12 @@ test("a log that begins with a snapshot of the leader stands beside the others e
   run.act({ kind: "restart", node: late }).run(8000).submit("d=4").run(2000);
   const [log, state] = blocksOf(run.report(), "files");
   assert.match(log?.text ?? "", new RegExp(`The log of ${nameOf(late)} begins after entry 4:`));
-  const own = log?.files.find(({ node }) => node === nameOf(late));
+  const own = log?.files.find(({ copies }) => copies[0]?.node === nameOf(late));
   assert.deepEqual(own?.rows, [{ kind: "same", text: '{"term": 1, "command": {"d": 4}}' }]);
   assert.deepEqual(
-    log?.files.map(({ rows }) => rows.length).toSorted((a, b) => a - b),
+    log?.files
+      .flatMap(({ copies, rows }) => copies.map(() => rows.length))
+      .toSorted((a, b) => a - b),
     [1, 5, 5],
   );
   for (const { rows } of state?.files ?? assert.fail()) {

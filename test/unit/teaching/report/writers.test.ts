@@ -69,8 +69,7 @@ function saying(text: string): Report {
             text,
             files: [
               {
-                name: text,
-                node: text,
+                copies: [{ name: text, node: text }],
                 rows: [
                   { kind: "same", text },
                   { kind: "different", text },

@@ -1,3 +1,4 @@
+import { harmlessRaftosError } from "../../../../rules/index.ts";
 import type { LibraryError } from "../../wire.ts";
 
 export const pythonAdvice =
@@ -6,7 +7,7 @@ export const pythonAdvice =
 /** What raftos throws from Python 3.8, 3.9 and 3.10 on. A copy that somebody has mended throws none of it. */
 const errors: readonly (readonly [string, LibraryError])[] = [
   [
-    "'asyncio.futures' has no attribute 'InvalidStateError'",
+    harmlessRaftosError,
     {
       text: "In this Python, raftos prints an AttributeError when a follower applies an entry. The entry is still applied, so you can go on.",
     },

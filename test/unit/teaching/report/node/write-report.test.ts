@@ -136,14 +136,14 @@ test("what does not fit into a report is left out whole, and the report says so"
 });
 
 test("an answer stays under its question, or else is kept with it at the end", async () => {
-  const { out } = await write("kept.html", { questions: ["A?", "B?", "C?"], hasTakenTour: true });
+  const { out } = await write("kept.html", { questions: ["A?", "B?", "C?"] });
   await type(out, { Name: "Ann", Date: "last Monday", "A?": "a", "B?": "b" });
   const second = await write("kept.html", { questions: ["B?", "A, really?"] });
   assert.deepEqual(answersIn(second.text), ["B? b", "A, really?", "A? a"]);
   assert.deepEqual([second.earlierAnswers, second.keptAs], [1, null]);
   assert.match(
     second.text,
-    />Ann<.*>last Monday<[\s\S]*guided tour[\s\S]*Answers to earlier questions/,
+    />Ann<.*>last Monday<[\s\S]*The rules of Raft[\s\S]*Answers to earlier questions/,
   );
   const third = await write("kept.html", { questions: ["A?", "B?"] });
   assert.deepEqual([answersIn(third.text), third.earlierAnswers], [["A? a", "B? b"], 0]);
@@ -183,12 +183,6 @@ test("Markdown is kept beside the new report only if its last question has an an
   assert.equal(keptAs, null);
   await writeFile(out, text.replace("**Answer:**", "**Answer:**\n\n## My heading"));
   assert.notEqual((await write("last.md")).keptAs, null);
-});
-
-test("a report has the guesses that the student made in the tour", async () => {
-  const tourGuesses = [{ question: "Who is next?", chosen: "Client A", answer: "Client B" }];
-  const { text } = await write("guesses.html", { hasTakenTour: true, tourGuesses });
-  assert.match(text, /Who is next\?<[^]*?>Client A<[^]*?>Client B</);
 });
 
 test("a report of release 0.2.0, and one that was changed by hand, lose nothing", async () => {

@@ -664,12 +664,6 @@ const progress = {
       "Uncommitted entries may differ for a while. If they still differ after a new leader has appended entries, that leader is not repairing its followers' logs.",
     foundIn: ["files"],
   },
-  "entry-not-from-leader": {
-    claim: "A follower stores only entries that a leader has created.",
-    section: "§5.3",
-    otherwise: "The leader may create another entry with the same index and term.",
-    foundIn: ["files"],
-  },
   "election-storm": {
     claim: "A leader stays in office much longer than an election takes.",
     section: "§5.6",
@@ -729,6 +723,12 @@ const form = {
     otherwise: "Raftos does not start from the file. Its entries are still checked.",
     foundIn: ["files"],
     printedAs: { files: { code: "malformed-line" } },
+  },
+  "entry-not-in-wal": {
+    claim: "A log file has only entries that its node has saved.",
+    section: "",
+    otherwise: "The file shows an entry that the cluster does not have.",
+    foundIn: ["files"],
   },
   "missing-final-newline": {
     claim: "A log file ends with a newline.",

@@ -24,6 +24,7 @@ import {
   type FileNotice,
   type LabFile,
   inSlices,
+  updateWalEnds,
   Slices,
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
@@ -486,6 +487,8 @@ export class FollowedLab {
   async #judge(): Promise<void> {
     const waiting = this.#waiting;
     if (waiting > 0) return this.#looks.repeatAfter(waiting);
+    await this.ready();
+    if (this.#path !== null) await updateWalEnds(this.folder, this.#path);
     await this.ready();
     if (this.#isClosed) return;
     const view = this.folder.view();

@@ -18,7 +18,7 @@ import {
 } from "../text/index.ts";
 import { beginsIn, logMovedAfter } from "./documents/log-begins.ts";
 import type { CommitEvidence } from "./rules/commitment.ts";
-import { readDocument, type Document } from "./documents/documents.ts";
+import { readDocument, type Document, type WalEnd } from "./documents/documents.ts";
 import {
   accountsOf,
   type ClusterAccount,
@@ -112,6 +112,15 @@ export class LabFolder {
     this.#nextTurn(document.file);
     this.#documents.set(document.file, document);
     this.#hasOtherFiles = true;
+    this.#change();
+  }
+
+  /** Records where a log's wal ended after the log had this text. A later text of the log forgets it. */
+  setWalEnd(file: string, text: string, walEnd: WalEnd | undefined): void {
+    const log = this.#documents.get(file);
+    if (log?.kind !== "log" || log.text !== text) return;
+    if (log.walEnd?.index === walEnd?.index && log.walEnd?.term === walEnd?.term) return;
+    this.#documents.set(file, { ...log, walEnd });
     this.#change();
   }
 

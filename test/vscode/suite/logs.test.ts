@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { writeFile } from "node:fs/promises";
+import { cp, writeFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { suite, suiteTeardown, teardown, test } from "mocha";
@@ -56,6 +56,29 @@ suite("the logs of nodes", () => {
     await findings(first, 0);
     await findings(second, 0);
     await editor.document.save();
+  });
+
+  test("a quick fix restores what the node wrote", async function () {
+    this.timeout(60_000);
+    const { extensionPath } = vscode.extensions.getExtension("raft-lab.raft-lab") ?? assert.fail();
+    const folder = await folderWith({});
+    await cp(join(extensionPath, "test/released/e9fd98e/1-restarts/raft-lab"), folder, {
+      recursive: true,
+    });
+    const editor = await show(join(folder, "127.0.0.1_8001.log"));
+    const { document } = editor;
+    const written = document.getText();
+    await editor.edit((edit) => edit.replace(new vscode.Range(1, 29, 1, 30), "7"));
+    const [found] = await findings(document.fileName, 1);
+    const actions = await vscode.commands.executeCommand<vscode.CodeAction[]>(
+      "vscode.executeCodeActionProvider",
+      document.uri,
+      found?.range,
+    );
+    const fix = actions.find(({ title }) => title === "Restore what the node wrote");
+    await vscode.workspace.applyEdit(fix?.edit ?? assert.fail("no quick fix"));
+    assert.equal(document.getText(), written);
+    await findings(document.fileName, 0);
   });
 
   test("hover, outline, folds, tokens and places are answered", async function () {

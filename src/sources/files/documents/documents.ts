@@ -40,6 +40,14 @@ export interface LogDocument {
   readonly text: string;
   readonly lines: Lines<StoredLogLine>;
   readonly shape: LogShape;
+  /** Missing unless the node's wal was read after this text. */
+  readonly walEnd?: WalEnd | undefined;
+}
+
+/** The last entry that a node has written to its wal. */
+export interface WalEnd {
+  readonly index: number;
+  readonly term: number;
 }
 
 export interface NodeOutputDocument {

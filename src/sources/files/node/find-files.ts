@@ -45,6 +45,8 @@ import {
 import type { FoundLines } from "./lines-file.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
 import { taughtLines } from "./taught-lines.ts";
+import { readWalEnd } from "./wal-end.ts";
+import type { WalEnd } from "../documents/documents.ts";
 
 /** Files that are judged together, and all that the user must know about reading them. */
 export class FoundFiles {
@@ -52,6 +54,8 @@ export class FoundFiles {
   readonly texts = new Map<string, string>();
   /** The paths of those among them that the user named. */
   readonly paths = new Map<string, string>();
+  /** Where the wal of each log among them ends. */
+  readonly walEnds = new Map<string, WalEnd | undefined>();
   /** What other programs have printed. */
   logs: LabLog[] = [];
   /** The files that were not read, or only in part. */
@@ -75,7 +79,10 @@ export class FoundFiles {
   toLab(): LabFolder {
     const lab = new LabFolder();
     lab.forms = this.lines?.forms ?? [];
-    for (const [name, text] of this.texts) lab.set(name, text);
+    for (const [name, text] of this.texts) {
+      lab.set(name, text);
+      lab.setWalEnd(name, text, this.walEnds.get(name));
+    }
     for (const log of this.logs) lab.put(log);
     return lab;
   }
@@ -391,6 +398,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
       progress?.((at + 1) / names.length);
     }
   });
+  for (const name of found.texts.keys()) found.walEnds.set(name, await readWalEnd(folder, name));
   const leftOut = new Set(left.map(({ name }) => name));
   const entries = await listFolder(folder);
   for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {

@@ -60,3 +60,4 @@ export { noticeCodes, fileNoticeText, type FileNotice } from "./notice.ts";
 export { messageOf, oneLine, sectionText } from "./texts.ts";
 export { inSlices, Slices } from "./slices.ts";
 export { printOfLine } from "./print-of-line.ts";
+export { updateWalEnds } from "./wal-end.ts";

@@ -6,6 +6,7 @@ import { test, type TestContext } from "node:test";
 import { crc32 } from "node:zlib";
 import { TextDocumentEdit, TextEdit, type CodeAction } from "vscode-languageserver";
 import { TextDocument } from "vscode-languageserver-textdocument";
+import { checkFolder } from "../../../../src/hosts/cli/check/check-folder.ts";
 import { append, logAfter } from "../../../../src/raft/index.ts";
 import { walPieces } from "../../../../src/sources/live/wal/wal.ts";
 import { log, TestEditor, uriOf } from "./test-editor.ts";
@@ -38,7 +39,7 @@ async function opened(t: TestContext, file: string) {
     const edits = change.edits.filter((edit) => TextEdit.is(edit));
     return TextDocument.applyEdits(TextDocument.create(uri, "", 0, text), edits);
   }
-  return { folder, original, restored };
+  return { editor, uri, folder, original, restored };
 }
 
 test("the quick fix restores a log after any edit", async (t) => {
@@ -85,4 +86,17 @@ test("after a snapshot, only the entries that the wal still has are restored", a
   await writeFile(join(folder, `${stem}.wal`), wal);
   assert.equal(await restored(log("1: 1:x=1 9:")), log("1: 1:x=1 2:"));
   assert.equal(await restored(log("1: 1:x=7 9:")), undefined);
+});
+
+test("the editor and check warn of an entry that was added to a real log", async (t) => {
+  const { editor, uri, folder, original } = await opened(t, `${stem}.log`);
+  const text = original + log("4:x=7");
+  await editor.change(uri, { text });
+  await editor.hasCodes(uri, "entry-not-in-wal");
+  await writeFile(join(folder, `${stem}.log`), text);
+  const { findings } = await checkFolder(folder);
+  assert.deepEqual(
+    findings.map(({ file, line, code }) => [file, line, code]),
+    [[`${stem}.log`, original.split("\n").length, "entry-not-in-wal"]],
+  );
 });

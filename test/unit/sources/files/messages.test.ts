@@ -15,16 +15,7 @@ const examples: Readonly<Record<RuleFoundIn<"files">, Example>> = {
   "malformed-line": ["", { [one.log]: `?\n${entry}\n` }],
   "torn-line": ["", { [one.log]: `${entry}\n{"te` }],
   "blank-last-line": ["", { [one.log]: `${entry}\n\n` }, "malformed-line"],
-  "entry-not-from-leader": [
-    "§5.3",
-    {
-      "cluster.json": members,
-      [one.log]: log("1:1"),
-      [two.log]: log("1:1 1:2"),
-      "node1.log": nodeOutput("1 leader commit index is now 1"),
-      "node2.log": nodeOutput("1 follower commit index is now 1"),
-    },
-  ],
+  "entry-not-in-wal": ["", { [one.log]: log("1:1 1:2") }],
   "missing-final-newline": ["", { [one.log]: entry }],
   "long-line": ["", { [one.log]: `${" ".repeat(1_100_000)}\n` }],
   "odd-number": ["", { [one.log]: '{"term": 1, "command": {"x": NaN}}\n' }],
@@ -164,7 +155,9 @@ function consul(text: string): string {
 
 for (const [rule, [section, files, code = rule]] of Object.entries(examples)) {
   test(`${rule} says in few sentences what it means, and where the paper says it`, () => {
-    const problems = [...lab(files).allProblems().values()].flat();
+    const folder = lab(files);
+    folder.setWalEnd(one.log, files[one.log] ?? "", { index: 1, term: 1 });
+    const problems = [...folder.allProblems().values()].flat();
     const found = problems.filter((problem) => problem.rule === rule);
     assert(found.length > 0, JSON.stringify(problems.slice(0, 3)));
     for (const problem of found) {

@@ -91,24 +91,31 @@ test("text before a node's first start, a long error and the prints of scripts g
   assert.deepEqual(foundWith(files), []);
 });
 
-const longer = { [two.log]: log("1:1 1:2 1:3 1:4") };
+const longer = log("1:1 1:2 1:3 1:4");
 
-test("entries that were added to a follower's log, past the leader's end, get one warning", () => {
-  assert.deepEqual(foundWith(longer), [`${two.log}:3 entry-not-from-leader`]);
+function withWalEnd(index: number, term: number, changed: Texts = {}) {
+  const folder = lab({ ...cluster, [two.log]: longer, ...changed });
+  folder.setWalEnd(two.log, longer, { index, term });
+  return folder;
+}
+
+test("entries past the end of the wal get one warning", () => {
+  assert.deepEqual(toldOfAll(withWalEnd(2, 1)), [`${two.log}:3 entry-not-in-wal`]);
 });
 
-for (const [reason, files] of Object.entries({
-  "the leader crashed before it saved the entry": {
-    "node1.log": outputOf("leader", "stores entry 3", "crashed", "started with 2 entries"),
-  },
-  "the follower says that it stores it": { "node2.log": outputOf("follower", "stores entry 3") },
-  "the follower started with it": { "node2.log": outputOf("follower", "started with 4 entries") },
-  "the follower's output lags": { "node2.log": nodeOutput("1 follower commit index is now 1") },
-  "the leader's output lags": { "node1.log": nodeOutput("1 leader commit index is now 1") },
-  "another follower has it, too": { [three.log]: log("1:1 1:2 1:3") },
-  "it has a later term": { [two.log]: log("1:1 1:2 2:3") },
-})) {
-  test(`a follower may have an entry past the leader's end if ${reason}`, () => {
-    assert.deepEqual(foundWith({ ...longer, ...files }), []);
-  });
-}
+test("a follower may be ahead of its leader, with its wal or without one", () => {
+  assert.deepEqual(toldOfAll(withWalEnd(4, 1)), []);
+  assert.deepEqual(foundWith({ [two.log]: longer }), []);
+});
+
+test("entries that the wal has just replaced, or that another log has, were not added", () => {
+  assert.deepEqual(toldOfAll(withWalEnd(3, 2)), []);
+  assert.deepEqual(toldOfAll(withWalEnd(2, 1, { [three.log]: longer })), []);
+});
+
+test("a wal is never held against a newer text of its log", () => {
+  const folder = withWalEnd(4, 1);
+  folder.set(two.log, longer + log("1:5"));
+  folder.setWalEnd(two.log, longer, { index: 4, term: 1 });
+  assert.deepEqual(toldOfAll(folder), []);
+});

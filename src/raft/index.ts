@@ -21,6 +21,7 @@ export {
   emptyLog,
   entryAt,
   firstDifference,
+  firstIndexFromTerm,
   lastIndex,
   lastTerm,
   logAfter,

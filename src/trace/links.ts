@@ -23,7 +23,7 @@ export function cutLinksAmong(
   if (cutLinks.size === 0) return [];
   const ids = nodes.map(({ id }) => id);
   return ids.flatMap((from) =>
-    ids.filter((to) => cutLinks.has(linkName(from, to))).map((to) => ({ from, to })),
+    ids.filter((to) => to !== from && cutLinks.has(linkName(from, to))).map((to) => ({ from, to })),
   );
 }
 

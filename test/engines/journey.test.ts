@@ -63,7 +63,7 @@ for (const engine of engines) {
       await browser.find('.ring [aria-label*=", leader"][aria-label*="committed up to 2"]');
       await browser.click('.toolbar [data-command="submitEntry"]');
       await answer(browser, "x=1");
-      await browser.find(".say", "1 of 1");
+      await browser.find(".say", "1 entry committed.");
     });
 
     test("a drag out of the timeline shows the past, and selects no text", async () => {

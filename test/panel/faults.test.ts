@@ -206,7 +206,7 @@ test("a message on its way has buttons that drop it, double it and hold it back"
 test("while anything is cut one button heals everything, and says what there is to heal", async () => {
   await withPage("partition", async (preview) => {
     const heal = preview.page.locator('.chip[data-command="healEverything"]');
-    assert.match((await heal.innerText()).replaceAll(/\s+/g, " "), /^partition 2 \| 3 · Heal/);
+    assert.match((await heal.innerText()).replaceAll(/\s+/g, " "), /^Partitioned · Heal/);
     await heal.click();
     assert.deepEqual(await runs(preview), [{ kind: "run", command: "healEverything" }]);
   });

@@ -135,9 +135,17 @@ test("VS Code offers Cut, Copy and Paste for texts only", async () => {
         const context: object = Object.assign({}, ...contexts);
         return Reflect.get(context, "preventDefaultContextMenuItems") !== true;
       }, selector);
-    for (const part of [".timeline-picture", ".ring", ".toolbar", ".event", ".say", ".inspector"]) {
+    for (const part of [
+      ".timeline-picture",
+      ".ring",
+      ".toolbar",
+      ".episode",
+      ".say",
+      ".inspector",
+    ]) {
       assert.equal(await isOffered(part), false, part);
     }
+    await page.locator(".toolbar .details").click();
     await page.locator(".events-head .tool").last().click();
     assert.equal(await isOffered(".events-filter"), true);
   });
@@ -205,7 +213,7 @@ test("the event at which one stands is in sight, in the list or, where there is 
 test("in the past one chip says so and leads back, and live one says that", async () => {
   for (const [sample, ...first] of [
     ["normal-past", "Past · Return to live"],
-    ["normal-live", "Live", "1 link cut · Heal Everything"],
+    ["normal-live", "Live", "1 link cut · Heal"],
   ] as const) {
     await withPage(sample, async ({ page }) => {
       const chips = await page.locator(".chip").allInnerTexts();
@@ -221,9 +229,11 @@ test("events are counted once on the page: which one it is, of how many there ar
     assert(opened.kind === "opened");
     const { seq, count } = opened.picture.clock;
     assert.match(await page.locator(".clock").innerText(), new RegExp(`event ${seq} of ${count}$`));
+    await page.locator(".toolbar .details").click();
+    await drawn(page);
     // The list leaves out repeated events. If it showed their number, users would confuse it with the
     // number of all events.
-    assert.equal(await page.locator(".events-head").innerText(), "Events\nShow Details");
+    assert.equal(await page.locator(".events-head").innerText(), "Events\nShow All");
   });
 });
 
@@ -249,28 +259,32 @@ test("a run whose beginning is no longer kept says so where its timeline begins"
 });
 
 test("a run that comes after another has its own timeline and its own events", async () => {
-  await withPage("scenario", async (preview) => {
-    const { page } = preview;
-    const short = openSample("n3", null).opened;
-    assert(short.kind === "opened");
-    const { picture } = short;
-    // With 50 ms between heartbeats, the lanes show 0.6 s.
-    const timing = { ...picture.timing, heartbeatMillis: 50 };
-    await preview.tell({ ...short, picture: { ...picture, timing } });
-    await drawn(page);
-    assert((await shownSeconds(preview)) < 1);
-    const live = openSample("normal", null);
-    assert(live.opened.kind === "opened");
-    await showSample(preview, live);
-    assert((await shownSeconds(preview)) > 4);
-    await page.getByRole("button", { name: "Show Details" }).click();
-    const told = await page.locator(".event .event-text").allInnerTexts();
-    assert.deepEqual(
-      told,
-      live.opened.picture.events.map(({ text }) => text),
-    );
-    assert.deepEqual(preview.errors, []);
-  });
+  await withPage(
+    "scenario",
+    async (preview) => {
+      const { page } = preview;
+      const short = openSample("n3", null).opened;
+      assert(short.kind === "opened");
+      const { picture } = short;
+      // With 50 ms between heartbeats, the lanes show 0.6 s.
+      const timing = { ...picture.timing, heartbeatMillis: 50 };
+      await preview.tell({ ...short, picture: { ...picture, timing } });
+      await drawn(page);
+      assert((await shownSeconds(preview)) < 1);
+      const live = openSample("normal", null);
+      assert(live.opened.kind === "opened");
+      await showSample(preview, live);
+      assert((await shownSeconds(preview)) > 4);
+      await page.getByRole("button", { name: "Show All" }).click();
+      const told = await page.locator(".event .event-text").allInnerTexts();
+      assert.deepEqual(
+        told,
+        live.opened.picture.events.map(({ text }) => text),
+      );
+      assert.deepEqual(preview.errors, []);
+    },
+    { showsDetails: true },
+  );
 });
 
 /** The seconds between the first and the last time that are written below the lanes. */
@@ -510,19 +524,21 @@ test("on a laptop the events show a change of the leader whole, and its details 
   cluster.act({ kind: "crash", node: cluster.leader ?? "" });
   cluster.elect();
   await tell(cluster.pause().update());
-  const row = (hasText: string) => page.locator(".event", { hasText });
-  await row("crashed").waitFor();
+  const row = (hasText: string) => page.locator(".event, .episode", { hasText });
+  await row("crashes").waitFor();
   await drawn(page);
   const list = (await page.locator(".events-list").boundingBox()) ?? assert.fail();
-  for (const text of ["crashed", "becomes leader in term 2"]) {
+  for (const text of ["crashes", "wins term 2"]) {
     const { y, height } = (await row(text).boundingBox()) ?? assert.fail();
     assert(y >= list.y && y + height <= list.y + list.height + 1, text);
   }
+  await page.locator(".toolbar .details").click();
+  await drawn(page);
   assert.match(await page.locator(".timeline-legend").innerText(), /crash\s+lost message/);
   assert.match(await page.locator(".ring-region .legend").innerText(), /lost/);
-  await page.getByRole("button", { name: "Show Details" }).click();
+  await page.getByRole("button", { name: "Show All" }).click();
   assert.equal(await row("appends an empty entry").count(), 5);
-  await page.getByRole("button", { name: "Hide Details" }).click();
+  await page.getByRole("button", { name: "Show Fewer" }).click();
   assert.equal(await row("empty").count(), 0);
   await page.getByRole("button", { name: "Filter events" }).click();
   await page.keyboard.type("appends");

@@ -172,6 +172,7 @@ test("the timeline has a legend of its marks, and the leader wears a crown in ev
     ]);
   });
   await withPage("n3", null, 1000, async ({ page }) => {
+    await page.getByRole("button", { name: "Show All" }).click();
     assert.equal(await page.locator(".event.is-leader .codicon-crown").count(), 1);
   });
   await withPage("n25", null, 1400, async ({ page }) => {

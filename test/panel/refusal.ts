@@ -8,7 +8,7 @@ import { answering, type Preview } from "./preview.ts";
 export async function followToRefusal(preview: Preview, sample: Sample): Promise<void> {
   const { page, tell } = preview;
   if (sample.opened.kind !== "opened") throw new Error("there is no cluster to look at");
-  const { messages, events } = sample.opened.picture;
+  const { messages, events, episodes } = sample.opened.picture;
   const refused = messages.findLast(({ kind, success }) => {
     return kind === "RequestVoteReply" && success === false;
   });
@@ -24,5 +24,9 @@ export async function followToRefusal(preview: Preview, sample: Sample): Promise
   const flight = page.locator(`.ring [data-flight='${asked.id}']`);
   await answering(preview, sample, () => flight.dispatchEvent("click"));
   const row = page.locator(`.event[data-seq='${line.seq}']`);
+  const begun = episodes?.findLast(({ seq, section }) => seq <= line.seq && section === "§5.2");
+  const closed = page.locator(`.episode[data-episode='${begun?.seq}'][aria-expanded='false']`);
+  if ((await closed.count()) > 0)
+    await answering(preview, sample, () => closed.dispatchEvent("click"));
   await answering(preview, sample, () => row.dispatchEvent("click"));
 }

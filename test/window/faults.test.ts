@@ -66,7 +66,10 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
   after(() => workbench.close());
 
   test("two nodes are cut off from three: the old leader commits nothing, a new one is elected, and after healing its conflicting entries are replaced", async () => {
-    const old = await told(panel, /^(node\d) leads .* entries; can lose 2 more nodes/);
+    const old = await told(
+      panel,
+      /^(node\d) leads .* entries yet\. The cluster can survive 2 crashes/,
+    );
     const id = idOf(old);
     await panel.locator(ring(id)).click({ modifiers: ["Shift"] });
     await panel.locator(ring(neighbour(id))).click({ modifiers: ["Shift"] });
@@ -79,7 +82,7 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator('.inspector [data-command="submitEntryToNode"]').click();
     await workbench.answer("lost=1");
     const next = await told(panel, new RegExp(`^(?!${old})(node\\d) leads`));
-    assert.match(await sentence(panel), new RegExp(`${old} still believes it leads`));
+    assert.match(await sentence(panel), new RegExp(`${old} is a stale leader`));
     await panel.locator(".inspector-region .codicon-close").first().click();
     await submitInBox(panel, "kept=1");
     await until("entries that conflict", async () =>
@@ -91,8 +94,8 @@ suite(`faults in VS Code ${version}, by clicks`, () => {
     await panel.locator('.chip[data-command="healEverything"]').click();
     await counted(panel, ".ring .hull", 0);
     await counted(panel, conflicts, 0);
-    const healed = await told(panel, /^(node\d) leads .* can lose 2 more nodes/);
-    assert.doesNotMatch(await sentence(panel), /still believes/);
+    const healed = await told(panel, /^(node\d) leads .* can survive 2 crashes/);
+    assert.doesNotMatch(await sentence(panel), /stale leader/);
     assert.notEqual(healed, old, `${next} was elected`);
     await workbench.picture("faults-healed");
   });
@@ -165,7 +168,7 @@ suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
   test("the leader is cut off with its neighbour, another is elected, and Shift+H heals everything", async () => {
     await workbench.startCluster(5);
     const panel = await workbench.panel();
-    const old = await told(panel, /^(node\d) leads .* can lose 2 more nodes/);
+    const old = await told(panel, /^(node\d) leads .* can survive 2 crashes/);
     await until("a node with the focus", async () => {
       await workbench.press("Tab");
       return (await panel.locator(".ring [data-node]:focus").count()) > 0 ? true : undefined;
@@ -184,6 +187,6 @@ suite(`faults in VS Code ${version}, with keys alone`, repetition(), () => {
     await workbench.picture("faults-keys");
     await workbench.press("Shift+H");
     await counted(panel, ".ring .hull", 0);
-    await told(panel, /can lose 2 more nodes/);
+    await told(panel, /can survive 2 crashes/);
   });
 });

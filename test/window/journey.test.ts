@@ -38,7 +38,7 @@ async function settled(panel: Frame): Promise<void> {
 
 async function committed(panel: Frame, count: number): Promise<void> {
   await until(`${count} committed entries`, async () => {
-    const found = /(\d+) of \d+ submitted entries committed/.exec(await sentence(panel))?.[1];
+    const found = /(\d+) entr(?:y|ies) committed/.exec(await sentence(panel))?.[1];
     return Number(found) >= count ? true : undefined;
   });
 }
@@ -418,7 +418,10 @@ suite(`the next day in VS Code ${version}`, () => {
     const old = await workbench.panel();
     await submitInBox(old, "survivor=1");
     await old.locator(".log-table", { hasText: "survivor" }).waitFor({ timeout: 40_000 });
-    await committed(old, Number(/of (\d+) submitted entries/.exec(await sentence(old))?.[1]));
+    await until(
+      "no waiting entry",
+      async () => /entr(?:y|ies) committed\./.exec(await sentence(old))?.[0],
+    );
 
     await workbench.crashTab();
     await workbench.palette("Raft Lab: Show Cluster Panel");

@@ -232,7 +232,7 @@ async function faultsScene(): Promise<void> {
   }
   await take("faults-choosing");
   await panel.locator(".group-bar button", { hasText: "Cut Off" }).click();
-  await told(panel, /still believes it leads/);
+  await told(panel, /is a stale leader/);
   await submit(panel, "y=2");
   await panel.locator('.toolbar [data-command="playOrPause"]').click();
   await take("faults-partition");
@@ -262,7 +262,7 @@ async function scenarioScenes(): Promise<void> {
   await take("scenario-lesson");
   await workbench.openFile("failing.raft");
   await workbench.palette("Raft Lab: Play Lesson");
-  await told(await workbench.panel(), /^The scenario fails/);
+  await told(await workbench.panel(), /^The scenario fails/m);
   await take("scenario-failing");
 }
 

@@ -1,4 +1,5 @@
 import { commandOf, commandOfObject, valueText, type ObjectCommand } from "../../cluster/index.ts";
+import { sleep } from "../../platform/index.ts";
 import { unreachable, type NodeId } from "../../raft/index.ts";
 import { answerText, refusalText, replacementText } from "../../views/wording/sentences/index.ts";
 import { submit, type Submitted } from "../../run/index.ts";
@@ -11,6 +12,9 @@ import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.t
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const patienceMillis = 10_000;
+
+/** A paused cluster refuses an entry within this time, or takes it. */
+const refusalMillis = 200;
 
 const objectExample = '{"data_id": 2}';
 
@@ -37,11 +41,8 @@ export async function submitEntry(
 
   const read = commandIn(typed);
   if (read.kind !== "command") return host.refuse(problemText(read, host));
-  const title = host.say("Submitting an entry: waiting for a leader and a majority of the nodes");
   const since = running.history.count;
-  const submitted = await host.withProgressIfLong(title, (signal) =>
-    submit(running, { node, command: read.command, signal, patienceMillis }),
-  );
+  const submitted = await submitAndWait(node, read.command, running, host);
   const stored = answer(submitted, { typed, command: read.command, since }, running, host);
   if (stored !== undefined && "index" in stored) {
     const said = host.say(
@@ -52,6 +53,45 @@ export async function submitEntry(
     host.sayDone(said);
   }
   return stored;
+}
+
+/** Shows why the entry waits. A notification of progress cannot have the button Resume, so it comes after the pause. */
+async function submitAndWait(
+  node: NodeId | null,
+  command: string,
+  running: RunningCluster,
+  host: Host,
+): Promise<Submitted> {
+  const cancelling = new AbortController();
+  const result = submit(running, { node, command, signal: cancelling.signal, patienceMillis });
+  if (running.watch.view.paused) await offerResume(result, running, host);
+  return host.withProgressIfLong(
+    host.say("Submitting an entry: it is not committed yet"),
+    (signal) => {
+      if (signal.aborted) cancelling.abort();
+      signal.addEventListener("abort", () => cancelling.abort());
+      return result;
+    },
+  );
+}
+
+/** Ends when the cluster resumes, or the submission ends. */
+async function offerResume(
+  result: Promise<Submitted>,
+  { watch }: RunningCluster,
+  host: Host,
+): Promise<void> {
+  const ending = new AbortController();
+  const end = () => ending.abort();
+  void result.then(end, end);
+  await sleep(refusalMillis, ending.signal);
+  if (ending.signal.aborted || !watch.view.paused) return;
+  host.notify(
+    "information",
+    host.say("The cluster is paused. Your entry waits until you resume it."),
+    [{ label: host.say("Resume"), command: "raftLab.resumeCluster" }],
+  );
+  await watch.until(({ paused }) => !paused, ending.signal);
 }
 
 /** Submits an entry to the node that was chosen in the tree. */

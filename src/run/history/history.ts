@@ -3,6 +3,7 @@ import type { Finding } from "../../rules/index.ts";
 import {
   beginning,
   Replacements,
+  viewAfter,
   type ClusterView,
   type FigureRule,
   type MessageId,
@@ -15,6 +16,7 @@ import { Assignments } from "./assignments.ts";
 import { stepOfLast } from "./behind.ts";
 import { EventCircumstances, type Circumstance } from "./circumstances.ts";
 import { Commits, type FirstCommit } from "./commits.ts";
+import { episodesAfter, episodesFrom, type Episodes } from "./episodes/episodes.ts";
 import { FiredRules } from "./fired-rules.ts";
 import { firstIndexAfter } from "./growing.ts";
 import type { Member } from "../../cluster/index.ts";
@@ -56,6 +58,7 @@ interface Chunk extends Totals {
   readonly cut: Cut;
   /** The deleted commands whose fate was still open at the start of the chunk. */
   readonly replacements: Replacements;
+  readonly episodes: Episodes;
 }
 
 /**
@@ -75,6 +78,7 @@ export class History {
   #commits: Commits;
   #members: Members;
   #replaced: Replaced;
+  #episodes: Episodes;
   #rules = new FiredRules();
   #prints = new Prints();
   #assignments = new Assignments();
@@ -103,6 +107,7 @@ export class History {
     this.#commits = new Commits(clusterCommit(from));
     this.#members = Members.of(from);
     this.#replaced = new Replaced(new Replacements(from));
+    this.#episodes = episodesFrom(from.view);
     this.#newest = new Scene(from, () => this.#journeys.message(this.#copied));
     this.#chunks = [this.#chunkFrom(from)];
     this.#latest = from;
@@ -123,6 +128,7 @@ export class History {
     fork.#commits = this.#commits.upTo(from.seq, clusterCommit(from));
     fork.#members = this.#members.upTo(from.seq);
     fork.#replaced = this.#replaced.upTo(from.seq, chunk.replacements);
+    fork.#episodes = chunk.episodes;
     fork.#rules = this.#rules.upTo(from.seq);
     fork.#prints = this.#prints.upTo(from.seq);
     fork.#assignments = this.#assignments.upTo(from.seq);
@@ -198,7 +204,10 @@ export class History {
     const { view } = this.#newest;
     this.#journeys.take(event, this.#inFlight);
     this.#timeline.take(event, before, view);
-    if (!this.#newest.isObserved) this.#commits.take(event, view);
+    if (!this.#newest.isObserved) {
+      this.#commits.take(event, view);
+      this.#episodes = episodesAfter(this.#episodes, event, view);
+    }
     this.#members.take(event);
     this.#replaced.take(event, before, view);
     this.#prints.take(event);
@@ -228,6 +237,16 @@ export class History {
     for (const event of this.events(scene.seq, wanted)) scene.take(event);
     this.#looked = scene;
     return scene.moment();
+  }
+
+  /** The episodes as they were after `seq` events. They mean nothing in an observed run. */
+  episodesAt(seq: number): Episodes {
+    if (seq >= this.count) return this.#episodes;
+    const { from, episodes } = this.#chunkOf(seq);
+    return this.events(from.seq, seq).reduce(
+      (before, event) => episodesAfter(before, event, viewAfter(before.view, event)),
+      episodes,
+    );
   }
 
   /** The events between two moments. */
@@ -409,7 +428,14 @@ export class History {
   #chunkFrom(from: Moment): Chunk {
     const cut = this.#timeline.cut(from.seq);
     const totals = { committed: clusterCommit(from), characters: this.#characters };
-    return { from, events: [], cut, replacements: this.#replaced.cut(), ...totals };
+    return {
+      from,
+      events: [],
+      cut,
+      replacements: this.#replaced.cut(),
+      episodes: this.#episodes,
+      ...totals,
+    };
   }
 
   #forget(): void {

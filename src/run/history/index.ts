@@ -2,6 +2,21 @@ export { assignedBy } from "./assignments.ts";
 export { ballotsOf, type Ballot } from "./ballots.ts";
 export type { Coming } from "./coming.ts";
 export { Awaited, holdsAlready, newestTerm, type WaitCondition } from "./condition.ts";
+export { electionObstacle } from "./episodes/elections.ts";
+export { pendingIn, uncommittedIn, type PendingEntries } from "./episodes/entries.ts";
+export {
+  maxEpisodeEvents,
+  type ElectionObstacle,
+  type ElectionSeries,
+  type EntriesEpisode,
+  type Episode,
+  type EventGroup,
+  type RestartEpisode,
+  type TermElection,
+  type WonElection,
+} from "./episodes/episode.ts";
+export type { Episodes } from "./episodes/episodes.ts";
+export { holdsCommitted } from "./episodes/restarts.ts";
 export { firstIndexAfter } from "./growing.ts";
 export { History, type HistoryOptions } from "./history.ts";
 export type { Journey, JourneyEnd } from "./journeys.ts";

@@ -25,6 +25,14 @@ export function canAsk({ view }: Pick<Moment, "view">, node: NodeId, other: Node
   return node === other || (arrivesAt(view, node, other) && arrivesAt(view, other, node));
 }
 
+/** True if the node is up, and a quorum of this configuration can answer it. */
+export function canAskQuorum(
+  view: ClusterView,
+  { id, configuration }: Pick<NodeView, "id" | "configuration">,
+): boolean {
+  return isUp({ view }, id) && isQuorum(configuration, (other) => canAsk({ view }, id, other));
+}
+
 /** True if this node knows which nodes vote. The log of another program may not name them. */
 export function hasVoters({ configuration }: Pick<NodeView, "configuration">): boolean {
   return configuration.voters.length > 0;
@@ -33,8 +41,8 @@ export function hasVoters({ configuration }: Pick<NodeView, "configuration">): b
 /** True if the node is up and a quorum of its own configuration can answer it. */
 export function reachesQuorum(moment: Moment, node: NodeId): boolean {
   const seen = moment.view.nodes.get(node);
-  if (seen === undefined || !isUp(moment, node)) return false;
+  if (seen === undefined) return false;
   const state = moment.states.get(node);
   const configuration = state === undefined ? seen.configuration : newestConfiguration(state);
-  return isQuorum(configuration, (other) => canAsk(moment, node, other));
+  return canAskQuorum(moment.view, { id: node, configuration });
 }

@@ -135,7 +135,7 @@ export function choiceBy(selection: Selection | null, { picture }: PanelModel): 
 /** The picture with its changed parts in place of the old ones. */
 export function pictureAfter(picture: Picture, change: PictureChange): Picture {
   const { source, members, clock, nodes, cutLinks, disturbances, logTable, timeline } = change;
-  const { events, event, reason, findings, detail, beat, runs } = change;
+  const { events, episodes, entryTally, event, reason, findings, detail, beat, runs } = change;
   const { bookmarks, rules, outlook, replaced, prints, printMarks } = change;
   return {
     ...picture,
@@ -148,6 +148,8 @@ export function pictureAfter(picture: Picture, change: PictureChange): Picture {
     ...(cutLinks === undefined ? {} : { cutLinks }),
     ...(disturbances === undefined ? {} : { disturbances }),
     ...(logTable === undefined ? {} : { logTable }),
+    ...(episodes === undefined ? {} : { episodes }),
+    ...(entryTally === undefined ? {} : { entryTally }),
     ...(event === undefined ? {} : { event }),
     ...(reason === undefined ? {} : { reason }),
     ...(prints === undefined ? {} : { prints }),

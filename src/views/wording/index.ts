@@ -1,6 +1,7 @@
 // Where a sentence is written. The examples are about a second vote in one term.
 //
 // - An event, a message or an entry: `sentences/`.
+// - The panel's headline: `panel/cluster/sentence.ts`. Its rows: `presenter/panel/episode-rows.ts`.
 // - Why a node did something: `narrator/long/votes.ts` for the panel, `narrator/short/votes.ts` for puzzles. The
 //   reasons are data in `trace/reasons`.
 // - The summary of a run: `summary.ts`, from `ObservedChecker.coverage`.
@@ -17,7 +18,7 @@ export { bareTimeText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
 export { withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";
-export { joined } from "./joined.ts";
+export { joined, namesOrCount } from "./joined.ts";
 export { escapeMarkdown, fenceAround } from "./markdown.ts";
 export { unseenText } from "./unseen-text.ts";
 export type { CitedSentence, Outlook } from "./cited-sentence.ts";

@@ -5,3 +5,8 @@ export function joined(items: readonly string[], say: Say): string {
   if (items.length < 2) return items.join("");
   return say("{0} and {1}", items.slice(0, -1).join(", "), items.at(-1) ?? "");
 }
+
+/** Names one or two nodes, and counts more: `node1 and node2`, `3 nodes`. */
+export function namesOrCount(names: readonly string[], say: Say): string {
+  return names.length > 2 ? say("{0} nodes", names.length) : joined(names, say);
+}

@@ -19,7 +19,7 @@ test("the first picture has a candidate", async (context) => {
   await page.addInitScript(() => (performance.now = () => 0));
   await page.goto("about:blank");
   await page.goto(addressOf("disk"));
-  assert.match(await panel.locator(".say").innerText(), /^No leader\. node4 /);
+  assert.match(await panel.locator(".say").innerText(), /^No leader\.\s+node4 /);
 });
 
 test("a file that was cut off says so", async (context) => {

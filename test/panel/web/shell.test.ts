@@ -134,7 +134,7 @@ test("a phone shows the ring, scrolls to every part, and lets a finger drag the 
 test("a projector gets larger type, and a slide the picture alone in still larger type, with a way out", async (context) => {
   const open = await visitor(context, { ...calm, viewport: { width: 1920, height: 1080 } });
   const { page, panel } = await open(`${addressOf("disk")}#lesson=split-vote&at=24`);
-  const lineHeight = async () => (await panel.locator(".say").boundingBox())?.height;
+  const lineHeight = async () => (await panel.locator(".say-title").boundingBox())?.height;
   assert(((await lineHeight()) ?? 0) > 26);
   const showSlide = async (link: string) => {
     await page.goto(`${addressOf("disk")}#${link}&slide`);

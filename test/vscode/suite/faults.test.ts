@@ -122,10 +122,10 @@ suite("faults at the user's hand", function () {
     const other = old === "node1" ? "node2" : "node1";
     const { cutLinks } = await run<NetworkStanding>("partition", { nodes: [old, other] });
     assert.equal(cutLinks.length, 2 * 2 * 3);
-    await told(new RegExp(`(${old}) still believes it leads`));
+    await told(new RegExp(`(${old}) is a stale leader`));
     const healed = await run<NetworkStanding>("healEverything");
     assert.deepEqual(healed, { cutLinks: [], disturbances: [] });
-    await told(new RegExp(`^(?!${old})(node\\d) leads .*can lose 2 more nodes`));
+    await told(new RegExp(`^(?!${old})(node\\d) leads [^]*can survive 2 crashes`));
   });
 
   test("links are cut and healed one way or both, delayed and lossy", async () => {

@@ -11,9 +11,9 @@ import { until } from "../../support/until.ts";
 const lesson = "without-majority-commits.raft";
 const title = "A client is told that its command is committed, but only the leader has it";
 
-async function said(wanted: RegExp): Promise<void> {
+async function said(wanted: RegExp, part = ".say"): Promise<void> {
   await until(String(wanted), async () =>
-    wanted.test((await texts(".say")).join(" ")) ? true : undefined,
+    wanted.test((await texts(part)).join(" ")) ? true : undefined,
   );
 }
 
@@ -59,7 +59,10 @@ suite("scenarios", () => {
     await click('.editor-actions [aria-label*="Play Lesson"]');
     assert.deepEqual(await texts(".scenario h2"), [title]);
     assert.match((await texts(".scenario-without")).join(), /has stored it\. §5\.3/);
-    await said(/^The rule “quorum holds committed” is broken\. node1 committed entry 1 /);
+    await said(
+      /^The rule “quorum holds committed” is broken\. node1 committed entry 1 /,
+      ".say-notes",
+    );
     await click(".chip.has-findings");
     await until("the finding", async () =>
       (await texts(".finding.is-chosen")).some((text) => /quorum-holds-committed/.test(text))
@@ -199,7 +202,7 @@ suite("scenarios", () => {
     assert.equal(found && editor.document.getText(found.range), "expect no leader");
     assert.deepEqual(await vscode.commands.executeCommand("raftLab.setSpeed", 1), { speed: 1 });
     if (hasWindow) {
-      await said(/^The scenario fails\. Line 6: “expect no leader”\./);
+      await said(/^The scenario fails\. Line 6: “expect no leader”\./, ".say-notes");
       await vscode.window.showTextDocument(file);
       await vscode.commands.executeCommand("workbench.actions.view.problems");
       await screenshot("scenario-failed-line");

@@ -40,10 +40,7 @@ export function faultsText(picture: Network & Pick<Picture, "members">, say: Say
 }
 
 function cutsText(picture: Network & Pick<Picture, "members">, say: Say): string {
-  const sides = sidesOf(picture);
-  if (sides.length > 0) {
-    return say("partition {0}", sides.map(({ nodes }) => nodes.length).join(" | "));
-  }
+  if (sidesOf(picture).length > 0) return say("Partitioned");
   const cut = picture.cutLinks.map(({ from, to }) => [from, to].toSorted().join(" "));
   const links = new Set(cut).size;
   if (links === 0) return "";

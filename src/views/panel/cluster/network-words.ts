@@ -1,22 +1,22 @@
-import type { NodeId } from "../../../raft/index.ts";
-import { joined, type Say } from "../../wording/index.ts";
+import { isQuorum, isVoter, type NodeId } from "../../../raft/index.ts";
+import { namesOrCount, type Say } from "../../wording/index.ts";
 import { lookOfWay, wayOf, wayText } from "./link-look.ts";
 import { isLagging, nameIn } from "./node-look.ts";
-import { sidesOf } from "./partition.ts";
+import { sidesOf, spareNodes } from "./partition.ts";
 import type { NodePicture, Picture } from "../protocol/protocol.ts";
 import { configurationOf, talliesOf } from "./voting.ts";
 
 // Sentences that say what cut and disturbed links mean for the cluster.
 
 /** How cut links keep a leader from a majority. */
-export type Stranding =
+type Stranding =
   /** The leader is on a side without a majority, together with `others`, or alone. */
   | { readonly kind: "apart"; readonly others: readonly NodeId[] }
   /** The leader can talk with only `counted` of the `of` voters, itself included. */
   | { readonly kind: "reaches"; readonly counted: number; readonly of: number };
 
 /** Undefined if the leader reaches a majority, or if no link of the leader is cut. */
-export function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined {
+function strandingOf(node: NodePicture, picture: Picture): Stranding | undefined {
   const { nodes, cutLinks } = picture;
   const cutOff = new Set(
     cutLinks.flatMap(({ from, to }) => (from === node.id ? [to] : to === node.id ? [from] : [])),
@@ -91,24 +91,75 @@ export function disturbedText(picture: Picture, say: Say): string {
     : say("{0} links are slow or lose messages.", disturbed.length);
 }
 
-/** The end of the sentence about the current leader: what it can no longer do, and why. */
-export function strandedText(stranding: Stranding, picture: Picture, say: Say): string {
+/** Says how cut links keep a leader from committing; empty if they do not. */
+export function strandedText(leader: NodePicture, picture: Picture, say: Say): string {
+  const stranding = strandingOf(leader, picture);
+  if (stranding === undefined) return "";
+  const nameOf = nameIn(picture);
+  const name = nameOf(leader.id);
   if (stranding.kind === "reaches") {
-    const { counted, of } = stranding;
-    return say("it reaches only {0} of {1} voters, so it cannot commit anything new.", counted, of);
+    return say(
+      "{0} reaches only {1} of {2} voters, so it cannot commit.",
+      name,
+      stranding.counted,
+      stranding.of,
+    );
   }
-  const others = joined(stranding.others.map(nameIn(picture)), say);
+  const others = namesOrCount(stranding.others.map(nameOf), say);
   return others === ""
-    ? say("it is cut off from all other nodes, so it cannot commit anything new.")
-    : say("it is cut off with {0}, so it cannot commit anything new.", others);
+    ? say("{0} is cut off, so it cannot commit.", name)
+    : say("{0} is cut off with {1}, so it cannot commit.", name, others);
 }
 
-/** The same for a leader of an older term. The text follows `node1 still believes it leads`. */
-export function staleText(node: NodePicture, picture: Picture, say: Say): string {
-  const stranding = strandingOf(node, picture);
-  if (stranding?.kind !== "apart") return say("but cannot commit anything.");
-  const others = joined(stranding.others.map(nameIn(picture)), say);
-  return others === ""
-    ? say("but is cut off from all other nodes and cannot commit anything.")
-    : say("but is cut off with {0} and cannot commit anything.", others);
+/** Says what further crashes would do. */
+export function crashText(picture: Picture, say: Say): string {
+  const spare = spareNodes(picture, configurationOf(picture));
+  if (spare < 0) return say("Without a majority, nothing can be committed.");
+  const isUneven = picture.cutLinks.length > cutsBetweenSides(picture);
+  const crashes = isUneven ? Number(survivesAnyCrash(picture)) : spare;
+  const isOneDown = picture.nodes.some(({ life }) => life !== "running");
+  if (crashes === 0)
+    return isOneDown
+      ? say("One more crash can stop all commits.")
+      : say("One crash can stop all commits.");
+  if (crashes === 1)
+    return isOneDown
+      ? say("The cluster can survive 1 more crash.")
+      : say("The cluster can survive 1 crash.");
+  return isOneDown
+    ? say("The cluster can survive {0} more crashes.", crashes)
+    : say("The cluster can survive {0} crashes.", crashes);
+}
+
+function cutsBetweenSides(picture: Picture): number {
+  const all = picture.members.length;
+  return sidesOf(picture).reduce((sum, { nodes }) => sum + nodes.length * (all - nodes.length), 0);
+}
+
+/** With single links cut, it matters which node crashes: one node may be the only one that reaches the others. */
+function survivesAnyCrash(picture: Picture): boolean {
+  const configuration = configurationOf(picture);
+  const running = picture.nodes.filter(({ life }) => life === "running").map(({ id }) => id);
+  const cut = new Set(
+    picture.cutLinks.flatMap(({ from, to }) => [`${from} ${to}`, `${to} ${from}`]),
+  );
+  return running.every((crashed) => {
+    const left = new Set(running.filter((id) => id !== crashed));
+    const canLead = (node: NodeId) =>
+      isVoter(configuration, node) &&
+      isQuorum(configuration, (id) => left.has(id) && !cut.has(`${node} ${id}`));
+    return [...left].some(canLead);
+  });
+}
+
+/** The same picture, in which a link that loses every message is cut. */
+export function withDeadLinksCut(picture: Picture): Picture {
+  if (picture.disturbances.every(({ loss }) => loss < 1)) return picture;
+  const ids = picture.members.map(({ id }) => id);
+  const links = ids.flatMap((from) => ids.filter((to) => to !== from).map((to) => ({ from, to })));
+  const cutLinks = links.filter((link) => {
+    const { isCut, loss } = wayOf(picture, link);
+    return isCut || loss >= 1;
+  });
+  return { ...picture, cutLinks };
 }

@@ -1,4 +1,5 @@
-import { isJoint } from "../../../raft/index.ts";
+import { isJoint, type Term } from "../../../raft/index.ts";
+import { entriesNote } from "./entry-words.ts";
 import { momentTime } from "./moment-time.ts";
 import { ballotTallies, isLagging, isStaleLeader, isTermKnown, nameIn } from "./node-look.ts";
 import { sidesOf, spareNodes } from "./partition.ts";
@@ -9,13 +10,13 @@ import {
   type Picture,
 } from "../protocol/protocol.ts";
 import {
+  crashText,
   deafnessOf,
   disturbedText,
-  staleText,
   strandedText,
-  strandingOf,
+  withDeadLinksCut,
 } from "./network-words.ts";
-import { joined, withFullStop, type Say } from "../../wording/index.ts";
+import { joined, namesOrCount, withFullStop, type Say } from "../../wording/index.ts";
 import {
   configurationOf,
   isMajorityKnown,
@@ -24,254 +25,184 @@ import {
   talliesOf,
 } from "./voting.ts";
 
-/** A piece of the sentence that describes the cluster. */
-export type SentencePiece =
-  /** The most important words. */
-  | { readonly kind: "strong"; readonly text: string }
-  | { readonly kind: "plain"; readonly text: string }
-  /** A term, to be shown in its colour. */
-  | { readonly kind: "term"; readonly term: number }
-  /** Less important words. */
-  | { readonly kind: "muted"; readonly text: string };
+/** The two lines that describe the cluster. */
+export interface ClusterHeadline {
+  /** Who leads. */
+  readonly title: string;
+  /** The title ends with this term, in its colour. */
+  readonly term?: Term;
+  /** The rule that is broken, in whole sentences. */
+  readonly alarm?: string;
+  /** Whole sentences, the most important first. A narrow panel leaves out the last ones. */
+  readonly notes: readonly string[];
+}
 
-/** Describes the cluster at this moment, in a sentence or two. */
-export function sentenceOf(picture: Picture, say: Say): readonly SentencePiece[] {
-  const nameOf = nameIn(picture);
+/** Describes the cluster at this moment. */
+export function sentenceOf(picture: Picture, say: Say): ClusterHeadline {
+  const headline = isPlayedLog(picture.source)
+    ? loggedHeadline(picture, say)
+    : clusterHeadline(picture, say);
+  const alarm = brokenOf(picture, say);
+  return {
+    ...headline,
+    ...(alarm !== undefined && { alarm }),
+    notes: headline.notes.filter((note) => note !== ""),
+  };
+}
+
+/** What happened at the moment shown; null if the headline already tells it. */
+export function happenedNow(
+  { event }: Picture,
+  { alarm = "", notes }: ClusterHeadline,
+): string | null {
+  if (event === null) return null;
+  const text = withFullStop(event.text);
+  return alarm.endsWith(text) || notes.includes(text) ? null : event.text;
+}
+
+/** The headline as text, for a screen reader. A broken rule comes first. */
+export function sentenceText({ title, term, alarm, notes }: ClusterHeadline, say: Say): string {
+  const who = term === undefined ? title : `${title} ${say("term {0}", term)}.`;
+  return [...(alarm === undefined ? [] : [alarm]), who, ...notes].join(" ");
+}
+
+function clusterHeadline(shown: Picture, say: Say): ClusterHeadline {
+  const { source, clock, members, replaced } = shown;
+  const state = source.hasControl && clock.position === "live" ? source.state : undefined;
+  if (state === "ended") {
+    return {
+      title: say("The cluster has stopped."),
+      notes: [say("You can still explore its timeline.")],
+    };
+  }
+  if (members.length === 0) return { title: say("No node has started yet."), notes: [] };
+  const picture = withDeadLinksCut(shown);
   const leader = shownLeaderIn(picture);
-  const broken = brokenOf(picture, say);
-  if (
-    picture.source.hasControl &&
-    picture.source.state === "ended" &&
-    picture.clock.position === "live"
-  ) {
-    return [
-      ...broken,
-      strong(say("The cluster has stopped.")),
-      plain(say("You can still explore its timeline.")),
-    ];
-  }
-  if (isPlayedLog(picture.source)) return [...broken, ...loggedPieces(picture, say)];
-  if (picture.members.length === 0) {
-    return [...broken, strong(say("No node has started yet."))];
-  }
-  const said =
-    leader === undefined ? withoutLeader(picture, say) : withLeader(picture, leader, say);
-  const stale = picture.nodes
-    .filter((node) => node !== leader && isStaleLeader(node, picture))
-    .flatMap((node): readonly SentencePiece[] => [
-      strong(say("{0} still believes it leads", nameOf(node.id))),
-      { kind: "term", term: node.currentTerm },
-      plain(staleText(node, picture, say)),
-    ]);
-  const asides = asidesOf(picture, leader, say);
-  const troubles = disturbedText(picture, say);
-  const muted = [asides, troubles]
-    .filter((text) => text !== "")
-    .map((text): SentencePiece => ({ kind: "muted", text }));
-  const replaced = picture.replaced === "" ? [] : [strong(picture.replaced)];
-  return [...broken, ...said, ...stale, ...replaced, ...muted];
+  const nameOf = nameIn(picture);
+  const stale = picture.nodes.filter((node) => isStaleLeader(node, picture));
+  // Nodes that leave out a rule may commit without a majority, or lose entries in one crash.
+  const isPredictable = isMajorityKnown(picture) && source.without.length === 0;
+  const notes = [
+    state === "paused" ? say("The cluster is paused.") : "",
+    leader === undefined ? electionNote(picture, say) : "",
+    entriesNote(picture, leader, say),
+    ...stale.map(({ id, currentTerm }) =>
+      say("{0} is a stale leader of term {1}.", nameOf(id), currentTerm),
+    ),
+    downNote(picture, say),
+    ...(leader !== undefined && isPredictable ? majorityNotes(picture, leader, say) : []),
+    replaced,
+    ...stale.map((node) => (node === leader ? "" : strandedText(node, picture, say))),
+    ...asidesOf(picture, leader, say).map(withFullStop),
+    disturbedText(shown, say),
+  ];
+  if (leader === undefined) return { title: say("No leader."), notes };
+  return { title: say("{0} leads", nameOf(leader.id)), term: leader.currentTerm, notes };
 }
 
 /**
  * Tells which rule is broken: by a finding of this very moment, else by the first finding of the
  * run before it.
  */
-function brokenOf({ findings, clock, source }: Picture, say: Say): readonly SentencePiece[] {
+function brokenOf({ findings, clock, source }: Picture, say: Say): string | undefined {
   const finding =
     findings.find(({ seq }) => seq === clock.seq) ?? findings.find(({ seq }) => seq < clock.seq);
-  if (finding === undefined) return [];
-  if (finding.check === "scenario") {
-    return [strong(say("The scenario fails.")), plain(finding.text)];
-  }
-  const text = plain(withFullStop(finding.text));
-  if (finding.isHint === true) return [strong(say("This looks wrong.")), text];
+  if (finding === undefined) return undefined;
+  const text = withFullStop(finding.text);
+  if (finding.check === "scenario") return `${say("The scenario fails.")} ${text}`;
+  if (finding.isHint === true) return `${say("This looks wrong.")} ${text}`;
   // The id of a rule means nothing to a student who looks for a bug.
-  if (source.isObserved) return [strong(say("A rule of Raft is broken.")), text];
-  return [strong(say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))), text];
-}
-
-/** What happened at the moment shown; null if the sentence already tells it. */
-export function happenedNow({ event }: Picture, pieces: readonly SentencePiece[]): string | null {
-  if (event === null) return null;
-  const text = withFullStop(event.text);
-  const isTold = pieces.some((piece) => piece.kind !== "term" && withFullStop(piece.text) === text);
-  return isTold ? null : event.text;
-}
-
-/** The sentence as text, for a screen reader. */
-export function sentenceText(pieces: readonly SentencePiece[], say: Say): string {
-  return pieces
-    .map((piece, at) => {
-      if (piece.kind !== "term") return piece.text;
-      const next = pieces[at + 1];
-      // A term ends a sentence unless the next piece goes on with it.
-      return next?.kind === "plain" ? say("term {0}", piece.term) : say("term {0}.", piece.term);
-    })
-    .join(" ");
+  if (source.isObserved) return `${say("A rule of Raft is broken.")} ${text}`;
+  return `${say("The rule “{0}” is broken.", finding.check.replaceAll("-", " "))} ${text}`;
 }
 
 /** A log seldom shows that nobody leads, that a node is up, or every vote. So these sentences say less. */
-function loggedPieces(picture: Picture, say: Say): readonly SentencePiece[] {
+function loggedHeadline(picture: Picture, say: Say): ClusterHeadline {
   const { nodes, source, clock } = picture;
   const nameOf = nameIn(picture);
-  const termOf = (node: NodePicture): readonly SentencePiece[] =>
-    isTermKnown(node) ? [{ kind: "term", term: node.currentTerm }] : [];
   const gap = source.story?.gaps.find(({ from, to }) => from < clock.time && clock.time < to);
-  if (gap !== undefined)
-    return [
-      strong(say("The leader is unknown here.")),
-      plain(say("The history has a gap: {0}.", gap.text)),
-    ];
+  if (gap !== undefined) {
+    return {
+      title: say("The leader is unknown here."),
+      notes: [say("The history has a gap: {0}.", gap.text)],
+    };
+  }
   const leader = shownLeaderIn(picture);
   const newest = Math.max(0, ...nodes.map(({ currentTerm }) => currentTerm));
-  const standing = nodes.filter(
-    (node) => node.role === "candidate" && (!isTermKnown(node) || node.currentTerm === newest),
-  );
-  const candidates = standing.flatMap((node) => {
-    const name = nameOf(node.id);
-    if (!isTermKnown(node)) return [plain(say("{0} is a candidate.", name))];
-    const votes = strong(`${allVotesText([node], picture, say)}.`);
-    const who = plain(say("{0} is a candidate in", name));
-    return [who, ...termOf(node), plain(say("with at least")), votes];
-  });
-  const election =
-    standing.length > 1
-      ? [
-          plain(
-            say(
-              "{0} are candidates.",
-              joined(
-                standing.map(({ id }) => nameOf(id)),
-                say,
-              ),
-            ),
-          ),
-        ]
-      : candidates;
+  const notes = [loggedElectionNote(picture, newest, say)];
   const end = source.story?.ends?.find(({ from, to }) => from <= clock.time && clock.time < to);
   if (leader === undefined && end !== undefined) {
     const [from, to] = [momentTime(source, end.from, 100), momentTime(source, end.to, 100)];
-    const when = plain(say("Its leadership ends between {0} and {1}.", from, to));
-    return [strong(say("{0} may still lead.", nameOf(end.node))), when, ...election];
+    const when = say("Its leadership ends between {0} and {1}.", from, to);
+    return { title: say("{0} may still lead.", nameOf(end.node)), notes: [when, ...notes] };
   }
-  if (leader === undefined) return [strong(say("No leader is known.")), ...election];
-  const name = nameOf(leader.id);
-  if (!isTermKnown(leader)) return [strong(say("{0} leads.", name)), ...election];
-  if (leader.currentTerm === newest) return [strong(say("{0} leads", name)), ...termOf(leader)];
-  return [strong(say("The last known leader is {0}, in", name)), ...termOf(leader), ...election];
+  if (leader === undefined) return { title: say("No leader is known."), notes };
+  const [name, term] = [nameOf(leader.id), leader.currentTerm];
+  if (!isTermKnown(leader)) return { title: say("{0} leads.", name), notes };
+  if (term === newest) return { title: say("{0} leads", name), term, notes: [] };
+  return { title: say("The last known leader is {0}, in", name), term, notes };
 }
 
-function withLeader(picture: Picture, leader: NodePicture, say: Say): readonly SentencePiece[] {
-  const isKnown = isMajorityKnown(picture);
-  return [
-    strong(say("{0} leads", nameIn(picture)(leader.id))),
-    { kind: "term", term: leader.currentTerm },
-    ...entryPieces(picture, leader, isKnown ? ";" : ".", say),
-    ...(isKnown ? majorityPieces(picture, leader, say) : []),
-  ];
-}
-
-/** Counts the submitted entries. If their number is unknown, gives indexes, which nobody takes for that number. */
-function entryPieces(
-  { nodes }: Picture,
-  leader: NodePicture,
-  end: string,
-  say: Say,
-): readonly SentencePiece[] {
-  // A new leader may not know yet what the old one has committed.
-  const furthest = nodes.reduce(
-    (one, other) => (other.commitIndex > one.commitIndex ? other : one),
-    leader,
+function loggedElectionNote(picture: Picture, term: Term, say: Say): string {
+  const candidates = picture.nodes.filter(
+    (node) => node.role === "candidate" && (!isTermKnown(node) || node.currentTerm === term),
   );
-  const last = Math.max(leader.lastLogIndex, furthest.commitIndex);
-  if (last === 0) return [plain(`${say("with no entries yet")}${end}`)];
-  const mayHoldOtherEntries = furthest.lastLogTerm > leader.currentTerm;
-  if (leader.submitted === null || furthest.submitted === null || mayHoldOtherEntries) {
-    return [
-      strong(say("Committed up to index {0}", furthest.commitIndex)),
-      plain(`${say("of {0}", last)}${end}`),
-    ];
-  }
-  const { committed } = furthest.submitted;
-  const all = Math.max(leader.submitted.held, committed);
-  if (all === 0) return [plain(`${say("with no submitted entries")}${end}`)];
-  return [
-    strong(say("{0} of {1}", committed, all)),
-    plain(`${say("submitted entries committed")}${end}`),
-  ];
+  const [first] = candidates;
+  if (first === undefined) return "";
+  const names = joined(namesOf(candidates, picture), say);
+  if (candidates.length > 1) return say("{0} are candidates.", names);
+  if (!isTermKnown(first)) return say("{0} is a candidate.", names);
+  return say(
+    "{0} is a candidate in term {1} with at least {2}.",
+    names,
+    term,
+    allVotesText(candidates, picture, say),
+  );
 }
 
-/** Says how many nodes the cluster can lose, and what keeps its leader from a majority. */
-function majorityPieces(picture: Picture, leader: NodePicture, say: Say): readonly SentencePiece[] {
+function downNote(picture: Picture, say: Say): string {
+  const down = picture.nodes.filter(({ life }) => life !== "running");
+  if (down.length === 0) return "";
+  const names = namesOrCount(namesOf(down, picture), say);
+  return down.length === 1 ? say("{0} is down.", names) : say("{0} are down.", names);
+}
+
+/** Says what keeps the leader from a majority, or else what further crashes would do. */
+function majorityNotes(picture: Picture, leader: NodePicture, say: Say): readonly string[] {
   const configuration = configurationOf(picture);
-  const spare = spareNodes(picture, configuration);
-  const stranding = strandingOf(leader, picture);
+  const stranded = strandedText(leader, picture, say);
   const joint = isJoint(configuration)
-    ? [
-        plain(
-          say(
-            "The membership is changing: majorities of both the old and the new members are needed.",
-          ),
-        ),
-      ]
-    : [];
-  return [
-    ...(stranding === undefined
-      ? [plain(spareText(spare, say))]
-      : [plain(strandedText(stranding, picture, say)), plain(successionText(spare, say))]),
-    ...joint,
-  ];
+    ? say("The membership is changing: majorities of both the old and the new members are needed.")
+    : "";
+  if (stranded === "") return [crashText(picture, say), joint];
+  const succession =
+    spareNodes(picture, configuration) < 0
+      ? say("No other node can reach a majority.")
+      : say("The others can elect another leader.");
+  return [stranded, succession, joint];
 }
 
-function spareText(spare: number, say: Say): string {
-  if (spare < 0) return say("without a majority running, it cannot commit anything new.");
-  if (spare === 0) return say("cannot lose another node.");
-  return spare === 1 ? say("can lose 1 more node.") : say("can lose {0} more nodes.", spare);
-}
-
-/** Says what can happen next if cut links keep the leader from a majority. */
-function successionText(spare: number, say: Say): string {
-  return spare < 0
-    ? say("No other node can reach a majority, so no new leader can be elected.")
-    : say("The others can elect another leader.");
-}
-
-function withoutLeader(picture: Picture, say: Say): readonly SentencePiece[] {
+/** Names the candidates of the newest term and counts their votes, or says why no node can win. */
+function electionNote(picture: Picture, say: Say): string {
   const running = picture.nodes.filter(({ life }) => life === "running");
   const lacking = isMajorityKnown(picture) ? lackingMajority(picture, running, say) : null;
-  if (lacking !== null) return [strong(say("No leader.")), plain(lacking)];
-  const newest = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
+  if (lacking !== null) return lacking;
+  const term = Math.max(0, ...running.map(({ currentTerm }) => currentTerm));
   const candidates = running.filter(
-    ({ role, currentTerm }) => role === "candidate" && currentTerm === newest,
+    ({ role, currentTerm }) => role === "candidate" && currentTerm === term,
   );
   if (candidates.length === 0) {
-    if (isPlayedByHand(picture.source)) return [strong(say("No leader."))];
-    return [
-      strong(say("No leader.")),
-      plain(say("The first node to time out becomes a candidate.")),
-    ];
+    return isPlayedByHand(picture.source)
+      ? ""
+      : say("The first node to time out becomes a candidate.");
   }
-  return [strong(say("No leader.")), ...electionPieces(candidates, newest, picture, say)];
-}
-
-/** Names the candidates of a term, and counts their votes. The sentence goes on after the term's chip. */
-function electionPieces(
-  candidates: readonly NodePicture[],
-  term: number,
-  picture: Picture,
-  say: Say,
-): readonly SentencePiece[] {
-  const nameOf = nameIn(picture);
-  const names = joined(
-    candidates.map(({ id }) => nameOf(id)),
-    say,
-  );
-  const who =
-    candidates.length === 1
-      ? say("{0} is a candidate in", names)
-      : say("{0} are candidates in", names);
-  const votes = strong(`${allVotesText(candidates, picture, say)}.`);
-  return [plain(who), { kind: "term", term }, plain(say("with")), votes];
+  if (candidates.length > 3)
+    return say("{0} nodes are candidates in term {1}.", candidates.length, term);
+  const names = joined(namesOf(candidates, picture), say);
+  const votes = allVotesText(candidates, picture, say);
+  return candidates.length === 1
+    ? say("{0} is a candidate in term {1} with {2}.", names, term, votes)
+    : say("{0} are candidates in term {1} with {2}.", names, term, votes);
 }
 
 /** `1 and 2 of 3 required votes`, in the order of the candidates. A longer text would wrap the status. */
@@ -343,22 +274,14 @@ function votesText(node: NodePicture, picture: Picture, say: Say): string {
   );
 }
 
-function asidesOf(picture: Picture, leader: NodePicture | undefined, say: Say): string {
+function asidesOf(picture: Picture, leader: NodePicture | undefined, say: Say): readonly string[] {
   const nameOf = nameIn(picture);
-  const down = picture.nodes.filter(({ life }) => life !== "running").map(({ id }) => nameOf(id));
   const configuration = configurationOf(picture);
   const learners = picture.members
     .filter(({ id }) => standingIn(configuration, id) === "learner")
     .map(({ id }) => nameOf(id));
   const lagging = leader === undefined ? [] : laggardsOf(picture, leader, say);
-  const told = [
-    ...(down.length === 0
-      ? []
-      : [
-          down.length === 1
-            ? say("{0} is down", down[0] ?? "")
-            : say("{0} are down", joined(down, say)),
-        ]),
+  return [
     ...(learners.length === 0
       ? []
       : [
@@ -369,7 +292,6 @@ function asidesOf(picture: Picture, leader: NodePicture | undefined, say: Say): 
     ...(lagging.length > 3 ? [say("{0} nodes lag behind", lagging.length)] : lagging),
     ...deafnessOf(picture, leader, say),
   ];
-  return told.length === 0 ? "" : `${told.join("; ")}.`;
 }
 
 /** Names the nodes that lack committed entries. */
@@ -394,10 +316,6 @@ function laggardsOf(picture: Picture, leader: NodePicture, say: Say): readonly s
   });
 }
 
-function strong(text: string): SentencePiece {
-  return { kind: "strong", text };
-}
-
-function plain(text: string): SentencePiece {
-  return { kind: "plain", text };
+function namesOf(nodes: readonly NodePicture[], picture: Picture): readonly string[] {
+  return nodes.map(({ id }) => id).map(nameIn(picture));
 }

@@ -45,6 +45,8 @@ const request = v.variant("kind", [
   v.object({ kind: v.literal("predict"), choice: v.nullable(count) }),
   // Jumps to a beat of the lesson or the tour, from 0.
   v.object({ kind: v.literal("visit"), beat: count }),
+  // Opens a row of the list into its events, or closes it.
+  v.object({ kind: v.literal("openEpisode"), seq: count, isOpen: v.boolean() }),
   // Shows one of the runs.
   v.object({ kind: v.literal("showRun"), id: count }),
   v.object({ kind: v.literal("removeBookmark"), seq: count }),

@@ -111,6 +111,10 @@ export interface Picture extends ReadingAids {
   readonly messages: readonly FlightPicture[];
   /** Events around the moment, oldest first. For a moment in the past, some later events too. */
   readonly events: readonly EventLine[];
+  /** One row for each thing that happened, oldest first. Null if the run is listed event by event. */
+  readonly episodes: readonly EpisodeRow[] | null;
+  /** Null if the run lacks events or breaks rules, so that the fate of an entry is not certain. */
+  readonly entryTally: EntryTally | null;
   /** The event that led to this past moment, even if `events` lacks it. Null live, and while time goes on. */
   readonly event: EventLine | null;
   /** Why the newest event with a line happened. Null while time goes on, and if no rule decided it. */
@@ -326,6 +330,32 @@ export interface MarkPicture {
 
 /** `branch`: a branch continues from here. The page makes these marks itself, from the list of runs. */
 export type MarkPictureKind = Exclude<MarkKind, "test"> | "branch";
+
+/** One thing that happened, as far as it has come at the moment shown. */
+export interface EpisodeRow {
+  /** The moment at which it began. An `openEpisode` request names the row by it. */
+  readonly seq: number;
+  readonly time: Millis;
+  /** The subject of `text`, if that is an entry. */
+  readonly entry?: { readonly text: string; readonly term: Term; readonly isCommitted: boolean };
+  readonly text: string;
+  readonly section: string;
+  /** Its events, if the row is open. */
+  readonly lines?: readonly EventLine[];
+}
+
+/** The submitted entries, counted by what has become of them. */
+export interface EntryTally {
+  readonly commitIndex: LogIndex;
+  /** Null if they cannot be counted. */
+  readonly committed: number | null;
+  readonly waiting: number;
+  /** These cannot be committed with the present nodes, links and leader. */
+  readonly stuck: number;
+  readonly stuckOn: readonly NodeId[];
+  /** These were never committed, and no log has them any more. */
+  readonly lost: number;
+}
 
 export interface EventLine {
   /** How many events have happened, this one included. */

@@ -44,6 +44,7 @@ import {
 } from "../../wording/sentences/index.ts";
 import { stepTexts } from "../../wording/narrator/index.ts";
 import { detailOf } from "./detail.ts";
+import { EpisodeFeed } from "./episode-feed.ts";
 import { EventList } from "./event-list.ts";
 import { findingLines } from "./finding-lines.ts";
 import { FlightFeed } from "./flight-feed.ts";
@@ -95,7 +96,7 @@ export type ShowRun = Extract<PanelRequest, { readonly kind: "showRun" | "visit"
 /** These parts are sent whole when they have changed. */
 type SmallParts = Omit<
   MomentPicture,
-  "timing" | "nodes" | "flights" | "messages" | "events" | "findings"
+  "timing" | "nodes" | "flights" | "messages" | "events" | "episodes" | "entryTally" | "findings"
 >;
 
 const defaultColumns = 40;
@@ -116,6 +117,7 @@ export class PanelSession {
   readonly #flights: FlightFeed;
   readonly #timeline: TimelineFeed;
   readonly #events: EventList;
+  readonly #episodes: EpisodeFeed;
   readonly #prints: PrintFeed;
   readonly #runs: RunList;
   readonly #aids: Aids;
@@ -145,6 +147,13 @@ export class PanelSession {
     this.#flights = new FlightFeed(history, this.#words);
     this.#timeline = new TimelineFeed(history, this.#words);
     this.#events = new EventList(history, this.#words, options.source);
+    this.#episodes = new EpisodeFeed({
+      history,
+      words: this.#words,
+      playhead: this.#playhead,
+      events: this.#events,
+      source: options.source,
+    });
     this.#prints = new PrintFeed(history, this.#words);
     this.#runs = new RunList(history, this.#words);
     const { beats: all = [] } = options;
@@ -269,6 +278,9 @@ export class PanelSession {
         return undefined;
       case "inspect":
         this.#inspected = { kind: "node", node: request.node };
+        return undefined;
+      case "openEpisode":
+        this.#episodes.setOpen(request.seq, request.isOpen);
         return undefined;
       case "choosePrints":
         this.#prints.choose(request.choice);
@@ -454,6 +466,7 @@ export class PanelSession {
       // In the past, the lanes also show messages that were sent later.
       messages: this.#flights.around(time, isPast ? history.count : moment.seq),
       events,
+      ...this.#episodes.whole(),
       findings: findingLines(history.findings, this.#words),
     };
   }
@@ -472,6 +485,7 @@ export class PanelSession {
     return {
       ...this.#told.news(this.#smallParts(moment)),
       ...this.#flights.change(moment, time),
+      ...this.#episodes.change(),
       ...(nodes.length === 0 ? {} : { nodes }),
       ...(timeline === undefined ? {} : { timeline }),
       ...(events.length === 0 ? {} : { events }),

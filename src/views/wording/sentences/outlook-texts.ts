@@ -76,7 +76,7 @@ function textsOf(coming: Coming, words: Words): readonly Outlook[] {
         line("§5.3", say("Nothing, until a client sends a request or a node or link fails.")),
       ];
     case "needsNodes":
-      return [line("§5.1", nodesText(coming.count, words))];
+      return [line("§5.1", namesOrCount(coming.count, words))];
     case "apart":
       return [line("§5.1", say("Nothing: no node can reach a majority until links are healed."))];
     case "final":
@@ -205,7 +205,7 @@ function cutOffTexts(
   return [line("§5.3", text), line("dissertation §6.2", then)];
 }
 
-function nodesText(
+function namesOrCount(
   count: Extract<Coming, { readonly kind: "needsNodes" }>["count"],
   { say }: Words,
 ): string {

@@ -112,3 +112,15 @@ test("the box says what is wrong with an object, and does not take it", async (c
     assert.match(message?.message ?? "", problem);
   }
 });
+
+test("an entry for a paused cluster says so, offers Resume, and is committed after it", async (context) => {
+  const { host, run, stored } = await withLeader(context);
+  await run("raftLab.pauseCluster");
+  const answer = run("raftLab.submitEntry", "x=1");
+  const notice = await until("a notice", () => host.shown.find(({ kind }) => kind === "message"));
+  const text = "The cluster is paused. Your entry waits until you resume it.";
+  assert.deepEqual(notice, { kind: "message", text, choices: ["Resume"] });
+  await run("raftLab.resumeCluster");
+  assert.match(JSON.stringify(await answer), /"index":2/);
+  assert.deepEqual(stored(), ['{"x": 1}']);
+});

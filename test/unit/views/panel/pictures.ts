@@ -78,6 +78,8 @@ export function picture(nodes: readonly NodePicture[], more: Partial<Picture> = 
     timeline: { start: 0, forgotten: 0, end: 0, leaders: [], marks: [], lanes: {} },
     messages: [],
     events: [],
+    episodes: null,
+    entryTally: null,
     event: null,
     reason: null,
     prints: null,

@@ -1,9 +1,11 @@
 import type { PanelModel } from "../../model.ts";
 import { withoutDetails } from "../event-filter.ts";
+import { episodeItems, itemAt, lineItem, type EventListItem } from "../list-items.ts";
 import { listLines, type ListLine } from "../print-list.ts";
 import { canBeDebugged, isOfOwnNodes, type Picture, type Source } from "../../protocol/protocol.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
 import { bareMomentTime } from "../../cluster/moment-time.ts";
+import { drawEpisode, episodeButton } from "./episode-button.ts";
 import { eventRow, type EventRow } from "./event-row.ts";
 import { codicon, html } from "../../drawing/view/html.ts";
 import { PrintSwitch } from "./print-switch.ts";
@@ -11,28 +13,33 @@ import { keepForButton, rove, used } from "../../drawing/view/rove.ts";
 import type { Send, ViewContext, View } from "../../drawing/view/view.ts";
 
 /** The list counts as scrolled to its end if it is at most this many pixels away from it. */
-const endSlack = 30;
+const endSlack = 20;
+
+const anyRow = ":is(.event,.episode)";
 
 /**
- * The list of events, with one line for each. A line between the past and the future marks the
- * shown moment.
+ * The list of what has happened: episodes that open into their events, or else one line for each event. A
+ * line between the past and the future marks the shown moment.
  */
 export class EventsView implements View {
   readonly element = html("div", "events");
+  readonly #head = html("div", "events-head");
   readonly #title = html("h2", "events-title");
   readonly #filter = html("input", "events-filter");
-  readonly #details = html("button", "link-button events-details");
+  readonly #all = html("button", "link-button events-details");
   readonly #toggle = html("button", "tool");
   readonly #list = html("div", "events-list is-following");
   readonly #lines = html("div");
   readonly #now = html("div", "now-line");
   readonly #reason = html("ul", "event-why");
   readonly #none = html("p", "events-none muted");
-  readonly #rows = new Map<number, EventRow & { readonly line: ListLine }>();
+  readonly #rows = new Map<string, EventRow & { readonly item: EventListItem }>();
   readonly #switch: PrintSwitch;
   readonly #send: Send;
   #drawn: {
     readonly events: Picture["events"];
+    readonly episodes: Picture["episodes"];
+    readonly showsDetails: boolean;
     readonly seq: number;
     readonly filter: string;
     readonly event: Picture["event"];
@@ -41,9 +48,11 @@ export class EventsView implements View {
     readonly hasDebugger: boolean;
   } | null = null;
   #last: PanelModel | null = null;
-  #clicked: { readonly seq: number; readonly top: number; readonly hasFocus: boolean } | null =
+  #clicked: { readonly key: string; readonly top: number; readonly hasFocus: boolean } | null =
     null;
-  #wantsDetails = false;
+  /** The episode that the user has opened or closed, until the host has answered. */
+  #toggled: { readonly key: string; readonly isOpen: boolean } | null = null;
+  #wantsAll = false;
   #isAtEnd = true;
   #isLive = true;
   #isSeen = false;
@@ -53,38 +62,26 @@ export class EventsView implements View {
     this.#switch = new PrintSwitch(send, () => this.#redraw());
     this.#filter.type = "search";
     this.#filter.hidden = true;
-    this.#details.hidden = true;
+    this.#all.hidden = true;
     this.#toggle.append(codicon("filter"));
     this.#now.setAttribute("aria-hidden", "true");
     this.#reason.id = "event-why";
-    const head = html(
-      "div",
-      "events-head",
-      this.#title,
-      this.#switch.element,
-      html("span", "grow"),
-    );
-    head.append(this.#details, this.#filter, this.#toggle);
-    this.element.append(head, this.#list, this.#none);
+    this.#head.append(this.#title, this.#switch.element, html("span", "grow"));
+    this.#head.append(this.#all, this.#filter, this.#toggle);
+    this.element.append(this.#head, html("div", "events-body", this.#list, this.#none));
     this.#list.setAttribute("role", "group");
     this.#list.append(this.#lines);
-    this.#list.addEventListener("scroll", () => {
-      this.#isAtEnd = this.#endIsNear();
-      this.#list.classList.toggle("is-following", this.#isAtEnd);
-    });
+    this.#list.addEventListener("scroll", () => this.#noteEnd());
     this.#list.addEventListener("click", ({ target }) => {
-      const row = target instanceof Element ? target.closest("[data-seq]") : null;
-      if (row === null) return;
-      const seq = Number(row.getAttribute("data-seq"));
-      const hasFocus = row === document.activeElement;
-      this.#clicked = { seq, top: row.getBoundingClientRect().top, hasFocus };
-      send({ kind: "seek", seq });
+      const button = target instanceof Element ? target.closest(anyRow) : null;
+      const row = [...this.#rows.values()].find((each) => each.button === button);
+      if (row !== undefined) this.#press(row.item, row.button);
     });
-    rove(this.#list, ".event");
+    rove(this.#list, anyRow);
     this.#listenToFilter();
-    this.#details.addEventListener("keydown", keepForButton);
-    this.#details.addEventListener("click", () => {
-      this.#wantsDetails = !this.#wantsDetails;
+    this.#all.addEventListener("keydown", keepForButton);
+    this.#all.addEventListener("click", () => {
+      this.#wantsAll = !this.#wantsAll;
       this.#drawn = null;
       this.#redraw();
     });
@@ -92,8 +89,8 @@ export class EventsView implements View {
     // update from the host.
     const resized = new ResizeObserver((changes) => {
       this.#isSeen = this.#list.clientHeight > 0;
-      if (this.#drawn === null) this.#redraw();
-      else if (this.#isLive && this.#isAtEnd) this.#toEnd();
+      this.#redraw();
+      if (this.#isLive && this.#isAtEnd) this.#toEnd();
       // If only the lines grew or shrank, the list stays where the user has scrolled it.
       else if (!this.#isLive && changes.some(({ target }) => target === this.#list))
         this.#toMoment();
@@ -102,35 +99,64 @@ export class EventsView implements View {
   }
 
   draw(model: PanelModel): void {
-    const { picture } = model;
-    if (picture === null) return;
+    if (model === this.#last) return;
     this.#last = model;
-    const { events, event, clock, reason, prints } = picture;
-    const filter = this.#filter.value;
+    this.#drawModel(model);
+  }
+
+  #drawModel(model: PanelModel): void {
+    const { picture, showsDetails } = model;
+    if (picture === null) return;
+    const { events, episodes, event, clock, reason, prints } = picture;
+    // The head is the only way to the prints.
+    const hasHead = showsDetails || prints !== null;
+    const filter = hasHead ? this.#filter.value : "";
     this.#switch.draw(model, filter);
     const seq = clock.position === "past" ? clock.seq : Number.POSITIVE_INFINITY;
     const before = this.#drawn;
     const hasDebugger = canBeDebugged(picture.source);
     const isSameList =
-      before?.events === events && before.prints === prints && before.hasDebugger === hasDebugger;
+      before?.events === events &&
+      before.episodes === episodes &&
+      before.prints === prints &&
+      before.hasDebugger === hasDebugger;
     const isSameMoment = before?.seq === seq && before.event === event && before.reason === reason;
-    if (isSameList && isSameMoment && before.filter === filter) return;
+    if (
+      isSameList &&
+      isSameMoment &&
+      before.filter === filter &&
+      before.showsDetails === showsDetails
+    )
+      return;
     const say = sayIn(model.strings);
     this.#drawHead(say);
+    this.#head.toggleAttribute("hidden", !hasHead);
     this.#title.classList.toggle("visually-hidden", prints !== null);
     // A hidden list is drawn as soon as it becomes visible.
     if (!this.#isSeen) return;
-    this.#drawn = { events, seq, filter, event, reason, prints, hasDebugger };
-    // The filter searches the details, too.
-    const listed = this.#wantsDetails || filter !== "" ? events : withoutDetails(picture);
-    const shown = listLines({ ...picture, events: listed }, filter);
-    this.#drawDetailsButton(picture, say);
+    this.#drawn = {
+      events,
+      episodes,
+      showsDetails,
+      seq,
+      filter,
+      event,
+      reason,
+      prints,
+      hasDebugger,
+    };
+    // The filter searches all events.
+    const listsAll = (hasHead && this.#wantsAll) || filter !== "";
+    const shown = itemsOf(picture, listsAll, filter);
+    this.#list.classList.toggle("has-episodes", episodes !== null && !listsAll);
+    this.#drawAllButton(picture, say);
     this.#list.classList.toggle("has-only-prints", prints?.choice.isAlone === true);
     // The rows get their buttons for the debugger when the run has ended.
     if (before?.hasDebugger !== hasDebugger) this.#drawRows([], picture.source, say);
     this.#drawRows(shown, picture.source, say);
     this.#drawMoment(shown, seq);
-    this.#drawReason(reason);
+    this.#drawReason(shown, reason);
+    this.#revealToggled();
     this.#none.hidden = shown.length > 0;
     this.#none.textContent = emptyText(picture, filter, say);
     const hasMoved = before === null || before.seq !== seq;
@@ -140,14 +166,44 @@ export class EventsView implements View {
     this.#scroll((hasMoved && !isKept) || isOtherList, seq);
   }
 
+  #press(item: EventListItem, button: HTMLElement): void {
+    const { key, seq } = item;
+    if (item.kind === "episode") {
+      const isOpen = button.ariaExpanded !== "true";
+      this.#toggled = { key, isOpen };
+      return this.#send({ kind: "openEpisode", seq, isOpen });
+    }
+    const hasFocus = button === document.activeElement;
+    this.#clicked = { key, top: button.getBoundingClientRect().top, hasFocus };
+    this.#send({ kind: "seek", seq });
+  }
+
+  /** An opened row stays under the pointer, unless none of its events would be in sight. */
+  #revealToggled(): void {
+    if (this.#toggled === null) return;
+    const { key, isOpen } = this.#toggled;
+    const button = this.#rows.get(key)?.button;
+    if (button?.ariaExpanded !== String(isOpen)) return;
+    this.#toggled = null;
+    const [row, list] = [button.getBoundingClientRect(), this.#list.getBoundingClientRect()];
+    if (isOpen && row.bottom + row.height / 2 > list.bottom)
+      this.#list.scrollTop += row.top - list.top;
+    this.#noteEnd();
+  }
+
+  #noteEnd(): void {
+    this.#isAtEnd = this.#endIsNear();
+    this.#list.classList.toggle("is-following", this.#isAtEnd);
+  }
+
   #drawHead(say: Say): void {
     if (this.#title.textContent !== "") return;
     this.#title.textContent = say("Events");
     this.#title.title = say(
-      "Heartbeats and other routine events are left out. Step Back and Step Forward move through this list.",
+      "Heartbeats and other routine events are left out. Click an event to go to its moment.",
     );
     this.#list.setAttribute("aria-label", say("Events"));
-    this.#details.title = say("New terms, requests for votes, and each leader's empty entry");
+    this.#all.title = say("One line for each event, in the order of time");
     this.#filter.placeholder = say("Node or text");
     this.#filter.setAttribute("aria-label", say("Filter events by node or text"));
     this.#toggle.title = say("Filter events");
@@ -155,64 +211,74 @@ export class EventsView implements View {
     this.#toggle.setAttribute("aria-expanded", "false");
   }
 
-  #drawDetailsButton({ events, prints }: Picture, say: Say): void {
-    const hasDetails = prints?.choice.isAlone !== true && events.some(({ isDetail }) => isDetail);
-    this.#details.hidden = !hasDetails;
-    const text = this.#wantsDetails ? say("Hide Details") : say("Show Details");
-    if (this.#details.textContent !== text) this.#details.textContent = text;
+  #drawAllButton({ events, episodes, prints }: Picture, say: Say): void {
+    const hasMore = episodes !== null || events.some(({ isDetail }) => isDetail);
+    this.#all.hidden = !hasMore || prints?.choice.isAlone === true;
+    const text = this.#wantsAll ? say("Show Fewer") : say("Show All");
+    if (this.#all.textContent !== text) this.#all.textContent = text;
   }
 
   /** Keeps the rows that stay, so that the focus and the place of the list stay too. */
-  #drawRows(shown: readonly ListLine[], source: Source, say: Say): void {
-    const wanted = new Map(shown.map((line) => [line.seq, line]));
-    for (const [seq, { element, line }] of this.#rows) {
-      if (isSameLine(line, wanted.get(seq))) continue;
+  #drawRows(shown: readonly EventListItem[], source: Source, say: Say): void {
+    const wanted = new Map(shown.map((item) => [item.key, item]));
+    for (const [key, { element, item }] of this.#rows) {
+      if (isSameRow(item, wanted.get(key))) continue;
       element.remove();
-      this.#rows.delete(seq);
+      this.#rows.delete(key);
     }
     let next: HTMLElement | null = null;
-    for (const line of shown.toReversed()) {
-      let row = this.#rows.get(line.seq);
-      if (row === undefined) {
-        row = { ...eventRow(line, source, say, this.#send), line };
-        this.#rows.set(line.seq, row);
-        this.#lines.insertBefore(row.element, next);
-      }
+    for (const item of shown.toReversed()) {
+      const row = this.#rows.get(item.key) ?? { ...this.#newRow(item, source, say), item };
+      this.#rows.set(item.key, row);
+      if (!this.#isBefore(row.element, next)) this.#lines.insertBefore(row.element, next);
+      if (item.kind === "episode") drawEpisode(row.button, item.episode);
       next = row.element;
     }
     const longest = bareMomentTime(source, shown.at(-1)?.time ?? 0).length;
     this.#list.style.setProperty("--time-length", String(longest));
   }
 
-  /** The Tab key leads to this line. While the list has the focus, it stays where it is. */
-  #leadTo(line: ListLine | undefined): void {
-    const row = this.#rows.get(line?.seq ?? -1)?.button;
-    const before = this.#list.querySelector('.event[tabindex="0"]');
+  #isBefore(row: Element, next: Element | null): boolean {
+    let after = row.nextElementSibling;
+    while (after === this.#reason || after === this.#now) after = after.nextElementSibling;
+    return row.parentNode !== null && after === next;
+  }
+
+  #newRow(item: EventListItem, source: Source, say: Say): EventRow {
+    if (item.kind === "line") return eventRow(item.line, source, say, this.#send);
+    const button = episodeButton(item.episode);
+    return { element: button, button, extras: [] };
+  }
+
+  /** The Tab key leads to this row. While the list has the focus, it stays where it is. */
+  #leadTo(item: EventListItem | undefined): void {
+    const row = this.#rows.get(item?.key ?? "")?.button;
+    const before = this.#list.querySelector(`${anyRow}[tabindex="0"]`);
     if (row === before || (before !== null && before === document.activeElement)) return;
     before?.setAttribute("tabindex", "-1");
     row?.setAttribute("tabindex", "0");
   }
 
-  #drawMoment(shown: readonly ListLine[], seq: number): void {
+  #drawMoment(shown: readonly EventListItem[], seq: number): void {
     const isPast = Number.isFinite(seq);
-    const last = shown.findLast((line) => line.seq <= seq);
-    for (const [at, { button, extras }] of this.#rows) {
-      const isNow = isPast && at === last?.seq;
-      button.classList.toggle("is-future", at > seq);
+    const last = isPast ? itemAt(shown, seq) : shown.at(-1);
+    for (const [key, { button, extras, item }] of this.#rows) {
+      const isNow = isPast && key === last?.key;
+      button.classList.toggle("is-future", item.seq > seq);
       button.classList.toggle("is-now", isNow);
       if (isNow) button.setAttribute("aria-current", "true");
       else button.removeAttribute("aria-current");
-      for (const extra of extras) extra.tabIndex = at === last?.seq ? 0 : -1;
+      for (const extra of extras) extra.tabIndex = key === last?.key ? 0 : -1;
     }
     this.#leadTo(last ?? shown.at(-1));
-    const after = shown.find((line) => line.seq > seq);
+    const after = shown[last === undefined ? 0 : shown.indexOf(last) + 1];
     if (!isPast) return this.#now.remove();
-    this.#lines.insertBefore(this.#now, this.#rows.get(after?.seq ?? -1)?.element ?? null);
+    this.#lines.insertBefore(this.#now, this.#rows.get(after?.key ?? "")?.element ?? null);
   }
 
   /** Shows the explanation below its line, which is the last line before the moment. */
-  #drawReason(reason: Picture["reason"]): void {
-    const row = this.#rows.get(reason?.seq ?? -1);
+  #drawReason(shown: readonly EventListItem[], reason: Picture["reason"]): void {
+    const row = this.#rows.get(shown.findLast(({ seq }) => seq === reason?.seq)?.key ?? "");
     this.#lines.querySelector("[aria-describedby]")?.removeAttribute("aria-describedby");
     if (reason === null || row === undefined) return this.#reason.remove();
     const lines = reason.why.map(({ text, section }) =>
@@ -226,9 +292,9 @@ export class EventsView implements View {
   /** Keeps the clicked line under the pointer, even if an explanation above it has disappeared. */
   #keepClicked(): boolean {
     if (this.#clicked === null) return false;
-    const { seq, top, hasFocus } = this.#clicked;
+    const { key, top, hasFocus } = this.#clicked;
     this.#clicked = null;
-    const row = this.#rows.get(seq)?.button;
+    const row = this.#rows.get(key)?.button;
     if (row === undefined) return false;
     this.#list.scrollTop += row.getBoundingClientRect().top - top;
     // A fold has given way to its last print, and the focus went with it.
@@ -263,6 +329,7 @@ export class EventsView implements View {
   }
 
   #toEnd(): void {
+    this.#list.classList.toggle("is-following", true);
     this.#list.scrollTop = this.#list.scrollHeight;
     this.#isAtEnd = true;
   }
@@ -297,14 +364,21 @@ export class EventsView implements View {
   }
 
   #redraw(): void {
-    if (this.#last !== null) this.draw(this.#last);
+    if (this.#last !== null) this.#drawModel(this.#last);
   }
 }
 
+function itemsOf(picture: Picture, listsAll: boolean, filter: string): readonly EventListItem[] {
+  if (picture.episodes !== null && !listsAll) return episodeItems(picture.episodes, picture);
+  const events = listsAll ? picture.events : withoutDetails(picture);
+  return listLines({ ...picture, events }, filter).map((line) => lineItem(line));
+}
+
 /** The same moment may get another line: a fold opens, or a finding about its event comes late. */
-function isSameLine(one: ListLine, other: ListLine | undefined): boolean {
+function isSameRow(one: EventListItem, other: EventListItem | undefined): boolean {
+  if (one.kind === "episode") return other !== undefined;
   const content = (line: ListLine) => ("text" in line ? line.text : line.count);
-  return other !== undefined && content(one) === content(other);
+  return other?.kind === "line" && content(one.line) === content(other.line);
 }
 
 function emptyText({ prints, source }: Picture, filter: string, say: Say): string {

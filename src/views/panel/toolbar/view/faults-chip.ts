@@ -1,8 +1,9 @@
-import { html, type TemplateResult } from "lit";
+import type { TemplateResult } from "lit";
 import type { Say } from "../../../wording/index.ts";
 import { faultsText } from "../../cluster/link-look.ts";
 import { isLive, type Picture } from "../../protocol/protocol.ts";
 import type { ViewContext } from "../../drawing/view/view.ts";
+import { actionChip } from "./status-chip.ts";
 
 const heal = { command: "healEverything", key: "Shift+H" } as const;
 
@@ -14,16 +15,18 @@ export function faultsChip(
 ): readonly TemplateResult[] {
   const text = faultsText(picture, say);
   if (text === "" || !isLive(picture.source) || picture.clock.position !== "live") return [];
-  const { command, key } = heal;
+  const title = `${say("Heal Everything")} (${heal.key})`;
   return [
-    html`<button
-      class="chip heal"
-      data-command=${command}
-      title=${`${say("Heal Everything")} (${key})`}
-      @click=${() => send({ kind: "run", command })}
-    >
-      <i class="codicon codicon-debug-disconnect" aria-hidden="true"></i>${text} ·
-      <b>${say("Heal Everything")}</b>
-    </button>`,
+    actionChip(
+      {
+        look: "heal",
+        icon: "debug-disconnect",
+        state: text,
+        action: say("Heal"),
+        title,
+        command: heal.command,
+      },
+      send,
+    ),
   ];
 }

@@ -49,21 +49,21 @@ test("a leader that is cut off with one other commits nothing, and the others ca
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   assert.equal(
     sentence(picture(nodes(), { cutLinks })),
-    "node1 leads term 4. 3 of 3 submitted entries committed; it is cut off with node2, so it cannot commit anything new. The others can elect another leader.",
+    "node1 leads term 4. 3 entries committed. node1 is cut off with node2, so it cannot commit. The others can elect another leader.",
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: apart(["n1"], ["n2", "n3", "n4", "n5"]) })),
-    /cut off from all other nodes, so it cannot commit anything new\./,
+    /node1 is cut off, so it cannot commit\./,
   );
 });
 
-test("an old leader on the smaller side still believes that it leads, beside the new one", () => {
+test("an old leader on the smaller side is called stale, beside the new one", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4", "n5"]);
   const newer = { currentTerm: 5 };
   const shown = nodes({ n1: leading, n3: { ...leading, ...newer }, n4: newer, n5: newer });
   assert.equal(
     sentence(picture(shown, { cutLinks })),
-    "node3 leads term 5. 3 of 3 submitted entries committed; cannot lose another node. node1 still believes it leads term 4 but is cut off with node2 and cannot commit anything.",
+    "node3 leads term 5. 3 entries committed. node1 is a stale leader of term 4. One crash can stop all commits. node1 is cut off with node2, so it cannot commit.",
   );
 });
 
@@ -71,7 +71,7 @@ test("where no side has a majority nobody can be elected", () => {
   const cutLinks = apart(["n1", "n2"], ["n3", "n4"], ["n5"]);
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /cut off with node2, so it cannot commit anything new\. No other node can reach a majority, so no new leader can be elected\./,
+    /cut off with node2, so it cannot commit\. No other node can reach a majority\./,
   );
   assert.equal(
     sentence(picture(nodes({}), { cutLinks })),
@@ -83,14 +83,14 @@ test("a leader that reaches too few, though the cluster is in one piece, is told
   const cutLinks = cuts("n1-n2", "n1-n3", "n1-n4");
   assert.match(
     sentence(picture(nodes(), { cutLinks })),
-    /; it reaches only 2 of 5 voters, so it cannot commit anything new\. The others can elect/,
+    /node1 reaches only 2 of 5 voters, so it cannot commit\. The others can elect/,
   );
 });
 
 test("a link that is cut one way is told by who hears whom", () => {
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n1>n2") })),
-    /can lose 2 more nodes\. node2 gets no messages from node1, so it will time out\.$/,
+    /can survive 1 crash\. node2 gets no messages from node1, so it will time out\.$/,
   );
   assert.match(
     sentence(picture(nodes(), { cutLinks: cuts("n2>n1") })),
@@ -103,7 +103,7 @@ test("late and lost messages are told by where they are", () => {
   const usual = { min: 0, max: 0 };
   const late = { delay: { min: 300, max: 900 }, loss: 0 };
   const told = (...disturbances: Picture["disturbances"]) =>
-    sentence(picture(nodes(), { disturbances })).replace(/^.*nodes\. ?/, "");
+    sentence(picture(nodes(), { disturbances })).replace(/^.*crashes\. ?/, "");
   assert.equal(
     told({ from: null, to: null, ...late }),
     "Messages on all links: delayed by 300 to 900 ms.",
@@ -145,7 +145,7 @@ test("a link says how it is, each way where the two differ", () => {
 test("a few words say what there is to heal", () => {
   const words = (more: Partial<Picture>) => faultsText(picture(nodes(), more), say);
   assert.equal(words({}), "");
-  assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "partition 2 | 3");
+  assert.equal(words({ cutLinks: apart(["n1", "n2"], ["n3", "n4", "n5"]) }), "Partitioned");
   assert.equal(words({ cutLinks: cuts("n1-n2") }), "1 link cut");
   assert.equal(words({ cutLinks: cuts("n1-n2", "n1>n3") }), "2 links cut");
   const trouble = { from: null, to: null, delay: { min: 5, max: 5 }, loss: 0.5 };
@@ -153,5 +153,18 @@ test("a few words say what there is to heal", () => {
   assert.equal(
     words({ cutLinks: cuts("n1-n2"), disturbances: [{ ...trouble, loss: 0 }] }),
     "1 link cut, slow links",
+  );
+});
+
+test("a cluster in which only the leader reaches the others does not survive every crash", () => {
+  const cutLinks = apart(["n2"], ["n3"], ["n4"], ["n5"]);
+  assert.match(sentence(picture(nodes(), { cutLinks })), /One crash can stop all commits\.$/);
+});
+
+test("a link that loses every message counts as cut", () => {
+  const disturbances = [{ from: null, to: null, delay: { min: 0, max: 0 }, loss: 1 }];
+  assert.match(
+    sentence(picture(nodes(), { disturbances })),
+    /so it cannot commit\..* 100% lost\.$/,
   );
 });

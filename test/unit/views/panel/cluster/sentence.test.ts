@@ -30,7 +30,7 @@ test("it says who leads, what is committed and what can still be lost", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 of 14 submitted entries committed; can lose 2 more nodes.",
+    "node1 leads term 4. 12 entries committed, 2 waiting. The cluster can survive 2 crashes.",
   );
 });
 
@@ -42,7 +42,7 @@ test("it names who is down and who lags", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 12 of 14 submitted entries committed; cannot lose another node. node2 is down; node3 is 6 entries behind.",
+    "node1 leads term 4. 12 entries committed, 2 waiting. node2 is down. One more crash can stop all commits. node3 is 6 entries behind.",
   );
 });
 
@@ -59,7 +59,7 @@ test("without a majority it says that nothing can commit", () => {
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 2 of 3 submitted entries committed; without a majority running, it cannot commit anything new. node2 and node3 are down.",
+    "node1 leads term 4. 2 entries committed, 1 waiting. node2 and node3 are down. Without a majority, nothing can be committed.",
   );
 });
 
@@ -71,7 +71,7 @@ test("the smaller side of a partition is no reserve", () => {
   ]);
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 3 of 3 submitted entries committed; cannot lose another node.",
+    "node1 leads term 4. 3 entries committed. One crash can stop all commits.",
   );
 });
 
@@ -80,7 +80,7 @@ test("what is still on its way is no lag, and a cut link is named as its reason"
   const cutLinks = [{ from: "n3", to: "n1" }];
   assert.equal(
     sentenceText(sentenceOf(picture(nodes, { cutLinks }), say), say),
-    "node1 leads term 4. 12 of 14 submitted entries committed; can lose 1 more node. node3 is 6 entries behind and cannot reach node1.",
+    "node1 leads term 4. 12 entries committed, 2 waiting. One crash can stop all commits. node3 is 6 entries behind and cannot reach node1.",
   );
 });
 
@@ -188,10 +188,7 @@ test("a leader of an older term is told to be stale", () => {
     holding("n2", 2, 1, leading),
     holding("n3", 2, 1, { currentTerm: 4 }),
   ];
-  assert.match(
-    sentence(nodes),
-    /node1 still believes it leads term 3 but cannot commit anything\./,
-  );
+  assert.match(sentence(nodes), /node1 is a stale leader of term 3\./);
   assert.equal(shownRoleText(nodes[0] ?? node("n1"), picture(nodes), say), "leader (stale)");
 });
 
@@ -260,7 +257,7 @@ test("§6: what can be lost is counted by the configuration, and learners are to
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 of 3 submitted entries committed; can lose 1 more node. node4 and node5 are learners.",
+    "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash. node4 and node5 are learners.",
   );
   const whole = picture(nodes);
   const roles = nodes.map((each) => shownRoleText(each, whole, say));
@@ -278,7 +275,7 @@ test("§6: while two configurations are joint a majority of each is needed, and 
   ];
   assert.match(
     sentence(nodes),
-    /cannot lose another node\. The membership is changing: majorities of both the old and the new members are needed\./,
+    /One more crash can stop all commits\. The membership is changing: majorities of both the old and the new members are needed\./,
   );
   const lost = nodes.map((each) =>
     each.id === "n4" ? each : { ...each, life: "crashed" as const },
@@ -314,7 +311,7 @@ test("a node that nobody has taken in is no member, and counts for nothing", () 
   ];
   assert.equal(
     sentence(nodes),
-    "node1 leads term 4. 3 of 3 submitted entries committed; can lose 1 more node.",
+    "node1 leads term 4. 3 entries committed. The cluster can survive 1 crash.",
   );
   const [, , , late = node("n4")] = nodes;
   assert.equal(shownRoleText(late, picture(nodes), say), "not a member");
@@ -338,6 +335,6 @@ test("what a node kept in memory is lost with it, what is on its disk is told as
 test("what an earlier leader has committed counts, but what a later one has is not this leader's entry", () => {
   const withDown = (lastLogTerm: number) =>
     sentence([holding("n1", 3, 1, leading), holding("n2", 3, 3, { life: "crashed", lastLogTerm })]);
-  assert.match(withDown(3), /3 of 3 submitted entries committed/);
-  assert.match(withDown(5), /Committed up to index 3 of 3/);
+  assert.match(withDown(3), / 3 entries committed\./);
+  assert.match(withDown(5), /Committed up to index 3\./);
 });

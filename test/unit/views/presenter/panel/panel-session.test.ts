@@ -334,7 +334,10 @@ test("while one stands in the past the clock stands, and what is new makes the t
   for (const event of events.slice(half)) history.take(event);
   session.tick(1000);
   const change = changeOf(session);
-  assert.deepEqual(new Set(Object.keys(change)), new Set(["clock", "timeline", "rules"]));
+  assert.deepEqual(
+    new Set(Object.keys(change)),
+    new Set(["clock", "episodes", "timeline", "rules"]),
+  );
   assert.equal(change.clock?.seq, 100);
   assert.equal(change.clock?.count, events.length);
   session.goLive();

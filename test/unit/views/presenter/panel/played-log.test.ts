@@ -115,7 +115,8 @@ test("no moment shows a start, a term or an index that no line gives", async () 
   const withoutTerms = ["S1 starts election", "S0 votes for S1", "S1 becomes leader"];
   for (const lines of [[oneOfEtcd], ofStudent, withoutTerms]) {
     const run = await played(...lines);
-    const invented = /started|starts|term 0|up to 0|commit 0|index 0|no entries|No leader\./;
+    const invented =
+      /started|starts|term 0|up to 0|commit 0|index 0|no entries|No submitted|No leader\./;
     for (const text of textsOf(run)) assert.doesNotMatch(text, invented);
     const { lanes } = endOf(run).timeline;
     for (const [first] of Object.values(lanes)) assert.equal(first?.what, "unknown");
@@ -199,7 +200,7 @@ test("nothing is said of majorities if the log may name too few nodes", async ()
   );
   assert.ok(texts.at(-1)?.startsWith("S1 leads term 1.\n"));
   const talk =
-    /majority: \d|majority (?:is|of)|cannot lose|can lose|required votes|\/\d|as soon as|more votes?|nodes up/;
+    /majority: \d|majority (?:is|of)|can stop all|can survive|required votes|\/\d|as soon as|more votes?|nodes up/;
   for (const text of texts) assert.doesNotMatch(text, talk);
 });
 

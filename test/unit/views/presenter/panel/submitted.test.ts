@@ -44,11 +44,11 @@ function twoLeaders() {
 
 test("the panel counts only submitted entries, now and in the past", () => {
   const { cluster, elected, waiting } = twoLeaders();
-  assert.match(textOf(cluster), / 2 of 2 submitted entries committed;.* disk: t\d, 1 submitted$/);
+  assert.match(textOf(cluster), / 2 entries committed\..* disk: t\d, 1 submitted$/);
   cluster.session.seek(waiting);
-  assert.match(textOf(cluster), / 1 of 2 submitted entries committed;/);
+  assert.match(textOf(cluster), / 1 entry committed, 1 waiting\./);
   cluster.session.seek(elected);
-  assert.match(textOf(cluster), /leads term \d with no submitted entries;/);
+  assert.match(textOf(cluster), /leads term \d\. No submitted entries yet\./);
   assert.deepEqual(pictureOf(cluster).logTable.commands, ["no-op"]);
 });
 
@@ -71,8 +71,8 @@ test("of another program the panel gives indexes, unless the program is raftos",
     };
     return textOf(cluster);
   };
-  assert.match(textWith("grpc"), /Committed up to index 4 of 4;.* was: t\d, log up to 2$/);
-  assert.match(textWith("raftos"), /2 of 2 submitted entries committed;/);
+  assert.match(textWith("grpc"), /Committed up to index 4\..* was: t\d, log up to 2$/);
+  assert.match(textWith("raftos"), /2 entries committed\./);
 });
 
 const command: Entry = { kind: "command", term: 1, command: '{"x": 1}' };

@@ -1,0 +1,153 @@
+import { isQuorum, lastIndex, type NodeId, type Term } from "../../../raft/index.ts";
+import type { ClusterView, EventOf, NodeView, TraceEvent } from "../../../trace/index.ts";
+import { lacksMajority } from "../circumstances.ts";
+import { canAsk, canAskQuorum } from "../reach.ts";
+import {
+  groupFrom,
+  including,
+  type ElectionObstacle,
+  type ElectionSeries,
+  type Episode,
+  type TermElection,
+} from "./episode.ts";
+
+/** A node without a majority may stand all night. Its series only counts the elections before these. */
+const maxElections = 12;
+
+/** A candidacy continues the newest series, unless something other than a submit has happened since. */
+export function afterCandidacy(
+  episodes: readonly Episode[],
+  event: EventOf<"roleChanged">,
+): readonly Episode[] {
+  const { node, term } = event;
+  const at = episodes.findLastIndex(({ kind }) => kind !== "entries");
+  const latest = episodes[at];
+  if (latest !== undefined && electionsIn(latest).some((each) => each.term === term)) {
+    return withElection(episodes, term, null, (election) => ({
+      ...including(election, event),
+      candidates: [...election.candidates, node],
+    }));
+  }
+  const election = electionFrom(event);
+  if (latest?.kind === "elections") return episodes.with(at, extended(latest, election));
+  const { seq, time } = election;
+  return [
+    ...episodes,
+    { kind: "elections", seq, time, newest: [election], earlier: 0, earlierObstacles: [] },
+  ];
+}
+
+export function afterVote(
+  episodes: readonly Episode[],
+  event: EventOf<"voted">,
+  view: ClusterView,
+): readonly Episode[] {
+  return withElection(episodes, event.term, event.candidate, (election) => {
+    const votes = new Map(election.votes).set(event.node, event.candidate);
+    return {
+      ...including(election, event),
+      votes,
+      obstacle: electionObstacle({ ...election, votes }, view),
+    };
+  });
+}
+
+/** Adds an event that decides nothing, such as a request for a vote. */
+export function afterElectionEvent(
+  episodes: readonly Episode[],
+  event: TraceEvent,
+  term: Term,
+  candidate: NodeId | null,
+): readonly Episode[] {
+  return withElection(episodes, term, candidate, (election) => including(election, event));
+}
+
+/** The election leaves its series, and becomes an episode of its own. */
+export function afterWin(
+  episodes: readonly Episode[],
+  event: EventOf<"roleChanged">,
+  { id, log }: NodeView,
+): readonly Episode[] {
+  const election = episodes.flatMap(electionsIn).findLast((each) => isOf(each, event.term, id));
+  const won: Episode = {
+    ...(election === undefined ? electionFrom(event) : including(election, event)),
+    kind: "won",
+    winner: id,
+    index: lastIndex(log) + 1,
+  };
+  // Restarted nodes may elect a third candidate in a term whose vote had looked split.
+  const corrected = (other: TermElection) =>
+    other.term === event.term && other.obstacle === "splitVote"
+      ? { ...other, obstacle: null }
+      : other;
+  const others = episodes.flatMap((episode): readonly Episode[] => {
+    if (episode.kind !== "elections") return episode === election ? [] : [episode];
+    const newest = episode.newest.filter((each) => each !== election).map(corrected);
+    const first = episode.earlier > 0 ? episode : newest[0];
+    return first === undefined ? [] : [{ ...episode, seq: first.seq, time: first.time, newest }];
+  });
+  return [...others, won].toSorted((one, other) => one.seq - other.seq);
+}
+
+/** Why none of the candidates can win in this view; null if one can, or if the reason is another. */
+export function electionObstacle(
+  { candidates, votes }: TermElection,
+  view: ClusterView,
+): ElectionObstacle | null {
+  const nodes = candidates.flatMap((id) => view.nodes.get(id) ?? []);
+  const canWin = ({ id, configuration }: NodeView) =>
+    isQuorum(configuration, (voter) =>
+      votes.has(voter) ? votes.get(voter) === id : canAsk({ view }, id, voter),
+    );
+  if (nodes.length === 0 || nodes.some(canWin)) return null;
+  if (nodes.every((node) => lacksMajority(node, view))) return "noMajorityUp";
+  const connected = nodes.filter((node) => canAskQuorum(view, node));
+  if (connected.length === 0) return "noMajorityReached";
+  return connected.length > 1 ? "splitVote" : null;
+}
+
+function electionFrom(event: EventOf<"roleChanged">): TermElection {
+  return {
+    ...groupFrom(event),
+    term: event.term,
+    candidates: [event.node],
+    votes: new Map(),
+    obstacle: null,
+  };
+}
+
+function extended(series: ElectionSeries, election: TermElection): ElectionSeries {
+  const all = [...series.newest, election];
+  const dropped = all.slice(0, -maxElections).map(({ obstacle }) => obstacle);
+  return {
+    ...series,
+    newest: all.slice(-maxElections),
+    earlier: series.earlier + dropped.length,
+    earlierObstacles: [...new Set([...series.earlierObstacles, ...dropped])],
+  };
+}
+
+function electionsIn(episode: Episode): readonly TermElection[] {
+  if (episode.kind === "won") return [episode];
+  return episode.kind === "elections" ? episode.newest : [];
+}
+
+/** The sides of a partition may reach the same term at different times, so the candidate matters too. */
+function isOf(election: TermElection, term: Term, candidate: NodeId | null): boolean {
+  return election.term === term && (candidate === null || election.candidates.includes(candidate));
+}
+
+function withElection(
+  episodes: readonly Episode[],
+  term: Term,
+  candidate: NodeId | null,
+  change: (election: TermElection) => TermElection,
+): readonly Episode[] {
+  const isWanted = (election: TermElection) => isOf(election, term, candidate);
+  const at = episodes.findLastIndex((each) => electionsIn(each).some(isWanted));
+  const episode = episodes[at];
+  if (episode?.kind === "won") return episodes.with(at, { ...episode, ...change(episode) });
+  if (episode?.kind !== "elections") return episodes;
+  const newest = episode.newest.map((each) => (isWanted(each) ? change(each) : each));
+  return episodes.with(at, { ...episode, newest });
+}

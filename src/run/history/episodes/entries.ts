@@ -1,0 +1,112 @@
+import {
+  firstIndexFromTerm,
+  termAt,
+  type Log,
+  type LogIndex,
+  type NodeId,
+} from "../../../raft/index.ts";
+import {
+  leaderIn,
+  type ClusterView,
+  type EventOf,
+  type NodeView,
+  type TraceEvent,
+} from "../../../trace/index.ts";
+import { canAskQuorum } from "../reach.ts";
+import { groupFrom, including, type EntriesEpisode, type Episode } from "./episode.ts";
+
+/** Entries that follow each other faster than a user can click share an episode. */
+const burstMillis = 50;
+
+/** A leader has appended commands. The event before that is their request. */
+export function afterSubmit(
+  episodes: readonly Episode[],
+  event: EventOf<"appended">,
+): readonly Episode[] {
+  const { first, entries, time, seq } = event;
+  const [entry] = entries;
+  if (entry === undefined) return episodes;
+  const end = { last: first + entries.length - 1, lastTime: time };
+  const latest = episodes.at(-1);
+  const follows =
+    latest?.kind === "entries" && latest.entry.term === entry.term && latest.last + 1 === first;
+  if (follows && time - latest.lastTime < burstMillis) {
+    return episodes.with(episodes.length - 1, { ...including(latest, event), ...end });
+  }
+  const group = { ...groupFrom(event), moments: [seq, seq + 1] };
+  return [
+    ...episodes,
+    { ...group, kind: "entries", entry, first, ...end, committed: 0, isSuperseded: false },
+  ];
+}
+
+/** Notes a commit. Index and term identify an entry (§5.3), and terms never decrease along a log. */
+export function afterCommit(
+  episodes: readonly Episode[],
+  { log, commitIndex }: NodeView,
+): readonly Episode[] {
+  return episodes.map((episode) => {
+    if (episode.kind !== "entries" || episode.isSuperseded || uncommittedIn(episode) === 0)
+      return episode;
+    const held = Math.min(heldIn(log, episode), commitIndex - episode.first + 1);
+    const isSuperseded = (termAt(log, commitIndex) ?? 0) > episode.entry.term;
+    return { ...episode, committed: Math.max(episode.committed, held), isSuperseded };
+  });
+}
+
+/** Adds an event to the episodes of the entries that `log` has from one index to another. */
+export function afterLogEvent(
+  episodes: readonly Episode[],
+  event: TraceEvent,
+  log: Log,
+  from: LogIndex,
+  to: LogIndex,
+): readonly Episode[] {
+  return episodes.map((episode) => {
+    if (episode.kind === "won") {
+      const { index, term } = episode;
+      return from <= index && index <= to && termAt(log, index) === term
+        ? including(episode, event)
+        : episode;
+    }
+    if (episode.kind !== "entries" || episode.last < from || episode.first > to) return episode;
+    return termAt(log, Math.max(from, episode.first)) === episode.entry.term
+      ? including(episode, event)
+      : episode;
+  });
+}
+
+export function uncommittedIn({ first, last, committed }: EntriesEpisode): number {
+  return last - first + 1 - committed;
+}
+
+/** The uncommitted entries of an episode that are still in some log. */
+export interface PendingEntries {
+  readonly count: number;
+  /** The nodes that have at least the first of them. */
+  readonly holders: readonly NodeId[];
+  /** They cannot be committed with these nodes, these links and this leader. */
+  readonly isStuck: boolean;
+}
+
+export function pendingIn(episode: EntriesEpisode, view: ClusterView): PendingEntries | undefined {
+  if (uncommittedIn(episode) === 0) return undefined;
+  const countOn = ({ log }: NodeView) => heldIn(log, episode) - episode.committed;
+  const holders = [...view.nodes.values()].filter((node) => countOn(node) > 0);
+  if (holders.length === 0) return undefined;
+  const leader = leaderIn(view);
+  const isPassedOver =
+    leader !== undefined && leader.currentTerm > episode.entry.term && !holders.includes(leader);
+  const isCutOff = !holders.some((node) => canAskQuorum(view, node));
+  return {
+    count: Math.max(...holders.map(countOn)),
+    holders: holders.map(({ id }) => id),
+    isStuck: episode.isSuperseded || isPassedOver || isCutOff,
+  };
+}
+
+/** How many entries of the episode a log has, from the first on. */
+function heldIn(log: Log, { entry, first, last }: EntriesEpisode): number {
+  const end = Math.min(last, firstIndexFromTerm(log, entry.term + 1) - 1);
+  return termAt(log, end) === entry.term ? Math.max(0, end - first + 1) : 0;
+}

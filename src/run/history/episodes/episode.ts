@@ -1,0 +1,87 @@
+import type { Entry, LogIndex, Millis, NodeId, Term } from "../../../raft/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+
+/** One thing that happened, such as an election, with the events that belong to it. */
+export type Episode =
+  | EntriesEpisode
+  | WonElection
+  | ElectionSeries
+  | RestartEpisode
+  | SimpleEpisode;
+
+export interface EventGroup {
+  /** The moment after the first event. No two episodes have the same. */
+  readonly seq: number;
+  readonly time: Millis;
+  /** The moments after the newest events, in order. */
+  readonly moments: readonly number[];
+}
+
+/** A leader has appended a client's entry, or several in quick succession. */
+export interface EntriesEpisode extends EventGroup {
+  readonly kind: "entries";
+  /** The entry at `first`. The others have the same term. */
+  readonly entry: Entry;
+  readonly first: LogIndex;
+  readonly last: LogIndex;
+  readonly lastTime: Millis;
+  /** How many of the entries are committed. */
+  readonly committed: number;
+  /** An entry of a newer term is committed, so no more of these can be. */
+  readonly isSuperseded: boolean;
+}
+
+export type ElectionObstacle = "noMajorityUp" | "noMajorityReached" | "splitVote";
+
+/** The candidates of one term, and their votes. */
+export interface TermElection extends EventGroup {
+  readonly term: Term;
+  readonly candidates: readonly NodeId[];
+  /** The candidate of each node that has voted. */
+  readonly votes: ReadonlyMap<NodeId, NodeId>;
+  /** Why no candidate could win at the last vote; null if one could. */
+  readonly obstacle: ElectionObstacle | null;
+}
+
+export interface WonElection extends TermElection {
+  readonly kind: "won";
+  readonly winner: NodeId;
+  /** Where the winner's no-op is. */
+  readonly index: LogIndex;
+}
+
+/** Elections that nobody has won so far. */
+export interface ElectionSeries extends Omit<EventGroup, "moments"> {
+  readonly kind: "elections";
+  readonly newest: readonly TermElection[];
+  /** How many came before `newest`, and their different obstacles. */
+  readonly earlier: number;
+  readonly earlierObstacles: readonly (ElectionObstacle | null)[];
+}
+
+export interface RestartEpisode extends EventGroup {
+  readonly kind: "restart";
+  readonly node: NodeId;
+  /** The last entry that was committed when the node restarted. */
+  readonly target: { readonly index: LogIndex; readonly term: Term };
+  readonly log: "complete" | "behind" | "caughtUp";
+  /** The node has applied the target, or is down again. */
+  readonly isOver: boolean;
+}
+
+/** One event, or several of one kind that came together, such as the cuts of both directions of a link. */
+export interface SimpleEpisode extends EventGroup {
+  readonly kind: "simple";
+  readonly eventKind: TraceEvent["kind"];
+}
+
+/** An episode refers to at most this many events. An election among 25 nodes has fewer. */
+export const maxEpisodeEvents = 200;
+
+export function groupFrom({ seq, time }: TraceEvent): EventGroup {
+  return { seq: seq + 1, time, moments: [seq + 1] };
+}
+
+export function including<Group extends EventGroup>(group: Group, { seq }: TraceEvent): Group {
+  return { ...group, moments: [...group.moments.slice(1 - maxEpisodeEvents), seq + 1] };
+}

@@ -1,0 +1,187 @@
+import {
+  unborn,
+  type ClusterEvent,
+  type ClusterView,
+  type EventOf,
+  type NodeEvent,
+  type NodeView,
+  type TraceEvent,
+} from "../../../trace/index.ts";
+import { afterCandidacy, afterElectionEvent, afterVote, afterWin } from "./elections.ts";
+import { afterCommit, afterLogEvent, afterSubmit, pendingIn } from "./entries.ts";
+import { groupFrom, including, maxEpisodeEvents, type Episode } from "./episode.ts";
+import { afterCatchUp, restartFrom } from "./restarts.ts";
+
+/**
+ * The newest episodes at one moment. The value never changes, so it knows nothing of later events. Episodes
+ * need every event, and are true only of nodes that keep Raft's rules.
+ */
+export interface Episodes {
+  /** Oldest first. */
+  readonly list: readonly Episode[];
+  readonly view: ClusterView;
+  /** The node with the highest commit index ever, as it was then. A restart makes a node forget that index. */
+  readonly furthest: NodeView;
+}
+
+/** Older episodes stay only while a log has uncommitted entries of theirs. */
+const maxEpisodes = 60;
+/** The events of one command come within this time. */
+const togetherMillis = 100;
+
+export function episodesFrom(view: ClusterView): Episodes {
+  return { list: [], view, furthest: [...view.nodes.values()].reduce(further, unborn("")) };
+}
+
+/** `view` is the one after the event. After a heartbeat, the result is the same object. */
+export function episodesAfter(before: Episodes, event: TraceEvent, view: ClusterView): Episodes {
+  const node = event.node === null ? undefined : view.nodes.get(event.node);
+  const all =
+    event.node === null
+      ? afterClusterEvent(before.list, event)
+      : afterNodeEvent(before, event, node ?? unborn(event.node), view);
+  if (all === before.list && view === before.view) return before;
+  const list = all.length > before.list.length ? withoutOldest(all, view) : all;
+  return { list, view, furthest: further(before.furthest, node) };
+}
+
+function further(one: NodeView, other: NodeView | undefined): NodeView {
+  return other !== undefined && other.commitIndex > one.commitIndex ? other : one;
+}
+
+function withoutOldest(list: readonly Episode[], view: ClusterView): readonly Episode[] {
+  const isPending = (episode: Episode) =>
+    episode.kind === "entries" && pendingIn(episode, view) !== undefined;
+  return list.filter((episode, at) => at >= list.length - maxEpisodes || isPending(episode));
+}
+
+function afterNodeEvent(
+  before: Episodes,
+  event: NodeEvent,
+  node: NodeView,
+  view: ClusterView,
+): readonly Episode[] {
+  const { list, furthest } = before;
+  const old = before.view.nodes.get(node.id);
+  switch (event.kind) {
+    case "started":
+      return old === undefined
+        ? joining(list, event, Infinity)
+        : [...list, restartFrom(event, node, furthest)];
+    case "crashed":
+    case "failed":
+      return adding(afterCatchUp(list, event, node), event);
+    case "roleChanged":
+      if (event.role === "candidate") return afterCandidacy(list, event);
+      if (event.role === "leader") return afterWin(list, event, node);
+      return old?.role === "leader"
+        ? adding(list, event)
+        : afterElectionEvent(list, event, event.term, null);
+    case "voted":
+      return afterVote(list, event, view);
+    case "termChanged":
+      return afterElectionEvent(list, event, event.term, null);
+    case "sent":
+      return afterSent(list, event, node);
+    case "appended":
+    case "applied": {
+      const { kind, first, entries } = event;
+      if (kind === "appended" && node.role === "leader" && entries[0]?.kind === "command")
+        return afterSubmit(list, event);
+      return afterLogEvent(
+        afterCatchUp(list, event, node),
+        event,
+        node.log,
+        first,
+        first + entries.length - 1,
+      );
+    }
+    case "committed": {
+      const decided = event.index > furthest.commitIndex ? afterCommit(list, node) : list;
+      const from = (old?.commitIndex ?? 0) + 1;
+      return afterLogEvent(afterCatchUp(decided, event, node), event, node.log, from, event.index);
+    }
+    case "truncated":
+      return afterLogEvent(
+        afterCatchUp(list, event, node),
+        event,
+        (old ?? node).log,
+        event.from,
+        Infinity,
+      );
+    case "compacted":
+    case "restored":
+      return afterCatchUp(list, event, node);
+    case "answered": {
+      const { answer, isFollowed } = event;
+      if (answer.kind === "committed")
+        return afterLogEvent(list, event, node.log, answer.index, answer.index);
+      return answer.kind === "superseded" || isFollowed === true ? list : joining(list, event);
+    }
+    case "snapshotTaken":
+      return event.action === null ? list : adding(list, event);
+    case "transferEnded":
+      return event.outcome.kind === "steppedDown" ? list : adding(list, event);
+    case "noticed":
+      // Files lag after every crash.
+      return event.notice.kind === "fileCompleted" ? list : adding(list, event);
+    case "crashPlanned":
+    case "transferRequested":
+    case "membershipRequested":
+    case "membershipEnded":
+      return adding(list, event);
+    default:
+      return list;
+  }
+}
+
+function afterSent(
+  list: readonly Episode[],
+  event: EventOf<"sent">,
+  node: NodeView,
+): readonly Episode[] {
+  const { message } = event;
+  if (message.kind === "RequestVote")
+    return afterElectionEvent(list, event, message.term, message.from);
+  if (message.kind === "RequestVoteReply" && !message.voteGranted)
+    return afterElectionEvent(list, event, message.term, message.to);
+  const isMismatch = message.kind === "AppendEntriesReply" && !message.outcome.success;
+  return isMismatch ? afterCatchUp(list, event, node) : list;
+}
+
+function afterClusterEvent(list: readonly Episode[], event: ClusterEvent): readonly Episode[] {
+  switch (event.kind) {
+    case "linkCut":
+    case "linkHealed":
+    case "disturbed":
+    case "refused":
+      return joining(list, event);
+    case "dropped":
+    case "duplicated":
+      return event.action === undefined ? list : adding(list, event);
+    case "partitioned":
+    case "allHealed":
+    case "delayed":
+    case "nodeAdded":
+    case "nodeRemoved":
+      return adding(list, event);
+    default:
+      return list;
+  }
+}
+
+function adding(list: readonly Episode[], event: TraceEvent): readonly Episode[] {
+  return [...list, { ...groupFrom(event), kind: "simple", eventKind: event.kind }];
+}
+
+/** Adds the event to the newest episode, if that has just begun with an event of the same kind. */
+function joining(
+  list: readonly Episode[],
+  event: TraceEvent,
+  withinMillis = togetherMillis,
+): readonly Episode[] {
+  const latest = list.at(-1);
+  if (latest?.kind !== "simple" || latest.eventKind !== event.kind) return adding(list, event);
+  const fits = event.time - latest.time < withinMillis && latest.moments.length < maxEpisodeEvents;
+  return fits ? list.with(list.length - 1, including(latest, event)) : adding(list, event);
+}

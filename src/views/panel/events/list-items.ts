@@ -1,0 +1,50 @@
+import type { EpisodeRow, EventLine, Picture } from "../protocol/protocol.ts";
+import type { ListLine } from "./print-list.ts";
+
+/** A row of the list. An event may belong to several episodes, so its moment alone is no key. */
+export type EventListItem = {
+  readonly key: string;
+  readonly seq: number;
+  readonly time: number;
+} & (
+  | { readonly kind: "episode"; readonly episode: EpisodeRow }
+  | { readonly kind: "line"; readonly line: ListLine }
+);
+
+export function lineItem(line: ListLine, episode?: EpisodeRow): EventListItem {
+  const { seq, time } = line;
+  return { kind: "line", key: `${episode?.seq ?? ""}/${seq}`, seq, time, line };
+}
+
+/** The episodes, with the lines of those that are open. The event of the moment and the explained one are always listed. */
+export function episodeItems(
+  episodes: readonly EpisodeRow[],
+  { events, event, reason }: Pick<Picture, "events" | "event" | "reason">,
+): readonly EventListItem[] {
+  const items = episodes.flatMap((episode): readonly EventListItem[] => {
+    const { seq, time, lines = [] } = episode;
+    return [
+      { kind: "episode", key: String(seq), seq, time, episode },
+      ...lines.map((line) => lineItem(line, episode)),
+    ];
+  });
+  const explained = events.find(({ seq }) => seq === reason?.seq) ?? null;
+  return withLine(withLine(items, explained), event);
+}
+
+/** The newest item up to a moment. Episodes overlap, so it need not be the last of those. */
+export function itemAt(items: readonly EventListItem[], seq: number): EventListItem | undefined {
+  let newest: EventListItem | undefined;
+  for (const item of items) if (item.seq <= seq && item.seq >= (newest?.seq ?? 0)) newest = item;
+  return newest;
+}
+
+function withLine(
+  items: readonly EventListItem[],
+  line: EventLine | null,
+): readonly EventListItem[] {
+  if (line === null) return items;
+  const before = itemAt(items, line.seq);
+  if (before?.kind === "line" && before.seq === line.seq) return items;
+  return items.toSpliced(before === undefined ? 0 : items.indexOf(before) + 1, 0, lineItem(line));
+}

@@ -1,0 +1,42 @@
+import { html as template, nothing, render } from "lit";
+import { termClass } from "../../../frame/view/index.ts";
+import { bareTimeText } from "../../../wording/index.ts";
+import { html } from "../../drawing/view/html.ts";
+import type { EpisodeRow } from "../../protocol/protocol.ts";
+
+/** The row of an episode. It stays the same element while its words change, and so keeps the focus. */
+export function episodeButton({ seq }: EpisodeRow): HTMLElement {
+  const button = html("div", "episode");
+  button.setAttribute("role", "button");
+  button.tabIndex = -1;
+  button.dataset["episode"] = String(seq);
+  return button;
+}
+
+export function drawEpisode(
+  button: HTMLElement,
+  { time, entry, text, section, lines }: EpisodeRow,
+): void {
+  const isOpen = lines !== undefined;
+  const title = entry === undefined ? text : `${entry.text} ${text}`;
+  if (button.ariaExpanded !== String(isOpen)) button.ariaExpanded = String(isOpen);
+  if (button.title !== title) button.title = title;
+  const chip =
+    entry === undefined
+      ? nothing
+      : template`<span class="episode-entry ${termClass(entry.term)} ${entry.isCommitted ? "is-committed" : ""}">${entry.text}</span>`;
+  render(
+    template`<span class="episode-time">${minutesText(time)}</span> ${chip}
+      <span class="episode-text">${text}</span> <span class="event-section">${section}</span>
+      <i class="codicon codicon-${isOpen ? "chevron-down" : "chevron-right"}" aria-hidden="true"></i>`,
+    button,
+  );
+}
+
+/** `0:07`, `12:30`. */
+function minutesText(time: number): string {
+  const seconds = Math.floor(time / 1000);
+  return seconds < 60
+    ? `0:${String(seconds).padStart(2, "0")}`
+    : bareTimeText(seconds * 1000, 1000);
+}

@@ -1,0 +1,39 @@
+import { html, type TemplateResult } from "lit";
+import type { Send } from "../../drawing/view/view.ts";
+import type { PanelCommand } from "../../protocol/protocol.ts";
+
+interface ActionChip {
+  readonly look: "past" | "heal" | "paused";
+  readonly icon: string;
+  readonly state: string;
+  readonly action: string;
+  readonly title?: string;
+  readonly command: PanelCommand;
+}
+
+/** A button that names a state and the way out of it: `Paused · Resume`. */
+export function actionChip(
+  { look, icon, state, action, title = action, command }: ActionChip,
+  send: Send,
+): TemplateResult {
+  const words = html`<span class="chip-state"><span>${state}</span> · </span><b>${action}</b>`;
+  return html`<button
+    class="chip ${look}"
+    data-command=${command}
+    title=${title}
+    @click=${() => send({ kind: "run", command })}
+  >
+    ${chipContent(icon, words)}
+  </button>`;
+}
+
+/** A narrow header hides the words of a chip, and keeps its icon. */
+export function chipContent(
+  icon: string,
+  words: string | TemplateResult,
+): readonly TemplateResult[] {
+  return [
+    html`<i class="codicon codicon-${icon}" aria-hidden="true"></i>`,
+    html`<span class="chip-words">${words}</span>`,
+  ];
+}

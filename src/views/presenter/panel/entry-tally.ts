@@ -1,0 +1,32 @@
+import { submittedCount } from "../../../cluster/index.ts";
+import { termAt } from "../../../raft/index.ts";
+import { pendingIn, type Episodes } from "../../../run/history/index.ts";
+import type { ClusterView, Replacement } from "../../../trace/index.ts";
+import type { EntryTally } from "../../panel/index.ts";
+
+/** Counts the submitted entries by what has become of them. */
+export function entryTally({ list, view, furthest }: Episodes, lost: number): EntryTally {
+  const pending = list.flatMap((episode) =>
+    episode.kind === "entries" ? (pendingIn(episode, view) ?? []) : [],
+  );
+  const sum = (some: typeof pending) => some.reduce((all, { count }) => all + count, 0);
+  const stuck = pending.filter(({ isStuck }) => isStuck);
+  return {
+    commitIndex: furthest.commitIndex,
+    committed: submittedCount(furthest.log, furthest.commitIndex),
+    waiting: sum(pending) - sum(stuck),
+    stuck: sum(stuck),
+    stuckOn: [...new Set(stuck.flatMap(({ holders }) => holders))],
+    lost,
+  };
+}
+
+/** An entry is lost when the last node has deleted it, unless its client had sent it to a newer leader. */
+export function lostCount(replacements: readonly Replacement[], view: ClusterView): number {
+  const nodes = [...view.nodes.values()];
+  const lost = replacements
+    .filter(({ fate }) => fate === "neverCommitted")
+    .flatMap(({ commands }) => commands)
+    .filter(({ index, entry }) => nodes.every(({ log }) => termAt(log, index) !== entry.term));
+  return new Set(lost.map(({ index, entry }) => `${index} ${entry.term}`)).size;
+}

@@ -1,0 +1,146 @@
+import { maxEpisodeEvents, type Episodes, type History } from "../../../run/history/index.ts";
+import type { Replacement } from "../../../trace/index.ts";
+import type { EntryTally, EpisodeRow, Picture, Source } from "../../panel/index.ts";
+import type { Words } from "../../wording/sentences/index.ts";
+import { entryTally, lostCount } from "./entry-tally.ts";
+import { episodeRows, type FormattedEpisode } from "./episode-rows.ts";
+import { foldsDetails } from "./event-details.ts";
+import type { EventList } from "./event-list.ts";
+import type { Playhead } from "./playhead.ts";
+import { Remembered } from "./remembered.ts";
+
+type EpisodeParts = Pick<Picture, "episodes" | "entryTally">;
+
+interface EpisodeFeedOptions {
+  readonly history: History;
+  readonly words: Words;
+  readonly playhead: Playhead;
+  readonly events: EventList;
+  readonly source: () => Source;
+}
+
+/** Far in the past, the later rows are those of this many events. */
+const eventsAhead = 500;
+
+/** What has happened up to the moment that one panel shows: as rows, and as a count of the entries. */
+export class EpisodeFeed {
+  readonly #options: EpisodeFeedOptions;
+  readonly #told = new Remembered<EpisodeParts>();
+  /** The rows that the user has opened. */
+  readonly #opened = new Set<number>();
+  /** At this moment, the user has closed the row that had opened by itself. */
+  #closedAt: number | undefined;
+  /** The row that has opened by itself, because it has the event of the moment. */
+  #current: number | undefined;
+  /** All that the last parts depend on. Heartbeats change none of it. */
+  #inputs: readonly unknown[] = [];
+  #lost:
+    | { readonly upTo: Replacement | undefined; readonly of: number; readonly count: number }
+    | undefined;
+
+  constructor(options: EpisodeFeedOptions) {
+    this.#options = options;
+  }
+
+  setOpen(seq: number, isOpen: boolean): void {
+    if (isOpen) this.#opened.add(seq);
+    else this.#opened.delete(seq);
+    if (!isOpen && seq === this.#current) this.#closedAt = this.#options.playhead.seq;
+    this.#inputs = [];
+  }
+
+  whole(): EpisodeParts {
+    this.#inputs = this.#inputsNow();
+    return this.#told.tell(this.#parts());
+  }
+
+  change(): Partial<EpisodeParts> {
+    const inputs = this.#inputsNow();
+    if (inputs.every((input, at) => input === this.#inputs[at])) return {};
+    this.#inputs = inputs;
+    return this.#told.news(this.#parts());
+  }
+
+  #inputsNow(): readonly unknown[] {
+    const { history, playhead } = this.#options;
+    const { isPast, isPlaying, seq } = playhead;
+    return [
+      history.episodesAt(history.count),
+      history.start.seq,
+      history.findings.length,
+      isPast && seq,
+      isPlaying,
+    ];
+  }
+
+  #parts(): EpisodeParts {
+    const { history, playhead } = this.#options;
+    const source = this.#options.source();
+    const hasAllEvents = !source.isObserved && !history.isObserved;
+    const keepsRules = source.without.length === 0 && history.findings.length === 0;
+    if (!hasAllEvents || !keepsRules) return { episodes: null, entryTally: null };
+    const now = history.episodesAt(playhead.seq);
+    return {
+      episodes: foldsDetails(source) ? this.#rows(now) : null,
+      entryTally: this.#tally(now),
+    };
+  }
+
+  #tally(now: Episodes): EntryTally {
+    const { history, playhead } = this.#options;
+    const replacements = history.replacedBetween(0, playhead.seq);
+    const [upTo, of] = [replacements.at(-1), replacements.length];
+    if (this.#lost?.of !== of || this.#lost.upTo !== upTo) {
+      this.#lost = { upTo, of, count: lostCount(replacements, now.view) };
+    }
+    return entryTally(now, this.#lost.count);
+  }
+
+  #rows(now: Episodes): readonly EpisodeRow[] {
+    const { playhead, events } = this.#options;
+    const { seq, isPast, isPlaying } = playhead;
+    const begun = this.#formatted(now, seq);
+    const later = isPast ? this.#laterRows(now) : [];
+    const coming = later.filter((row) => row.seq > seq).map((row) => this.#withoutOutcome(row));
+    const rows = [...begun, ...coming];
+    const newest = isPast && !isPlaying && seq !== this.#closedAt ? events.newest(seq) : undefined;
+    const holding =
+      newest === undefined ? [] : rows.filter(({ moments }) => moments.includes(newest));
+    this.#current = (holding.find((row) => this.#opened.has(row.seq)) ?? holding.at(-1))?.seq;
+    return rows.map(({ moments, ...row }) => {
+      if (row.seq !== this.#current && !this.#opened.has(row.seq)) return row;
+      // The user can travel to the later events of a row, too.
+      const all = later.find((each) => each.moments.includes(row.seq))?.moments ?? [];
+      const listed = [
+        ...moments.filter((each) => each <= seq).slice(-maxEpisodeEvents),
+        ...(row.seq > seq ? moments : all).filter((each) => each > seq).slice(0, maxEpisodeEvents),
+      ];
+      return { ...row, lines: listed.flatMap((each) => events.at(each) ?? []) };
+    });
+  }
+
+  #laterRows({ list }: Episodes): readonly FormattedEpisode[] {
+    const { history, playhead } = this.#options;
+    const newest = history.episodesAt(history.count);
+    const reachesBack = newest.list.some(({ seq }) => seq === list.at(-1)?.seq);
+    const seq = reachesBack ? history.count : playhead.seq + eventsAhead;
+    return this.#formatted(history.episodesAt(seq), seq);
+  }
+
+  /** An entry that comes after the shown moment must not look committed. */
+  #withoutOutcome(row: FormattedEpisode): FormattedEpisode {
+    const { say } = this.#options.words;
+    if (row.entry === undefined) return row;
+    return { ...row, entry: { ...row.entry, isCommitted: false }, text: say("is submitted") };
+  }
+
+  #formatted({ list, view }: Episodes, seq: number): readonly FormattedEpisode[] {
+    const { history, words } = this.#options;
+    const context = { history, words, view, replacements: history.replacedBetween(0, seq) };
+    const oldest = history.start.seq;
+    return list
+      .flatMap((episode) => episodeRows(episode, context))
+      .filter(({ moments }) => (moments.at(-1) ?? 0) > oldest)
+      .toSorted((one, other) => one.seq - other.seq);
+  }
+}

@@ -1,0 +1,281 @@
+import { shortened } from "../../../cluster/index.ts";
+import { isJoint, majorityOf, unreachable, type NodeId } from "../../../raft/index.ts";
+import {
+  electionObstacle,
+  holdsCommitted,
+  pendingIn,
+  uncommittedIn,
+  type ElectionObstacle,
+  type ElectionSeries,
+  type EntriesEpisode,
+  type Episode,
+  type EventGroup,
+  type History,
+  type PendingEntries,
+  type RestartEpisode,
+  type TermElection,
+  type WonElection,
+} from "../../../run/history/index.ts";
+import {
+  leaderIn,
+  linkName,
+  type ClusterView,
+  type Replacement,
+  type TraceEvent,
+} from "../../../trace/index.ts";
+import type { EpisodeRow } from "../../panel/index.ts";
+import { namesOrCount, type Say } from "../../wording/index.ts";
+import { entryText, type Words } from "../../wording/sentences/index.ts";
+import { eventLineText } from "./event-line.ts";
+import { isOfLinks } from "./link-lines.ts";
+
+export type FormattedEpisode = Omit<EpisodeRow, "lines"> & EventGroup;
+
+/** The moment for which episodes are put into words. */
+export interface EpisodeContext {
+  readonly history: History;
+  readonly words: Words;
+  readonly view: ClusterView;
+  readonly replacements: readonly Replacement[];
+}
+
+const maxChipLength = 16;
+
+/** The row of an episode. An election that may still be won has a row apart from its series. */
+export function episodeRows(
+  episode: Episode,
+  context: EpisodeContext,
+): readonly FormattedEpisode[] {
+  const { words, history } = context;
+  switch (episode.kind) {
+    case "entries": {
+      const { entry, committed } = episode;
+      const text = shortened(entryText(entry, words), maxChipLength);
+      const chip = { text, term: entry.term, isCommitted: committed > 0 };
+      return [{ ...row(episode, entriesText(episode, context), "§5.3"), entry: chip }];
+    }
+    case "won":
+      return [row(episode, wonText(episode, words), "§5.2")];
+    case "elections":
+      return seriesRows(episode, context);
+    case "restart":
+      return [row(episode, restartText(episode, words), "§5.5")];
+    case "simple": {
+      const [first, ...others] = episode.moments.flatMap((seq) => history.eventBefore(seq) ?? []);
+      return first === undefined ? [] : [row(episode, simpleText(first, others, context), "")];
+    }
+    default:
+      return unreachable(episode);
+  }
+}
+
+function row({ seq, time, moments }: EventGroup, text: string, section: string): FormattedEpisode {
+  return { seq, time, moments, text, section };
+}
+
+function named(nodes: readonly NodeId[], { nameOf, say }: Words): string {
+  return namesOrCount(nodes.map(nameOf), say);
+}
+
+/** The words after the chip of the first entry. */
+function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
+  const { view, words } = context;
+  const { say } = words;
+  const { first, last, entry, committed } = episode;
+  const pending = pendingIn(episode, view);
+  if (last > first) return burstText(episode, pending, words);
+  if (pending !== undefined) return pendingText(pending, episode, context);
+  if (committed === 0) return goneText(episode, context);
+  const nodes = [...view.nodes.values()];
+  const copies = nodes.filter(({ log }) =>
+    holdsCommitted(log, { index: first, term: entry.term }),
+  ).length;
+  return copies === nodes.length
+    ? say("is committed, on all nodes")
+    : say("is committed, on {0} of {1} nodes", copies, nodes.length);
+}
+
+function pendingText(
+  { holders, isStuck }: PendingEntries,
+  { entry }: EntriesEpisode,
+  { view, words }: EpisodeContext,
+): string {
+  const { say } = words;
+  const where = named(holders, words);
+  if (isStuck) return say("is stuck on {0}", where);
+  const leader = leaderIn(view);
+  // Copies commit only an entry of the leader's own term (§5.4.2).
+  if (leader?.currentTerm === entry.term && !isJoint(leader.configuration)) {
+    const { voters } = leader.configuration;
+    const missing = majorityOf(voters.length) - holders.filter((id) => voters.includes(id)).length;
+    if (missing === 1) return say("is on {0}, and needs 1 more copy", where);
+    if (missing > 1) return say("is on {0}, and needs {1} more copies", where, missing);
+  }
+  return say("is on {0}, not committed yet", where);
+}
+
+function goneText(
+  { first, entry: { term } }: EntriesEpisode,
+  { replacements, words: { say } }: EpisodeContext,
+): string {
+  const replacement = replacements.findLast(({ commands }) =>
+    commands.some(({ index, entry }) => index === first && entry.term === term),
+  );
+  if (replacement?.fate === "neverCommitted") return say("is lost: it was never committed");
+  if (replacement?.fate === "resubmitted") return say("was resent to a newer leader");
+  return say("of term {0} is in no log", term);
+}
+
+function burstText(
+  episode: EntriesEpisode,
+  pending: PendingEntries | undefined,
+  words: Words,
+): string {
+  const { say } = words;
+  const { first, last, committed } = episode;
+  if (uncommittedIn(episode) === 0) return say("and {0} more are committed", last - first);
+  const gone = uncommittedIn(episode) - (pending?.count ?? 0);
+  const counts = committed === 0 ? [] : [say("{0} committed", committed)];
+  if (pending?.isStuck === true)
+    counts.push(say("{0} stuck on {1}", pending.count, named(pending.holders, words)));
+  if (pending?.isStuck === false) counts.push(say("{0} waiting", pending.count));
+  if (gone > 0) counts.push(say("{0} deleted", gone));
+  return say("and {0} more: {1}", last - first, counts.join(", "));
+}
+
+function wonText({ winner, term, votes }: WonElection, { say, nameOf }: Words): string {
+  const count = [...votes.values()].filter((candidate) => candidate === winner).length;
+  // Without the winner's own vote, the run began in the middle of the election.
+  return count > 1 && votes.has(winner)
+    ? say("{0} wins term {1} with {2} votes", nameOf(winner), term, count)
+    : say("{0} wins term {1}", nameOf(winner), term);
+}
+
+function seriesRows(
+  series: ElectionSeries,
+  { view, words }: EpisodeContext,
+): readonly FormattedEpisode[] {
+  const { say } = words;
+  const open = series.newest.filter((election) => candidatesLeft(election, view).length > 0);
+  const failed = series.newest.filter((election) => !open.includes(election));
+  const start = series.earlier > 0 ? series : failed[0];
+  // A row for each hopeless election would come and go every few seconds.
+  const apart = open.filter(
+    (election) => start === undefined || electionObstacle(election, view) === null,
+  );
+  const rows = apart.map((election) => row(election, openText(election, view, words), "§5.2"));
+  if (start === undefined) return rows;
+  const moments = series.newest
+    .filter((election) => !apart.includes(election))
+    .flatMap((election) => election.moments)
+    .toSorted((one, other) => one - other);
+  const obstacles = new Set([
+    ...series.earlierObstacles,
+    ...failed.map(({ obstacle }) => obstacle),
+  ]);
+  const [shared = null] = obstacles.size === 1 ? obstacles : [];
+  const count = series.earlier + failed.length;
+  const text =
+    count === 1 && failed[0] !== undefined
+      ? failedText(failed[0], words)
+      : say("{0} elections fail", count);
+  return [row({ ...start, moments }, withObstacle(text, shared, say), "§5.2"), ...rows];
+}
+
+/** Names the candidates, because another node may still win their term. */
+function failedText({ candidates, term }: TermElection, words: Words): string {
+  const who = named(candidates, words);
+  return candidates.length === 1
+    ? words.say("{0} fails to win term {1}", who, term)
+    : words.say("{0} fail to win term {1}", who, term);
+}
+
+function candidatesLeft(
+  { candidates, term }: TermElection,
+  { nodes }: ClusterView,
+): readonly NodeId[] {
+  return candidates.filter((id) => {
+    const node = nodes.get(id);
+    return node?.life.kind === "running" && node.role === "candidate" && node.currentTerm === term;
+  });
+}
+
+function openText(election: TermElection, view: ClusterView, words: Words): string {
+  const { say } = words;
+  const candidates = candidatesLeft(election, view);
+  const who = named(candidates, words);
+  const text =
+    candidates.length === 1
+      ? say("{0} asks for votes in term {1}", who, election.term)
+      : say("{0} ask for votes in term {1}", who, election.term);
+  return withObstacle(text, electionObstacle(election, view), say);
+}
+
+function withObstacle(text: string, obstacle: ElectionObstacle | null, say: Say): string {
+  switch (obstacle) {
+    case null:
+      return text;
+    case "noMajorityUp":
+      return say("{0}: no majority is up", text);
+    case "noMajorityReached":
+      return say("{0}: no majority in reach", text);
+    case "splitVote":
+      return say("{0}: split vote", text);
+    default:
+      return unreachable(obstacle);
+  }
+}
+
+function restartText(
+  { node, log, target, isOver }: RestartEpisode,
+  { say, nameOf }: Words,
+): string {
+  const name = nameOf(node);
+  if (log === "caughtUp")
+    return say("{0} restarts, and catches up to index {1}", name, target.index);
+  return log === "behind" && !isOver
+    ? say("{0} restarts, and is behind", name)
+    : say("{0} restarts", name);
+}
+
+function simpleText(
+  event: TraceEvent,
+  others: readonly TraceEvent[],
+  { history, words }: EpisodeContext,
+): string {
+  const { say, nameOf } = words;
+  if (event.kind === "started") {
+    return others.length === 0
+      ? say("{0} starts", nameOf(event.node))
+      : say("{0} nodes start", others.length + 1);
+  }
+  if (event.kind === "crashed" && event.midWrite !== true)
+    return say("{0} crashes", nameOf(event.node));
+  if (event.kind === "roleChanged") return say("{0} steps down as leader", nameOf(event.node));
+  if (event.kind === "partitioned" && event.groups.length === 2) {
+    const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);
+    return say("A partition cuts {0} off from {1}", named(few, words), named(many, words));
+  }
+  const links = bothWayLinks([event, ...others]);
+  const isCut = event.kind === "linkCut";
+  if (links.length > 1)
+    return isCut
+      ? say("{0} links are cut", links.length)
+      : say("{0} links are healed", links.length);
+  if (links[0] !== undefined) {
+    const ends = named(links[0], words);
+    return isCut
+      ? say("The link between {0} is cut", ends)
+      : say("The link between {0} is healed", ends);
+  }
+  const text = eventLineText(event, (id) => history.journey(id)?.message, words);
+  return others.length === 0 ? text : say("{0} (and {1} more)", text, others.length);
+}
+
+/** The ends of each link that these events cut or heal. Empty unless they do so in both directions. */
+function bothWayLinks(events: readonly TraceEvent[]): readonly (readonly NodeId[])[] {
+  if (!isOfLinks(events)) return [];
+  const names = new Set(events.map(({ from, to }) => linkName(from, to)));
+  if (events.some(({ from, to }) => !names.has(linkName(to, from)))) return [];
+  return events.filter(({ from, to }) => from < to).map(({ from, to }) => [from, to]);
+}

@@ -1,0 +1,95 @@
+/** Tests the headline and the rows of the panel in Chromium. */
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { openSample, SampleCluster } from "../support/sample-pictures.ts";
+import { answering, drawn, showSample } from "./preview.ts";
+import { serverOfPage } from "./server-of-page.ts";
+
+const server = await serverOfPage("panel");
+const size = { theme: "light", width: 1010, height: 665 } as const;
+
+test("the header keeps its height whatever happens, and cuts no text", async (context) => {
+  const { page, tell, errors } = await server.open(size);
+  context.after(() => page.close());
+  const names = ["fresh-live", "election", "partition", "disturbed", "normal-past", "finding"];
+  const refused = { kind: "refused", text: "This panel is out of date. Reopen it." } as const;
+  const updates = [...names.map((name) => openSample(name, null).opened), refused];
+  for (const width of [1010, 525, 360]) {
+    await page.setViewportSize({ width, height: size.height });
+    const tops = new Set<number | undefined>();
+    for (const update of updates) {
+      await tell(update);
+      await drawn(page);
+      tops.add((await page.locator(".toolbar").boundingBox())?.y);
+      const cut = await page
+        .locator(".say-title, .say-notes, .episode-text")
+        .evaluateAll((parts) =>
+          parts
+            .filter(
+              (part) =>
+                part.scrollWidth > part.clientWidth || part.scrollHeight > part.clientHeight + 2,
+            )
+            .map((part) => part.textContent),
+        );
+      assert.deepEqual(cut, [], `${width} px`);
+    }
+    assert.equal(tops.size, 1, `${width} px: ${[...tops].join()}`);
+  }
+  assert.deepEqual(errors, []);
+});
+
+test("by keys a row opens, leads to a moment and closes; and a paused cluster resumes", async (context) => {
+  const preview = await server.open(size);
+  const { page } = preview;
+  context.after(() => page.close());
+  const sample = openSample("n3", null);
+  await showSample(preview, sample);
+  await page.locator(".chip", { hasText: "Paused · Resume" }).press("Enter");
+  assert.match(JSON.stringify(await preview.requests()), /"command":"resumeCluster"/);
+  assert.equal(await page.locator(":is(.event, .events-head, .event-section):visible").count(), 0);
+  const row = page.locator(".episode", { hasText: "x=0" });
+  await answering(preview, sample, () => row.press("Enter"));
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("ArrowDown");
+  await answering(preview, sample, () => page.keyboard.press("Enter"));
+  assert.match(await page.locator(".event.is-now:focus").innerText(), /appends x=0/);
+  assert.match(await row.innerText(), /needs 1 more copy/);
+  await answering(preview, sample, () => row.click());
+  assert.equal(await row.getAttribute("aria-expanded"), "false");
+});
+
+test("at rest the list shows whole rows up to the newest, and heartbeats touch neither it nor the header", async (context) => {
+  const { page, tell } = await server.open(size);
+  context.after(() => page.close());
+  const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
+  cluster.elect();
+  await tell(cluster.update());
+  const goOn = async () => {
+    cluster.run(1000);
+    await tell(cluster.session.nextUpdate() ?? assert.fail());
+    await drawn(page);
+  };
+  for (const count of [30, 40, 1]) {
+    cluster.submit(count, 200);
+    await goOn();
+    const list = (await page.locator(".events-list").boundingBox()) ?? assert.fail();
+    const last = (await page.locator(".episode").last().boundingBox()) ?? assert.fail();
+    assert.deepEqual([list.height % last.height, last.y + last.height], [0, list.y + list.height]);
+  }
+  const writes = await page.evaluateHandle(() => {
+    const kinds: string[] = [];
+    const observer = new MutationObserver((all) => kinds.push(...all.map(({ type }) => type)));
+    for (const part of document.querySelectorAll(".status-line, .events")) {
+      observer.observe(part, {
+        subtree: true,
+        childList: true,
+        attributes: true,
+        characterData: true,
+      });
+    }
+    return kinds;
+  });
+  await goOn();
+  await goOn();
+  assert.deepEqual(await writes.jsonValue(), []);
+});

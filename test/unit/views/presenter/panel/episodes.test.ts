@@ -1,0 +1,203 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { sentenceOf } from "../../../../../src/views/panel/cluster/sentence.ts";
+import { episodeItems } from "../../../../../src/views/panel/events/list-items.ts";
+import type { Picture } from "../../../../../src/views/panel/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { SampleCluster, samples, type SampleRun } from "../../../../support/sample-pictures.ts";
+
+function pictureOf(run: SampleRun): Picture {
+  const update = run.update();
+  assert(update.kind === "opened");
+  return update.picture;
+}
+
+/** A committed entry is in brackets, any other in parentheses. */
+function rowsOf(run: SampleRun): readonly string[] {
+  return (pictureOf(run).episodes ?? assert.fail("no rows")).map(({ entry, text }) => {
+    if (entry === undefined) return text;
+    return entry.isCommitted ? `[${entry.text}] ${text}` : `(${entry.text}) ${text}`;
+  });
+}
+
+const notesOf = (run: SampleRun) => sentenceOf(pictureOf(run), inEnglish).notes;
+
+/** Three nodes, of which node1 leads. */
+function elected(): SampleCluster {
+  const cluster = new SampleCluster(3, 4, { min: 10, max: 20 });
+  timeOut(cluster, "n1");
+  return cluster;
+}
+
+function timeOut(cluster: SampleCluster, ...nodes: readonly string[]): void {
+  cluster.run(1);
+  for (const node of nodes) cluster.act({ kind: "timeOut", node });
+  cluster.run(1000);
+}
+
+function submit(cluster: SampleCluster, node: string, x: number, millis = 1000): void {
+  cluster.act({ kind: "submit", node, command: `{"x": ${x}}` });
+  cluster.run(millis);
+}
+
+test("a submit is one row that follows its entry, and opens into eleven events", () => {
+  const cluster = elected();
+  const before = ["3 nodes start", "node1 wins term 1 with 3 votes"];
+  submit(cluster, "n1", 1, 1);
+  const stored = cluster.history.count;
+  const waiting = [...before, "(x=1) is on node1, and needs 1 more copy"];
+  assert.deepEqual(rowsOf(cluster), waiting);
+  cluster.run(2000);
+  assert.deepEqual(rowsOf(cluster), [...before, "[x=1] is committed, on all nodes"]);
+  const row = () => pictureOf(cluster).episodes?.at(-1);
+  assert.equal(row()?.lines, undefined);
+  cluster.session.request({ kind: "openEpisode", seq: row()?.seq, isOpen: true });
+  const lines = pictureOf(cluster).events.slice(-11);
+  assert.deepEqual(row()?.lines, lines);
+  cluster.session.seek(stored);
+  assert.deepEqual([rowsOf(cluster), row()?.lines], [waiting, lines]);
+  cluster.session.seek(stored - 10);
+  assert.equal(rowsOf(cluster).at(-1), "(x=1) is submitted");
+});
+
+test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
+  const cluster = elected();
+  submit(cluster, "n1", 1);
+  cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+  submit(cluster, "n1", 2, 1);
+  assert.equal(notesOf(cluster)[0], "1 entry committed, 1 stuck on node1.");
+  timeOut(cluster, "n2");
+  submit(cluster, "n2", 3);
+  assert.deepEqual(notesOf(cluster).slice(0, 2), [
+    "2 entries committed, 1 stuck on node1.",
+    "node1 is a stale leader of term 1.",
+  ]);
+  assert.deepEqual(rowsOf(cluster).slice(3), [
+    "A partition cuts node1 off from node2 and node3",
+    "(x=2) is stuck on node1",
+    "node2 wins term 2 with 2 votes",
+    "[x=3] is committed, on 2 of 3 nodes",
+  ]);
+  cluster.act({ kind: "healAll" });
+  cluster.run(30_000);
+  assert.equal(notesOf(cluster)[0], "2 entries committed, 1 lost.");
+  assert.deepEqual(rowsOf(cluster).slice(4), [
+    "(x=2) is lost: it was never committed",
+    "node2 wins term 2 with 2 votes",
+    "[x=3] is committed, on all nodes",
+    "All links are healed",
+    "node1 steps down as leader",
+  ]);
+});
+
+test("an entry that its client has resent is not called lost", () => {
+  const cluster = elected();
+  const request = {
+    kind: "submit",
+    command: '{"x": 1}',
+    session: { client: "c", sequence: 1, opened: 0 },
+  } as const;
+  cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+  cluster.act({ ...request, node: "n1" });
+  timeOut(cluster, "n2");
+  cluster.act({ ...request, node: "n2" });
+  cluster.act({ kind: "healAll" });
+  cluster.run(5000);
+  assert.equal(notesOf(cluster)[0], "1 entry committed.");
+  assert.equal(rowsOf(cluster)[3], "(x=1) was resent to a newer leader");
+});
+
+test("elections without a majority are one row, and so is a restart with its catch-up", () => {
+  const cluster = elected();
+  cluster.act({ kind: "crash", node: "n3" });
+  submit(cluster, "n1", 1);
+  cluster.act({ kind: "crash", node: "n1" });
+  cluster.run(100_000);
+  const term = cluster.simulator.stateOf("n2")?.currentTerm ?? 0;
+  assert.deepEqual(rowsOf(cluster).slice(4), [
+    "node1 crashes",
+    `${term - 2} elections fail: no majority is up`,
+  ]);
+  cluster.act({ kind: "restart", node: "n3" });
+  cluster.run(1);
+  assert.equal(rowsOf(cluster).at(-1), "node3 restarts, and is behind");
+  timeOut(cluster, "n2");
+  assert.deepEqual(rowsOf(cluster).slice(6), [
+    "node3 restarts, and catches up to index 2",
+    `node2 wins term ${term + 1} with 2 votes`,
+  ]);
+});
+
+test("two candidates are a split vote only if they could reach a majority", () => {
+  for (const [isCut, why] of [
+    [false, "split vote"],
+    [true, "no majority in reach"],
+  ] as const) {
+    const cluster = elected();
+    cluster.act({ kind: "crash", node: "n1" });
+    if (isCut) cluster.act({ kind: "cutLink", from: "n2", to: "n3" });
+    timeOut(cluster, "n2", "n3");
+    assert.equal(rowsOf(cluster).at(-1), `node2 and node3 ask for votes in term 2: ${why}`);
+    cluster.act({ kind: "healAll" });
+    timeOut(cluster, "n2");
+    assert.equal(rowsOf(cluster).at(-3), `node2 and node3 fail to win term 2: ${why}`);
+  }
+});
+
+test("a burst of entries is one row, and many later rows do not hide a stuck entry", () => {
+  const cluster = elected();
+  cluster.act({ kind: "partition", groups: [["n1"], ["n2", "n3"]] });
+  submit(cluster, "n1", 0, 1);
+  timeOut(cluster, "n2");
+  for (let x = 1; x <= 200; x++) submit(cluster, "n2", x, x < 200 ? 1 : 1000);
+  assert.equal(rowsOf(cluster).at(-1), "[x=1] and 199 more are committed");
+  cluster.submit(70, 200);
+  assert.equal(rowsOf(cluster).length, 61);
+  assert.equal(notesOf(cluster)[0], "270 entries committed, 1 stuck on node1.");
+});
+
+test("the two directions of a link are one row", () => {
+  const cluster = elected();
+  const cut = (from: string, to: string) => {
+    cluster.act({ kind: "cutLink", from, to });
+    cluster.run(1);
+    return rowsOf(cluster).slice(2).join();
+  };
+  assert.equal(cut("n1", "n2"), "The link from node1 to node2 is cut");
+  assert.equal(cut("n2", "n1"), "The link between node1 and node2 is cut");
+  assert.equal(cut("n2", "n3"), "The link from node1 to node2 is cut (and 2 more)");
+  assert.equal(cut("n3", "n2"), "2 links are cut");
+});
+
+test("heartbeats change no episode", () => {
+  const cluster = elected();
+  const before = cluster.history.episodesAt(Infinity);
+  cluster.run(10_000);
+  assert.equal(cluster.history.episodesAt(Infinity), before);
+});
+
+test("a paused cluster says so first, but its past does not", () => {
+  const cluster = elected().pause();
+  assert.equal(notesOf(cluster)[0], "The cluster is paused.");
+  cluster.session.seek(20);
+  assert.doesNotMatch(notesOf(cluster).join(), /paused/);
+});
+
+test("at each step through the past, the event of the moment has a line", () => {
+  const cluster = elected();
+  submit(cluster, "n1", 1);
+  for (let seq = 1; seq < cluster.history.count; seq++) {
+    cluster.session.seek(seq);
+    const picture = pictureOf(cluster);
+    const items = episodeItems(picture.episodes ?? [], picture);
+    assert.equal(items.filter((item) => item.kind === "line" && item.seq === seq).length, 1);
+    assert.equal(new Set(items.map(({ key }) => key)).size, items.length);
+  }
+});
+
+test("a run that lacks events or breaks a rule has no rows, and no fate for its entries", () => {
+  for (const name of ["recording", "played", "finding", "scenario"]) {
+    const { episodes, entryTally } = pictureOf(samples[name]?.() ?? assert.fail(name));
+    assert.deepEqual([episodes, entryTally], [null, null], name);
+  }
+});

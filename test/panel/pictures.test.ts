@@ -36,13 +36,15 @@ function looksIn(page: Page, svg: string | null): Promise<readonly string[]> {
       return parts === undefined ? colour : `rgb(${parts.join(", ")})`;
     };
     const within = holder ?? document.querySelector(".stage") ?? document.body;
-    const seen = [...within.querySelectorAll("path")].flatMap((path) => {
+    // The rectangles are the entries of the log table. A file has no classes to find them by.
+    const seen = [...within.querySelectorAll("path, rect[rx='4'][x='2']")].flatMap((path) => {
       const style = getComputedStyle(path);
-      const { fill, stroke, strokeWidth, strokeDasharray } = style;
+      const { stroke, strokeWidth, strokeDasharray } = style;
+      const fill = style.fill === "rgba(0, 0, 0, 0)" ? "none" : style.fill;
       const isSeen =
         path.getBoundingClientRect().width > 0 && (fill !== "none" || stroke !== "none");
       const line = stroke === "none" ? "" : `${plain(stroke)} ${strokeWidth} ${strokeDasharray}`;
-      return isSeen ? [`${path.getAttribute("d")} ${plain(fill)} ${line}`] : [];
+      return isSeen ? [`${path.getAttribute("d") ?? "entry"} ${plain(fill)} ${line}`] : [];
     });
     holder?.remove();
     return [...new Set(seen)];

@@ -46,6 +46,8 @@ export interface Mark {
 /** Who led from a time on, until the next span begins. Before the first span there was no leader. */
 export interface LeaderSpan {
   readonly from: Millis;
+  /** The first moment of the span. */
+  readonly seq: number;
   /** Null without a leader, however many elections fail. */
   readonly leader: NodeId | null;
   /** The leader's term; 0 without a leader, and if a played log does not give it. */
@@ -96,6 +98,8 @@ export interface Cut {
   readonly commitIndex: LogIndex;
 }
 
+type ViewedMoment = Pick<Moment, "seq" | "time" | "view">;
+
 /** An overview of the run: its leaders, its important events, and the role of each node at any time. */
 export class Timeline {
   #leaders = new Growing<LeaderSpan>();
@@ -109,7 +113,7 @@ export class Timeline {
   /** `from` is the moment before the first event. */
   constructor(from: Moment) {
     for (const { id, commitIndex } of from.view.nodes.values()) {
-      this.#draw(id, from.time, from.view);
+      this.#draw(id, from);
       this.#born.add(id);
       this.#commitIndex = Math.max(this.#commitIndex, commitIndex);
     }
@@ -165,12 +169,13 @@ export class Timeline {
   take(event: TraceEvent, before: ClusterView, after: ClusterView): void {
     const kind = this.#kindOf(event);
     if (kind !== undefined) this.#mark(kind, event);
-    if (event.node !== null && after !== before) this.#draw(event.node, event.time, after);
+    const moment = { seq: event.seq + 1, time: event.time, view: after };
+    if (event.node !== null && after !== before) this.#draw(event.node, moment);
     if (event.kind === "nodeRemoved") this.#end(event.member, event.time);
     if (event.kind === "testBegan") this.#beginTest(event);
     if (event.kind === "testEnded") this.#endTest(event);
     if (event.kind === "appeared") this.#endOthers(event);
-    if (after.nodes.size !== before.nodes.size) this.#noteLeader(event.time, after);
+    if (after.nodes.size !== before.nodes.size) this.#noteLeader(moment);
   }
 
   note(finding: Finding): void {
@@ -223,7 +228,8 @@ export class Timeline {
     this.#chapters = [...this.#chapters.slice(0, -1), { ...chapter, end }];
   }
 
-  #draw(id: NodeId, time: Millis, view: ClusterView): void {
+  #draw(id: NodeId, moment: ViewedMoment): void {
+    const { time, view } = moment;
     const node = view.nodes.get(id);
     if (node === undefined) return;
     const { currentTerm: term, role, life } = node;
@@ -236,13 +242,14 @@ export class Timeline {
     // A leader that adopts a newer term steps down with its next event. It has not won that term.
     const isSteppingDown =
       last?.what === "leader" && what === "leader" && node.logged === undefined;
-    if (!isSteppingDown) this.#noteLeader(time, view);
+    if (!isSteppingDown) this.#noteLeader(moment);
   }
 
-  #noteLeader(from: Millis, view: ClusterView): void {
+  #noteLeader({ seq, time: from, view }: ViewedMoment): void {
     const { id: leader = null, currentTerm: term = 0 } = actingLeader(view) ?? {};
     const last = this.#leaders.newest;
-    if (last?.leader !== leader || last.term !== term) this.#leaders.push({ from, leader, term });
+    if (last?.leader !== leader || last.term !== term)
+      this.#leaders.push({ from, seq, leader, term });
   }
 
   /** Shows the node as down from now on, because it was removed or the next test does not have it. */

@@ -35,6 +35,7 @@ export function commitBrackets(model: LogTableModel, say: Say): readonly Bracket
     if (column.isBroken) {
       return { kind: "broken", texts: [say("a committed entry was lost"), say("lost")] };
     }
+    if (column.isDisputed) return { kind: "contested", texts: [say("logs differ"), "≠"] };
     if (!column.isCommitted) {
       return column.term === null ? null : { kind: "open", texts: copiesTexts(column, model, say) };
     }

@@ -100,8 +100,8 @@ function columnWidth(
     const cell = cells[column.index - first];
     if (cell === undefined) return 0;
     const prefix = cellPrefix(cell, column);
-    const prefixWidth = prefix === "" ? 0 : measure(prefix, cellFonts.prefix) + prefixGap;
-    return cellPadding + prefixWidth + commandWidth(cell.command);
+    const gap = prefix === "" || cell.command === "" ? 0 : prefixGap;
+    return cellPadding + measure(prefix, cellFonts.prefix) + gap + commandWidth(cell.command);
   });
   // The index and the short name of the term stand above the column.
   const headLength = Math.max(String(column.index).length, `t${column.term ?? ""}`.length);

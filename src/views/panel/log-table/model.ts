@@ -53,6 +53,8 @@ export interface LogTableColumn {
   readonly isWaiting: boolean;
   /** A node has committed another entry at this index, which breaks a rule. */
   readonly isBroken: boolean;
+  /** Copies of one term have different commands, as after an edit of a file. The table cannot say which is right. */
+  readonly isDisputed: boolean;
   readonly command: string;
 }
 
@@ -98,7 +100,7 @@ export function isReplaced({ first, rows }: LogTablePicture, index: LogIndex): b
 export type CellKind =
   | "committed"
   | "uncommitted"
-  /** The term differs from the one in the reference log. */
+  /** The term differs from the one in the reference log, or the column is disputed. */
   | "conflicting"
   | "missing"
   /** Committed, and replaced by a snapshot. */
@@ -119,7 +121,17 @@ export function logTableModel(picture: Picture, selected: NodeId | null = null):
   const counted = reference === undefined ? [] : (logTable.rows[reference.id] ?? []);
   const width = Math.max(0, ...Object.values(logTable.rows).map((terms) => terms.length));
   const configuration = configurationOf(picture);
-  const scene: Scene = { picture, counted, width, commitIndex, leader, configuration, reference };
+  const disputed = disputedIndexes(picture, counted);
+  const scene: Scene = {
+    picture,
+    counted,
+    width,
+    commitIndex,
+    leader,
+    configuration,
+    reference,
+    disputed,
+  };
   const rows = rowsOf(scene, selected);
   return {
     first: logTable.first,
@@ -172,27 +184,49 @@ interface Scene {
   readonly leader: NodePicture | null;
   readonly configuration: Configuration;
   readonly reference: NodePicture | undefined;
+  readonly disputed: ReadonlySet<LogIndex>;
+}
+
+function disputedIndexes(
+  { logTable, source, nodes }: Picture,
+  counted: Scene["counted"],
+): ReadonlySet<LogIndex> {
+  const { first, rows, commands, others } = logTable;
+  // We may know only a part of another program's command.
+  if (source.isObserved) return new Set();
+  const isDisputed = (index: LogIndex) => {
+    const at = index - first;
+    const own = new Map(
+      others.filter((other) => other.index === index).map(({ node, command }) => [node, command]),
+    );
+    const holders = nodes.filter(({ id }) => counted[at] != null && rows[id]?.[at] === counted[at]);
+    return new Set(holders.map(({ id }) => own.get(id) ?? commands[at])).size > 1;
+  };
+  return new Set([...new Set(others.map(({ index }) => index))].filter(isDisputed));
 }
 
 function columnsOf(scene: Scene): readonly LogTableColumn[] {
   const { picture, counted, width, commitIndex, leader, configuration } = scene;
   const { logTable, nodes } = picture;
   const voters = votersIn(configuration);
-  const isKnown = isMajorityKnown(picture);
+  // The reason why an entry waits would give away the answer to a lesson's question.
+  const mayExplain = isMajorityKnown(picture) && (picture.beat?.choices.length ?? 0) === 0;
   return Array.from({ length: width }, (_, at): LogTableColumn => {
     const index = logTable.first + at;
     const held = counted[at];
     const term = held ?? null;
     const isCopied = (id: NodeId) => held !== undefined && logTable.rows[id]?.[at] === held;
-    const isCommitted = held !== undefined && index <= commitIndex;
+    const isDisputed = scene.disputed.has(index);
+    const isCommitted = held !== undefined && index <= commitIndex && !isDisputed;
     const isOld = leader !== null && term !== null && term < leader.currentTerm;
     return {
       index,
       term,
       copies: voters.filter(isCopied).length,
       isCommitted,
-      isWaiting: !isCommitted && isOld && isKnown && isQuorum(configuration, isCopied),
+      isWaiting: !isCommitted && isOld && mayExplain && isQuorum(configuration, isCopied),
       isBroken: nodes.some((node) => isBrokenAt(scene, node, at)),
+      isDisputed,
       command: logTable.commands[at] ?? "",
     };
   });
@@ -223,13 +257,14 @@ function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
     }
     const isOther = counted[at] !== undefined && counted[at] !== term;
     const isCommitted = counted[at] === term && index <= commitIndex;
-    const kind = isOther
-      ? "conflicting"
-      : isCommitted
-        ? isDown
-          ? "onDisk"
-          : "committed"
-        : "uncommitted";
+    const kind =
+      isOther || scene.disputed.has(index)
+        ? "conflicting"
+        : isCommitted
+          ? isDown
+            ? "onDisk"
+            : "committed"
+          : "uncommitted";
     return {
       kind,
       term,
@@ -292,7 +327,9 @@ function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): nu
 function sharedValues({ picture }: Scene, nodes: readonly NodePicture[]): RecentValues | null {
   const all = nodes.map(({ id }) => picture.logTable.values?.[id]);
   const areSame = new Set(all.map((values) => JSON.stringify(values))).size === 1;
-  return areSame ? (all[0] ?? null) : null;
+  const [values] = all;
+  const isKnown = values !== undefined && (values.isComplete || values.texts.length > 0);
+  return areSame && isKnown ? values : null;
 }
 
 function rowOf(scene: Scene, nodes: readonly NodePicture[]): LogTableRow {

@@ -52,7 +52,11 @@ function spansWithin(
   leaders: readonly LeaderSpan[],
   whole: TimeSpan,
 ): readonly (LeaderSpan & TimeSpan)[] {
-  const first = leaders.findLast(({ from }) => from < whole.from) ?? { leader: null, term: 0 };
+  const first = leaders.findLast(({ from }) => from < whole.from) ?? {
+    seq: 0,
+    leader: null,
+    term: 0,
+  };
   const later = leaders.filter(({ from }) => from >= whole.from && from <= whole.to);
   const isSameGap = first.leader === null && later[0]?.leader === null;
   const all = [{ ...first, from: whole.from }, ...later.slice(isSameGap ? 1 : 0)];

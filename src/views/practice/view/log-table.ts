@@ -120,7 +120,7 @@ const leastWidth = 26;
 function columnsOf({ board, width, height }: LogTable, indexes: readonly number[]) {
   const wantedAt = (index: number) => {
     const letters = Math.max(0, ...board.nodes.map(({ log }) => log[index - 1]?.text.length ?? 0));
-    return letters === 0 ? leastWidth : 24 + Math.min(letters, 16) * commandSize * characterWidth;
+    return letters === 0 ? leastWidth : 31 + Math.min(letters, 16) * commandSize * characterWidth;
   };
   const wanted = indexes.reduce((sum, index) => sum + wantedAt(index), 0);
   const least = indexes.length * leastWidth;
@@ -151,7 +151,7 @@ function entryView(node: BoardNode, index: number, width: number, say: Say): Tem
     return html`<span class="no-entry"
       ><span class="visually-hidden">${say("no entry")}</span></span
     >`;
-  const size = { width, height: designed, hasCommand: width > 36 };
+  const size = { width, height: designed, hasCommand: width > 44 };
   const isCommitted = isCommittedOn(node, index);
   const words = [say("term {0}", entry.term), entry.text, isCommitted ? say("committed") : ""]
     .filter((part) => part !== "")

@@ -34,7 +34,7 @@ export function entrySignView(
   const mark = new CellMark();
   const kind = isCommitted === null ? "onDisk" : isCommitted ? "committed" : "uncommitted";
   // Puzzles are about terms, so a term without a command gets the large letters.
-  const [prefix, command] = hasCommand && text !== "" ? [String(term), text] : ["", String(term)];
+  const [prefix, command] = hasCommand && text !== "" ? [`t${term}`, text] : ["", String(term)];
   mark.draw({ kind, term, prefix, command, width, height });
   mark.label(tip);
   for (const name of ["role", "tabindex"]) mark.element.removeAttribute(name);

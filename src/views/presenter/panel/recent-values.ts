@@ -43,8 +43,9 @@ function readBackwards(id: NodeId, log: Log, lastApplied: LogIndex, moment: Mome
   let unread = lastApplied;
   for (; unread > stop && values.size <= maxNames; unread--) {
     const entry = entryAt(log, unread);
-    // The command of an entry that a scenario starts with has no meaning.
-    if (entry?.kind !== "command" || isStartEntry(entry, unread)) continue;
+    if (entry?.kind !== "command") continue;
+    // The entries that a scenario starts with have made-up commands, which the table hides.
+    if (isStartEntry(entry, unread)) break;
     charactersLeft -= entry.command.length;
     if (charactersLeft < 0) break;
     addOlder(memberTextsOf(entry.command) ?? []);

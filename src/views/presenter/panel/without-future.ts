@@ -41,7 +41,7 @@ function timelineUpTo(timeline: TimelinePicture, { seq, time }: Horizon): Timeli
   return {
     ...timeline,
     end: time,
-    leaders: timeline.leaders.filter(hasBegun),
+    leaders: timeline.leaders.filter((span) => span.seq <= seq),
     marks: timeline.marks.filter((mark) => mark.seq <= seq),
     lanes: Object.fromEntries(lanes),
   };

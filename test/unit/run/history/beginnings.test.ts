@@ -69,7 +69,7 @@ test("its timeline begins with what each node was", () => {
   }
   const { leader, term } =
     whole.timeline.leaders.items.findLast((span) => span.from <= from.time) ?? {};
-  assert.deepEqual(timeline.leaders.items, [{ from: from.time, leader, term }]);
+  assert.deepEqual(timeline.leaders.items, [{ from: from.time, seq: from.seq, leader, term }]);
 });
 
 test("a fork that is told the same events shows the same run", () => {

@@ -88,7 +88,7 @@ test("the timeline grows at its end and forgets what ended before its start", ()
       start: 0,
       forgotten: 0,
       end: 10,
-      leaders: [{ leader: "node1", term: 1, from: 0 }],
+      leaders: [{ seq: 0, leader: "node1", term: 1, from: 0 }],
       marks: [],
       lanes: { n1: [stretch(0, 1)] },
     },
@@ -98,7 +98,7 @@ test("the timeline grows at its end and forgets what ended before its start", ()
       start: 60,
       forgotten: 512,
       end: 90,
-      leaders: [{ leader: "node1", term: 2, from: 50 }],
+      leaders: [{ seq: 0, leader: "node1", term: 2, from: 50 }],
       lanes: { n1: [stretch(50, 2)], n2: [stretch(55, 2)] },
     },
   });
@@ -106,7 +106,7 @@ test("the timeline grows at its end and forgets what ended before its start", ()
     start: 60,
     forgotten: 512,
     end: 90,
-    leaders: [{ leader: "node1", term: 2, from: 50 }],
+    leaders: [{ seq: 0, leader: "node1", term: 2, from: 50 }],
     marks: [],
     lanes: { n1: [stretch(50, 2)], n2: [stretch(55, 2)] },
   });

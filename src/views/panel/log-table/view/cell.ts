@@ -22,7 +22,7 @@ export class CellMark {
   readonly #title = svg("title");
   readonly #box = svg("rect", { class: "cell-box", x: 2, y: 0.5, rx: 4 });
   readonly #prefix = svg("text", { class: "cell-term mono", "aria-hidden": "true" });
-  readonly #command = svg("text", { "aria-hidden": "true" });
+  readonly #command = svg("text", { "text-anchor": "middle", "aria-hidden": "true" });
   readonly #strike = svg("path", { class: "cell-strike" });
   readonly #unsaved = svg("circle", { class: "cell-unsaved" });
   #drawn = "";
@@ -68,7 +68,7 @@ export class CellMark {
     setText(this.#command, text);
     set(this.#command, {
       class: isNoOp ? "cell-no-op" : "cell-command mono",
-      x: x + indent,
+      x: (width + indent) / 2,
       y: middle + (isNoOp ? 3 : 4),
     });
     // A level line would turn the = of a command into another sign.

@@ -118,7 +118,7 @@ type BracketRow = Readonly<Record<"line" | "text" | "minX" | "maxX", number>>;
 class BracketMark {
   readonly #title = svg("title");
   readonly #line = svg("path");
-  readonly #text = svg("text");
+  readonly #text = svg("text", { "text-anchor": "middle" });
   readonly element = svg("g", {}, this.#title, this.#line, this.#text);
 
   draw({ kind, texts, term = 0, from, to }: Bracket, row: BracketRow, scene: GridScene): void {
@@ -133,7 +133,7 @@ class BracketMark {
     set(this.element, { class: `bracket is-${kind}` });
     this.element.style.setProperty("--term", termColour(term));
     set(this.#line, { d: `M${start} ${row.line}H${end}` });
-    write(this.#text, text, x, row.text);
+    write(this.#text, text, x + width / 2, row.text);
     setText(this.#title, texts[0] ?? "");
   }
 }

@@ -60,8 +60,12 @@ function headLabel(column: LogTableColumn, { model, say }: GridScene): string {
   );
 }
 
-function standingOf({ isCommitted, isWaiting, isBroken }: LogTableColumn, say: Say): string {
+function standingOf(
+  { isCommitted, isWaiting, isBroken, isDisputed }: LogTableColumn,
+  say: Say,
+): string {
   if (isBroken) return say("a committed entry was lost");
+  if (isDisputed) return say("logs differ");
   if (isCommitted) return say("committed");
   return isWaiting
     ? say("not committed: it is from an earlier term (§5.4.2)")

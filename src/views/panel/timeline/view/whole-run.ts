@@ -33,9 +33,9 @@ export class WholeRun {
   readonly #funnel = svg("path", { class: "timeline-funnel" });
   readonly #playhead = svg("rect", {
     class: "timeline-playhead is-handle",
-    x: -2.5,
-    width: 5,
-    rx: 2.5,
+    x: -1.5,
+    width: 3,
+    rx: 1.5,
   });
   #thinned: readonly PlacedMark[] = [];
   #shown: readonly PlacedMark[] = [];
@@ -149,7 +149,7 @@ export class WholeRun {
     const x = clamp(scale.at(time), shape);
     const end = isLive ? x : clamp(scale.at(picture.timeline.end), shape);
     set(this.#veil, { x: end, y: band - 1, width: right + 1 - end, height: bandHeight + 2 });
-    set(this.#playhead, { y: band - 3, height: bandHeight + 6 });
+    set(this.#playhead, { y: band - 4, height: bandHeight + 8 });
     move(this.#playhead, x, 0);
   }
 }

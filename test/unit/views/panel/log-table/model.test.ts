@@ -168,6 +168,16 @@ test("a stale leader's entry never stands over 'committed'", () => {
   );
 });
 
+test("where copies of one term have different commands, none is shown as committed", () => {
+  const nodes = [node("n1", follows("11", 2)), node("n2", follows("11", 2))];
+  const others = [{ node: "n2", index: 2, command: "x=9" }];
+  const rows = { n1: [1, 1], n2: [1, 1] };
+  const logTable = { first: 1, last: 2, rows, commands: ["no-op", "x=1"], others };
+  const model = logTableModel(picture(nodes, { logTable }));
+  assert.deepEqual(cells(model), { n1: "#!", n2: "#!" });
+  assert.deepEqual(brackets(commitBrackets, model), ["1-1 committed", "2-2 logs differ"]);
+});
+
 test("the text below says why a majority does not commit an entry, and that a committed one was lost", () => {
   const waiting = logTableOf({ n1: leads("12", 1, 3), n2: follows("12", 1), n3: follows("1", 1) });
   assert.equal(brackets(commitBrackets, waiting)[1], "2-2 2 of 3, but of an old term");

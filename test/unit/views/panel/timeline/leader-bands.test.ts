@@ -11,6 +11,7 @@ function bandsOf(
 ) {
   const spans = Object.entries(leaders).map(([time, leader]) => ({
     from: Number(time),
+    seq: 0,
     leader,
     term: 1,
   }));

@@ -33,6 +33,20 @@ async function captionsIn(text: string) {
   });
 }
 
+test("at a question, the timeline does not show a change of the leader in the same instant", async () => {
+  const steps = `by hand
+elect n1 by n2
+ask "Who leads next?" "Nobody" n1
+crash n1
+expect no leader
+answer "Nobody" because "It has crashed."`;
+  const { session, arrive } = await lessonRun(scenario(steps));
+  arrive();
+  session.reset();
+  const { picture } = modelAfter(loading, session.nextUpdate() ?? assert.fail());
+  assert.equal(picture?.timeline.leaders.at(-1)?.leader, "node1");
+});
+
 test("a lesson stops at each caption, question and answer and at its end, and names the nodes", async () => {
   const steps = `by hand
 caption "n1 times out."

@@ -124,7 +124,9 @@ class BracketMark {
   draw({ kind, texts, term = 0, from, to }: Bracket, row: BracketRow, scene: GridScene): void {
     const { lefts, widths } = scene;
     const [start, end] = [(lefts[from] ?? 0) + 1.5, (lefts[to] ?? 0) - 1.5];
-    const minX = from === 0 ? row.minX : start;
+    // A sentence must not run together with the word "committed" before it.
+    const indent = kind === "contested" ? 12 : 0;
+    const minX = from === 0 ? row.minX : start + indent;
     const maxX = to === widths.length ? row.maxX : end;
     const font = kind === "term" ? `600 ${captionFont}` : captionFont;
     const text = firstThatFits(texts, maxX - minX, font) ?? "";

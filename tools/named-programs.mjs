@@ -32,6 +32,11 @@ export const namedPrograms = {
     page: program("bench/page.ts", "the web page, beside RaftScope"),
     logs: program("bench/logs.ts", "the time until a log has its diagnostics"),
     "logs:first": program("bench/first-finding.ts", "the time to the first finding in a large log"),
+    "logs:line": program(
+      "bench/log-line.ts",
+      "the time until a new line has its tick, beside plain text",
+      [],
+    ),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),
     bugs: program("bench/bugs.ts", "the processor time until a bug in a Go lab is found"),

@@ -13,6 +13,7 @@ import { typedIn } from "../../src/teaching/report/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";
+import { untilDecorated } from "../support/editor-decorations.ts";
 import { Workbench } from "../support/workbench.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
@@ -126,7 +127,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await entries.nth(1).click({ position: { x: 4, y: 4 } });
     for (const key of ["End", "ArrowLeft", "ArrowLeft", "7"]) await page.keyboard.press(key);
     await step("agree").getByText("undo your change").waitFor({ timeout: 60_000 });
-    await page.locator(".codelens-decoration", { hasText: "differs" }).waitFor();
+    await untilDecorated(page, /≠ differs at \d+$/);
     await workbench.picture("lab-changed");
     await page.locator(".tab.dirty").waitFor();
     await page.keyboard.press("ControlOrMeta+z");

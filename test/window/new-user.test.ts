@@ -10,6 +10,7 @@ import type { Locator } from "playwright-core";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
+import { untilDecorated } from "../support/editor-decorations.ts";
 import { Workbench } from "../support/workbench.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
@@ -77,14 +78,12 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       await submit("x=4711");
       await editorsWith("4711").nth(1).waitFor({ timeout });
       assert.equal(await editorsWith("4711").count(), 2);
+      await untilDecorated(workbench.page, /^node\d · crashed · \d+ entries behind node\d$/);
       await workbench.picture(`new-user-${fileEvents}-3-submitted`);
       await workbench.palette("Raft Lab: Restart Node");
       await editorsWith("4711").nth(2).waitFor({ timeout });
-      const captions = workbench.page.locator(".codelens-decoration", { hasText: /✓.committed$/ });
-      await workbench.page
-        .locator(".codelens-decoration", { hasText: "behind" })
-        .waitFor({ state: "hidden", timeout });
-      await captions.nth(2).waitFor({ timeout });
+      await untilDecorated(workbench.page, /^✓.*4711/, 3);
+      await untilDecorated(workbench.page, /^node\d · (?:leader|follower) · ✓ committed$/, 3);
       await workbench.picture(`new-user-${fileEvents}-4-caught-up`);
       const problems = await workbench.page.locator("#status\\.problems").innerText();
       assert.deepEqual(problems.match(/\d+/g), ["0", "0"]);

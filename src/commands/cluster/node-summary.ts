@@ -42,7 +42,7 @@ function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
     return { word: say("stopped by an error"), icon: "error", colour: "errorForeground" };
   }
   const { id, role, configuration, currentTerm } = node;
-  const colour = colourOf(currentTerm);
+  const colour = termColourId(currentTerm);
   if (isStaleLeaderIn(view, node)) return { word: say("leader (stale)"), icon: "warning", colour };
   if (role !== "follower" || isVoterItself(node)) {
     return { word: roleText(role, say), icon: iconOf(role), colour };
@@ -51,7 +51,8 @@ function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
   return { word, icon: "circle-large-outline", colour };
 }
 
-function colourOf(term: Term): string {
+/** The id of a term's theme colour. */
+export function termColourId(term: Term): string {
   return term === 0 ? "descriptionForeground" : `raftLab.term${((term - 1) % 6) + 1}`;
 }
 

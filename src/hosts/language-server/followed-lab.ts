@@ -28,6 +28,7 @@ import {
   Slices,
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
+import { FolderWatcher } from "./folder-watcher.ts";
 import { OpenDocument, type Freshness } from "./open-document.ts";
 import { ProblemDebouncer } from "./problem-debouncer.ts";
 import { Settling, type Text } from "./settling.ts";
@@ -45,6 +46,8 @@ export interface LabTiming {
   readonly poll: number;
   /** An editor that gets file events has this long to load a changed file, before it is asked to. */
   readonly reloadGrace: number;
+  /** If true, a file is read as soon as the system reports a change, before the editor does. */
+  readonly readsAhead?: boolean;
 }
 
 export const usualTiming: LabTiming = {
@@ -68,6 +71,8 @@ export interface LabListener {
   judged(file: string, problems: readonly Problem[], notice: FileNotice | null): void;
   /** All files were judged. A change in one file can also change the highlighting in the others. */
   judgedAll(): void;
+  /** Files were read. Their highlights are known, but their problems may still be held back. */
+  highlightsChanged(): void;
   /** An open document without unsaved edits lags behind its file. The editor should load it again. */
   stale(file: string): void;
   failed(error: unknown): void;
@@ -94,7 +99,7 @@ export class FollowedLab {
   readonly #debouncer: ProblemDebouncer;
   /** True once the editor has reported a change in this folder. */
   #hasFileEvents = false;
-  /** True if the current look has found a file that was changed a moment ago. */
+  /** True if a file that was changed a moment ago has been read since the last report of problems. */
   #hasRecentChange = false;
   /** The logs of other programs; null for unsaved documents, which have no folder. */
   readonly #closedLogs: ClosedLogs | null;
@@ -112,6 +117,8 @@ export class FollowedLab {
   #edition = 0;
   #pollTimer: NodeJS.Timeout | undefined;
   readonly #looks: DebouncedWork;
+  readonly #watcher: FolderWatcher | undefined;
+  #reading = Promise.resolve();
   #isClosed = false;
 
   constructor(path: string | null, timing: LabTiming, findLines: FindLines, listener: LabListener) {
@@ -124,6 +131,9 @@ export class FollowedLab {
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
     this.#debouncer = new ProblemDebouncer(2 * timing.patience);
     if (path !== null) this.#pollLater(path);
+    if (path !== null && timing.readsAhead === true) {
+      this.#watcher = new FolderWatcher(path, () => this.#readAhead());
+    }
     this.#looks.ask(0);
   }
 
@@ -206,6 +216,11 @@ export class FollowedLab {
     return this.#looks.run();
   }
 
+  /** Resolves when the files that are being read have all been read. */
+  get reading(): Promise<void> {
+    return this.#reading;
+  }
+
   /** Resolves when `folder` has the current text of every document and has judged all files. */
   async ready(): Promise<void> {
     let edition: number;
@@ -228,6 +243,7 @@ export class FollowedLab {
   close(): ReadonlySet<string> {
     this.#isClosed = true;
     this.#looks.close();
+    this.#watcher?.close();
     clearTimeout(this.#pollTimer);
     this.#closedLogs?.close();
     return this.#told;
@@ -299,9 +315,9 @@ export class FollowedLab {
     }
   }
 
-  async #look(): Promise<void> {
-    this.#hasRecentChange = false;
-    try {
+  /** Readings take turns, so that an older text never replaces a newer one. */
+  #readChanged(): Promise<void> {
+    const reading = this.#reading.then(async () => {
       await this.#scan();
       if (!this.#isListed) await this.#list();
       const slices = new Slices();
@@ -311,6 +327,26 @@ export class FollowedLab {
         await this.#read(file);
         await slices.rest();
       }
+    });
+    this.#reading = reading.catch(() => {});
+    return reading;
+  }
+
+  /** Only the highlights follow at once. The problems wait until the files are quiet. */
+  async #readAhead(): Promise<void> {
+    this.#looks.ask(this.#timing.quiet);
+    try {
+      await this.#readChanged();
+      await this.ready();
+      if (!this.#isClosed) this.#listener.highlightsChanged();
+    } catch (error) {
+      this.#listener.failed(error);
+    }
+  }
+
+  async #look(): Promise<void> {
+    try {
+      await this.#readChanged();
       this.#requestReloads();
       // If no file has changed since the first scan, the texts are those of one moment.
       await this.#scan();
@@ -495,6 +531,7 @@ export class FollowedLab {
     const problems = await this.problems();
     if (this.#isClosed) return;
     const isStable = !this.#hasRecentChange && this.#changed.size + this.#unfinished.size === 0;
+    this.#hasRecentChange = false;
     const { shown, isHolding } = this.#debouncer.filter(problems, isStable);
     this.#tell(shown, view);
     if (isHolding) this.#looks.ask(this.#timing.quiet);
@@ -521,6 +558,7 @@ export class FollowedLab {
     }
     this.#told = told;
     this.#listener.judgedAll();
+    this.#listener.highlightsChanged();
     this.#closedLogs?.compareWith(open?.file ?? (this.#isChecked ? "" : null));
   }
 }

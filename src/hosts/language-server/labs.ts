@@ -18,6 +18,7 @@ export interface Editor {
   watch(folder: string): () => void;
   /** All files of a folder were judged, so the highlighting in open files may be out of date. */
   judgedAll(): void;
+  highlightsChanged(): void;
   /** Asks the editor to load an open document again, because its file has changed. */
   reload(uri: string): void;
   failed(error: unknown): void;
@@ -151,6 +152,7 @@ export class Labs {
         this.#editor.publish(uriOf(file), diagnostics);
       },
       judgedAll: () => this.#editor.judgedAll(),
+      highlightsChanged: () => this.#editor.highlightsChanged(),
       stale: (file) => this.#editor.reload(uriOf(file)),
       failed: (error) => this.#editor.failed(error),
     });

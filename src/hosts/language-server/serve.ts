@@ -20,14 +20,16 @@ import { TextDocument } from "vscode-languageserver-textdocument";
 import {
   checkFolderRequest,
   dirtyStateNotification,
-  entryNotesIn,
   firstLookRequest,
+  highlightsChangedNotification,
+  highlightsRequest,
   logCaptionsOf,
   staleDocumentNotification,
   type DirtyState,
   type FirstLook,
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
+import { decodeHighlightsParameters, documentHighlights } from "./document-highlights.ts";
 import { usualTiming, type LabTiming } from "./followed-lab.ts";
 import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
 import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
@@ -40,7 +42,6 @@ import {
   toCodeLens,
   toFoldingRange,
   toHover,
-  toInlayHint,
   TokenNumbers,
   toLocation,
   toSymbol,
@@ -50,7 +51,6 @@ import {
 interface Abilities {
   readonly watches: boolean;
   readonly refreshesTokens: boolean;
-  readonly refreshesHints: boolean;
   readonly refreshesLenses: boolean;
   readonly hoverFormat: MarkupKind;
   /** The folders that are open in the editor. */
@@ -62,7 +62,6 @@ export function serve(connection: Connection, timing: LabTiming = usualTiming): 
   let abilities: Abilities = {
     watches: false,
     refreshesTokens: false,
-    refreshesHints: false,
     refreshesLenses: false,
     hoverFormat: MarkupKind.PlainText,
     roots: [],
@@ -175,14 +174,13 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   connection.onFoldingRanges(({ textDocument: { uri } }, cancelled) =>
     about(uri, cancelled, ({ lab, file }) => lab.folder.folds(file).map(toFoldingRange)),
   );
-  connection.languages.inlayHint.on(({ textDocument: { uri }, range: { start, end } }, cancelled) =>
-    about(uri, cancelled, (found) => {
-      const { lab, file } = found;
-      // An editor asks only for the lines around those in sight.
-      const to = Math.min(end.line + 1, start.line + linesAtATime, knownLines(found, documents));
-      return entryNotesIn(file, start.line, to, lab.folder.judgement()).map(toInlayHint);
-    }),
-  );
+  connection.onRequest(highlightsRequest, (raw: unknown) => {
+    const asked = decodeHighlightsParameters(raw);
+    if (asked === undefined) return null;
+    const [found, document] = [labs.find(asked.uri), documents.get(asked.uri)];
+    if (found === undefined || document === undefined) return null;
+    return documentHighlights(found, document, kinds[document.languageId], asked.intervals);
+  });
   connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
     about(uri, cancelled, ({ lab, file, uriOf }) =>
       logCaptionsOf(file, lab.folder.judgement()).map((caption) => toCodeLens(caption, uriOf)),
@@ -297,10 +295,11 @@ function editorBehind(connection: Connection, abilities: () => Abilities): Edito
       watching.catch(ignoreGone);
       return () => void watching.then((each) => each.dispose()).catch(ignoreGone);
     },
+    highlightsChanged: () =>
+      void connection.sendNotification(highlightsChangedNotification).catch(ignoreGone),
     judgedAll() {
-      const { refreshesTokens, refreshesHints, refreshesLenses } = abilities();
+      const { refreshesTokens, refreshesLenses } = abilities();
       if (refreshesTokens) void connection.languages.semanticTokens.refresh().catch(ignoreGone);
-      if (refreshesHints) void connection.languages.inlayHint.refresh().catch(ignoreGone);
       if (refreshesLenses)
         void connection.sendRequest(CodeLensRefreshRequest.type).catch(ignoreGone);
     },
@@ -324,7 +323,6 @@ const whatWeDo: InitializeResult = {
     definitionProvider: true,
     implementationProvider: true,
     referencesProvider: true,
-    inlayHintProvider: true,
     codeLensProvider: {},
     semanticTokensProvider: { legend, full: true, range: true },
   },
@@ -337,7 +335,6 @@ function abilitiesOf({ capabilities, workspaceFolders }: InitializeParams): Abil
   return {
     watches: files?.dynamicRegistration === true && files.relativePatternSupport === true,
     refreshesTokens: workspace?.semanticTokens?.refreshSupport === true,
-    refreshesHints: workspace?.inlayHint?.refreshSupport === true,
     refreshesLenses: workspace?.codeLens?.refreshSupport === true,
     hoverFormat: showsMarkdown === true ? MarkupKind.Markdown : MarkupKind.PlainText,
     roots: workspaceFolders?.map(({ uri }) => uri) ?? [],

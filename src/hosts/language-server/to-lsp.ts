@@ -7,7 +7,6 @@ import {
   type DocumentSymbol,
   type FoldingRange,
   type Hover as LspHover,
-  type InlayHint,
   type Location,
   type SemanticTokensLegend,
 } from "vscode-languageserver";
@@ -22,7 +21,7 @@ import type {
   Token,
   TokenKind,
 } from "../../sources/text/index.ts";
-import type { EntryNote, LogCaption } from "../../sources/files/index.ts";
+import type { LogCaption } from "../../sources/files/index.ts";
 import { markdownOf, plainTextOf } from "./markdown.ts";
 import {
   noticeCodes,
@@ -94,14 +93,9 @@ export function toLocation({ file, range }: TextPlace, uriOf: UriOf): Location {
   return { uri: uriOf(file), range };
 }
 
-export function toInlayHint({ at, side, text, meaning }: EntryNote): InlayHint {
-  const padding = side === "before" ? { paddingRight: true } : { paddingLeft: true };
-  return { position: at, label: text, tooltip: meaning, ...padding };
-}
-
 /** A lens with an empty command is plain text. */
-export function toCodeLens({ line, text, file }: LogCaption, uriOf: UriOf): CodeLens {
-  const start = { line, character: 0 };
+export function toCodeLens({ text, file }: LogCaption, uriOf: UriOf): CodeLens {
+  const start = { line: 0, character: 0 };
   // The text may have the name of a file, and VS Code would draw `$(name)` as an icon.
   const title = oneLine(text, 200).replaceAll("$(", "\\$(");
   const action =

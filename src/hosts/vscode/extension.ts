@@ -61,7 +61,7 @@ export function activate(extension: ExtensionContext): RaftLabApi {
       (error: unknown) => channel.error(String(error)),
     );
   });
-  const language = new LanguageClient(extension, channel);
+  const language = new LanguageClient(extension, channel, lab);
   const detection = new LogDetection(extension);
   const activated = {
     extension,

@@ -16,18 +16,24 @@ export {
   type ProblemsByFile,
 } from "./causes/condensed-problems.ts";
 export { isSerious } from "./causes/cause.ts";
-export { entryNotesIn, type EntryNote } from "./editor/entry-notes.ts";
-export { logCaptionsOf, type LogCaption } from "./editor/log-captions.ts";
+export { entryMarks, type EntryMark } from "./editor/entry-notes.ts";
+export { highlightsIn, type LineHighlight } from "./editor/highlights.ts";
+export { logCaptionsOf, logFooterOf, type LogCaption } from "./editor/log-captions.ts";
 export { firstLookAt } from "./editor/first-look.ts";
 export {
   checkFolderRequest,
   dirtyStateNotification,
   firstLookRequest,
+  highlightsChangedNotification,
+  highlightsRequest,
   staleDocumentNotification,
   type CheckFolderParameters,
   type DirtyState,
   type FirstLook,
   type FolderChecked,
+  type Highlights,
+  type HighlightsParameters,
+  type LineInterval,
 } from "./editor/requests.ts";
 export { checksOn, type JudgedCheck } from "./told-events.ts";
 export { logsSource } from "./logs-source.ts";

@@ -272,13 +272,8 @@ suite("the logs of nodes", () => {
       const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", uri);
       return lenses.find(({ command }) => command?.title === ".storage")?.command;
     });
-    const range = new vscode.Range(0, 0, 1, 0);
-    const [mark] = await executeCommand<vscode.InlayHint[]>(
-      "vscode.executeInlayHintProvider",
-      uri,
-      range,
-    );
-    assert.equal(mark?.label, "?");
+    // Each mark is a decoration before its line.
+    if (hasWindow) await texts('.view-line span[class*="TextEditorDecorationType"]');
     await executeCommand(link.command, link.arguments?.[0]);
     await inFront("Raft Cluster", "notes.txt", "127.0.0.1_8000.storage", ...names.slice(1));
     await tabGroups.close(

@@ -72,7 +72,14 @@ function logsShow(count: number, text: string): Promise<true> {
 /** This needs the node's newest `.state_machine`, so the language server has compared the files by then. */
 function isShownAsCommitted(log: vscode.Uri): Promise<true> {
   return until(`${log.path} to be shown as committed`, async () => {
-    const lenses = await executeCommand<vscode.CodeLens[]>("vscode.executeCodeLensProvider", log);
-    return lenses.some(({ command }) => command?.title === "✓ committed") || undefined;
+    // The API cannot read decorations. The hover of the last entry says the same as its mark.
+    const { lineCount } = await vscode.workspace.openTextDocument(log);
+    const last = new vscode.Position(lineCount - 2, 1);
+    const hovers = await executeCommand<vscode.Hover[]>("vscode.executeHoverProvider", log, last);
+    const parts = hovers.flatMap(({ contents }) => contents);
+    return (
+      parts.some((part) => typeof part !== "string" && part.value.includes("Committed")) ||
+      undefined
+    );
   });
 }

@@ -11,7 +11,7 @@ import { entryAt, type LogIndex } from "../../../raft/index.ts";
 import type { ClusterView, NodeView } from "../../../trace/index.ts";
 import type { NodeEntry } from "../../../views/panel/index.ts";
 import type { Parts } from "../window/parts.ts";
-import { logOwner } from "./log-owner.ts";
+import { logOwner } from "../window/log-owner.ts";
 import type { LogScrolling } from "./log-scrolling.ts";
 
 /**

@@ -10,7 +10,7 @@ import {
 } from "vscode";
 import type { Lab } from "../../../commands/index.ts";
 import type { fileStack } from "./file-stack.ts";
-import { logOwner } from "./log-owner.ts";
+import { logOwner } from "../window/log-owner.ts";
 
 /** With `editor.smoothScrolling`, an editor moves for 125 ms. */
 const glideMillis = 200;

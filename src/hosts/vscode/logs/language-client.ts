@@ -1,5 +1,6 @@
 import { l10n, workspace } from "vscode";
 import type { Disposable, ExtensionContext, LogOutputChannel, TextDocument } from "vscode";
+import type { Lab } from "../../../commands/index.ts";
 import type { FolderChecked } from "../../../sources/files/index.ts";
 import type { LanguageServer, ServerOptions } from "./node/language-client-entry.ts";
 import { isMistakenForLog } from "../ui/document-start.ts";
@@ -31,6 +32,7 @@ const pauseMillis = 60_000;
 export class LanguageClient implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #channel: LogOutputChannel;
+  readonly #lab: Lab;
   readonly #opening: Disposable;
   readonly #load: (options: ServerOptions) => Promise<LanguageServer>;
   #server: Promise<LanguageServer> | undefined;
@@ -39,9 +41,10 @@ export class LanguageClient implements Disposable {
   /** True if the user has been told that the server crashes again and again. */
   #isTold = false;
 
-  constructor(extension: ExtensionContext, channel: LogOutputChannel, load = loadServer) {
+  constructor(extension: ExtensionContext, channel: LogOutputChannel, lab: Lab, load = loadServer) {
     this.#extension = extension;
     this.#channel = channel;
+    this.#lab = lab;
     this.#load = load;
     this.#opening = workspace.onDidOpenTextDocument((document) => this.#see(document));
     this.#seeAll();
@@ -99,6 +102,7 @@ export class LanguageClient implements Disposable {
     const server = this.#load({
       extension: this.#extension,
       channel: this.#channel,
+      lab: this.#lab,
       documents,
       onGone: () => {
         if (this.#server === server) this.#startLater();

@@ -9,59 +9,64 @@ import {
 import { endIndexOf } from "../documents/log-shape.ts";
 import { commonEnd } from "../rules/comparison.ts";
 import type { Judgement } from "../rules/judgement.ts";
+import { isUnconfirmed } from "../rules/standing.ts";
 import { entryMarkOf, entryMarks } from "./entry-notes.ts";
 
-/** A text above a line of a replicated log. With a file, it is a link. */
+/** A text above a replicated log. With a file, it is a link. */
 export interface LogCaption {
-  readonly line: number;
   readonly text: string;
   readonly file?: string;
 }
 
-type Words = Omit<LogCaption, "line">;
-
 /** More entries may not fit into a narrow editor. */
 const entriesInSight = 12;
 
-/**
- * The links to the node's other files stand above the log, and its progress below. A narrow editor has no room for
- * both in one row. A long log has both at each end.
- */
+/** The row above a log links to the node's other files. If the log's end is out of sight, it has the status, too. */
 export function logCaptionsOf(file: string, judgement: Judgement): readonly LogCaption[] {
   const log = judgement.view.logs.find((each) => each.file === file);
   if (log === undefined) return [];
   const links = linksOf(log, judgement.view);
-  const progress = [...behind(log, judgement), ...committed(log, judgement)];
-  const { lines, isEnded } = log.lines;
-  const end = isEnded ? lines.length : lines.length - 1;
-  if (end === 0) return above(0, [...progress, ...links]);
-  if (end <= entriesInSight) return [...above(0, links), ...above(end, progress)];
-  return [...above(0, [...links, ...progress]), ...above(end - 1, links), ...above(end, progress)];
+  if (log.lines.lines.length <= entriesInSight) return links;
+  return [...links, ...behind(log, judgement), ...committed(log, judgement)];
 }
 
-function above(line: number, row: readonly Words[]): readonly LogCaption[] {
-  return row.map((words) => ({ line, ...words }));
+/** The line at the end of a replicated log. */
+export interface LogFooter {
+  readonly node: string;
+  readonly status: string;
 }
 
-function committed(log: LogDocument, judgement: Judgement): readonly Words[] {
+/** A narrow editor has room for one fact: that the log differs, that it is behind, or how far it is committed. */
+export function logFooterOf(file: string, judgement: Judgement): LogFooter | null {
+  const log = judgement.view.logs.find((each) => each.file === file);
+  if (log === undefined) return null;
+  const states = committed(log, judgement);
+  const difference = states.filter(({ text }) => text.startsWith(entryMarks.differs));
+  const [status] = [...difference, ...behind(log, judgement), ...states];
+  return { node: nodeOfFileText(judgement.view, log), status: status?.text ?? "" };
+}
+
+function committed(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
   const { entries, firstIndex } = log.shape;
   if (entries.length === 0) return log.text === "" ? [{ text: "no entries" }] : [];
   const last = endIndexOf(log.shape) - 1;
   const differing = judgement.comparison.differences.find(({ index }) => {
     return index >= firstIndex && index <= last && entryMarkOf(log, index, judgement) === "differs";
   })?.index;
-  const known = judgement.commitment.known.get(log)?.index ?? 0;
+  const known = isUnconfirmed(log, judgement)
+    ? 0
+    : (judgement.commitment.known.get(log)?.index ?? 0);
   const upTo = Math.min(known, differing === undefined ? last : differing - 1);
   const { committed: sure, differs, open } = entryMarks;
-  if (upTo === last && log.shape.isWhole) return [{ text: `${sure.text} committed` }];
-  const words = upTo < firstIndex ? [] : [{ text: `${sure.text} committed up to ${upTo}` }];
-  if (differing !== undefined) words.push({ text: `${differs.text} differs at ${differing}` });
-  else if (upTo < last) words.push({ text: `${open.text} no proof of commit` });
+  if (upTo === last && log.shape.isWhole) return [{ text: `${sure} committed` }];
+  const words = upTo < firstIndex ? [] : [{ text: `${sure} committed up to ${upTo}` }];
+  if (differing !== undefined) words.push({ text: `${differs} differs at ${differing}` });
+  else if (upTo < last) words.push({ text: `${open} no proof of commit` });
   return words;
 }
 
 /** A log is behind another one if it is the beginning of that one. Of several, the one with most committed entries counts. */
-function behind(log: LogDocument, judgement: Judgement): readonly Words[] {
+function behind(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
   const end = endIndexOf(log.shape);
   const isAhead = (other: LogDocument) => {
     const last = endIndexOf(other.shape) - 1;
@@ -79,7 +84,7 @@ function behind(log: LogDocument, judgement: Judgement): readonly Words[] {
   return [{ text: `${entries} behind ${nodeOfFileText(judgement.view, ahead)}` }];
 }
 
-function linksOf(log: LogDocument, view: FolderView): readonly Words[] {
+function linksOf(log: LogDocument, view: FolderView): readonly LogCaption[] {
   const owner = ownerOf(view, log);
   const name = view.names.get(addressOfFile(log));
   const links = [

@@ -1,4 +1,6 @@
 import type { WhatWasRead } from "../../logs/index.ts";
+import type { LineHighlight } from "./highlights.ts";
+import type { LogFooter } from "./log-captions.ts";
 
 // Messages between the extension and its language server that the protocol does not have. Each side checks the
 // data that it receives.
@@ -43,3 +45,35 @@ export interface DirtyState {
 
 /** From the server: the file of the document `uri` has changed, and VS Code has not loaded it again. */
 export const staleDocumentNotification = "raftLab/staleDocument";
+
+/** How to draw some lines of an open document. The response is null if the server does not know the document. */
+export const highlightsRequest = "raftLab/highlights";
+
+export interface HighlightsParameters {
+  readonly uri: string;
+  readonly intervals: readonly LineInterval[];
+}
+
+/** The lines from `from` up to `to`, without line `to` itself. */
+export interface LineInterval {
+  readonly from: number;
+  readonly to: number;
+}
+
+export interface Highlights {
+  /** The version of the document that they describe. */
+  readonly version: number;
+  readonly lines: readonly LineHighlight[];
+  readonly footer: LogFooter | null;
+  readonly appended: AppendedLines | null;
+}
+
+/** The end of a log that is on disk, but not yet in the editor. When it arrives, it is drawn without a request. */
+export interface AppendedLines {
+  readonly from: number;
+  readonly text: string;
+  readonly lines: readonly LineHighlight[];
+}
+
+/** From the server: a file has changed, so the highlights of any document may be out of date. */
+export const highlightsChangedNotification = "raftLab/highlightsChanged";

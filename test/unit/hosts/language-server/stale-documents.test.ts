@@ -3,23 +3,33 @@ import { appendFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import type { InlayHint } from "vscode-languageserver";
+import {
+  entryMarks,
+  highlightsRequest,
+  type Highlights,
+} from "../../../../src/sources/files/index.ts";
 import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
 
-const timing = { ...testTiming, poll: 20 };
+const timing: typeof testTiming = { ...testTiming, poll: 20 };
 const [logName, stateName] = ["127.0.0.1_8000.log", "127.0.0.1_8000.state_machine"];
 const first = log("1: 1:x=1");
 const second = log("1: 1:x=1 2:x=2");
 
 /** One node's files, with its log open in an editor that gets no file events. */
-async function openLog(t: TestContext, name = logName, text = first, language = "raft-log") {
+async function openLog(
+  t: TestContext,
+  name = logName,
+  text = first,
+  language = "raft-log",
+  labTiming = timing,
+) {
   const folder = await mkdtemp(join(tmpdir(), "raft-lab-stale-"));
   t.after(() => rm(folder, { recursive: true, force: true }));
   const path = (file: string) => join(folder, file);
   const write = (file: string, content: string) => writeFile(path(file), content);
   await write(name, text);
   if (name === logName) await write(stateName, '{"x": 1}');
-  const editor = await TestEditor.open(t, timing);
+  const editor = await TestEditor.open(t, labTiming);
   const uri = uriOf(path(name));
   await editor.setDirty(uri, false);
   await editor.show(uri, text, language);
@@ -38,10 +48,10 @@ async function openLog(t: TestContext, name = logName, text = first, language = 
         () => editor.reloads.length >= count,
         () => `${count} requests to reload`,
       ),
-    async hintedLines() {
-      const range = { start: { line: 0, character: 0 }, end: { line: 9, character: 0 } };
-      const hints = await editor.ask<InlayHint[] | null>("textDocument/inlayHint", uri, { range });
-      return [...new Set(hints?.map(({ position }) => position.line))];
+    async marks() {
+      const intervals = [{ from: 0, to: 9 }];
+      const { lines } = await editor.ask<Highlights>(highlightsRequest, uri, { uri, intervals });
+      return lines.map(({ entry }) => entry && entryMarks[entry.mark]).join("");
     },
     everPublished: () => editor.published.flatMap(({ diagnostics }) => diagnostics),
   };
@@ -52,9 +62,9 @@ test("a log that the editor has not loaded again counts as it is on disk, and is
   await lab.commitsSecondEntry();
   await lab.reloads(1);
   assert.equal(lab.editor.reloads[0], lab.uri);
-  assert.deepEqual(await lab.hintedLines(), [0, 1]);
+  assert.equal((await lab.marks()).length, 2);
   await lab.editor.change(lab.uri, { text: second });
-  assert.deepEqual(await lab.hintedLines(), [0, 1, 2]);
+  assert.equal((await lab.marks()).length, 3);
   await quiet(timing);
   assert.deepEqual(lab.everPublished(), []);
 });
@@ -84,8 +94,8 @@ test("unsaved edits are checked, but not against files that are newer than their
   const requests = lab.editor.reloads.length;
   await lab.commitsSecondEntry();
   await lab.editor.hasCodes(lab.uri, "not-compared");
-  assert.deepEqual(await lab.hintedLines(), []);
   await quiet(timing);
+  assert.equal(await lab.marks(), "?✓", "the edited line is not the committed one on disk");
   assert.deepEqual(lab.editor.codes(uriOf(lab.path(stateName))), []);
   assert.equal(lab.editor.reloads.length, requests);
   await lab.editor.setDirty(lab.uri, false);
@@ -120,4 +130,32 @@ test("the growing log of another program is reloaded", async (t) => {
   const lab = await openLog(t, "server.log", text, "raft-output");
   await appendFile(lab.path("server.log"), "one more line\n");
   await lab.reloads(1);
+});
+
+test("a server that reads ahead finds a change without the editor's file events, and without a poll", async (t) => {
+  const lab = await openLog(t, logName, first, "raft-log", { ...testTiming, readsAhead: true });
+  await quiet(timing);
+  await lab.commitsSecondEntry();
+  await lab.reloads(1);
+});
+
+test("a malformed request for highlights gets none", async (t) => {
+  const { editor, uri } = await openLog(t);
+  for (const intervals of [null, [null], [{ from: -1, to: 2 }], [{ from: 2, to: 1 }]]) {
+    assert.equal(await editor.ask(highlightsRequest, uri, { uri, intervals }), null);
+  }
+});
+
+test("the highlights of a new line are ready before the editor has the line", async (t) => {
+  const lab = await openLog(t);
+  const { editor, uri } = lab;
+  const ask = () =>
+    editor.ask<Highlights>(highlightsRequest, uri, { uri, intervals: [{ from: 2, to: 9 }] });
+  await lab.commitsSecondEntry();
+  await lab.reloads(1);
+  await quiet(timing);
+  const { appended } = await ask();
+  await editor.change(uri, { text: second });
+  assert.deepEqual(appended, { from: 2, text: log("2:x=2"), lines: (await ask()).lines });
+  assert.equal(appended.lines[0]?.entry?.mark, "committed");
 });

@@ -48,7 +48,7 @@ const manifest = v.parse(
   }),
   JSON.parse(readFileSync(join(import.meta.dirname, "../../../../package.json"), "utf8")),
 );
-const { colors } = manifest.contributes;
+const colors = manifest.contributes.colors.filter(({ id }) => id.startsWith("raftLab.term"));
 
 test("there are six, for six terms in a row", () => {
   assert.deepEqual(
@@ -61,7 +61,7 @@ for (const kind of kinds) {
   const set = colors.map(({ defaults }) => defaults[kind]);
 
   test(`${kind}: a text on each can be read, and each on the editor`, () => {
-    for (const colour of set) {
+    for (const colour of manifest.contributes.colors.map(({ defaults }) => defaults[kind])) {
       const ratio = contrast(colour, backgrounds[kind]);
       assert(ratio >= leastContrast[kind], `${colour}: ${ratio.toFixed(2)}`);
     }

@@ -22,7 +22,7 @@ const vscode = `
   export const ConfigurationTarget = {}, DiagnosticSeverity = {}, FileType = {};
   export const InputBoxValidationSeverity = {}, ProgressLocation = {}, QuickPickItemKind = {};
   export const StatusBarAlignment = {}, ViewColumn = {}, TextEditorRevealType = {};
-  export const TextEditorSelectionChangeKind = {};
+  export const TextEditorSelectionChangeKind = {}, DecorationRangeBehavior = {};
   export class DebugAdapterInlineImplementation {}
   export class Diagnostic {}
   export class Disposable {}

@@ -10,15 +10,21 @@ import {
   type DocumentSelector,
   type ErrorHandler,
 } from "vscode-languageclient/node";
+import type { Lab } from "../../../../commands/index.ts";
 import {
   checkFolderRequest,
   firstLookAt,
   firstLookRequest,
+  highlightsChangedNotification,
+  highlightsRequest,
   type CheckFolderParameters,
   type FirstLook,
   type FolderChecked,
+  type Highlights,
+  type HighlightsParameters,
 } from "../../../../sources/files/index.ts";
 import { Crashes } from "../crashes.ts";
+import { Highlighter } from "../highlighter.ts";
 import { followDisk } from "./follow-disk.ts";
 
 /** A running language server. */
@@ -31,6 +37,7 @@ export interface LanguageServer {
 export interface ServerOptions {
   readonly extension: ExtensionContext;
   readonly channel: LogOutputChannel;
+  readonly lab: Lab;
   readonly documents: DocumentSelector;
   /** Called when the server has crashed too often and is not started again. */
   readonly onGone: () => void;
@@ -40,12 +47,13 @@ export interface ServerOptions {
 export async function startLanguageServer({
   extension,
   channel,
+  lab,
   documents,
   onGone,
 }: ServerOptions): Promise<LanguageServer> {
   const module = extension.asAbsolutePath(join("dist", "language-server.cjs"));
   const run = { module, transport: TransportKind.ipc };
-  const client = new LanguageClient(
+  const client: LanguageClient = new LanguageClient(
     "raftLab",
     "Raft Lab",
     { run, debug: run },
@@ -55,7 +63,10 @@ export async function startLanguageServer({
       revealOutputChannelOn: RevealOutputChannelOn.Never,
       // A hover shows text from files, and a link in a file must not run a command.
       markdown: { isTrusted: false, supportHtml: false },
-      errorHandler: errorHandler(onGone),
+      errorHandler: errorHandler(() => {
+        highlighter.dispose();
+        onGone();
+      }),
       middleware: {
         async didOpen(document, next) {
           const look = firstLook(document);
@@ -63,11 +74,26 @@ export async function startLanguageServer({
           if (look === null || !document.isClosed) return next(document);
           await judged(client, { ...look, text: null });
         },
+        async didChange(event, next) {
+          await next(event);
+          highlighter.refresh(event.document);
+        },
       },
     },
   );
   const follower = followDisk(client, documents, channel);
-  extension.subscriptions.push(follower);
+  const highlighter = new Highlighter(lab, async ({ uri }, intervals) => {
+    if (!client.isRunning()) return null;
+    const asked: HighlightsParameters = { uri: uri.toString(), intervals };
+    return await client
+      .sendRequest<Highlights | null>(highlightsRequest, asked)
+      .catch((error: unknown) => {
+        if (client.isRunning()) channel.error(String(error));
+        return null;
+      });
+  });
+  client.onNotification(highlightsChangedNotification, () => highlighter.refresh());
+  extension.subscriptions.push(follower, highlighter);
   await client.start();
   return {
     checkFolder: (folder) =>
@@ -76,6 +102,7 @@ export async function startLanguageServer({
       } satisfies CheckFolderParameters),
     stop(millis) {
       follower.dispose();
+      highlighter.dispose();
       return client.stop(millis);
     },
   };

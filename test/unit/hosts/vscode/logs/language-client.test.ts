@@ -37,7 +37,12 @@ function clientIn(t: TestContext, text = "") {
     servers.push(options);
     return Promise.resolve({ stop: () => Promise.resolve() });
   };
-  const client: unknown = Reflect.construct(LanguageClient, [{}, { warn() {}, error() {} }, load]);
+  const client: unknown = Reflect.construct(LanguageClient, [
+    {},
+    { warn() {}, error() {} },
+    {},
+    load,
+  ]);
   assert(client instanceof LanguageClient);
   t.after(() => client.dispose());
   return { client, servers, calls, open: () => open(document) };

@@ -1,0 +1,82 @@
+import type { TextDocument } from "vscode-languageserver-textdocument";
+import {
+  highlightsIn,
+  logFooterOf,
+  type Highlights,
+  type HighlightsParameters,
+  type LabFolder,
+  type LineInterval,
+} from "../../sources/files/index.ts";
+import { kindOf, type FileKind } from "../../sources/text/index.ts";
+import type { DocumentInLab } from "./labs.ts";
+
+/** No screen shows more lines in a row. */
+const maxLines = 1_000;
+const maxAppendedCharacters = 4_000;
+
+/** Responds to `highlightsRequest`. Without a `kind`, the file's name gives it. */
+export async function documentHighlights(
+  { lab, file }: DocumentInLab,
+  document: TextDocument,
+  kind: FileKind | undefined,
+  intervals: readonly LineInterval[],
+): Promise<Highlights> {
+  // Half-read files would take the marks away for a moment.
+  await lab.reading;
+  await lab.ready();
+  const judgement = lab.folder.judgement();
+  const highlights = intervals.flatMap(({ from, to }) => {
+    const lines = linesOf(document, from, Math.min(to, from + maxLines));
+    return highlightsIn({ file, kind: kind ?? kindOf(file), from, lines }, judgement);
+  });
+  const footer = logFooterOf(file, judgement);
+  // The status is that of the file on disk, and would be read as that of the edited text.
+  const isEdited = footer !== null && lab.freshnessOf(file) === "conflict";
+  return {
+    version: document.version,
+    lines: highlights,
+    footer: isEdited ? { ...footer, status: "changed on disk" } : footer,
+    appended: appendedTo(document, file, lab.folder),
+  };
+}
+
+function appendedTo(
+  document: TextDocument,
+  file: string,
+  folder: LabFolder,
+): Highlights["appended"] {
+  const shown = document.getText();
+  const onDisk = folder.view().logs.find((log) => log.file === file)?.text ?? "";
+  const text = onDisk.slice(shown.length);
+  if (text === "" || text.length > maxAppendedCharacters || !onDisk.startsWith(shown)) return null;
+  const from = document.lineCount - 1;
+  const lines = highlightsIn({ file, kind: "log", from, lines: split(text) }, folder.judgement());
+  return { from, text, lines };
+}
+
+function linesOf(document: TextDocument, from: number, to: number): readonly string[] {
+  const range = { start: { line: from, character: 0 }, end: { line: to, character: 0 } };
+  return split(document.getText(range));
+}
+
+function split(text: string): readonly string[] {
+  return text.replaceAll("\r\n", "\n").split("\n");
+}
+
+export function decodeHighlightsParameters(raw: unknown): HighlightsParameters | undefined {
+  if (typeof raw !== "object" || raw === null || !("uri" in raw && "intervals" in raw))
+    return undefined;
+  const { uri, intervals } = raw;
+  const isValid =
+    typeof uri === "string" && Array.isArray(intervals) && intervals.every(isInterval);
+  return isValid ? { uri, intervals } : undefined;
+}
+
+function isInterval(raw: unknown): raw is LineInterval {
+  if (typeof raw !== "object" || raw === null || !("from" in raw && "to" in raw)) return false;
+  return isLineNumber(raw.from) && isLineNumber(raw.to) && raw.from <= raw.to;
+}
+
+function isLineNumber(raw: unknown): raw is number {
+  return typeof raw === "number" && Number.isSafeInteger(raw) && raw >= 0;
+}

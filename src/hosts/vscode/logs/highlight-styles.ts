@@ -1,0 +1,89 @@
+import { ThemeColor, type DecorationRenderOptions } from "vscode";
+import { termColourId } from "../../../commands/index.ts";
+import { unreachable } from "../../../raft/index.ts";
+import { entryMarks, type EntryMark, type LineHighlight } from "../../../sources/files/index.ts";
+
+/** Each state of an entry has its own sign and its own outline, so none depends on colour. */
+type Shape = "text" | "note" | "filled" | "outlined" | "dashed" | "boxed" | EntryMark;
+
+/** A part of a line, with the way in which it is drawn. */
+export interface StyledSpan {
+  readonly shape: Shape;
+  /** The id of a theme colour. */
+  readonly colour: string;
+  readonly line: number;
+  readonly start: number;
+  readonly end: number;
+  /** The text of a note. */
+  readonly text?: string;
+}
+
+const muted = "raftLab.logMuted";
+const differing = "editorError.foreground";
+
+/** The spans do not overlap, because VS Code does not say which of two colours wins. */
+export function styledSpansOf(
+  { line, term, termAt, entry }: LineHighlight,
+  isSelected: boolean,
+): readonly StyledSpan[] {
+  const ofTerm = termColourId(term);
+  const spans: StyledSpan[] = [{ shape: "text", colour: ofTerm, line, ...termAt }];
+  if (entry === undefined) return spans;
+
+  const { mark, commandAt, length, note } = entry;
+  const colour = mark === "differs" ? differing : ofTerm;
+  if (commandAt !== null)
+    spans.push({ shape: chipOf(mark, isSelected), colour, line, ...commandAt });
+  let start = 0;
+  for (const span of spans.toSorted((one, other) => one.start - other.start)) {
+    spans.push({ shape: "text", colour: muted, line, start, end: span.start });
+    start = span.end;
+  }
+  spans.push(
+    { shape: "text", colour: muted, line, start, end: length },
+    { shape: mark, colour, line, start: 0, end: 1 },
+  );
+  return note === "" ? spans : [...spans, noteSpan(line, length, note)];
+}
+
+export function noteSpan(line: number, column: number, text: string): StyledSpan {
+  return { shape: "note", colour: muted, line, start: column, end: column, text };
+}
+
+function chipOf(mark: EntryMark, isSelected: boolean): Shape {
+  // VS Code draws the selection behind a filled chip, where nobody would see it.
+  if (mark === "committed") return isSelected ? "outlined" : "filled";
+  return mark === "open" ? "dashed" : "boxed";
+}
+
+export function renderOptionsOf({ shape, colour }: StyledSpan): DecorationRenderOptions {
+  const color = new ThemeColor(colour);
+  const chip = { fontWeight: "bold", borderRadius: "4px", borderWidth: "1px" };
+  const hollow = { ...chip, color: new ThemeColor("editor.foreground"), borderColor: color };
+  switch (shape) {
+    case "text":
+      return { color };
+    case "note":
+      return { after: { color, fontStyle: "italic", margin: "0 0 0 2ch" } };
+    case "filled": {
+      const background = new ThemeColor("editor.background");
+      // The border keeps the chips of neighbouring lines apart.
+      const gap = { borderStyle: "solid none", borderColor: background };
+      return { ...chip, ...gap, color: background, backgroundColor: color };
+    }
+    case "outlined":
+      return { ...hollow, borderStyle: "solid" };
+    case "dashed":
+      return { ...hollow, borderStyle: "dashed" };
+    case "boxed":
+      return { ...hollow, color, borderStyle: "solid", borderRadius: "0" };
+    case "committed":
+    case "open":
+    case "differs":
+      return {
+        before: { contentText: entryMarks[shape], color, fontWeight: "bold", width: "2ch" },
+      };
+    default:
+      return unreachable(shape);
+  }
+}

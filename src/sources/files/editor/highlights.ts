@@ -1,0 +1,100 @@
+import type { FileKind } from "../../text/index.ts";
+import type { LogDocument } from "../documents/documents.ts";
+import { isSameStoredEntry, LogLineReader, type StoredEntryLine } from "../documents/log-line.ts";
+import { readObjectFile, storageIn } from "../documents/object-file.ts";
+import { readOutputLine, type ColumnSpan } from "../node-output/output-line.ts";
+import type { Judgement } from "../rules/judgement.ts";
+import { entryMarkOf, entryNoteOf, type EntryMark } from "./entry-notes.ts";
+
+/** How the editor draws one line that has a term. */
+export interface LineHighlight {
+  readonly line: number;
+  readonly term: number;
+  /** The term's number, with its label. */
+  readonly termAt: ColumnSpan;
+  /** Only in a replicated log. */
+  readonly entry?: EntryHighlight;
+}
+
+export interface EntryHighlight {
+  readonly mark: EntryMark;
+  /** Null if the entry sets no value. */
+  readonly commandAt: ColumnSpan | null;
+  readonly length: number;
+  /** A few words after the line; mostly empty. */
+  readonly note: string;
+}
+
+/** Consecutive lines of a document, as the editor has them. They may be older or newer than the checked file. */
+export interface EditorLines {
+  readonly file: string;
+  readonly kind: FileKind | null;
+  readonly from: number;
+  readonly lines: readonly string[];
+}
+
+export function highlightsIn(shown: EditorLines, judgement: Judgement): readonly LineHighlight[] {
+  if (shown.kind === "log") return logHighlights(shown, judgement);
+  if (shown.kind === "nodeOutput") return outputHighlights(shown);
+  return shown.kind === "storage" ? storageHighlights(shown) : [];
+}
+
+function logHighlights(
+  { file, from, lines }: EditorLines,
+  judgement: Judgement,
+): readonly LineHighlight[] {
+  const log = judgement.view.logs.find((each) => each.file === file);
+  const reader = new LogLineReader();
+  return lines.flatMap((text, offset) => {
+    const entry = reader.read(text, 0, text.length);
+    if (entry.kind !== "entry") return [];
+    const line = from + offset;
+    const { term, length, writes, commandStart, commandEnd } = entry;
+    const termAt = withLabel(text, '"term"', { start: entry.termStart, end: entry.termEnd });
+    const commandAt = writes.length === 0 ? null : { start: commandStart, end: commandEnd };
+    return {
+      line,
+      term,
+      termAt,
+      entry: { commandAt, length, ...statusOf(entry, line, log, judgement) },
+    };
+  });
+}
+
+/** The files say nothing about a line that is not the one that was checked, or whose index is not sure. */
+function statusOf(
+  entry: StoredEntryLine,
+  line: number,
+  log: LogDocument | undefined,
+  judgement: Judgement,
+): Pick<EntryHighlight, "mark" | "note"> {
+  if (log === undefined || !isSameStoredEntry(entry, log.shape.entries[line])) {
+    return { mark: "open", note: "" };
+  }
+  const index = log.shape.firstIndex + line;
+  return { mark: entryMarkOf(log, index, judgement), note: entryNoteOf(log, index, judgement) };
+}
+
+function outputHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {
+  return lines.flatMap((text, offset) => {
+    const { term, termAt } = readOutputLine(text, 0, text.length);
+    return term === null
+      ? []
+      : { line: from + offset, term, termAt: withLabel(text, "term", termAt) };
+  });
+}
+
+function storageHighlights({ from, lines }: EditorLines): readonly LineHighlight[] {
+  const text = lines.join("\n");
+  const storage = storageIn(text, readObjectFile(text));
+  if (storage === undefined) return [];
+  const { start, end } = storage.termAt;
+  const number = { start: start.character, end: end.character };
+  const termAt = withLabel(lines[start.line] ?? "", '"term"', number);
+  return [{ line: from + start.line, term: storage.term, termAt }];
+}
+
+function withLabel(text: string, label: string, number: ColumnSpan): ColumnSpan {
+  const start = text.lastIndexOf(label, number.start);
+  return start === -1 ? number : { start, end: number.end };
+}

@@ -1,0 +1,94 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { highlightsIn } from "../../../../../src/sources/files/index.ts";
+import { kindOf } from "../../../../../src/sources/text/index.ts";
+import { termClass } from "../../../../../src/views/frame/view/term-class.ts";
+import { lab, log, nodeOutput, one, two } from "../../../sources/files/lab.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const vscode = await import("vscode");
+const { styledSpansOf } = await import("../../../../../src/hosts/vscode/logs/highlight-styles.ts");
+const { HighlightPainter } =
+  await import("../../../../../src/hosts/vscode/logs/highlight-painter.ts");
+
+type Texts = Readonly<Record<string, string>>;
+
+function spansOf(files: Texts, file = one.log, isSelected = false) {
+  const lines = files[file]?.split("\n") ?? [];
+  return highlightsIn({ file, kind: kindOf(file), from: 0, lines }, lab(files).judgement()).flatMap(
+    (each) => styledSpansOf(each, isSelected),
+  );
+}
+
+/** Each span of a file with one line, as `SHAPE COLOUR TEXT`. */
+function drawn(files: Texts, file = one.log, isSelected = false): readonly string[] {
+  return spansOf(files, file, isSelected).map(
+    ({ shape, colour, start, end, text }) =>
+      `${shape} ${colour.replace("raftLab.", "")} ${text ?? files[file]?.slice(start, end)}`,
+  );
+}
+
+const committed = { [one.log]: log("2:1"), [one.state]: '{"x": 1}' };
+
+test("a committed command is a filled chip in its term's colour, and the punctuation recedes", () => {
+  assert.deepEqual(drawn(committed), [
+    'text term2 "term": 2',
+    'filled term2 {"x": 1}',
+    "text logMuted {",
+    'text logMuted , "command": ',
+    "text logMuted }",
+    "committed term2 {",
+  ]);
+});
+
+test("an entry that is open, differs or is selected has a chip of another shape", () => {
+  assert.equal(drawn({ [one.log]: log("2:1") })[1], 'dashed term2 {"x": 1}');
+  const forged = { ...committed, [two.log]: log("2:9") };
+  assert.equal(drawn(forged, two.log)[1], 'boxed editorError.foreground {"x": 9}');
+  assert.equal(drawn(committed, one.log, true)[1], 'outlined term2 {"x": 1}');
+});
+
+test("a no-op has no chip, in any order of its fields", () => {
+  assert.deepEqual(drawn({ [one.log]: '{"command":{},"term":1}\n' }), [
+    'text term1 "term":1',
+    'text logMuted {"command":{},',
+    "text logMuted }",
+    "open term1 {",
+    "note logMuted new leader's no-op",
+  ]);
+});
+
+test("a term has the panel's colour in a log, a storage and a node's output", () => {
+  for (const term of [1, 6, 7, 48]) {
+    const files = {
+      [one.log]: log(`${term}:1`),
+      [one.storage]: `{"voted_for": null, "term": ${term}}`,
+      "node1.log": nodeOutput(`${term} follower crashed`),
+    };
+    const style = termClass(term).replace("of-", "text ");
+    assert.deepEqual(
+      Object.keys(files).map((file) => drawn(files, file)[0]),
+      [`${style} "term": ${term}`, `${style} "term": ${term}`, `${style} term ${term}`],
+    );
+  }
+});
+
+test("decorations are sent again only if they have changed, or an edit may have moved them", () => {
+  Object.assign(vscode.window, { createTextEditorDecorationType: () => ({}) });
+  const sent: number[] = [];
+  const editor = {
+    setDecorations: (_type: unknown, ranges: readonly unknown[]) => void sent.push(ranges.length),
+  };
+  const painter = new HighlightPainter();
+  const paint = (files: Texts) => {
+    painter.paint(editor, spansOf(files));
+    return sent.splice(0);
+  };
+  paint({ [one.log]: log("2:1") });
+  assert.deepEqual(paint(committed), [0, 0, 1, 1], "the chip and the mark are replaced");
+  painter.invalidate(editor, 1);
+  assert.deepEqual(paint(committed), []);
+  painter.invalidate(editor, 0);
+  assert.deepEqual(paint(committed), [1, 1, 3, 1]);
+});

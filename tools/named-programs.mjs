@@ -60,6 +60,7 @@ export const namedPrograms = {
     "logs:dialects": program("test/logs/dialect-seeds.ts", "the same in other programs' logs"),
     "logs:disguises": program("test/logs/disguises.ts", "the same with lost and reworded lines"),
     "logs:appended": program("test/logs/appended.ts", "the same with several runs in one file"),
+    "logs:colours": program("test/logs/colours.ts", "compares our colours with VS Code's for logs"),
     "logs:mistakes": program("test/logs/mistakes.ts", "changes one line of N correct folders"),
     "logs:recorded": program(
       "test/logs/recorded/main.ts",

@@ -1,5 +1,6 @@
 export type { NodeOutputDocument, LogDocument } from "./documents/documents.ts";
 export type { FolderView } from "./documents/folder-view.ts";
+export { isReplicatedLog } from "./documents/is-replicated-log.ts";
 export { runIn, type LoggedRun } from "./logged-run.ts";
 export { LabFolder, type StoredLog } from "./lab-folder.ts";
 export {

@@ -26,3 +26,32 @@ test("what the tester says stands out by how the test ended", () => {
   assert.equal(shown("    config.go:444: term 2 has 2 (>1) leaders"), "invalid.illegal.failed");
   assert.equal(shown("  ... Passed --   3.0  3   58"), "comment.line.passed");
 });
+
+test("levels and times are left to the Log language, and roles count in capitals, too", () => {
+  assert.deepEqual(grammar.shown("10:00:01.520 INFO n1 becomes LEADER in term 3"), [
+    "10:00:01.520  log.date",
+    "INFO  log.level",
+    "n1  entity.name.type.node",
+    "LEADER  keyword.control.role.leader",
+    "term 3  constant.numeric.term",
+  ]);
+  for (const start of ["server", "term", "    testing.go:12:"]) {
+    const shown = grammar.shown(`${start} 10:00:01 [WARN]`);
+    assert.deepEqual(shown.slice(-2), ["10:00:01  log.date", "[WARN]  log.level"]);
+  }
+});
+
+test("an address is one node", () => {
+  assert.deepEqual(grammar.shown("[ERROR] peer 192.0.2.2:4647 has newer term"), [
+    "[ERROR]  log.level",
+    "192.0.2.2:4647  entity.name.type.node",
+  ]);
+});
+
+test("a role in a string is bold, and keeps the colour of a string", () => {
+  assert.deepEqual(grammar.shown('msg="n1 is leader"'), [
+    '"n1 is  string log.string',
+    "leader  string log.string strong",
+    '"  string log.string',
+  ]);
+});

@@ -12,6 +12,7 @@ export interface Token {
 }
 
 export type Language =
+  | "log"
   | "raft-log"
   | "raft-in-log"
   | "raft-account"
@@ -22,7 +23,10 @@ const syntaxes = join(import.meta.dirname, "../../../syntaxes");
 const require = createRequire(import.meta.url);
 
 /** Loads a grammar with the same two libraries that VS Code uses. */
-export async function grammarOf(language: Language): Promise<Tokenizer> {
+export async function grammarOf(
+  language: Language,
+  logGrammar = join(import.meta.dirname, "log-stand-in.json"),
+): Promise<Tokenizer> {
   await (loading ??= oniguruma.loadWASM({
     data: readFileSync(require.resolve("vscode-oniguruma/release/onig.wasm")),
   }));
@@ -32,11 +36,16 @@ export async function grammarOf(language: Language): Promise<Tokenizer> {
       createOnigString: (text) => new oniguruma.OnigString(text),
     }),
     loadGrammar: (scopeName) => {
-      const path = join(syntaxes, `${scopeName.replace(/^source\./, "")}.tmLanguage.json`);
+      const path =
+        scopeName === "text.log"
+          ? logGrammar
+          : join(syntaxes, `${scopeName.replace(/^source\./, "")}.tmLanguage.json`);
       return Promise.resolve(textmate.parseRawGrammar(readFileSync(path, "utf8"), path));
     },
   });
-  const grammar = await registry.loadGrammar(`source.${language}`);
+  const grammar = await registry.loadGrammar(
+    language === "log" ? "text.log" : `source.${language}`,
+  );
   if (grammar === null) throw new Error(`there is no grammar of ${language}`);
   return new Tokenizer(grammar, language);
 }

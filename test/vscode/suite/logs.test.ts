@@ -313,7 +313,7 @@ suite("the logs of nodes", () => {
     await new Promise((resolve) => setTimeout(resolve, 500));
     assert.equal(vscode.window.activeTextEditor?.document.languageId, "log");
     await vscode.commands.executeCommand("raftLab.treatAsRaftLog");
-    assert.equal(vscode.window.activeTextEditor?.document.languageId, "raft-log");
+    assert.equal(vscode.window.activeTextEditor?.document.languageId, "raft-output");
   });
 
   test("a choice that the user takes back is not made again", async () => {

@@ -8,11 +8,10 @@ import {
   type ExtensionContext,
   type TextDocument,
 } from "vscode";
-import { isLabTerminalText, looksLike } from "../../../sources/text/index.ts";
-import { unreachable } from "../../../raft/index.ts";
 import { isDetection, settingDefaults, type Detection } from "../ui/manifest.ts";
 import { choose } from "../ui/notifications.ts";
-import { isMistakenForLog, startOfDocument } from "../ui/document-start.ts";
+import { isMistakenForLog } from "../ui/document-start.ts";
+import { detectedLanguage, isLanguageCertain, requestedLanguage } from "./log-language.ts";
 
 /** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
 const memoryKey = "raftLab.detectedLogs";
@@ -56,13 +55,10 @@ export class LogDetection implements Disposable {
     for (const each of this.#watching) each.dispose();
   }
 
-  /**
-   * Sets the language of a document because the user has asked for it. If the text does not show which
-   * language is right, the document counts as a log.
-   */
+  /** Sets the language of a document because the user has asked for it. */
   async treat(document: TextDocument): Promise<void> {
     await this.#remember(document, "yes");
-    await this.#take(document, (await languageOf(document, true)) ?? "raft-log");
+    await this.#take(document, await requestedLanguage(document));
   }
 
   #release(document: TextDocument): void {
@@ -82,13 +78,9 @@ export class LogDetection implements Disposable {
     if (detection === "never" || !isUnclaimed(document)) return;
     const answer = this.#answers[document.uri.toString()];
     if (answer === "no") return;
-    const language = await languageOf(document);
+    const language = await detectedLanguage(document);
     if (language === undefined || isAssociated(document)) return;
-    if (
-      answer === "yes" ||
-      detection === "always" ||
-      isLabTerminalText(startOfDocument(document))
-    ) {
+    if (answer === "yes" || detection === "always" || isLanguageCertain(document)) {
       await this.#take(document, language);
     } else await this.#ask(document, language);
   }
@@ -164,26 +156,6 @@ function isUnclaimed({ languageId, fileName, uri }: TextDocument): boolean {
     (languageId === "log" || languageId === "plaintext") &&
     /\.(?:log|txt)$/i.test(fileName)
   );
-}
-
-async function languageOf(document: TextDocument, isAsked = false): Promise<string | undefined> {
-  const start = startOfDocument(document);
-  if (isLabTerminalText(start)) return "raft-account";
-  const likeness = looksLike(start);
-  switch (likeness) {
-    case "log":
-      return "raft-log";
-    case "nodeOutput":
-      return "raft-account";
-    case null: {
-      // Most logs have nothing to do with Raft. For them, the bundle that reads logs need not be loaded.
-      if (!isAsked && !/\b(?:leader|candidate|votes?)\b/i.test(start)) return undefined;
-      const { isLabLog } = await import("./logs-entry.ts");
-      return (await isLabLog(document.uri, start, isAsked)) ? "raft-output" : undefined;
-    }
-    default:
-      return unreachable(likeness);
-  }
 }
 
 /**

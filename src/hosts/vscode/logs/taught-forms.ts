@@ -29,10 +29,11 @@ export async function linesFor(uri: Uri): Promise<FoundLines | null> {
 }
 
 /**
- * Whether the text of a file is a log about Raft, also by the forms that the user has taught. A log that we
- * recognise but cannot read counts only if the user has asked about it.
+ * Whether a file is a log about Raft that we can read, also by the forms that the user has taught. `start` is its
+ * beginning, and `excerpt` has chosen lines from a longer part.
  */
-export async function isLabLog(uri: Uri, text: string, isAsked: boolean): Promise<boolean> {
-  if (!isAsked && unreadIn(text) !== null) return false;
-  return tellsOfRaft(text, (await linesFor(uri))?.forms);
+export async function isLabLog(uri: Uri, start: string, excerpt: string): Promise<boolean> {
+  if (unreadIn(start) !== null || unreadIn(excerpt) !== null) return false;
+  const forms = (await linesFor(uri))?.forms;
+  return tellsOfRaft(start, forms) || tellsOfRaft(excerpt, forms);
 }

@@ -9,6 +9,23 @@ export function startOfDocument(document: TextDocument): string {
   return document.getText(new Range(0, 0, linesLookedAt, 0)).slice(0, charactersLookedAt);
 }
 
+const maxSearchedLines = 10_000;
+const maxSearchedCharacters = 2_000_000;
+
+/** The first lines that may be about an election. A server prints much else before its first one. */
+export function electionLinesOf(document: Pick<TextDocument, "lineAt" | "lineCount">): string {
+  const end = Math.min(document.lineCount, maxSearchedLines);
+  let found = "";
+  let searched = 0;
+  for (let line = 0; line < end && searched < maxSearchedCharacters; line++) {
+    const text = document.lineAt(line).text.slice(0, charactersLookedAt);
+    searched += text.length;
+    if (/\b(?:leader|candidate|election|votes?)\b/i.test(text)) found += `${text}\n`;
+    if (found.length >= charactersLookedAt) break;
+  }
+  return found;
+}
+
 /** True if VS Code takes a file for a replicated log because of its name, but another program wrote it. */
 export function isMistakenForLog(document: TextDocument): boolean {
   const { languageId, uri } = document;

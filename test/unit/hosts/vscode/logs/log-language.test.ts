@@ -1,0 +1,53 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { log, nodeOutput } from "../../../sources/files/lab.ts";
+import { standInForVscode } from "../vscode-stand-in.ts";
+
+standInForVscode();
+const { detectedLanguage, isLanguageCertain, requestedLanguage } =
+  await import("../../../../../src/hosts/vscode/logs/log-language.ts");
+
+function ask(question: (document: never) => unknown, text: string, name = "some.log"): unknown {
+  const lines = text.split("\n");
+  const document = {
+    uri: { scheme: "untitled", path: `/copy/${name}` },
+    lineCount: lines.length,
+    lineAt: (line: number) => ({ text: lines[line] }),
+    getText: () => lines.slice(0, 100).join("\n"),
+  };
+  return Reflect.apply(question, undefined, [document]);
+}
+
+test("a log is recognised if its first election comes after thousands of other lines", async () => {
+  const time = "2026-03-04 10:00:00.100000";
+  const election = ["candidate", "leader"].map(
+    (role) => `${time} I | raft: a1a1a1a1a1a1a1a1 became ${role} at term 5\n`,
+  );
+  const text = `${time} I | mvcc: compact\n`.repeat(3000) + election.join("");
+  assert.equal(await ask(detectedLanguage, text), "raft-output");
+  assert.equal(await ask(requestedLanguage, text), "raft-output");
+});
+
+test("only entries of raftos are read as a replicated log, where any other line is an error", async () => {
+  for (const text of [
+    "",
+    "started\n",
+    "GET /election/leader 200\n".repeat(3),
+    '{"msg": "Slow query", "attr": {"term": 1, "command": {}}}\n',
+    '{"term": 1, "command": "set x 1"}\n',
+  ]) {
+    assert.equal(await ask(requestedLanguage, text), "raft-output", text);
+    assert.equal(await ask(detectedLanguage, text), undefined, text);
+  }
+  for (const text of [log("1:1"), `${log("1:1")}{"ter`, '{"command": {}, "term": 1}\n']) {
+    assert.equal(await ask(requestedLanguage, text), "raft-log", text);
+  }
+});
+
+test("a node's output needs no question in any folder, unless its name or its text is another's", () => {
+  const text = nodeOutput("1 follower LEADER => None");
+  assert.equal(ask(isLanguageCertain, text, "node1.log"), true);
+  assert.equal(ask(isLanguageCertain, text, "node1 (1).log"), false);
+  assert.equal(ask(isLanguageCertain, text, "pasted.log"), false);
+  assert.equal(ask(isLanguageCertain, "n1 becomes leader\n", "node1.log"), false);
+});

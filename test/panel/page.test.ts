@@ -420,7 +420,7 @@ test("the event that is clicked stays under the pointer, though the reason above
 /** Selects a refused vote, on a page that is tall enough to show everything about it. */
 async function atRefusal(look: (preview: Preview, sample: Sample) => Promise<void>): Promise<void> {
   const sample = openSample("normal-past", null);
-  const preview = await server.open({ ...size, height: 1400 });
+  const preview = await server.open({ ...size, height: 1400, showsDetails: true });
   try {
     await showSample(preview, sample);
     await followToRefusal(preview, sample);

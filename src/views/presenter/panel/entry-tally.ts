@@ -4,8 +4,8 @@ import { pendingIn, type Episodes } from "../../../run/history/index.ts";
 import type { ClusterView, Replacement } from "../../../trace/index.ts";
 import type { EntryTally } from "../../panel/index.ts";
 
-/** Counts the submitted entries by what has become of them. */
-export function entryTally({ list, view, furthest }: Episodes, lost: number): EntryTally {
+/** Counts the submitted entries that are in some log, by what has become of them. */
+export function entryTally({ list, view, furthest }: Episodes): Omit<EntryTally, "lost"> {
   const pending = list.flatMap((episode) =>
     episode.kind === "entries" ? (pendingIn(episode, view) ?? []) : [],
   );
@@ -17,7 +17,6 @@ export function entryTally({ list, view, furthest }: Episodes, lost: number): En
     waiting: sum(pending) - sum(stuck),
     stuck: sum(stuck),
     stuckOn: [...new Set(stuck.flatMap(({ holders }) => holders))],
-    lost,
   };
 }
 

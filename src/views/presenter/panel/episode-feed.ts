@@ -1,5 +1,4 @@
 import { maxEpisodeEvents, type Episodes, type History } from "../../../run/history/index.ts";
-import type { Replacement } from "../../../trace/index.ts";
 import type { EntryTally, EpisodeRow, Picture, Source } from "../../panel/index.ts";
 import type { Words } from "../../wording/sentences/index.ts";
 import { entryTally, lostCount } from "./entry-tally.ts";
@@ -34,9 +33,7 @@ export class EpisodeFeed {
   #current: number | undefined;
   /** All that the last parts depend on. Heartbeats change none of it. */
   #inputs: readonly unknown[] = [];
-  #lost:
-    | { readonly upTo: Replacement | undefined; readonly of: number; readonly count: number }
-    | undefined;
+  #lost = { key: "", count: 0 };
 
   constructor(options: EpisodeFeedOptions) {
     this.#options = options;
@@ -89,11 +86,11 @@ export class EpisodeFeed {
   #tally(now: Episodes): EntryTally {
     const { history, playhead } = this.#options;
     const replacements = history.replacedBetween(0, playhead.seq);
-    const [upTo, of] = [replacements.at(-1), replacements.length];
-    if (this.#lost?.of !== of || this.#lost.upTo !== upTo) {
-      this.#lost = { upTo, of, count: lostCount(replacements, now.view) };
-    }
-    return entryTally(now, this.#lost.count);
+    const tally = entryTally(now);
+    // A node that crashes before it has saved a deletion gets the entry back, which is then stuck again.
+    const key = `${replacements.length} ${replacements.at(-1)?.seq} ${tally.stuck}`;
+    if (key !== this.#lost.key) this.#lost = { key, count: lostCount(replacements, now.view) };
+    return { ...tally, lost: this.#lost.count };
   }
 
   #rows(now: Episodes): readonly EpisodeRow[] {

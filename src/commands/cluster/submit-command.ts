@@ -13,6 +13,9 @@ import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.t
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
 const patienceMillis = 10_000;
 
+/** A healthy cluster commits sooner, even with the slowest timing. A notification would only cover its logs. */
+const progressDelayMillis = 3000;
+
 /** A paused cluster refuses an entry within this time, or takes it. */
 const refusalMillis = 200;
 
@@ -72,6 +75,7 @@ async function submitAndWait(
       signal.addEventListener("abort", () => cancelling.abort());
       return result;
     },
+    progressDelayMillis,
   );
 }
 

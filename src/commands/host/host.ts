@@ -43,8 +43,12 @@ export interface Host {
   sayDone(text: string): void;
   /** Runs a task, shows its progress, and lets the user cancel it. */
   withProgress<Result>(title: string, task: CancellableTask<Result>): Promise<Result>;
-  /** As `withProgress`, but shows nothing if the task ends soon. */
-  withProgressIfLong<Result>(title: string, task: CancellableTask<Result>): Promise<Result>;
+  /** As `withProgress`, but shows nothing if the task ends soon, or within `delayMillis`. */
+  withProgressIfLong<Result>(
+    title: string,
+    task: CancellableTask<Result>,
+    delayMillis?: number,
+  ): Promise<Result>;
   /** Takes the details that are too long for a notification. */
   readonly output: HostOutput;
 

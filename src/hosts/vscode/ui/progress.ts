@@ -9,11 +9,12 @@ const shortMillis = 1000;
 export async function withProgressIfLong<Result>(
   title: string,
   task: CancellableTask<Result>,
+  delayMillis = shortMillis,
 ): Promise<Result> {
   const cancelling = new AbortController();
   let shown = (_message: string): void => {};
   const result = task(cancelling.signal, (message) => shown(message));
-  if (await endsWithin(shortMillis, result)) return result;
+  if (await endsWithin(delayMillis, result)) return result;
   return withProgress(title, (signal, tell) => {
     shown = tell;
     signal.addEventListener("abort", () => cancelling.abort());

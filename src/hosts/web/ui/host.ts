@@ -88,8 +88,12 @@ export class WebHost implements Host {
     return this.#withProgressAfter(0, title, task);
   }
 
-  withProgressIfLong<Result>(title: string, task: CancellableTask<Result>): Promise<Result> {
-    return this.#withProgressAfter(shortMillis, title, task);
+  withProgressIfLong<Result>(
+    title: string,
+    task: CancellableTask<Result>,
+    delayMillis = shortMillis,
+  ): Promise<Result> {
+    return this.#withProgressAfter(delayMillis, title, task);
   }
 
   async copy(text: string): Promise<void> {

@@ -1,9 +1,10 @@
-/** Films the README's animation in a real VS Code: a cluster starts, its leader crashes, and an entry is stored. */
+/** Films the README's animation in a real VS Code: an entry reaches the ring, the table and three files. Then the leader crashes. */
 import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Frame, Page } from "playwright-core";
+import { pressTool } from "../test/support/panel-controls.ts";
 import { until } from "../test/support/until.ts";
 import { Workbench } from "../test/support/workbench.ts";
 import { root, runQuietly } from "./npm.mjs";
@@ -32,7 +33,7 @@ const vscode = await Workbench.open({
   theme: "dark",
   settings,
   width,
-  height: 560,
+  height: 680,
 });
 try {
   await writeGif(await filmLab(vscode.page), "media/readme/lab.gif");
@@ -40,70 +41,34 @@ try {
   await vscode.close();
 }
 
-/** Between the scenes, the window is arranged while the camera is off. */
+/** The window is arranged before the camera is on. */
 async function filmLab(page: Page): Promise<readonly Shot[]> {
-  await vscode.palette("View: Close Primary Side Bar");
-  await vscode.palette("Raft Lab: Show Cluster Panel");
+  await vscode.startCluster(3);
   const panel = await vscode.panel();
-  await sleep(2000);
-  const start = await film(page, async () => {
-    await command("Start Raft Cluster");
-    await choose("3 nodes");
-  });
-  await page.locator(".part.sidebar").waitFor();
-  await vscode.press("Control+b");
-  await page.locator(".part.sidebar").waitFor({ state: "hidden" });
-  await sleep(400);
-  const lab = await film(page, async () => {
-    const first = await leaderWith(panel, 1);
-    await command("Crash Node");
-    await choose(first);
-    const second = await leaderWith(panel, 2);
-    await command("Submit Entry");
-    await type("x=1");
+  const leader = await leaderWith(panel, 1);
+  await vscode.palette("View: Close Primary Side Bar");
+  await pressTool(panel, "openReplicatedLog");
+  await page.locator(".view-line", { hasText: '"term"' }).nth(2).waitFor();
+  await sleep(5000);
+  const shots = await film(page, async () => {
+    await sleep(1000);
+    await submit(panel, 2);
+    await pressTool(panel, "crashNode");
+    await sleep(900);
+    await vscode.choose(leader);
+    await page.mouse.move(width - 200, 15);
     await leaderWith(panel, 3);
-    await command("Open Replicated Log");
-    await choose(second);
+    await submit(panel, 4);
   });
-  await moveLogAside(page);
-  const end = await film(page, () => sleep(4000));
   // A reader who has turned animations off sees only the first picture, so the end is shown first.
-  const cover = end.slice(-1).map(({ png }) => ({ png, seconds: 1 }));
-  return [...cover, ...start, ...lab, ...end];
+  const cover = shots.slice(-1).map(({ png }) => ({ png, seconds: 1 }));
+  return [...cover, ...shots];
 }
 
-async function moveLogAside(page: Page): Promise<void> {
-  await page.locator(".view-line", { hasText: '"x"' }).waitFor();
-  await vscode.palette("View: Move Editor into Next Group");
-  await sleep(1000);
-  await page.mouse.move(width / 2, 15);
-  await page.mouse.down();
-  await page.mouse.move(width - 380, 15, { steps: 4 });
-  await page.mouse.up();
-  await page.mouse.move(width - 100, 400);
-  await sleep(3000);
-}
-
-async function command(title: string): Promise<void> {
-  await vscode.press("F1");
-  await type(title);
-}
-
-/** Types at a pace that a reader can follow. */
-async function type(text: string): Promise<void> {
-  await vscode.page
-    .locator(".quick-input-widget input:focus")
-    .pressSequentially(text, { delay: 20 });
-  await sleep(700);
-  await vscode.press("Enter");
-  await sleep(300);
-}
-
-async function choose(row: string): Promise<void> {
-  await sleep(700);
-  await vscode.choose(row);
-  // The pointer is not filmed, but a button under it would light up.
-  await vscode.page.mouse.move(width - 200, 15);
+async function submit(panel: Frame, index: number): Promise<void> {
+  await pressTool(panel, "submitEntry");
+  await leaderWith(panel, index);
+  await sleep(2000);
 }
 
 /** Waits until a leader has committed up to this index, shows that for a moment, and answers its name. */

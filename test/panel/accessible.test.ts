@@ -21,18 +21,29 @@ interface Look {
   readonly selection?: Selection;
   /** Selects a refused vote, so that the page shows what its request led to and why it was refused. */
   readonly isRefusal?: boolean;
+  readonly showsDetails?: boolean;
   readonly sizes: readonly (readonly [number, number])[];
 }
 const looks: readonly Look[] = [
   { sample: "normal-live", sizes: allSizes },
   { sample: "normal", selection: { kind: "node", node: "n2" }, sizes: wide },
-  { sample: "normal-past", selection: { kind: "entry", index: 8 }, sizes: allSizes },
-  { sample: "normal-past", isRefusal: true, sizes: allSizes },
+  {
+    sample: "normal-past",
+    selection: { kind: "entry", index: 8 },
+    showsDetails: true,
+    sizes: allSizes,
+  },
+  { sample: "normal-past", isRefusal: true, showsDetails: true, sizes: allSizes },
   { sample: "election", sizes: wide },
   { sample: "partition", selection: { kind: "entry", index: 9 }, sizes: wide },
   { sample: "partition", sizes: ends },
-  { sample: "disturbed", selection: { kind: "link", from: "n1", to: "n2" }, sizes: ends },
-  { sample: "finding", sizes: wide },
+  {
+    sample: "disturbed",
+    selection: { kind: "link", from: "n1", to: "n2" },
+    showsDetails: true,
+    sizes: ends,
+  },
+  { sample: "finding", showsDetails: true, sizes: wide },
   { sample: "scenario-past", sizes: allSizes },
   { sample: "saved", sizes: ends },
   { sample: "recorded", selection: { kind: "entry", index: 2 }, sizes: ends },
@@ -51,7 +62,7 @@ const looks: readonly Look[] = [
   { sample: "tour-end", sizes: wide },
   { sample: "paper-answer", sizes: wide },
   { sample: "branch", sizes: ends },
-  { sample: "n25", sizes: wide },
+  { sample: "n25", showsDetails: true, sizes: wide },
   { sample: "n50", sizes: wide },
   { sample: "empty", sizes: allSizes },
 ];
@@ -68,10 +79,10 @@ const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
 const server = await serverOfPage("panel");
 
 /** Only the release scans every look in all its sizes and themes. The other runs take these in every theme. */
-const colourful = new Set(["disturbed", "diagnosed", "tour"]);
+const colourful = new Set(["normal-live", "disturbed", "diagnosed", "tour"]);
 
 for (const [place, look] of looks.entries()) {
-  const { sample, selection = null, isRefusal = false } = look;
+  const { sample, selection = null, isRefusal = false, showsDetails = false } = look;
   // The looks take turns, so that narrow and wide pages are both scanned.
   const sizes = look.sizes.filter((_, at) => !drawsFewer || at === place % look.sizes.length);
   const worn = drawsFewer && !colourful.has(sample) ? (["dark"] as const) : themes;
@@ -79,7 +90,13 @@ for (const [place, look] of looks.entries()) {
   test(`${sample}, with ${selected} selected, can be read by all: ${worn.join(", ")}`, async () => {
     const shown = await loadSample(sample, selection);
     const state = keptOf(shown, selection);
-    const preview = await server.open({ theme: "dark", width: 1600, height: 900, state });
+    const preview = await server.open({
+      theme: "dark",
+      width: 1600,
+      height: 900,
+      state,
+      showsDetails,
+    });
     const { page, errors, wear } = preview;
     const wrong: string[] = [];
     // An open page goes on drawing, and would slow down all later tests.

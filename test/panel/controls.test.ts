@@ -54,7 +54,7 @@ test("in a low page, a node shows its state beside the ring, and Escape closes i
   await drawn(page);
   assert.match(
     (await page.locator(".pane").innerText()).replaceAll(/\s+/g, " "),
-    /^node2 follower .*term 1 .* committed up to \d Crash Submit Here Isolate More… What/,
+    /^node2 follower .*term 1 .* committed up to \d Crash Submit Here Isolate More…/,
   );
   await page.locator(".node-menu").press("Escape");
   await page.locator(".inspector").waitFor({ state: "hidden" });

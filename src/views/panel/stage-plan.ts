@@ -78,8 +78,8 @@ const [leastForBoth, leastForWide] = [580, 880];
 const lowerBeside = 20;
 /** The height of the prints and the variables if they stand side by side. */
 const splitHeight = { least: 130, enough: 190, good: 280 };
-/** The height of a flat ring, and of a round one with room for its messages. */
-const ringHeight = { low: 190, full: 344 };
+/** The height of the flattest ring, of a flat one, and of a round one with room for its messages. */
+const ringHeight = { min: 130, low: 190, full: 344 };
 const [oneEvent, twoEvents, leastEvents] = [40, 64, 96];
 /** The least height of the inspector, which shows a node's state and buttons. Details adds its tabs. */
 const [minInspector, inspectorTabs] = [120, 30];
@@ -260,8 +260,11 @@ function beside(room: StageRoom): StagePlan | undefined {
     heightWithout(room, saving) >= least - lowerBeside && heightBelowTable(room, saving) >= below;
   const saving =
     savingsFor(room).find((each) => fits(each, leastEvents)) ??
-    [...savingsFor(room), lowest(room.nodes)].find((each) => fits(each, 0));
-  if (saving === undefined) return undefined;
+    savingsFor(room).find((each) => fits(each, 0)) ??
+    lowest(room.nodes);
+  // The rows of a small cluster gain nothing if the ring goes, so it stays as long as it can be read.
+  const isSmall = room.nodes <= 5 && room.height >= ringHeight.min;
+  if (!fits(saving, 0) && !isSmall) return undefined;
   return {
     ring: "beside",
     ...saving,

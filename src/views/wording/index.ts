@@ -14,7 +14,7 @@
 // - The answer about logs, and what precedes a change of leader: `sources/logs/answer`.
 
 export { sayIn, type Say, type Strings } from "./say.ts";
-export { bareTimeText, timeText } from "./time-text.ts";
+export { bareTimeText, minutesText, timeText } from "./time-text.ts";
 export { roleText } from "./role-text.ts";
 export { withFullStop } from "./full-stop.ts";
 export { logLengthText } from "./log-length-text.ts";

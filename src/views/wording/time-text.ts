@@ -24,3 +24,11 @@ export function bareTimeText(time: Millis, exactness: Millis = 1): string {
   const clock = hours === 0 ? rest : `${hours}:${padded(rest, 2)}`;
   return `${clock}:${padded(seconds, digits === 0 ? 2 : digits + 3)}`;
 }
+
+/** `0:07`, `12:30`. */
+export function minutesText(time: Millis): string {
+  const seconds = Math.floor(time / 1000);
+  return seconds < 60
+    ? `0:${String(seconds).padStart(2, "0")}`
+    : bareTimeText(seconds * 1000, 1000);
+}

@@ -150,22 +150,15 @@ function candidateText(node: NodePicture, picture: Picture, say: Say): string {
   return say("candidate · {0}/{1} and {2}/{3} votes", now.counted, now.needed, counted, needed);
 }
 
-function heldText({ submitted, lastLogIndex }: NodePicture, say: Say): string {
-  if (lastLogIndex === 0) return say("no entries");
-  return submitted === null
-    ? say("log up to {0}", lastLogIndex)
-    : say("{0} submitted", submitted.held);
-}
-
 /** The second line of text beside a node. If the node is down, the line tells what is on its disk. */
 export function timerText(node: NodePicture, picture: Picture, time: number, say: Say): string {
   if (node.logged !== undefined) return node.logged.isHearsay ? missingLogText(say) : "";
   if (node.life !== "running") {
-    const entries = heldText(node, say);
+    if (node.lastLogIndex === 0) return say("no entries");
     // We do not know what a student's own node has saved.
     return isOfOwnNodes(picture.source)
-      ? say("was: t{0}, {1}", node.currentTerm, entries)
-      : say("disk: t{0}, {1}", node.currentTerm, entries);
+      ? say("had log up to {0}", node.lastLogIndex)
+      : say("keeps log up to {0}", node.lastLogIndex);
   }
   const timer = timerOf(node, picture, time);
   if (timer === null) return "";

@@ -33,7 +33,7 @@ const gap = 12;
 /** The height of a line of text beside a node. */
 export const labelLineHeight = 14;
 /** Nodes shrink to this radius to make room for their texts and messages, but no further. */
-const readableRadius = 25;
+export const readableRadius = 25;
 const minRadius = 9;
 /** A ring does not grow beyond this radius. In a low space, it stays `flatReach` wide, as an ellipse. */
 const [maxReach, flatReach] = [190, 150];
@@ -65,7 +65,7 @@ export function ringLayout(
   const labelMargin = { x: 26, y: 18 + labelLines * labelLineHeight };
   for (let radius = maxRadius; radius >= readableRadius; radius--) {
     const wayLength = radius * (count <= 3 ? 3.6 : count <= 5 ? 2.2 : 1.1);
-    const layout = fit(radius, labelMargin, wayLength);
+    const layout = fit(radius, labelMargin, radius === readableRadius ? 2 * gap : wayLength);
     if (layout !== null) return layout;
   }
   // In a low space, the nodes get the room that their texts would take.
@@ -85,15 +85,18 @@ function ellipse(
   if (ids.length === 1) return { centre: middle, places: new Map(ids.map((id) => [id, middle])) };
   const angleOf = (at: number) => (at * 2 * Math.PI) / ids.length;
   // A ring with an odd number of nodes reaches higher above its centre than below it.
-  const below = Math.max(...ids.map((_, at) => -Math.cos(angleOf(at))));
+  const isCrowded = ids.length > 5;
+  const below = isCrowded ? 1 : Math.max(...ids.map((_, at) => -Math.cos(angleOf(at))));
   const maxX = inner.x / Math.max(0.5, ...ids.map((_, at) => Math.sin(angleOf(at))));
   const y = Math.min((2 * inner.y) / (1 + below), maxX * 1.15, maxReach);
   const x = Math.min(maxX, Math.max(y, flatReach));
   const centre = { x: middle.x, y: middle.y + (y * (1 - below)) / 2 };
-  const places = ids.map((id, at): [NodeId, Point] => [
-    id,
-    { x: centre.x + x * Math.sin(angleOf(at)), y: centre.y - y * Math.cos(angleOf(at)) },
-  ]);
+  // At equal angles, many nodes would crowd at the two ends of a flat ellipse.
+  const spread = isCrowded ? Math.max(0, x - y) / (2 * (x + y)) : 0;
+  const places = ids.map((id, at): [NodeId, Point] => {
+    const angle = angleOf(at) - spread * Math.sin(2 * angleOf(at));
+    return [id, { x: centre.x + x * Math.sin(angle), y: centre.y - y * Math.cos(angle) }];
+  });
   return { centre, places: new Map(places) };
 }
 

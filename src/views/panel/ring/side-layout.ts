@@ -5,6 +5,7 @@ import {
   leastDistance,
   mostInRing,
   nodeSize,
+  readableRadius,
   type Box,
   type SideArea,
   type LinkLane,
@@ -31,7 +32,8 @@ const sideBySideBonus = 6;
 export function sideLayout(sides: Sides, width: number, height: number): RingLayout | null {
   const count = sides.flat().length;
   if (sides.length < 2 || count > mostInRing || width <= 0) return null;
-  const { kind, radius: wanted } = nodeSize(count);
+  const { kind, radius: maxRadius } = nodeSize(count);
+  const wanted = Math.min(maxRadius, Math.max(readableRadius, Math.floor(height / 9)));
   const centre = { x: width / 2, y: height / 2 };
   const size = {
     width: Math.min(most.width, width - 2 * margin.other),
@@ -137,7 +139,7 @@ function reachIn(box: Box, count: number, radius: number, kind: RingLayout["kind
   const edge = radius + (kind === "full" ? 12 : 8);
   const [x, y] = [box.width / 2 - edge, box.height / 2 - edge - 5];
   // Two lines of text stand above the upper nodes and below the lower ones, if the box is high enough.
-  const words = kind === "full" && y > 90 ? 38 : 0;
+  const words = kind === "full" && y > 55 ? Math.min(38, y - 35) : 0;
   const enough = count === 1 ? 0 : 50 * count;
   return { x: Math.max(0, Math.min(x, enough)), y: Math.max(0, Math.min(y - words, enough)) };
 }

@@ -19,6 +19,8 @@ export interface WordSize {
   readonly weight: number;
   /** How far from the middle of the node the text may begin. */
   readonly away: number;
+  /** The text must not stand inside the ring. */
+  readonly isOutsideOnly?: boolean;
 }
 
 export interface WordPlace {
@@ -75,7 +77,7 @@ function shortCandidates(size: WordSize, node: Point, centre: Point): readonly W
  * ring. Outside is above the upper nodes and below the lower ones.
  */
 function candidates(
-  { width, titleWidth, away }: WordSize,
+  { width, titleWidth, away, isOutsideOnly = false }: WordSize,
   node: Point,
   centre: Point,
   lines: 1 | 2,
@@ -93,7 +95,7 @@ function candidates(
     ...slides.map((by) => ({ x: node.x + by, top: top(out) })),
     beside,
     { ...beside, top: beside.top + out * 16 },
-    ...slides.map((by) => ({ x: node.x + by, top: top(-out) })),
+    ...(isOutsideOnly ? [] : slides).map((by) => ({ x: node.x + by, top: top(-out) })),
     // At the edge of the space, the text slides inwards.
     ...slides.slice(1).map((by) => ({ x: node.x - by, top: top(out) })),
   ].map(({ x, top: upper }) => ({

@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { termColourId } from "../../../../src/commands/index.ts";
 import { themeVariables } from "../../../panel/themes.ts";
 
 const root = join(import.meta.dirname, "../../../..");
@@ -23,7 +24,10 @@ test("the web page defines every variable of the theme that is used without a fa
     ...found(variable, ["media/panel", "media/practice", "media/web"]),
     ...found(variable, ["src/views/panel", "src/views/practice", "src/hosts/web"]),
   ];
-  const ofIcons = found(/colour: "([\w.]+)"/g, ["src/commands"]);
+  const ofIcons = [
+    ...found(/colour: "([\w.]+)"/g, ["src/commands"]),
+    ...[0, 1, 6].map(termColourId),
+  ];
   assert(inStyles.length > 20 && ofIcons.length > 3);
   const defined = themeVariables("light");
   const missing = [...inStyles, ...ofIcons].filter((name) => {

@@ -55,10 +55,10 @@ function hasTexts(picture: DrawnPicture, wanted: readonly string[]): void {
 
 longTest("the ring has every node with its role, and explains only the signs that it has", () => {
   const [normal, election] = [pictureOf("normal"), pictureOf("election")];
-  hasTexts(normal, ["node1", "node5", "leader", "follower", "crashed", "AppendEntries"]);
-  hasTexts(election, ["candidate", "RequestVote"]);
+  hasTexts(normal, ["node1", "node5", "leader", "follower", "crashed", "entries", "x=27"]);
+  hasTexts(election, ["candidate · 2 votes, needs 3", "vote request"]);
   assert.deepEqual(
-    textsIn(normal).filter((text) => ["candidate", "RequestVote"].includes(text)),
+    textsIn(normal).filter((text) => /^candidate|^vote/.test(text)),
     [],
   );
 });

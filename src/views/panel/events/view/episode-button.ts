@@ -1,6 +1,6 @@
 import { html as template, nothing, render } from "lit";
 import { termClass } from "../../../frame/view/index.ts";
-import { bareTimeText } from "../../../wording/index.ts";
+import { minutesText } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import type { EpisodeRow } from "../../protocol/protocol.ts";
 
@@ -31,12 +31,4 @@ export function drawEpisode(
       <i class="codicon codicon-${isOpen ? "chevron-down" : "chevron-right"}" aria-hidden="true"></i>`,
     button,
   );
-}
-
-/** `0:07`, `12:30`. */
-function minutesText(time: number): string {
-  const seconds = Math.floor(time / 1000);
-  return seconds < 60
-    ? `0:${String(seconds).padStart(2, "0")}`
-    : bareTimeText(seconds * 1000, 1000);
 }

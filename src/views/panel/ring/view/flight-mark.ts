@@ -79,7 +79,7 @@ export class FlightMark {
       nameOf(flight.from),
       nameOf(flight.to),
       flight.term,
-      this.#chip === null ? flight.label : `${flight.label} (${this.#chip.element.textContent})`,
+      this.#chip === null ? flight.label : `${flight.label}, ${this.#chip.element.textContent}`,
     );
     set(this.element, {
       class: `flight${flight.success === null ? "" : " is-reply"}${isSelected ? " is-selected" : ""}`,

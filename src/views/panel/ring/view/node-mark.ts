@@ -320,6 +320,8 @@ export function wordSizeOf(node: NodePicture, scene: NodeScene): WordSize {
     ...(showsDetails && { width: Math.max(title, textWidth(sub, "10.5px")) }),
     titleWidth: title,
     ...(isAsking && { shortWidth: textWidth(shortOf(role), "600 12px") }),
+    // The inside is for messages and ballots, unless the text is important.
+    isOutsideOnly: isPlain || isAsking,
     weight: isPlain ? 0 : isRunning ? 2 : 1,
     away: isAsking ? layout.radius * 1.16 + 9 : layout.radius + 12,
   };

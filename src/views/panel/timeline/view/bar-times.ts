@@ -1,3 +1,4 @@
+import { minutesText } from "../../../wording/index.ts";
 import { momentTime } from "../../cluster/moment-time.ts";
 import { Pool, set, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
@@ -52,7 +53,9 @@ function timeLabels(
     return { text, className, left, right: left + width };
   };
   const exactness = Math.max(isGoingOn(source) ? 100 : 1, (whole.to - whole.from) / 20);
-  const timeAt = (at: number) => momentTime(source, at, exactness);
+  // The rows of the events show the same times.
+  const timeAt = (at: number) =>
+    picture.episodes === null ? momentTime(source, at, exactness) : minutesText(at);
   const start =
     timeline.forgotten > 0 ? `…${momentTime(source, whole.from, 1000)}` : timeAt(whole.from);
   const present = source.state === "paused" ? say("paused") : say("live");

@@ -4,6 +4,7 @@ import type { Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 import { set } from "../../drawing/view/svg.ts";
 import type { Send } from "../../drawing/view/view.ts";
+import type { Picture } from "../../protocol/protocol.ts";
 import { nextEntry } from "../next-entry.ts";
 
 /** The text box beside Submit. It proposes the next entry until the user types another. */
@@ -30,10 +31,9 @@ export class SubmitBox {
     });
   }
 
-  /** `commands` are those of the logs. */
-  draw(commands: readonly string[], say: Say): void {
-    if (commands === this.#commands) return;
-    this.#commands = commands;
+  /** The proposal follows the end of the logs, also while the user looks at earlier entries. */
+  draw({ logTable: { first, last, commands }, clock }: Picture, say: Say): void {
+    if (clock.position === "live" && first + commands.length > last) this.#commands = commands;
     set(this.element, { "aria-label": say("Entry to submit") });
     this.#propose();
   }
@@ -51,7 +51,7 @@ export class SubmitBox {
 
   #propose(): void {
     const proposal = nextEntry([...this.#commands, this.#submitted]);
-    this.element.placeholder = proposal;
+    set(this.element, { placeholder: proposal });
     if (!this.#isEdited && this.element.value !== proposal) this.element.value = proposal;
   }
 }

@@ -68,7 +68,7 @@ export class ToolbarView implements View {
     const say = sayIn(strings);
     const selected = selection?.kind === "node" ? selection.node : undefined;
     const node = picture.nodes.find(({ id }) => id === selected);
-    this.#submitBox.draw(picture.logTable.commands, say);
+    this.#submitBox.draw(picture, say);
     const tools = toolsOf(picture, node, say);
     const hasRules = selection?.kind === "rules";
     const back = wayBack(picture, say);

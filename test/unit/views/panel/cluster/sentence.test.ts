@@ -325,10 +325,10 @@ test("what a node kept in memory is lost with it, what is on its disk is told as
     nodeLabel(down, picture(nodes), say),
     "node1, crashed, on disk: term 4, log up to 1",
   );
-  assert.equal(timerText(down, picture(nodes), 0, say), "disk: t4, 1 submitted");
+  assert.equal(timerText(down, picture(nodes), 0, say), "keeps log up to 1");
   assert.equal(
     timerText(holding("n1", 2, 2, { life: "crashed" }), picture(nodes), 0, say),
-    "disk: t1, 2 submitted",
+    "keeps log up to 2",
   );
 });
 

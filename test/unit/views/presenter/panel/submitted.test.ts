@@ -44,7 +44,7 @@ function twoLeaders() {
 
 test("the panel counts only submitted entries, now and in the past", () => {
   const { cluster, elected, waiting } = twoLeaders();
-  assert.match(textOf(cluster), / 2 entries committed\..* disk: t\d, 1 submitted$/);
+  assert.match(textOf(cluster), / 2 entries committed\..* keeps log up to 2$/);
   cluster.session.seek(waiting);
   assert.match(textOf(cluster), / 1 entry committed, 1 waiting\./);
   cluster.session.seek(elected);
@@ -71,7 +71,7 @@ test("of another program the panel gives indexes, unless the program is raftos",
     };
     return textOf(cluster);
   };
-  assert.match(textWith("grpc"), /Committed up to index 4\..* was: t\d, log up to 2$/);
+  assert.match(textWith("grpc"), /Committed up to index 4\..* had log up to 2$/);
   assert.match(textWith("raftos"), /2 entries committed\./);
 });
 

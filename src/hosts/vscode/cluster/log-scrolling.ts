@@ -50,8 +50,10 @@ export class LogScrolling implements Disposable {
     if (!this.#isFollowing) return;
     for (const editor of this.#stack.logEditors) {
       const line = lines.get(editor);
-      if (line === undefined) revealEnd(editor);
-      else this.#move(editor, line, TextEditorRevealType.InCenterIfOutsideViewport);
+      if (line === undefined) this.#revealEnd(editor);
+      else if (line < topOf(editor) || line > bottomOf(editor) || this.#moving.has(editor)) {
+        this.#move(editor, line, TextEditorRevealType.InCenterIfOutsideViewport);
+      }
     }
   }
 
@@ -63,12 +65,20 @@ export class LogScrolling implements Disposable {
   #adoptEditors(): void {
     for (const editor of this.#stack.logEditors.filter((each) => !this.#tops.has(each))) {
       this.#tops.set(editor, topOf(editor));
-      void this.#ignoreScrolling(editor).then(() => this.#follow());
+      if (this.#isFollowing) void windowSettled().then(() => this.#follow());
+      else void this.#ignoreScrolling(editor);
     }
   }
 
   #follow(): void {
-    if (this.#isFollowing) this.#stack.logEditors.forEach(revealEnd);
+    if (this.#isFollowing) this.#stack.logEditors.forEach((editor) => this.#revealEnd(editor));
+  }
+
+  /** A needless request could reach a busy window after the user has begun to scroll. */
+  #revealEnd(editor: TextEditor): void {
+    const { isDirty, lineCount } = editor.document;
+    if (isDirty || (showsEnd(editor) && !this.#moving.has(editor))) return;
+    editor.revealRange(new Range(lineCount - 1, 0, lineCount - 1, 0));
   }
 
   #onChange({ document, contentChanges: [change], reason }: TextDocumentChangeEvent): void {
@@ -83,7 +93,7 @@ export class LogScrolling implements Disposable {
       editors.every((editor) =>
         editor === changed ? bottomOf(editor) >= change.range.end.line : showsEnd(editor),
       );
-    if (this.#isFollowing) revealEnd(changed);
+    if (this.#isFollowing) this.#revealEnd(changed);
   }
 
   #onScroll(editor: TextEditor): void {
@@ -112,8 +122,7 @@ export class LogScrolling implements Disposable {
   async #ignoreScrolling(editor: TextEditor): Promise<void> {
     const move = Symbol();
     this.#moving.set(editor, move);
-    // However busy the window is, it reports the scrolling before it responds to a later command.
-    await Promise.allSettled([commands.executeCommand("vscode.getEditorLayout")]);
+    await windowSettled();
     setTimeout(() => this.#moving.get(editor) === move && this.#moving.delete(editor), glideMillis);
   }
 
@@ -122,9 +131,9 @@ export class LogScrolling implements Disposable {
   }
 }
 
-function revealEnd(editor: TextEditor): void {
-  const last = editor.document.lineCount - 1;
-  if (!editor.document.isDirty) editor.revealRange(new Range(last, 0, last, 0));
+/** However busy the window is, it reports its scrolling before it responds to a later command. */
+async function windowSettled(): Promise<void> {
+  await Promise.allSettled([commands.executeCommand("vscode.getEditorLayout")]);
 }
 
 function topOf({ visibleRanges }: TextEditor): number {

@@ -173,6 +173,14 @@ test("a reloaded log follows, too, and does not count as scrolled by the user", 
   assert.deepEqual(await tops(), [14, 4, 10]);
 });
 
+test("the user's scrolling counts right after pointing at a line that was in sight", async (context) => {
+  const { one, tops, point } = await openLogs(context);
+  point(30);
+  point(null);
+  one.scrollTo(0);
+  assert.deepEqual(await tops(), [0, 0, 0]);
+});
+
 test("a log with unsaved edits does not follow", async (context) => {
   const { one, tops, append } = await openLogs(context);
   one.document.isDirty = true;

@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { EventEmitter, once } from "node:events";
-import { mkdtemp, readdir, rename, rm, symlink } from "node:fs/promises";
+import { mkdtemp, readdir, readFile, rename, rm, symlink } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { extname, join, matchesGlob } from "node:path";
 import { test, type TestContext } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import {
@@ -10,6 +10,7 @@ import {
   type LockOptions,
   type Unlock,
 } from "../../../../../src/sources/live/folder-lock/folder-lock.ts";
+import { prepareLab } from "../../../../../tools/lab-folder.mjs";
 import { until } from "../../../../support/until.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
@@ -147,6 +148,23 @@ test("a user's second start shows the cluster, and a start of another one is ref
   }
   await start();
   assert.deepEqual([shown, calls.shown], [[lab.runs.of(lab.run)], []]);
+});
+
+test("the settings of a new lab hide the bookkeeping files of a cluster, and no others", async (context) => {
+  const { root, lab, start } = await emptyWindow(context);
+  await prepareLab(join(root, "new"));
+  const lines = (await readFile(join(root, "new/.vscode/settings.json"), "utf8")).split("\n");
+  const settings = JSON.parse(lines.filter((line) => !line.includes("//")).join(""));
+  const hidden = Object.keys(settings["files.exclude"]);
+  await start({ size: 1 });
+  await lab.running?.perform({ kind: "crash", node: "n1" }, new AbortController().signal);
+  await lab.running?.files?.settled();
+  const shown = (await readdir(join(root, "raft-lab"))).filter(
+    (name) => !hidden.some((glob) => matchesGlob(`raft-lab/${name}`, glob)),
+  );
+  // The node writes its state machine only once it has applied an entry.
+  const endings = shown.map(extname).filter((ending) => ending !== ".state_machine");
+  assert.deepEqual(endings.toSorted(), [".log", ".log", ".storage"]);
 });
 
 test("no node runs before the panel shows", async (context) => {

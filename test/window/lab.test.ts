@@ -1,6 +1,6 @@
 /**
- * A student does the usual lab in a real VS Code, from the first screen to the file that is handed in. Each
- * click is one that the list offers. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
+ * A student does the usual lab in a real VS Code, from the first screen to the file that is handed in. The
+ * student follows the list, and uses only the keyboard. RAFT_LAB_VSCODE_VERSION chooses the version of VS Code: newest or 1.100.
  */
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
@@ -8,13 +8,14 @@ import { copyFile, mkdir, readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, suite, test } from "node:test";
 import { promisify } from "node:util";
-import type { Frame } from "playwright-core";
+import type { Frame, Locator } from "playwright-core";
 import { typedIn } from "../../src/teaching/report/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { onScreen } from "../support/on-screen.ts";
 import { until } from "../support/until.ts";
 import { untilDecorated } from "../support/editor-decorations.ts";
 import { Workbench } from "../support/workbench.ts";
+import { runByKeys, tabTo } from "./keys.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const root = join(import.meta.dirname, "..", "..");
@@ -23,18 +24,34 @@ const name = "Ann <b>Example</b>";
 const answer = 'The term rose.\n</script><img src=x onerror="alert(1)"> **not bold** & more';
 const plainAnswer = "Your answer goes here.";
 
-suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
+const toList = "Raft Lab: Focus on Your Lab View";
+const toEditor = "View: Focus First Editor Group";
+
+suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () => {
   let workbench: Workbench;
   let list: Frame;
   const step = (id: string) => list.locator(`[data-item="${id}"]`);
   const isDone = (id: string) =>
     step(id).and(list.locator(".is-done")).waitFor({ timeout: 60_000 });
-  /** Clicks the one button that leads on. */
+  const palette = (title: string) => runByKeys(workbench.page, title);
+  const press = async (control: Locator, enter = toList) => {
+    await tabTo(control, enter);
+    await workbench.press("Enter");
+  };
+  const fill = async (field: Locator, text: string, enter = toList) => {
+    await tabTo(field, enter);
+    await workbench.press("ControlOrMeta+Home", "ControlOrMeta+Shift+End");
+    await workbench.page.keyboard.insertText(text);
+  };
+  /** Presses the one button that leads on. */
   const goOn = (label: string | RegExp) =>
-    list.locator("button.primary", { hasText: label }).click({ timeout: 60_000 });
+    press(list.locator("button.primary", { hasText: label }));
+  const groups = () => workbench.page.locator(".editor-group-container");
+  const allLogsShow = (text: string) =>
+    groups().locator(".view-lines", { hasText: text }).nth(2).waitFor({ timeout: 60_000 });
   /** Opens the walkthrough, and waits until it has ticked exactly these steps. */
   const walkthroughTicks = async (names: string) => {
-    await workbench.palette("Raft Lab: Getting Started");
+    await palette("Raft Lab: Getting Started");
     const ticks = workbench.page.locator('[data-done-step-id*="raftLab"][aria-checked="true"]');
     await until(`ticks at ${names}`, async () => {
       const ids = await ticks.evaluateAll((all) =>
@@ -71,7 +88,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     assert.match(words.join(" "), /^(?=.*Write the report)(?=.*own nodes)(?=.*No cluster)/);
     assert.deepEqual(primaryButtons, ["Take the Guided Tour"]);
     await goOn("Take the Guided Tour");
-    await panel.locator(".beat-next").click();
+    await press(panel.locator(".beat-next"), toEditor);
     // A key plays to the next beat, and a second key goes there at once.
     await until(
       "the end of the tour",
@@ -89,7 +106,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
   test("a student who leaves the crashed leader down is told so, and gets the button", async () => {
     await goOn("Start Raft Cluster");
     await isDone("leader");
-    await step("leader").getByRole("textbox").fill(plainAnswer);
+    await fill(step("leader").getByRole("textbox"), plainAnswer);
     await workbench.picture("lab-question");
     await goOn("Next");
     await goOn(/Crash node\d/);
@@ -100,7 +117,7 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await workbench.picture("lab-no-majority");
     await goOn(/Restart node\d/);
     await isDone("majority");
-    await step("majority").getByRole("textbox").fill(plainAnswer);
+    await fill(step("majority").getByRole("textbox"), plainAnswer);
     await goOn("Next");
     await step("entries").getByText("You have not submitted an entry yet.").waitFor();
     await goOn("Submit Entry");
@@ -110,21 +127,28 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
       .waitFor();
     await workbench.picture("lab-still-down");
     await walkthroughTicks("tour leader crash rules");
-    await workbench.palette("Raft Lab: Show Cluster Panel");
+    await palette("Raft Lab: Show Cluster Panel");
     await goOn(/Restart node\d/);
     await isDone("entries");
-    await step("entries").getByRole("textbox").fill(plainAnswer);
+    await fill(step("entries").getByRole("textbox"), plainAnswer);
     await goOn("Next");
   });
 
-  test("the three logs open together, and a changed line fails their step until it is undone", async () => {
+  test("the three logs open beside the panel, and a changed line fails their step until it is undone", async () => {
     const { page } = workbench;
+    const panel = await workbench.panel();
     await goOn("Open the Logs");
     await isDone("agree");
     const entries = page.locator(".view-line", { hasText: '"x"' });
     await entries.nth(2).waitFor();
     await workbench.picture("lab-logs");
-    await entries.nth(1).click({ position: { x: 4, y: 4 } });
+    // A panel that was hidden or loaded again would have another frame.
+    assert(await panel.locator(".ring").isVisible());
+    await groups().first().and(page.locator(".active")).waitFor();
+    await palette("View: Focus Last Editor Group");
+    await groups().last().locator(".monaco-editor.focused").waitFor();
+    await workbench.press("ControlOrMeta+End", "ArrowUp");
+    await panel.locator(".cell-cursor").waitFor();
     for (const key of ["End", "ArrowLeft", "ArrowLeft", "7"]) await page.keyboard.press(key);
     await step("agree").getByText("undo your change").waitFor({ timeout: 60_000 });
     await untilDecorated(page, /≠ differs at \d+$/);
@@ -134,11 +158,42 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
     await isDone("agree");
   });
 
+  test("the logs follow new entries, show the grid's entry, scroll together, and close with their button", async () => {
+    const panel = await workbench.panel();
+    await tabTo(panel.locator(".toolbar input"), toEditor);
+    for (let value = 2; value <= 12; value++) {
+      await until(
+        `the box to propose ${value}`,
+        async () =>
+          (await panel.locator(".toolbar input").inputValue()) === `x=${value}` || undefined,
+      );
+      await workbench.press("Enter");
+    }
+    await allLogsShow('"x": 12');
+    await tabTo(panel.locator(".log-table"), toEditor);
+    await workbench.press("End");
+    await groups().locator('.view-overlays [class*="TextEditorDecorationType"]').nth(2).waitFor();
+    await workbench.picture("lab-pointing");
+    await palette("View: Focus Last Editor Group");
+    await groups().last().locator(".monaco-editor.focused").waitFor();
+    // A log that is just being reloaded takes no key.
+    await until("the first line of all logs", async () => {
+      await workbench.press("ControlOrMeta+Home");
+      return (await groups().locator('.line-numbers:text-is("1")').count()) === 3 || undefined;
+    });
+    await press(panel.getByRole("button", { name: /Log Files/ }), toEditor);
+    await groups().nth(1).waitFor({ state: "detached" });
+    await press(panel.getByRole("button", { name: /Log Files/ }), toEditor);
+    await allLogsShow('"x": 12');
+  });
+
   test("the name and the answers are still in the report after a reload", async () => {
-    await step("agree").getByRole("textbox").fill(answer);
+    await fill(step("agree").getByRole("textbox"), answer);
     await goOn("Next");
     await goOn("Write Lab Report");
     const fields = await fieldsOf(await workbench.report());
+    // The report needs the room of the logs.
+    await groups().nth(1).waitFor({ state: "detached" });
     await step("report").getByText("Your name is missing. 1 question has no answer.").waitFor();
     assert.deepEqual(await Promise.all(fields.answers.map((field) => field.inputValue())), [
       plainAnswer,
@@ -147,22 +202,22 @@ suite(`the lab in VS Code ${version}, by the buttons of its list`, () => {
       plainAnswer,
       answer,
     ]);
-    await fields.name.fill("Ann Example");
-    await fields.answers[1]?.fill(plainAnswer);
+    await fill(fields.name, "Ann Example", toEditor);
+    await fill(fields.answers[1] ?? assert.fail(), plainAnswer, toEditor);
     await isDone("report");
     await workbench.picture("lab-done");
-    await fields.name.fill(name);
+    await fill(fields.name, name, toEditor);
 
     // The list and the report show one answer, wherever it is changed.
-    await step("crash").locator(".title").click();
+    await press(step("crash").locator(".title"));
     const box = step("crash").getByRole("textbox");
     assert.equal(await box.inputValue(), plainAnswer);
-    await box.fill("Changed");
+    await fill(box, "Changed");
     await until(
       "the report to follow",
       async () => (await fields.answers[1]?.inputValue()) === "Changed" || undefined,
     );
-    await box.fill(plainAnswer);
+    await fill(box, plainAnswer);
     await until("the answer in the file", async () => {
       const html = await readFile(join(workbench.workspace, "lab-report.html"), "utf8");
       return typedIn(html)?.answers[1]?.answer === plainAnswer || undefined;

@@ -187,7 +187,7 @@ suite("the panel", function () {
     await texts(".chip.past");
     await vscode.commands.executeCommand("workbench.action.closeAllEditors");
     await until("no panel", () => (panelTabs().length === 0 ? true : undefined));
-    await vscode.commands.executeCommand("raftLab.showPanel");
+    await click('.statusbar-item[aria-label^="Raft:"]');
     assert.notEqual(await leader(), first.name);
     assert(!(await texts(".chip")).some((chip) => /Past/.test(chip)), "still in the past");
   });

@@ -105,6 +105,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       await editorsWith("first").waitFor({ timeout });
       await appendFile(path, line("second"));
       await editorsWith("second").waitFor({ timeout });
+      await untilDecorated(workbench.page, /^\?.*second/);
       await editorsWith("second").click();
       await workbench.page.keyboard.type("7007");
       await workbench.page.locator(".tab.dirty").waitFor({ timeout });

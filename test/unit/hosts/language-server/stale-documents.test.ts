@@ -8,6 +8,7 @@ import {
   highlightsRequest,
   type Highlights,
 } from "../../../../src/sources/files/index.ts";
+import { until as untilFound } from "../../../support/until.ts";
 import { log, quiet, testTiming, TestEditor, until, uriOf } from "./test-editor.ts";
 
 const timing: typeof testTiming = { ...testTiming, poll: 20 };
@@ -94,8 +95,9 @@ test("unsaved edits are checked, but not against files that are newer than their
   const requests = lab.editor.reloads.length;
   await lab.commitsSecondEntry();
   await lab.editor.hasCodes(lab.uri, "not-compared");
+  // The edited line is not the committed one on disk.
+  await untilFound("the marks", async () => (await lab.marks()) === "?✓" || undefined);
   await quiet(timing);
-  assert.equal(await lab.marks(), "?✓", "the edited line is not the committed one on disk");
   assert.deepEqual(lab.editor.codes(uriOf(lab.path(stateName))), []);
   assert.equal(lab.editor.reloads.length, requests);
   await lab.editor.setDirty(lab.uri, false);
@@ -152,10 +154,10 @@ test("the highlights of a new line are ready before the editor has the line", as
   const ask = () =>
     editor.ask<Highlights>(highlightsRequest, uri, { uri, intervals: [{ from: 2, to: 9 }] });
   await lab.commitsSecondEntry();
-  await lab.reloads(1);
-  await quiet(timing);
-  const { appended } = await ask();
+  const appended = await untilFound("the new line's tick", async () => {
+    const found = (await ask()).appended;
+    return found?.lines[0]?.entry?.mark === "committed" ? found : undefined;
+  });
   await editor.change(uri, { text: second });
   assert.deepEqual(appended, { from: 2, text: log("2:x=2"), lines: (await ask()).lines });
-  assert.equal(appended.lines[0]?.entry?.mark, "committed");
 });

@@ -78,7 +78,7 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
       await submit("x=4711");
       await editorsWith("4711").nth(1).waitFor({ timeout });
       assert.equal(await editorsWith("4711").count(), 2);
-      await untilDecorated(workbench.page, /^node\d · crashed · \d+ entries behind node\d$/);
+      await untilDecorated(workbench.page, /^node\d · crashed · \d+ behind node\d$/);
       await workbench.picture(`new-user-${fileEvents}-3-submitted`);
       await workbench.palette("Raft Lab: Restart Node");
       await editorsWith("4711").nth(2).waitFor({ timeout });

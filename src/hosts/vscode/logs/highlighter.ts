@@ -31,6 +31,9 @@ interface EditorState {
 /** One to two such blocks above and below the visible lines are drawn, too, so scrolling finds them ready. */
 const blockLines = 40;
 
+/** The window moves this to the end of its text, which may already be longer than the text that we know. */
+const pastLastLine = 2 ** 30;
+
 /**
  * Draws the nodes' files in the panel's colours. A grammar or a semantic token cannot name a theme colour, so
  * these are decorations. Only the lines near the visible ones have them, whatever the length of the file.
@@ -131,9 +134,8 @@ export class Highlighter implements Disposable {
       );
     const spans = lines.flatMap((each) => styledSpansOf(each, isSelected(each.line)));
     if (footer !== null) {
-      const { line, character } = document.lineAt(document.lineCount - 1).range.end;
       const text = [footer.node, state.role, footer.status].filter(Boolean).join(" · ");
-      spans.push(noteSpan(line, character, text));
+      spans.push(noteSpan(pastLastLine, 0, text));
     }
     this.#painter.paint(editor, spans);
   }

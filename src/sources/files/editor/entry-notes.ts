@@ -13,7 +13,7 @@ export type EntryMark = keyof typeof entryMarks;
 export function entryNoteOf(log: LogDocument, index: number, judgement: Judgement): string {
   const entry = entryOf(log.shape, index);
   if (entry?.writes.length === 0) {
-    if (index === 1) return "new leader's no-op";
+    if (index === 1) return "no-op (new leader)";
     const before = entryOf(log.shape, index - 1);
     // A change of the members has no command either, but it never begins a term.
     return before !== undefined && before.term !== entry.term ? "no-op" : "no command";

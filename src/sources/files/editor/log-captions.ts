@@ -1,4 +1,3 @@
-import { counted } from "../../../cluster/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import {
   addressOfFile,
@@ -9,7 +8,6 @@ import {
 import { endIndexOf } from "../documents/log-shape.ts";
 import { commonEnd } from "../rules/comparison.ts";
 import type { Judgement } from "../rules/judgement.ts";
-import { isUnconfirmed } from "../rules/standing.ts";
 import { entryMarkOf, entryMarks } from "./entry-notes.ts";
 
 /** A text above a replicated log. With a file, it is a link. */
@@ -53,13 +51,11 @@ function committed(log: LogDocument, judgement: Judgement): readonly LogCaption[
   const differing = judgement.comparison.differences.find(({ index }) => {
     return index >= firstIndex && index <= last && entryMarkOf(log, index, judgement) === "differs";
   })?.index;
-  const known = isUnconfirmed(log, judgement)
-    ? 0
-    : (judgement.commitment.known.get(log)?.index ?? 0);
+  const known = judgement.commitment.known.get(log)?.index ?? 0;
   const upTo = Math.min(known, differing === undefined ? last : differing - 1);
   const { committed: sure, differs, open } = entryMarks;
   if (upTo === last && log.shape.isWhole) return [{ text: `${sure} committed` }];
-  const words = upTo < firstIndex ? [] : [{ text: `${sure} committed up to ${upTo}` }];
+  const words = upTo < firstIndex ? [] : [{ text: `${sure} ${upTo} committed` }];
   if (differing !== undefined) words.push({ text: `${differs} differs at ${differing}` });
   else if (upTo < last) words.push({ text: `${open} no proof of commit` });
   return words;
@@ -80,7 +76,7 @@ function behind(log: LogDocument, judgement: Judgement): readonly LogCaption[] {
         committedOn(other) - committedOn(one) || endIndexOf(other.shape) - endIndexOf(one.shape),
     );
   if (ahead === undefined || !log.shape.isWhole) return [];
-  const entries = counted(endIndexOf(ahead.shape) - end, "entry", "entries");
+  const entries = endIndexOf(ahead.shape) - end;
   return [{ text: `${entries} behind ${nodeOfFileText(judgement.view, ahead)}` }];
 }
 

@@ -20,7 +20,6 @@ export function storedStandingOf(
   index: number,
   judgement: Judgement,
 ): StoredEntryStanding {
-  if (isUnconfirmed(log, judgement)) return "unknown";
   const { commitment, differences } = judgement;
   if (isCalledCommitted(log, index, judgement)) {
     return isDisputed(log, index, judgement) ? "conflict" : "committed";
@@ -63,11 +62,4 @@ export function isDisputed(log: LogDocument, index: number, judgement: Judgement
 
 function isCalledCommitted(log: LogDocument, index: number, { commitment }: Judgement): boolean {
   return (commitment.known.get(log)?.index ?? 0) >= index;
-}
-
-/** True if the only log of a folder does not give its node's state. Any of its lines may have been changed. */
-export function isUnconfirmed(log: LogDocument, { view, explanations }: Judgement): boolean {
-  const state = view.stateOf.get(log.node);
-  if (state === undefined || view.logs.length > 1 || !log.shape.isWhole) return false;
-  return explanations.has(state.file) && explanations.get(state.file) === undefined;
 }

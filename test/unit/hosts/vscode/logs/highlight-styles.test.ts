@@ -55,7 +55,7 @@ test("a no-op has no chip, in any order of its fields", () => {
     'text logMuted {"command":{},',
     "text logMuted }",
     "open term1 {",
-    "note logMuted new leader's no-op",
+    "note logMuted no-op (new leader)",
   ]);
 });
 

@@ -38,14 +38,14 @@ test("a log shows its committed and its empty entries, and links to its node's f
     [one.storage]: '{"term": 1}',
     "node1.log": "",
   };
-  assert.equal(notes(files), "✓ new leader's no-op ✓ ?");
+  assert.equal(notes(files), "✓ no-op (new leader) ✓ ?");
   assert.deepEqual(captions(files), [
     "node1",
     `.storage ${one.storage}`,
     `.state_machine ${one.state}`,
     "output node1.log",
   ]);
-  assert.equal(footer(files), "node1: ✓ committed up to 2");
+  assert.equal(footer(files), "node1: ✓ 2 committed");
   assert.equal(footer({ ...files, [one.state]: '{"x": 2}' }), "node1: ✓ committed");
 });
 
@@ -54,8 +54,8 @@ test("a log is behind only if it is the beginning of another one, and was read t
     [footer({ "cluster.json": members, [one.log]: text, [two.log]: log("1:1 2:2") })].filter(
       (each) => each.includes("behind"),
     );
-  assert.deepEqual(behind(log("1:1")), ["node1: 1 entry behind node2"]);
-  assert.deepEqual(behind(""), ["node1: 2 entries behind node2"]);
+  assert.deepEqual(behind(log("1:1")), ["node1: 1 behind node2"]);
+  assert.deepEqual(behind(""), ["node1: 2 behind node2"]);
   for (const text of [log("1:1 2:2"), log("3:1"), `${log("1:1")}oops\n`])
     assert.deepEqual(behind(text), []);
 });
@@ -87,16 +87,16 @@ test("a long log has its status at both ends, and notes only in the lines that a
   const files = { [one.log]: log("1:1 ".repeat(100)), [one.state]: '{"x": 1}' };
   assert.deepEqual(captions(files), [
     `.state_machine ${one.state}`,
-    "✓ committed up to 1",
+    "✓ 1 committed",
     "? no proof of commit",
   ]);
-  assert.equal(footer(files), "127.0.0.1_8000: ✓ committed up to 1");
+  assert.equal(footer(files), "127.0.0.1_8000: ✓ 1 committed");
   assert.equal(notes(files, one.log, 50), "? ? ?");
 });
 
 test("only the first entry of a term is a leader's empty one: a change of members looks the same", () => {
   const text = [1, 1, 2].map((term) => `{"term": ${term}, "command": {}}\n`).join("");
-  assert.equal(notes({ [one.log]: text }), "? new leader's no-op ? no command ? no-op");
+  assert.equal(notes({ [one.log]: text }), "? no-op (new leader) ? no command ? no-op");
 });
 
 test("an open entry says how many logs have it, if all of them can be read", () => {

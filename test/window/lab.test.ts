@@ -172,7 +172,10 @@ suite(`the lab in VS Code ${version}, by its list and the keyboard alone`, () =>
     await allLogsShow('"x": 12');
     await tabTo(panel.locator(".log-table"), toEditor);
     await workbench.press("End");
-    await groups().locator('.view-overlays [class*="TextEditorDecorationType"]').nth(2).waitFor();
+    await groups()
+      .locator('.view-overlays [class*="TextEditorDecorationType"][style*="width:100%"]')
+      .nth(2)
+      .waitFor();
     await workbench.picture("lab-pointing");
     await palette("View: Focus Last Editor Group");
     await groups().last().locator(".monaco-editor.focused").waitFor();

@@ -53,7 +53,7 @@ function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
 
 /** The id of a term's theme colour. */
 export function termColourId(term: Term): string {
-  return term === 0 ? "descriptionForeground" : `raftLab.term${((term - 1) % 6) + 1}`;
+  return term === 0 ? "foreground" : `raftLab.term${((term - 1) % 6) + 1}`;
 }
 
 /** True if the node's vote counts, by the configuration in its own log (§6). */

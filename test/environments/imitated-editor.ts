@@ -24,7 +24,9 @@ export class ImitatedEditor {
   }
 
   static async open(folder: string, imitation: Imitation, test: Endable): Promise<ImitatedEditor> {
-    const editor = new ImitatedEditor(await TestEditor.open(test, usualTiming));
+    // The server's own watcher gets the real system's events, which would hide that WSL has none.
+    const readsAhead = imitation.environment.fileEvents !== "never";
+    const editor = new ImitatedEditor(await TestEditor.open(test, { ...usualTiming, readsAhead }));
     const listener = (path: string) => setTimeout(() => editor.#takeEvent(path), eventDelayMillis);
     imitation.fileEvents.on(folder, listener);
     test.after(() => {

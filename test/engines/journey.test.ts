@@ -62,7 +62,6 @@ for (const engine of engines) {
       await browser.find(".ring .is-down");
       await browser.find('.ring [aria-label*=", leader"][aria-label*="committed up to 2"]');
       await browser.click('.toolbar [data-command="submitEntry"]');
-      await answer(browser, "x=1");
       await browser.find(".say", "1 entry committed.");
     });
 

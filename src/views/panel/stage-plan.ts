@@ -124,7 +124,11 @@ function withoutInspector(room: StageRoom): StagePlan {
   }
   if (room.width >= leastForWide) return beside(room) ?? withoutRing(room);
   const ofLesson = room.isLesson === true ? forLesson(room) : undefined;
-  return ofLesson ?? above(room) ?? beside(room) ?? narrow(room) ?? withoutRing(room);
+  const stacked = above(room);
+  // If the rows must shrink to fit below the ring even without lanes, the ring is larger beside them.
+  const both =
+    stacked?.isLow === false || stacked?.hasLanes === true ? stacked : (beside(room) ?? stacked);
+  return ofLesson ?? both ?? narrow(room) ?? withoutRing(room);
 }
 
 /** The inspector takes the place of the events, and moves the other parts as little as possible. */

@@ -224,7 +224,6 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   ],
   [".flight-chip.is-committed text", { fill: "var(--bg)" }],
   [".flight-lost", { fill: "none", stroke: "var(--fg)", "stroke-width": "1.5" }],
-  [".is-legend .flight-tail", { display: "none" }],
   [".legend-item", { "font-size": "11px" }],
   ["svg text.log-table-caption", { fill: "var(--muted)" }],
   ["svg text.head-index", { fill: "var(--muted)" }],

@@ -53,7 +53,7 @@ for (const origin of origins) {
         .waitFor();
       assert.equal(await second.page.locator(".notice").count(), 0);
       await second.panel.locator('[data-command="playOrPause"]').click();
-      await second.panel.getByText("Live", { exact: true }).waitFor();
+      await second.panel.getByRole("button", { name: "Pause the Cluster" }).waitFor();
       await second.page.close();
 
       await page.goBack();
@@ -72,7 +72,7 @@ test("a damaged link leaves a usable page, and an edited address opens a lesson,
   const tab = await open(`${addressOf("server")}#v=1&seed=7&do=<b>bold`);
   const { page, panel, practice } = tab;
   await page.getByText("In this link, “do” must be a list of actions").waitFor();
-  await panel.getByText("Live", { exact: true }).waitFor();
+  await panel.getByRole("button", { name: "Pause the Cluster" }).waitFor();
 
   await page.goto(`${addressOf("server")}#puzzle=forgotten-vote`);
   await practice.getByRole("heading").first().waitFor();

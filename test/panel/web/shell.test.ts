@@ -67,7 +67,7 @@ test("closing the last simulation starts another one", async (context) => {
   await panel.locator('[data-command="playOrPause"]').click();
   await panel.getByText("Paused", { exact: true }).waitFor();
   await panel.locator(".scenario > .tool").dispatchEvent("click");
-  await panel.getByText("Live", { exact: true }).waitFor();
+  await panel.getByRole("button", { name: "Pause the Cluster" }).waitFor();
 });
 
 test("the Tab key leads from the bar through the panel, and back again", async (context) => {
@@ -123,6 +123,7 @@ test("a phone shows the ring, scrolls to every part, and lets a finger drag the 
   }
   await finger.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await panel.locator(".clock b", { hasText: "0.000 s" }).waitFor({ state: "attached" });
+  await panel.locator(".ring [data-node]").first().tap();
   for (const part of ["ring", "log-table", "inspector", "events"]) {
     const region = panel.locator(`.${part}-region`);
     await region.scrollIntoViewIfNeeded();

@@ -148,7 +148,7 @@ suite("scenarios", () => {
     assert.deepEqual(await texts(".scenario h2"), [title]);
     await vscode.commands.executeCommand("raftLab.closeScenario");
     await until("the cluster", async () =>
-      (await texts(".chip")).some((text) => /Live/.test(text)) ? true : undefined,
+      (await texts(".toolbar .tool")).some((text) => /Submit/.test(text)) ? true : undefined,
     );
   });
 

@@ -37,8 +37,8 @@ const defaultButtons: readonly PanelCommand[] = [
   "restartNode",
   "openReplicatedLog",
   "runFaultSeries",
-  "partition",
   "playOrPause",
+  "partition",
   "debugMoment",
   "setSpeed",
 ];
@@ -60,7 +60,7 @@ const steps: ReadonlySet<PanelCommand> = new Set([
   "stepForward",
 ]);
 const minWidthForAllLabels = 900;
-/** In less space, the buttons are closer together, and the box for an entry is narrower. */
+/** In less space, the buttons are closer together, Pause is an icon, and the box for an entry is narrower. */
 const minRoomyWidth = 560;
 const iconWidth = 26;
 
@@ -76,7 +76,7 @@ export function toolbarLayout(tools: Tools, space: ToolbarSpace): ToolbarLayout 
     groups.flat().filter(({ command }) => command === id),
   )) {
     if (tool.label === undefined) continue;
-    const label = steps.has(tool.command) && space.width < minWidthForAllLabels ? "" : tool.label;
+    const label = isIcon(tool, space) ? "" : tool.label;
     const width = buttonWidth(tool, label, space);
     free -= width;
     if (free < 0 && buttons.size > 0) break;
@@ -96,11 +96,17 @@ export function isPrimaryTool({ command }: Tool): boolean {
   return primary.includes(command);
 }
 
+function isIcon({ command }: Tool, { width }: ToolbarSpace): boolean {
+  if (command === "playOrPause") return width < minRoomyWidth;
+  return steps.has(command) && width < minWidthForAllLabels;
+}
+
 /** A button whose label changes has a fixed width. */
 function buttonWidth(tool: Tool, label: string, { width, textWidth }: ToolbarSpace): number {
   const isRoomy = width >= minRoomyWidth;
+  if (label === "") return iconWidth;
   if (isPrimaryTool(tool)) return isRoomy ? 170 : 132;
   if (tool.command === "playOrPause") return 64;
   if (tool.command === "setSpeed") return 48;
-  return label === "" ? iconWidth : Math.ceil(textWidth(label)) + (isRoomy ? 16 : 10);
+  return Math.ceil(textWidth(label)) + (isRoomy ? 16 : 10);
 }

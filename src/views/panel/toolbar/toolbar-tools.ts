@@ -168,7 +168,11 @@ function clusterTools(
       label: say("Partition"),
     }),
     ...(isOfOwnNodes(source) ? [faultSeries(canAct, say)] : []),
-    tool("timeOutNode", "bell", say("Time Out Node"), { key: "T", isEnabled: hasUp, ...of(node) }),
+    tool("timeOutNode", "bell", say("Force Election Timeout"), {
+      key: "T",
+      isEnabled: hasUp,
+      ...of(node),
+    }),
     tool("readValue", "eye", say("Read Value…"), { isEnabled: hasUp, ...of(node) }),
     tool("addNode", "server-environment", say("Add Node"), { isEnabled: hasUp }),
   ];
@@ -180,8 +184,10 @@ function faultSeries(isEnabled: boolean, say: Say): Tool {
 }
 
 function nodeOutput(say: Say): Tool {
-  const label = say("Node Output");
-  return tool("followAccounts", "output", label, { key: "F", label });
+  return tool("followAccounts", "output", say("Show Node Output"), {
+    key: "F",
+    label: say("Node Output"),
+  });
 }
 
 function debug({ clock }: Picture, say: Say): Tool {

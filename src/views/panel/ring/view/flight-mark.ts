@@ -16,6 +16,8 @@ export interface FlightLook {
   readonly isSmall: boolean;
   /** The message is drawn as the entry that it carries. */
   readonly hasChip: boolean;
+  /** A tail shows the direction of a message that stands still. */
+  readonly hasTail: boolean;
   readonly showsDetails: boolean;
   /** The message hops along an arrow that shows its whole way. */
   readonly isStepped: boolean;
@@ -98,7 +100,10 @@ export class FlightMark {
     this.element.replaceChildren(svg("title", {}, label), ...way, this.#mover);
   }
 
-  #drawBody(flight: FlightPicture, { lane, isSmall, hasChip, showsDetails }: FlightLook): void {
+  #drawBody(
+    flight: FlightPicture,
+    { lane, isSmall, hasChip, hasTail, showsDetails }: FlightLook,
+  ): void {
     const { from, to, along, degrees } = lane;
     const transform = `rotate(${Math.round(degrees)})`;
     const path = (name: string, d: string) => svg("path", { class: name, d, transform });
@@ -111,16 +116,15 @@ export class FlightMark {
       chip === null ? size : (Math.abs(along.x) * chip.width + Math.abs(along.y) * chip.height) / 2;
     this.#reachPart = (reach + barGap) / Math.max(1, Math.hypot(to.x - from.x, to.y - from.y));
     this.#bar = isLostFlight(flight) ? path("flight-lost", `M${reach + barGap} -7v14`) : null;
-    const hasTail = showsDetails && chip === null;
     const hasSign = !isDot && flight.success !== null;
     const shape = flightShape(flight, size);
     // Each transform in the page costs the browser time in every frame.
-    const isRound = shape === circle(size);
+    const isUpright = flight.entries > 0 || shape === circle(size);
     const parts = [
       svg("circle", { class: "flight-halo", r: chip === null ? 11 : chip.width / 2 + 4 }),
-      hasTail ? path("flight-tail", `M${isSmall ? -10 : -26} 0H${-size - 1}`) : null,
+      hasTail ? path("flight-tail", `M${-reach - 1} 0h${isSmall ? -6 : -16}`) : null,
       chip?.element ??
-        svg("path", { class: "flight-shape", d: shape, transform: isRound ? null : transform }),
+        svg("path", { class: "flight-shape", d: shape, transform: isUpright ? null : transform }),
       hasSign ? svg("path", { class: "flight-sign", d: replySign(flight) }) : null,
       this.#bar,
     ];
@@ -143,6 +147,7 @@ function isSameLook(look: FlightLook, other: FlightLook | null): boolean {
     look.lane === other?.lane &&
     look.cutAt === other.cutAt &&
     look.isSmall === other.isSmall &&
+    look.hasTail === other.hasTail &&
     look.hasChip === other.hasChip &&
     look.showsDetails === other.showsDetails &&
     look.isStepped === other.isStepped &&

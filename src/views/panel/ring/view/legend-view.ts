@@ -2,8 +2,9 @@ import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";
 import { sayIn, type Say } from "../../../wording/index.ts";
-import { isLostFlight } from "../flight-place.ts";
+import { flightPlace, isLostFlight } from "../flight-place.ts";
 import { FlightMark } from "./flight-mark.ts";
+import { BallotMark } from "./node-mark.ts";
 import { html } from "../../drawing/view/html.ts";
 import { arc, circle, deadEnd, NodeSign, type NodeLook } from "../../drawing/view/shapes.ts";
 import { move, svg, termColour } from "../../drawing/view/svg.ts";
@@ -21,7 +22,11 @@ export class LegendView implements View {
     if (picture === null) return;
     const say = sayIn(strings);
     const term = Math.max(1, ...picture.nodes.map(({ currentTerm }) => currentTerm));
-    const signs = [...messages(picture, term, showsDetails, say), ...timer(picture, say)];
+    const signs = [
+      ...messages(picture, term, showsDetails, say),
+      ...ballots(picture, say),
+      ...timer(picture, say),
+    ];
     // The roles are written beside the nodes, so they need no legend by default.
     const rows = showsDetails ? [signs, nodes(picture, term, say)] : [signs];
     const key = JSON.stringify([term, rows]);
@@ -38,10 +43,13 @@ function messages(
   say: Say,
 ): readonly Meaning[] {
   const { clock, timing } = picture;
-  // While time goes on, a kind stays from one heartbeat to the next. Otherwise the legend would flicker.
-  const since = clock.runs ? clock.time - 2 * timing.heartbeatMillis : Infinity;
+  // While time goes on, a kind stays for a few heartbeats. Otherwise the legend would flicker.
+  const since = clock.runs ? clock.time - 4 * timing.heartbeatMillis : Infinity;
   const recent = picture.messages.filter(({ sent }) => sent >= since && sent <= clock.time);
-  const flights = [...picture.flights, ...recent];
+  const flights = [
+    ...picture.flights.filter((each) => flightPlace(each, clock.time) !== null),
+    ...recent,
+  ];
   const seen = new Set(flights.map(signOf));
   const plain: FlightPicture = {
     id: 0,
@@ -92,6 +100,7 @@ function flightSign(flight: FlightPicture, showsDetails: boolean, say: Say): SVG
   const still = {
     isSmall: false,
     hasChip: false,
+    hasTail: false,
     showsDetails,
     isStepped: false,
     isSelected: false,
@@ -131,6 +140,18 @@ function nodeSign(look: NodeLook): SVGElement {
   sign.draw(look);
   move(sign.element, 10, 9);
   return sign.element;
+}
+
+function ballots({ nodes: all, source }: Picture, say: Say): readonly Meaning[] {
+  const sign = () => {
+    const mark = new BallotMark();
+    mark.draw("none", 10, 9);
+    return mark.element;
+  };
+  const isWaiting = all.some(
+    (node) => node.life === "running" && Object.values(node.ballots ?? {}).includes("none"),
+  );
+  return isWaiting && !isPlayedLog(source) ? [[say("no vote yet"), sign]] : [];
 }
 
 function timer({ nodes: all }: Picture, say: Say): readonly Meaning[] {

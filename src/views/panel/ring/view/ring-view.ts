@@ -146,11 +146,12 @@ export class RingView implements View {
     const placed = JSON.stringify([sizes, taken, this.#size]);
     if (placed === this.#placed) return;
     this.#placed = placed;
-    const all = placeWords(sizes, layout, taken, this.#size);
-    // If only some followers had a text, they would seem to differ from the others.
-    const notFollowers = sizes.filter(({ weight }) => weight > 0);
-    this.#words =
-      all.size === sizes.length ? all : placeWords(notFollowers, layout, taken, this.#size);
+    // If only some followers or crashed nodes had a text, they would seem to differ from the others.
+    for (const minWeight of [0, 1, 2]) {
+      const wanted = sizes.filter(({ weight }) => weight >= minWeight);
+      this.#words = placeWords(wanted, layout, taken, this.#size);
+      if (this.#words.size === wanted.length) break;
+    }
     for (const { id } of nodes) {
       this.#nodes.get(id)?.write(this.#words.get(id), layout.places.get(id) ?? layout.centre);
     }
@@ -176,7 +177,8 @@ export class RingView implements View {
       .filter((flight) => flightPlace(flight, time, fadeMillis) !== null);
     const withChip = isSmall ? new Set() : firstWithEntry(flights, time);
     const texts = [...[...this.#words.values()].map(({ box }) => box), ...this.#links.taken];
-    const look = { isSmall, isStepped, showsDetails, say, picture, fadeMillis };
+    const hasTail = showsDetails || !picture.clock.runs;
+    const look = { isSmall, isStepped, hasTail, showsDetails, say, picture, fadeMillis };
     this.#flights.draw(
       flights.map((flight) => [flight.id, flight] as const),
       (mark, flight) => {

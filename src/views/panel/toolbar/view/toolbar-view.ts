@@ -246,7 +246,7 @@ function wayBack(picture: Picture, say: Say): WayBack | undefined {
 }
 
 function hasClock({ showsDetails, picture }: PanelModel): boolean {
-  return showsDetails || picture?.clock.position === "past";
+  return showsDetails || picture?.clock.position === "past" || picture?.clock.runs === false;
 }
 
 function labelWidth(label: string): number {

@@ -271,7 +271,7 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   ["svg text.cell-no-op", { "font-size": "10px" }],
   ["svg text.cell-command", { "font-size": "12px", "font-weight": "700" }],
   [".cell.is-committed text", { fill: "var(--bg)" }],
-  [".cell-strike", { fill: "none", stroke: "var(--term)", opacity: "0.7" }],
+  [".cell-strike", { fill: "none", stroke: "var(--term)", opacity: "0.45" }],
   [".cell-unsaved", { fill: "var(--bg)", stroke: "var(--fg)", "stroke-width": "1.3" }],
   [".cell.is-broken .cell-box", { stroke: "var(--error)", "stroke-width": "2" }],
   [".commit", { fill: "none", stroke: "var(--fg)", "stroke-width": "2" }],

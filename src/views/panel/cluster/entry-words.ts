@@ -20,7 +20,7 @@ export function entriesNote(picture: Picture, leader: NodePicture | undefined, s
     parts.push(
       say("{0} stuck on {1}", counted(stuck), namesOrCount(stuckOn.map(nameIn(picture)), say)),
     );
-  if (lost > 0) parts.push(say("{0} lost", counted(lost)));
+  if (lost > 0) parts.push(say("{0} lost (never committed)", counted(lost)));
   if (parts.length > 0) return `${parts.join(", ")}.`;
   const isEmpty = picture.nodes.every(
     ({ submitted, lastLogIndex }) => (submitted?.held ?? lastLogIndex) === 0,

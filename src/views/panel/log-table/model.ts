@@ -67,7 +67,7 @@ export interface LogTableRow {
   readonly cells: readonly LogTableCell[];
   /** The lowest commitIndex of the nodes in this row. */
   readonly commitIndex: LogIndex;
-  /** How many entries shorter than the reference log this log is. It is 0 unless a committed entry is missing. */
+  /** How many entries shorter than the reference log this log is. 0 for a running node with all committed entries. */
   readonly behind: number;
   /** Null if the node is down, if its state machine is unknown, and if the nodes of this row differ in it. */
   readonly values: RecentValues | null;
@@ -320,8 +320,10 @@ function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonl
 
 function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): number {
   // The lines of a played log may not show all entries of a node.
-  if (node.logged !== undefined || node.lastLogIndex >= commitIndex) return 0;
-  return Math.max(commitIndex, reference?.lastLogIndex ?? 0) - node.lastLogIndex;
+  if (node.logged !== undefined) return 0;
+  // An entry that is not committed is probably on its way to a running node.
+  if (node.life === "running" && node.lastLogIndex >= commitIndex) return 0;
+  return Math.max(0, Math.max(commitIndex, reference?.lastLogIndex ?? 0) - node.lastLogIndex);
 }
 
 function sharedValues({ picture }: Scene, nodes: readonly NodePicture[]): RecentValues | null {

@@ -91,8 +91,8 @@ function entriesText(episode: EntriesEpisode, context: EpisodeContext): string {
     holdsCommitted(log, { index: first, term: entry.term }),
   ).length;
   return copies === nodes.length
-    ? say("is committed, on all nodes")
-    : say("is committed, on {0} of {1} nodes", copies, nodes.length);
+    ? say("is committed, and now on all nodes")
+    : say("is committed, and now on {0} of {1} nodes", copies, nodes.length);
 }
 
 function pendingText(
@@ -251,6 +251,8 @@ function simpleText(
   }
   if (event.kind === "crashed" && event.midWrite !== true)
     return say("{0} crashes", nameOf(event.node));
+  if (event.kind === "answered" && event.answer.kind === "notLeader" && others.length === 0)
+    return say("{0} tells a client that it is not the leader", nameOf(event.node));
   if (event.kind === "roleChanged") return say("{0} steps down as leader", nameOf(event.node));
   if (event.kind === "partitioned" && event.groups.length === 2) {
     const [few = [], many = []] = event.groups.toSorted((one, other) => one.length - other.length);

@@ -192,10 +192,11 @@ test("a row says that its node is down, and that it is behind if it lacks a comm
     n3: follows("11", 2),
     n4: { ...follows("1", 1), life: "crashed" },
     n5: { ...follows("1111", 3), life: "crashed" },
+    n6: { ...follows("111", 3), life: "crashed" },
   });
   assert.deepEqual(
     rows.map((row) => rowNotes(row, inEnglish)[0] ?? ""),
-    ["", "", "2 behind", "crashed, 3 behind", "crashed"],
+    ["", "", "2 behind", "crashed, 3 behind", "crashed", "crashed, 1 behind"],
   );
 });
 

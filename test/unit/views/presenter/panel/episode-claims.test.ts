@@ -102,7 +102,7 @@ function checkRow(row: EpisodeRow, picture: Picture, { seq, states }: Stop, trut
     .map(([id]) => id);
   assert.equal(entry.isCommitted, isCommitted(0), text);
   check(text, /and (\d+) more are committed/, isCommitted);
-  check(text, /committed, on all nodes/, () =>
+  check(text, /committed, and now on all nodes/, () =>
     [...states].every(([id, { log }]) => holders.includes(id) || log.start >= event.first),
   );
   check(text, /is lost/, () => holders.length === 0 && !commits.has(keyAt(0)));

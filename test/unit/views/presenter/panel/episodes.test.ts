@@ -48,7 +48,7 @@ test("a submit is one row that follows its entry, and opens into eleven events",
   const waiting = [...before, "(x=1) is on node1, and needs 1 more copy"];
   assert.deepEqual(rowsOf(cluster), waiting);
   cluster.run(2000);
-  assert.deepEqual(rowsOf(cluster), [...before, "[x=1] is committed, on all nodes"]);
+  assert.deepEqual(rowsOf(cluster), [...before, "[x=1] is committed, and now on all nodes"]);
   const row = () => pictureOf(cluster).episodes?.at(-1);
   assert.equal(row()?.lines, undefined);
   cluster.session.request({ kind: "openEpisode", seq: row()?.seq, isOpen: true });
@@ -76,15 +76,15 @@ test("the entry of a cut-off leader is stuck, and lost after the heal", () => {
     "A partition cuts node1 off from node2 and node3",
     "(x=2) is stuck on node1",
     "node2 wins term 2 with 2 votes",
-    "[x=3] is committed, on 2 of 3 nodes",
+    "[x=3] is committed, and now on 2 of 3 nodes",
   ]);
   cluster.act({ kind: "healAll" });
   cluster.run(30_000);
-  assert.equal(notesOf(cluster)[0], "2 entries committed, 1 lost.");
+  assert.equal(notesOf(cluster)[0], "2 entries committed, 1 lost (never committed).");
   assert.deepEqual(rowsOf(cluster).slice(4), [
     "(x=2) is lost: it was never committed",
     "node2 wins term 2 with 2 votes",
-    "[x=3] is committed, on all nodes",
+    "[x=3] is committed, and now on all nodes",
     "All links are healed",
     "node1 steps down as leader",
   ]);

@@ -103,6 +103,8 @@ test("notices do not pile up", async (context) => {
 test("a phone shows the ring, scrolls to every part, and lets a finger drag the time", async (context) => {
   const { page, panel } = await (await visitor(context, { ...phone, ...calm }))(addressOf("disk"));
   await panel.locator('[data-command="playOrPause"]').tap();
+  await panel.locator(".ring [data-node]").first().tap();
+  await panel.locator(".node-summary").waitFor();
   const tools = [
     ...(await page.locator(".bar button:visible").all()),
     ...(await panel.locator(".toolbar .tool").all()),
@@ -123,7 +125,6 @@ test("a phone shows the ring, scrolls to every part, and lets a finger drag the 
   }
   await finger.send("Input.dispatchTouchEvent", { type: "touchEnd", touchPoints: [] });
   await panel.locator(".clock b", { hasText: "0.000 s" }).waitFor({ state: "attached" });
-  await panel.locator(".ring [data-node]").first().tap();
   for (const part of ["ring", "log-table", "inspector", "events"]) {
     const region = panel.locator(`.${part}-region`);
     await region.scrollIntoViewIfNeeded();

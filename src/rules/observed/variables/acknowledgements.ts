@@ -23,10 +23,6 @@ export class Acknowledgements {
     this.#cluster = cluster;
   }
 
-  hasAskedForVotes(node: NodeNumber, term: Term): boolean {
-    return this.#terms.has(`${node} ${term}`);
-  }
-
   /** The nodes to which the node has sent a request as the leader of this term. */
   followersOf(leader: NodeNumber, term: Term): readonly NodeNumber[] {
     return [...(this.#terms.get(`${leader} ${term}`)?.keys() ?? [])];

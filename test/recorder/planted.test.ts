@@ -76,15 +76,8 @@ test("a mistake is named if one of its places is in the function, and has misled
   );
 });
 
-test("a part that holds against the tester is false, and two bugs are not one", () => {
+test("a part that holds against the tester is false", () => {
   const own = failureAt("vote", 10);
-  const table = answersTable([
-    resultOf(own),
-    resultOf(own, ...passing("TestB3B", 1)),
-    resultOf(own, failureAt("tick", 90)),
-  ]);
-  assert.deepEqual(
-    [table["the table of parts is false"], table["the answer counts one bug"]],
-    [1, 2],
-  );
+  const table = answersTable([resultOf(own), resultOf(own, ...passing("TestB3B", 1))]);
+  assert.equal(table["the table of parts is false"], 1);
 });

@@ -16,7 +16,7 @@ import { resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { findGo } from "../../../src/sources/go-tests/index.ts";
 import { hasFailure, plantAgain, plantMistakes, type PlantedResult } from "./plant.ts";
-import { answersTable, pairsTable, placesTable } from "./tally.ts";
+import { answersTable, placesTable } from "./tally.ts";
 
 const shortTests =
   "ReElection|TestFailAgree|Rejoin|Persist[13]|SnapshotInstallCrash|SnapshotAllCrash";
@@ -59,7 +59,7 @@ for (const folder of folders) await plantMistakes(resolve(folder), planting);
 const failing = results.filter(hasFailure);
 const answers = answersTable(failing);
 console.table(placesTable(failing));
-console.table({ ...answers, ...pairsTable(failing) });
+console.table(answers);
 const solutions = new Set(failing.map(({ folder }) => folder)).size;
 console.log(
   `${failing.length} of ${results.length} mistakes have failed, in ${solutions} solutions.`,

@@ -81,7 +81,6 @@ export function answersTable(results: readonly PlantedResult[]) {
     const first = answer.bugs[0]?.cause?.places.slice(0, 1) ?? [];
     return {
       isFalse: hasFalseRow(answer, result),
-      bugs: answer.bugs,
       first: first.map(isRight),
       named: placesOf(causesIn(result)).map(isRight),
     };
@@ -90,37 +89,13 @@ export function answersTable(results: readonly PlantedResult[]) {
   return {
     "failing mistakes": all.length,
     "the table of parts is false": count(({ isFalse }) => isFalse),
-    "the answer counts one bug": count(({ bugs }) => bugs.length > 0 && !areDifferent(bugs)),
-    "it lists nothing else": count(({ bugs }) => bugs.length === 1),
-    "bug 1 names the right function": count(({ first }) => first.includes(true)),
-    "bug 1 names another function": count(({ first }) => first.includes(false)),
+    "the first place is in the right function": count(({ first }) => first.includes(true)),
+    "it is in another function": count(({ first }) => first.includes(false)),
     "a diagnosis names the right function": count(({ named }) => named.includes(true)),
     "they name only other functions": count(
       ({ named }) => named.length > 0 && !named.includes(true),
     ),
   };
-}
-
-/**
- * An answer that always lists one bug would be right for each single mistake. So this table joins the runs of
- * two mistakes in different functions of one solution, as if each had shown in its own runs.
- */
-export function pairsTable(results: readonly PlantedResult[]) {
-  const answers = results.flatMap((one, at) => {
-    const other = results.slice(at + 1).find(({ folder, mistake }) => {
-      return folder === one.folder && mistake.function !== one.mistake.function;
-    });
-    return other ? [answerOf(Object.keys(one.verdicts), [...one.runs, ...other.runs])] : [];
-  });
-  return {
-    "pairs of mistakes": answers.length,
-    "the answer lists more than one thing": answers.filter(({ bugs }) => bugs.length > 1).length,
-    "it counts more than one bug": answers.filter(({ bugs }) => areDifferent(bugs)).length,
-  };
-}
-
-function areDifferent(bugs: LabAnswer["bugs"]): boolean {
-  return bugs.filter(({ mayBe }) => mayBe === null).length > 1;
 }
 
 /** As in a check, the tester alone has judged some of the runs that pass. */

@@ -15,14 +15,14 @@ interface Constant {
 
 /** Gives the values of variables the names of the student's constants, such as `Leader` for 2. */
 export class ConstantNames {
-  readonly #nodes: readonly GoNode[];
+  readonly #uses: FieldUses;
   /** The constants of each declaration. */
   readonly #groups: readonly (readonly Constant[])[];
   readonly #ofVariables = new Map<string, readonly Constant[]>();
 
   /** `roots` has the tree of each file of the student's Raft. */
   constructor(roots: readonly GoNode[]) {
-    this.#nodes = roots.flatMap((root) => nodesWithin(root));
+    this.#uses = fieldUsesIn(roots);
     this.#groups = roots.flatMap(groupsIn);
   }
 
@@ -39,8 +39,8 @@ export class ConstantNames {
     const all = this.#groups.flat();
     const typed = all.filter((each) => type !== "" && each.type === type);
     const field = name.slice(name.lastIndexOf(".") + 1);
-    const words = wordsBeside(field, this.#nodes);
-    if (words === undefined) return typed.length > 1 ? typed : [];
+    if (this.#uses.counters.has(field)) return typed.length > 1 ? typed : [];
+    const words = new Set(this.#uses.values.get(field)?.map(withoutCast));
     const used = all.filter((each) => words.has(each.name));
     // In `const ( A State = 0; B = 1 )` only the first has the type, which is seldom what its author meant.
     const known = new Set([...typed, ...used]);
@@ -66,23 +66,35 @@ function isIndexOrTerm(name: string): boolean {
   return Object.values(recogniseVariables(new Map([[name, "0"]]))).some(Boolean);
 }
 
-/**
- * The names that the code assigns to a field, or compares it with. Undefined if the code counts with the
- * field, so that its values have no names.
- */
-function wordsBeside(field: string, nodes: readonly GoNode[]): ReadonlySet<string> | undefined {
-  const isField = (node: GoNode | undefined) =>
-    (node?.field === "key" ? node : childAs(node, "field"))?.text === field;
-  const words = new Set<string>();
-  for (const node of nodes) {
+interface FieldUses {
+  /** What the code assigns to each field, or compares it with. */
+  readonly values: ReadonlyMap<string, readonly GoNode[]>;
+  /** The code counts with these fields, so their values have no names. */
+  readonly counters: ReadonlySet<string>;
+}
+
+function fieldUsesIn(roots: readonly GoNode[]): FieldUses {
+  const [values, counters] = [new Map<string, GoNode[]>(), new Set<string>()];
+  for (const node of roots.flatMap((root) => nodesWithin(root))) {
     const [first, sign] = node.children;
-    const counted = first?.type === "expression_list" ? first.children[0] : first;
-    if (["++", "--", "+=", "-="].includes(sign?.type ?? "") && isField(counted)) return undefined;
-    for (const [one, other] of pairsIn(node)) {
-      if (isField(one)) words.add(codeOf(other).replace(/^u?int\d{0,2}\((\w+)\)$/, "$1"));
+    if (first === undefined || sign === undefined) continue;
+    if (["++", "--", "+=", "-="].includes(sign.type)) {
+      counters.add(fieldOf(first.type === "expression_list" ? first.children[0] : first));
+    }
+    for (const [variable, value] of pairsIn(node)) {
+      if (value !== undefined) getOrInsert(values, fieldOf(variable), () => []).push(value);
     }
   }
-  return words;
+  return { values, counters };
+}
+
+/** Empty if the node names no field. */
+function fieldOf(node: GoNode | undefined): string {
+  return (node?.field === "key" ? node : childAs(node, "field"))?.text ?? "";
+}
+
+function withoutCast(value: GoNode): string {
+  return codeOf(value).replace(/^u?int\d{0,2}\((\w+)\)$/, "$1");
 }
 
 /** The variables that a node sets or compares, each with the other side. */

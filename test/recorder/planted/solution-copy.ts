@@ -22,9 +22,6 @@ const seedNumber = 1;
 /** Some mistakes flood the network. A run that takes longer than this has no result. */
 const patienceMillis = { tester: 4000, check: 20_000 };
 
-/** Nobody debugs these programs, and Go builds them much faster without the tables for that. */
-const quickBuild = { flags: ["-ldflags=-s -w", "-gcflags=-dwarf=false"], replaced: {} };
-
 /** Works on a copy of the lab whose tests are in `folder`. */
 export async function withCopyOf(
   folder: string,
@@ -67,13 +64,12 @@ export async function withBuild<Result>(
   const folder = await mkdtemp(join(tmpdir(), "planted-build-"));
   const environment = { GOTOOLCHAIN: "local", TMPDIR: folder };
   try {
-    const options = {
+    const build = await buildVirtual(lab, folder, {
       folder: lab.folder,
       go,
       run: ".",
-      environment: { ...environment, GOGC: "800" },
-    };
-    const build = await buildVirtual(lab, folder, options, quickBuild);
+      environment,
+    });
     if (build.kind !== "ready") return undefined;
     const digest = await digestOfLab(lab);
     return await work({ lab, go, folder, environment, digest, program: build.program });

@@ -89,6 +89,9 @@ function candidates(hint: string | undefined): readonly string[] {
   ];
 }
 
+/** Go builds faster if it collects less garbage. Not for a command that also runs tests: they would inherit it. */
+export const compilerEnvironment = { GOGC: "400" };
+
 /** The variables that make the program `go` work with its own compiler and library. */
 export async function ownToolchainOf(go: string): Promise<Readonly<Record<string, string>>> {
   // Without this, Go would download the version that a go.mod or a go.work asks for.

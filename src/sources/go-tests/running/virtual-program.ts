@@ -2,12 +2,14 @@ import { readFile, writeFile } from "node:fs/promises";
 import { basename, join, posix, relative, sep } from "node:path";
 import { shortTest } from "../../../rules/lab-check/index.ts";
 import { readPackage } from "../lab/go-package.ts";
+import { compilerEnvironment } from "../lab/go.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { writeOverlay, writePlainOverlay } from "../instrument/overlay.ts";
 import { probedCode, type ProbedCode } from "../lines/probed-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import { runProcess } from "../lab/run-process.ts";
+import { newerGoIn } from "./go-environment.ts";
 import { buildFlags, runGo, type TestOrder, type Ran } from "./run-tests.ts";
 import type { VirtualNotice } from "../request/search.ts";
 import { identityMark, shortSeed, type RunnableSeed, type WholeSeed } from "../request/seed.ts";
@@ -15,6 +17,7 @@ import { sharesLocks } from "../short/shared-locks.ts";
 import { shortOverlayFor } from "../short/short-overlay.ts";
 import { storyName } from "../short/story.ts";
 import { contractText, testerContractOf } from "../short/tester-contract.ts";
+import { withoutCourseTests } from "./without-course-tests.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
   clientPaceFor,
@@ -53,8 +56,8 @@ export type VirtualBuild =
     }
   /** `why` has whole sentences. */
   | { readonly kind: "unavailable"; readonly why: string; readonly needsOtherGo?: true }
-  /** The student's code cannot be built at all, or the build was stopped. */
-  | { readonly kind: "failed" };
+  /** The student's code cannot be built at all, or the build was stopped. `output` has Go's errors. */
+  | { readonly kind: "failed"; readonly output: string };
 
 /** What a build has in addition. */
 export interface BuildAdditions {
@@ -63,12 +66,18 @@ export interface BuildAdditions {
   readonly replaced: Readonly<Record<string, string>>;
 }
 
+/** Only a debugger needs symbols and DWARF. Stacks and our runtime take their names from another table. */
+const withoutDebugInfo: BuildAdditions = {
+  flags: ["-ldflags=-s -w", "-gcflags=-dwarf=false"],
+  replaced: {},
+};
+
 /** Builds the tests for virtual time into `folder`. `hasOtherTypes` is as in `virtualEditionFor`. */
 export async function buildVirtual(
   lab: GoLab,
   folder: string,
   options: RecordOptions,
-  added: BuildAdditions = { flags: [], replaced: {} },
+  added = withoutDebugInfo,
   hasOtherTypes = false,
 ): Promise<VirtualBuild> {
   const { go, isRace, environment, signal, onBuilding } = options;
@@ -98,7 +107,7 @@ export async function buildVirtual(
     const exitCode = await runGo(["test", ...flags, ...added.flags], lab.folder, {
       go,
       buildFolder: folder,
-      environment: { ...environment, ...lab.environment, ...own },
+      environment: { ...compilerEnvironment, ...environment, ...lab.environment, ...own },
       signal,
       onOutput: (text) => void (output += text),
     });
@@ -107,20 +116,25 @@ export async function buildVirtual(
   const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
   const wantsShort = lab.folder === lab.raftFolder && isRace !== true;
   let ofShort = wantsShort ? await shortOverlayFor(lab, overlay.replaced, folder) : {};
+  const ofTests =
+    options.isOnlyForRounds === true ? await withoutCourseTests(lab, overlay.replaced, folder) : {};
   const compileWith = async ({ replaced }: ProbedCode) => {
     const file = join(folder, "virtual.json");
-    const all = { ...overlay.replaced, ...ofShort, ...replaced, ...added.replaced };
+    const all = { ...overlay.replaced, ...ofShort, ...ofTests, ...replaced, ...added.replaced };
     await writeFile(file, JSON.stringify({ Replace: all }));
     const { isBuilt, output } = await compile(file, found.environment);
     return { isBuilt, output: withLabPaths(output, all, lab) };
   };
-  let probed = overlay.hasInsight ? await probedCode(lab, overlay.replaced, folder) : noProbes;
+  const wantsProbes = overlay.hasInsight && options.isOnlyForRounds !== true;
+  let probed = wantsProbes ? await probedCode(lab, overlay.replaced, folder) : noProbes;
   let built = await compileWith(probed);
   if (!hasOtherTypes && /^# \S*tester1\/sockrpc\b/m.test(built.output)) {
     return await buildVirtual(lab, folder, options, added, true);
   }
-  if (!built.isBuilt && !(await compile(await writePlainOverlay(lab, folder), {})).isBuilt) {
-    return { kind: "failed" };
+  if (!built.isBuilt) {
+    const { isBuilt, output } = await compile(await writePlainOverlay(lab, folder), {});
+    if (!isBuilt)
+      return { kind: "failed", output: [output.trimEnd(), ...newerGoIn(output)].join("\n") };
   }
   const contract = await testerContractOf(lab.folder);
   let short: ShortBuild = { kind: "built", hasSnapshots: contract.takesSnapshots };

@@ -1,6 +1,7 @@
 import { readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { makeTemporaryFolder } from "../../../platform/node/index.ts";
+import { compilerEnvironment } from "../lab/go.ts";
 import { goFile } from "./go-file.ts";
 import { outputOf } from "./output-of.ts";
 
@@ -78,7 +79,12 @@ async function build(program: string, folder: string, order: ProofOrder) {
   await writeFile(overlay, JSON.stringify({ Replace: replaced }));
   await writeFile(join(folder, "go.mod"), "module proof\n\ngo 1.19\n");
   await writeFile(join(folder, "proof_test.go"), await goFile("proof/proof_test.go"));
-  const environment = { ...order.environment, GO111MODULE: "on", GOWORK: "off" };
+  const environment = {
+    ...compilerEnvironment,
+    ...order.environment,
+    GO111MODULE: "on",
+    GOWORK: "off",
+  };
   const flags = ["-overlay", overlay, ...(isRace ? ["-race"] : [])];
   const listed = await outputOf(go, ["list", ...flags, "-deps", "-test"], folder, {
     environment,

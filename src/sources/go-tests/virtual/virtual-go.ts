@@ -66,17 +66,14 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
   // A release candidate has a version such as 1.28rc1.
   const minor = Number.parseInt(version.split(".")[1] ?? "", 10);
   if (minor < oldestMinor) return unfit(withGo, `it needs Go 1.${oldestMinor} or newer`);
-  const patches = await Promise.all([patchLibrary(root, true), patchLibrary(root, false)]).catch(
-    (error: unknown) => {
-      if (error instanceof MissingAnchor) return error;
-      throw error;
-    },
-  );
-  if (patches instanceof MissingAnchor) {
-    const flaw = `Raft Lab does not know this version of Go's ${patches.message}`;
+  const fast = await patchLibrary(root, true).catch((error: unknown) => {
+    if (error instanceof MissingAnchor) return error;
+    throw error;
+  });
+  if (fast instanceof MissingAnchor) {
+    const flaw = `Raft Lab does not know this version of Go's ${fast.message}`;
     return minor === newestMinor ? unavailable(withGo, flaw) : unfit(withGo, flaw);
   }
-  const [fast, plain] = patches;
   const identity = `go${version}-${system}-${digestOf(markedText(fast))}`;
   const folder = await keepingFolder(identity, { ...process.env, ...own });
   // A Go that another Go has downloaded lies among the modules, and refuses to replace files there.
@@ -86,18 +83,18 @@ async function make(order: VirtualGoOrder): Promise<VirtualGo> {
   const note = join(folder, isRace ? "proved-with-race" : "proved");
   // If only the shortcut does not fit this Go, the same runs are made more slowly.
   const ways = [
-    { patched: fast, note },
-    { patched: plain, note: `${note}-without-shortcut` },
+    { patch: () => Promise.resolve(fast), note },
+    { patch: () => patchLibrary(root, false), note: `${note}-without-shortcut` },
   ];
   for (const way of ways) {
     if (!(await pathExists(way.note))) continue;
-    const replaced = await keepPatch(way.patched, folder, GOROOT);
+    const replaced = await keepPatch(await way.patch(), folder, GOROOT);
     return { kind: "ready", replaced, identity, environment };
   }
   let reason = "";
   for (const way of ways) {
     signal?.throwIfAborted();
-    const replaced = await keepPatch(way.patched, folder, GOROOT);
+    const replaced = await keepPatch(await way.patch(), folder, GOROOT);
     const proof = { go, isRace, replaced, signal, onProgress };
     const flaw = await flawOfPatch({ ...proof, environment: { ...own, ...environment } });
     if (flaw === undefined) {

@@ -1,184 +1,156 @@
 /**
- * `npm run bench -- bugs FOLDER… --bug BUG… [--before CHECKOUT] [--seconds N] [--peer-seconds N]`: the processor
- * time until a planted bug is found, on one core and without Go's builds. The lab gets BUG in the variable
- * RAFT_BREAK, as test/recorder/lab does. It needs Linux and bash.
+ * `npm run bench -- bugs FOLDER… [--peer FILE] [--times N] [--timeout SECONDS]`: the seconds on the clock from
+ * `raft-lab record FOLDER --check` to the first bug on the screen. Each FOLDER has the Raft tests of a solution with
+ * a bug, whose code this runs. Build first, and use an idle machine.
  *
- * A lane of Check My Lab plays the short test for up to `--seconds`. Its peers get `--peer-seconds`: the course's
- * plain tests in their order, and the search of another checkout through all tests.
+ * FILE is the `raft-lab.cjs` of another version; the two take turns. The floor is a plain `go test -c`. Each run
+ * follows an edit of raft.go in a copy of the lab, and has a warm Go cache and no stored check.
  */
-import { mkdtemp, rm } from "node:fs/promises";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { access, appendFile, cp, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
-import { join, resolve } from "node:path";
-import { pathToFileURL } from "node:url";
+import { join, relative, resolve } from "node:path";
 import { parseArgs } from "node:util";
-import { shortTest } from "../src/rules/lab-check/index.ts";
-import { checkLaneJob } from "../src/sources/go-tests/check/check-lane.ts";
-import type { CheckOrder } from "../src/sources/go-tests/check/check-plan.ts";
-import { digestOfLab, findGo, type GoLab } from "../src/sources/go-tests/index.ts";
+import { findGo, type GoLab } from "../src/sources/go-tests/index.ts";
+import { writePlainOverlay } from "../src/sources/go-tests/instrument/overlay.ts";
 import { labIn } from "../src/sources/go-tests/lab/lab.ts";
-import type * as Program from "../src/sources/go-tests/running/virtual-program.ts";
-import type * as Job from "../src/sources/go-tests/search/search-job.ts";
-import { drawnNumber } from "../src/sources/go-tests/search/search-seeds.ts";
-import { mostRounds } from "../src/sources/go-tests/short/play-rounds.ts";
+import { keepingFolder } from "../src/sources/go-tests/virtual/index.ts";
 import { median } from "./median.ts";
-import { plainRun, processorSeconds } from "./processor-time.ts";
 
-/** Without a failure, `seconds` is only a lower bound. */
-interface Attempt {
-  readonly seconds: number;
-  readonly hasFailed: boolean;
-}
+/** The seconds of each run; `Infinity` if it has shown no bug. */
+type Row = Record<"own" | "peer" | "floor", number[]> & { readonly folder: string };
 
-type Build = Awaited<ReturnType<typeof built>>;
+/** The first sentence is today's. The others are those of release 0.5.0. */
+const bugSentence = /A bug was found|[Oo]ne bug\.|(?:hidden|different) bugs?\./;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    bug: { type: "string", multiple: true, default: [""] },
-    before: { type: "string" },
-    seconds: { type: "string", default: "60" },
-    "peer-seconds": { type: "string", default: "60" },
+    peer: { type: "string" },
+    times: { type: "string", default: "3" },
+    timeout: { type: "string", default: "45" },
   },
 });
-const [limit, peerLimit] = [Number(values.seconds), Number(values["peer-seconds"])];
+const [times, timeoutSeconds] = [Number(values.times), Number(values.timeout)];
 if (positionals.length === 0) throw new Error("name a FOLDER that holds the tests of a solution");
-if (!Number.isInteger(limit + peerLimit)) throw new Error("the seconds must be whole numbers");
-const { path: go = "go" } = (await findGo()) ?? {};
+if (![times, timeoutSeconds].every((each) => Number.isInteger(each) && each > 0)) {
+  throw new Error("--times and --timeout must be whole numbers above 0");
+}
+const commands = new Map<"own" | "peer", string>([
+  ["own", join(import.meta.dirname, "../dist/raft-lab.cjs")],
+]);
+if (values.peer !== undefined) commands.set("peer", resolve(values.peer));
+for (const command of commands.values()) await access(command);
+const labs = await Promise.all(positionals.map((folder) => labIn(folder)));
+const { path: go = "go", version } = (await findGo()) ?? {};
+const GOCACHE = execFileSync(go, ["env", "GOCACHE"], { encoding: "utf8" }).trim();
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
+const env = { ...process.env, GOCACHE, GOTOOLCHAIN: "local", XDG_CACHE_HOME: scratch };
+const asTerminal = join(scratch, "as-terminal.cjs");
+let edits = 0;
 
 try {
-  const rows = [];
-  for (const folder of positionals) rows.push(...(await rowsOf(await labIn(resolve(folder)))));
-  // The plain tests mostly wait, so they run at once.
-  const plains = await Promise.all(
-    rows.map(({ lab, bug }) => plainRun(lab, optionsFor(lab, bug), scratch, peerLimit)),
-  );
-  const all = rows.map((row, at) => ({ ...row, plain: plains[at] }));
-  console.table(
-    all.map(({ bug, short, before, plain }) => {
-      return {
-        bug,
-        short: textOf(short),
-        "with its story": textOf(short.story),
-        before: textOf(before),
-        plain: textOf(plain),
-      };
-    }),
-  );
-  for (const peer of ["before", "plain"] as const) {
-    const found = all.filter((row) => row.short.hasFailed || row[peer]?.hasFailed);
-    const ratio = median(
-      found.map((row) => (row[peer]?.seconds ?? Number.NaN) / row.short.seconds),
+  // A pipe would get a line of progress only every five seconds.
+  await writeFile(asTerminal, "process.stderr.isTTY = true;\n");
+  console.log(`Seconds to the first bug, with Go ${version}: the median, and each run.`);
+  const rows: Row[] = [];
+  for (const lab of labs) {
+    const row = await measure(lab);
+    const columns = [...commands.keys(), "floor" as const].map(
+      (name) => `${name} ${textOf(median(row[name]))} (${row[name].map(textOf).join(", ")})`,
     );
-    console.log(
-      `${ratio.toFixed(0)} times sooner than ${peer}, by the median of ${found.length} bugs`,
-    );
+    console.log([row.folder, ...columns].join("   "));
+    rows.push(row);
   }
+  printSummary(rows);
 } finally {
   await rm(scratch, { recursive: true, force: true });
 }
 
-async function rowsOf(lab: GoLab) {
-  const own = await built(lab, join(import.meta.dirname, ".."));
-  const other = values.before === undefined ? undefined : await built(lab, values.before);
-  const rows = [];
-  for (const bug of values.bug) {
-    const [short, before] = [await hunted(own, bug), other && (await searched(other, bug))];
-    console.log(
-      `${lab.edition} ${bug}: ${textOf(short)} ${short.what}; before: ${textOf(before)} ${before?.what ?? ""}`,
-    );
-    rows.push({ lab, bug, short, before });
+async function measure({ root, folder }: GoLab): Promise<Row> {
+  const copy = join(await mkdtemp(join(scratch, "lab-")), "src");
+  await cp(root, copy, { recursive: true, dereference: true });
+  const lab = await labIn(join(copy, relative(root, folder)));
+  await warmCache(lab);
+  const row: Row = { folder, own: [], peer: [], floor: [] };
+  for (let run = 0; run < times; run++) {
+    row.floor.push(await secondsToBuild(lab));
+    for (const [name, command] of commands) row[name].push(await secondsToBug(command, lab));
   }
-  return rows;
+  return row;
 }
 
-function optionsFor({ folder }: GoLab, bug = "") {
-  return {
-    folder,
-    go,
-    run: ".",
-    environment: { GOTOOLCHAIN: "local", TMPDIR: scratch, RAFT_BREAK: bug },
-  };
+/** If no test matches, the command builds for virtual time and then for real time, and runs nothing. */
+async function warmCache(lab: GoLab): Promise<void> {
+  await secondsToBuild(lab);
+  for (const command of commands.values()) {
+    spawnSync(process.execPath, [command, "record", lab.folder, "--virtual", "--run", "^$"], {
+      env,
+    });
+  }
 }
 
-async function built(lab: GoLab, checkout: string) {
-  const source = pathToFileURL(resolve(checkout, "src/sources/go-tests")).href;
-  const { buildVirtual, testsMatching }: typeof Program = await import(
-    `${source}/running/virtual-program.ts`
-  );
-  const { searchJob }: typeof Job = await import(`${source}/search/search-job.ts`);
-  const folder = await mkdtemp(join(scratch, "build-"));
-  const build = await buildVirtual(lab, folder, optionsFor(lab));
-  if (build.kind !== "ready") throw new Error(`${lab.folder} cannot be built for virtual time`);
-  const tests = (await testsMatching(build.program, optionsFor(lab))) ?? [];
-  return { lab, folder, program: build.program, tests, searchJob };
+function edit({ raftFolder }: GoLab): Promise<void> {
+  return appendFile(join(raftFolder, "raft.go"), `\nfunc BenchEdit${edits++}() {}\n`);
 }
 
-/** The time until the first failure, and until a harm is shrunk and has its diagnosis. */
-async function hunted({ lab, folder, program }: Build, bug: string) {
-  const bench = { ...optionsFor(lab, bug), lab, folder, program, digest: await digestOfLab(lab) };
-  const scope = {
-    hasCrashes: true,
-    hasSnapshots: program.short?.kind === "built" && program.short.hasSnapshots,
-  };
-  const known: string[] = [];
-  const begin = processorSeconds();
-  let [number, hasHarm] = [drawnNumber(), false];
-  let first: number | undefined;
-  let send = (_order: CheckOrder | null): void => {};
-  await checkLaneJob(bench, {
-    signal: new AbortController().signal,
-    onOrder: (listener) => void (send = listener),
-    say(news) {
-      const spent = processorSeconds() - begin;
-      if (news.kind === "failed") return void (first ??= spent);
-      const runs = news.kind === "hunted" ? news.runs : undefined;
-      if (runs?.kind === "unfit") known.push(runs.why);
-      for (const { failure } of runs?.kind === "ran" ? runs.ended : []) {
-        if (failure?.diagnosis) known.push(failure.symptom);
-        hasHarm ||= failure?.diagnosis?.harm !== undefined;
-      }
-      number += mostRounds;
-      const isOver = hasHarm || runs?.kind === "unfit" || spent > limit;
-      const turn = { number, known, scope, isOpening: news.kind === "ready" };
-      return send(isOver ? null : { test: shortTest, way: "harsh", isRealTime: false, ...turn });
-    },
+async function secondsToBuild(lab: GoLab): Promise<number> {
+  await edit(lab);
+  const overlay = await writePlainOverlay(lab, scratch);
+  // `go vet` refuses some solutions, and would raise the floor.
+  const flags = ["-vet=off", ...(overlay === undefined ? [] : ["-overlay", overlay])];
+  const begin = performance.now();
+  execFileSync(go, ["test", "-c", "-o", join(scratch, "plain.test"), ...flags], {
+    cwd: lab.folder,
+    env: { ...env, ...lab.environment, PWD: lab.folder },
   });
-  const story = { seconds: processorSeconds() - begin, hasFailed: hasHarm };
-  return {
-    seconds: first ?? story.seconds,
-    hasFailed: first !== undefined,
-    story,
-    what: known.join(", "),
+  return (performance.now() - begin) / 1000;
+}
+
+async function secondsToBug(command: string, lab: GoLab): Promise<number> {
+  await edit(lab);
+  await rm(await keepingFolder("checks", env), { recursive: true });
+  const words = ["record", lab.folder, "--check"];
+  const begin = performance.now();
+  // The command's guards end its programs and remove its folders.
+  const child = spawn(process.execPath, ["--require", asTerminal, command, ...words], {
+    env,
+    timeout: 1000 * timeoutSeconds,
+    killSignal: "SIGKILL",
+  });
+  let [output, seconds] = ["", Infinity];
+  const onOutput = (text: string): void => {
+    output += text;
+    if (child.killed || !bugSentence.test(output)) return;
+    seconds = (performance.now() - begin) / 1000;
+    child.kill("SIGKILL");
   };
+  for (const stream of [child.stdout, child.stderr])
+    stream.setEncoding("utf8").on("data", onOutput);
+  await once(child, "close");
+  if (seconds === Infinity && !child.killed) {
+    console.error(`${command} has ended early without a bug:\n${output.slice(-1000)}`);
+    process.exitCode = 1;
+  }
+  return seconds;
 }
 
-async function searched({ lab, folder, program, tests, searchJob }: Build, bug: string) {
-  const plan = {
-    kind: "share",
-    lane: 0,
-    lanes: 1,
-    first: drawnNumber(),
-    seeds: Infinity,
-    millis: Infinity,
-  } as const;
-  const stopping = new AbortController();
-  const begin = processorSeconds();
-  let found = { hasFailed: false, what: "" };
-  await searchJob(
-    { ...optionsFor(lab, bug), lab, folder, program, tests, plan, isRace: false },
-    {
-      signal: stopping.signal,
-      say({ hasFailed, symptom }) {
-        found = { hasFailed, what: symptom };
-        if (processorSeconds() - begin > peerLimit) stopping.abort();
-      },
-    },
+function printSummary(rows: readonly Row[]): void {
+  for (const name of [...commands.keys(), "floor" as const]) {
+    console.log(`Median of ${name}: ${textOf(median(rows.map((row) => median(row[name]))))} s`);
+  }
+  if (!commands.has("peer")) return;
+  // A timeout never counts in our favour: the peer gets only that time, and our own gives the ratio 0.
+  const ratios = rows.map(({ own, peer }) => Math.min(median(peer), timeoutSeconds) / median(own));
+  const isBound = rows.some(({ own, peer }) => median(own) + median(peer) === Infinity);
+  const slower = rows.filter(({ own, peer }) => median(own) > median(peer));
+  console.log(
+    `Times sooner, by the median: ${isBound ? "at least " : ""}${median(ratios).toFixed(1)}`,
   );
-  return { ...found, seconds: processorSeconds() - begin };
+  console.log(`Slower: ${slower.map(({ folder }) => folder).join(", ") || "none"}`);
 }
 
-function textOf(attempt: Attempt | undefined): string {
-  if (attempt === undefined) return "";
-  return attempt.hasFailed ? attempt.seconds.toFixed(2) : `> ${attempt.seconds.toFixed(0)}`;
+function textOf(seconds: number): string {
+  return seconds === Infinity ? `more than ${timeoutSeconds}` : seconds.toFixed(2);
 }

@@ -12,15 +12,15 @@ export function processorSeconds(): number {
   return fields.slice(11, 15).reduce((sum, each) => sum + Number(each), 0) / 100;
 }
 
-/** The processor time of plain tests, up to their first failure or to `limit` seconds. A script around them notes it. */
-export async function plainRun(lab: GoLab, options: RecordOptions, scratch: string, limit = 3600) {
+/** The processor time of plain tests, up to their first failure. A script around them notes it. */
+export async function plainRun(lab: GoLab, options: RecordOptions, scratch: string) {
   const order = { ...options, onOutput() {} };
   const plain = await mkdtemp(join(scratch, "plain-"));
   const servers = lab.shape === "processes" ? await prepareServers(lab, plain) : undefined;
   for (const build of servers?.builds ?? []) await runGo(["build", ...build], lab.root, order);
   const timer = join(plain, "timer");
   const move = servers === undefined ? "" : `cd '${servers.testFolder}'`;
-  const script = `#!/usr/bin/env bash\n${move}\nulimit -t ${limit}\n"$@"\ncode=$?\nLC_ALL=C\ntimes > "$0.out"\nexit $code\n`;
+  const script = `#!/usr/bin/env bash\n${move}\n"$@"\ncode=$?\nLC_ALL=C\ntimes > "$0.out"\nexit $code\n`;
   await writeFile(timer, script, { mode: 0o755 });
   const overlay = await writePlainOverlay(lab, plain);
   const flags = overlay === undefined ? [] : ["-overlay", overlay];
@@ -30,5 +30,5 @@ export async function plainRun(lab: GoLab, options: RecordOptions, scratch: stri
   const [, line = ""] = (await readFile(`${timer}.out`, "utf8")).split("\n");
   const times = line.split(" ").map((time) => time.split("m").map(Number.parseFloat));
   const spent = times.reduce((sum, [minutes = 0, rest = 0]) => sum + 60 * minutes + rest, 0);
-  return { seconds: spent, hasFailed: exitCode !== 0 && spent < 0.97 * limit };
+  return { seconds: spent, hasFailed: exitCode !== 0 };
 }

@@ -39,7 +39,7 @@ export const namedPrograms = {
     ),
     "logs:large": program("bench/large-logs.ts", "large logs, beside lnav", ["--command"]),
     recording: program("bench/recording-cost.ts", "what recording a Go test costs", ["--command"]),
-    bugs: program("bench/bugs.ts", "the processor time until a bug in a Go lab is found"),
+    bugs: program("bench/bugs.ts", "the seconds until a check shows the first bug of a Go lab"),
     virtual: program("bench/virtual-time.ts", "seeds of a search, beside the plain Go test"),
     router: program("bench/router.ts", "the router between a student's own nodes"),
   },

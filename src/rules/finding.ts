@@ -79,7 +79,7 @@ export interface SourcePlace {
   readonly line: number;
   /**
    * `exact`: the program itself has named the line. `function`: the whole function that begins in this line,
-   * which is a guess unless it has `did`. `probable`: a guessed line, only of own nodes and in older saved runs.
+   * which is a guess unless it has `did`. `probable`: a guessed line, only in older saved runs.
    */
   readonly precision: "exact" | "probable" | "function";
   /** The name of the function around the line; empty if it is not known. */

@@ -101,17 +101,14 @@ const cases: readonly Case[] = [
     verify: (_, ended) => assert.ok(ended.leaders.length > 0 && !isBroken(ended)),
   },
   {
-    name: "a finding is placed in the handler, and not in a function that nobody calls",
+    name: "a finding names its message, and guesses no line of code",
     program: "decoy.py",
     setup: { wire: "http", command: [debianPython, "decoy.py", "{index}", "{port}", "{peers}"] },
     seconds: 60,
     until: ({ history }) => history.findings.some(({ rule }) => rule === "old-terms-are-refused"),
     verify(_, { findings }) {
       const finding = findings.find(({ rule }) => rule === "old-terms-are-refused");
-      assert.deepEqual(
-        finding?.places?.map((place) => place.function),
-        ["AppendEntries"],
-      );
+      assert.deepEqual([finding?.method, finding?.places], ["AppendEntries", undefined]);
     },
   },
   {

@@ -1,7 +1,7 @@
 /**
  * `npm run trial -- own-nodes:runs N` runs the right Raft of each wire N times in the standard series, with the seeds
  * 1 to N. Each finding is a false alarm. With `--of sample` it runs the right sample instead, and with `--of bugs`
- * each of the sample's marked bugs, which must be found and placed. After any miss the exit code is 1.
+ * each of the sample's marked bugs, which must be named as the first mistake. After any miss the exit code is 1.
  */
 import { parseArgs } from "node:util";
 import { setupOf } from "./running-nodes.ts";

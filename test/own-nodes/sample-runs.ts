@@ -4,6 +4,7 @@ import { copyFile, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { feedOwnNodes, type EndedNodes } from "../../src/hosts/cli/run/own-nodes-feed.ts";
+import type { Finding } from "../../src/rules/index.ts";
 import { loadSetup, setupName } from "../../src/sources/own-nodes/index.ts";
 
 export interface MarkedBug {
@@ -11,13 +12,30 @@ export interface MarkedBug {
   readonly place: string;
   readonly right: string;
   readonly wrong: string;
+  /** The diagnosis must name one of these rules. */
+  readonly breaks: readonly Finding["rule"][];
 }
 
 export const markedBugs: readonly MarkedBug[] = [
-  { place: "handle_request_vote", right: "= its_log >= my_log", wrong: "= True" },
-  { place: "advance_commit_index", right: "first[self.majority - 1]", wrong: "first[0]" },
-  { place: "handle_client", right: "log = False", wrong: 'log = request["type"] == "read"' },
-  { place: "load", right: 'self.log = state["log"]', wrong: "" },
+  {
+    place: "handle_request_vote",
+    right: "= its_log >= my_log",
+    wrong: "= True",
+    breaks: ["vote-for-up-to-date-log", "committed-stays"],
+  },
+  {
+    place: "advance_commit_index",
+    right: "first[self.majority - 1]",
+    wrong: "first[0]",
+    breaks: ["only-success-is-counted", "quorum-holds-committed"],
+  },
+  {
+    place: "handle_client",
+    right: "log = False",
+    wrong: 'log = request["type"] == "read"',
+    breaks: ["answers-are-linearizable"],
+  },
+  { place: "load", right: 'self.log = state["log"]', wrong: "", breaks: ["log-survives-restart"] },
 ];
 
 const sample = join(import.meta.dirname, "../../media/sample");
@@ -38,11 +56,11 @@ export async function runSample(bug: MarkedBug | undefined, seed: number): Promi
   }
 }
 
-/** What is wrong with the result; undefined if the right sample is clean, or the bug is an error in its function. */
+/** What is wrong with the result; undefined if the right sample is clean, or the bug is an error of its rule. */
 export function missOf(bug: MarkedBug | undefined, ended: EndedNodes): string | undefined {
   const cause = ended.run.description.diagnoses?.[0]?.cause;
   if (bug === undefined) return ended.findings[0]?.text ?? ended.result.warnings[0]?.text;
   if (!cause) return "no cause was named";
-  const place = cause.places[0]?.function;
-  return place === bug.place && !cause.isHint ? undefined : `in ${place}: ${cause.text}`;
+  const rule = ended.findings.find(({ code }) => code === cause.check)?.rule ?? null;
+  return bug.breaks.includes(rule) && !cause.isHint ? undefined : `${rule}: ${cause.text}`;
 }

@@ -2,11 +2,12 @@ import { errorText } from "../../platform/node/index.ts";
 import { invariant, unreachable } from "../../raft/index.ts";
 import { FileKeeper } from "./file-keeper.ts";
 import { isUnchangedSince } from "./is-unchanged-since.ts";
+import { mentionsCas } from "./mentions-cas.ts";
 import { NoteFollower } from "./note-follower.ts";
 import type { OwnNodesOptions, OwnNodesSource } from "./own-nodes-run.ts";
 import { NodeProcess } from "./processes/index.ts";
 import { readProjectFiles } from "./proposal/index.ts";
-import { MessageReader, readProjectCode } from "./reading/index.ts";
+import { MessageReader } from "./reading/index.ts";
 import { openRoutedSource, type Launcher, type ReadyNodes } from "./router/index.ts";
 import { prepareLaunches, type Launches, type Setup } from "./setup/index.ts";
 import { StartFailure, type Switchboard, type Wire } from "./wire.ts";
@@ -29,8 +30,7 @@ async function makeReady(
   switchboard: Switchboard,
   { onFolder }: OwnNodesOptions,
 ): Promise<ReadyNodes> {
-  const code = await readProjectCode(setup.project, setup.nodes[0]?.command);
-  const wire = await openWire(setup, switchboard, code.hasCas);
+  const wire = await openWire(setup, switchboard);
   const launches = await prepareLaunches(setup, wire.nodes).catch(async (error: unknown) => {
     await wire.close();
     throw new StartFailure(`The folders of the nodes could not be made. ${errorText(error)}`, {
@@ -44,7 +44,7 @@ async function makeReady(
     wire,
     oldFiles: launches.oldFiles,
     launcher: launcherOf(launches, setup, wire, await followersOf(launches, wire)),
-    readerFor: (run) => new MessageReader(run, setup.messages, code),
+    readerFor: (run) => new MessageReader(run, setup.messages),
     async close() {
       await wire.close();
       const kept = await keeper.close();
@@ -54,10 +54,10 @@ async function makeReady(
   };
 }
 
-async function openWire(setup: Setup, switchboard: Switchboard, hasCas: boolean): Promise<Wire> {
+async function openWire(setup: Setup, switchboard: Switchboard): Promise<Wire> {
   switch (setup.wire) {
     case "maelstrom":
-      return openMaelstromWire(setup, switchboard, hasCas);
+      return openMaelstromWire(setup, switchboard, await mentionsCas(setup.project));
     case "udp":
       return openUdpWire(setup, switchboard);
     case "grpc":

@@ -1,3 +1,3 @@
 export { proposeSetup, type SetupProposal } from "./propose-setup.ts";
-export { readProjectFiles } from "./project-files.ts";
+export { isCode, readProjectFiles } from "./project-files.ts";
 export { hasRaftosScripts } from "./has-raftos-scripts.ts";

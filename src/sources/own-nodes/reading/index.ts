@@ -1,4 +1,3 @@
 export type { MessageGuess } from "./guesses.ts";
 export { MessageReader } from "./message-reader.ts";
-export { readProjectCode } from "./project-code.ts";
 export type { ReadingContext, SeenMessage } from "./seen.ts";

@@ -28,7 +28,6 @@ import {
 import { Pairs, type OpenRequest, type RequestWithReply } from "./pairs.ts";
 import { shortPayload } from "./payload.ts";
 import { Pings } from "./pings.ts";
-import { ProjectCode } from "./project-code.ts";
 import { ReplyFlags } from "./reply-flags.ts";
 import { indexLimit, Requests } from "./requests.ts";
 import type { ReadingContext, SeenMessage } from "./seen.ts";
@@ -89,11 +88,11 @@ export class MessageReader {
   /** The rules allow for a program that counts its commits from 1, so at first they count one fewer than this. */
   #shownCommit: LogIndex = 0;
 
-  constructor(run: ReadingContext, corrections: Corrections, code = new ProjectCode([])) {
+  constructor(run: ReadingContext, corrections: Corrections) {
     this.#run = run;
     this.#corrections = corrections;
     this.#nodes = new ShownNodes(run);
-    this.#verdicts = new MessageVerdicts(run, code, this.#gaps, (node) => this.#nodes.logOf(node));
+    this.#verdicts = new MessageVerdicts(run, this.#gaps, (node) => this.#nodes.logOf(node));
     this.#voteForms = new VoteForms(this.#verdicts, this.#guesses);
     const tell = this.#verdicts.take.bind(this.#verdicts);
     this.#exchanges = new Exchanges(this.#pairs, run.nodes.length, tell);
@@ -205,11 +204,6 @@ export class MessageReader {
   /** Messages are left out from now on. The later ones are still shown, but a rule could miss a vote or a reply. */
   stopJudging(): void {
     this.#verdicts.overflow();
-  }
-
-  /** Adds the place in the program to a finding about what a client was told. */
-  placed(finding: Finding): Finding {
-    return this.#verdicts.placed(finding);
   }
 
   /** Ends the run, and says what went wrong first. `others` are the findings about what clients were told. */
@@ -405,7 +399,6 @@ export class MessageReader {
         `${shown.kind}Reply`,
         (correction?.answers ?? correction?.is) !== undefined,
       );
-      this.#verdicts.noteReplyName(request.method, name);
       const route = { from: request.from, to: request.to, shown };
       const reply = { term: term ?? shown.term, isGranted: isYes };
       this.#nodes.reply(route, reply);

@@ -28,7 +28,6 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { setupName } from "../setup/index.ts";
 import { evidenceGap, type Gaps } from "./gaps.ts";
 import type { MessageFields } from "./message-fields.ts";
-import type { ProjectCode } from "./project-code.ts";
 import { SeenElections } from "./seen-elections.ts";
 import { SeenReplies } from "./seen-replies.ts";
 import { SeenRestarts } from "./seen-restarts.ts";
@@ -55,13 +54,12 @@ const backlog = "The nodes sent messages faster than Raft Lab could read them.";
 
 const correct = `under "messages" in ${setupName}`;
 
-/** Gives the rules the facts and what they rest on, and puts the program's names and lines into the findings. */
+/** Gives the rules the facts and what they rest on, and puts the program's names into the findings. */
 export class MessageVerdicts {
   readonly elections: SeenElections;
   readonly replies = new SeenReplies();
   readonly restarts = new SeenRestarts();
   readonly #run: ReadingContext;
-  readonly #code: ProjectCode;
   readonly #gaps: Gaps;
   readonly #checker: ObservedChecker;
   readonly #findings: Finding[] = [];
@@ -69,7 +67,6 @@ export class MessageVerdicts {
   readonly #receivers = new Set<NodeNumber>();
   /** The last message of each node that was not read. It may have asked for a vote. */
   readonly #unreadFrom = new Map<NodeNumber, string>();
-  readonly #replyNames = new Map<string, Set<string>>();
   /** The nodes that have restarted, and have not shown that they have kept their log. */
   readonly #restarted = new Map<NodeNumber, "unknown" | "empty">();
   readonly #seen = {
@@ -87,10 +84,9 @@ export class MessageVerdicts {
   #isStopped = false;
   #hasEntries = false;
 
-  constructor(run: ReadingContext, code: ProjectCode, gaps: Gaps, logOf: LogOf) {
+  constructor(run: ReadingContext, gaps: Gaps, logOf: LogOf) {
     this.elections = new SeenElections(run.nodes.length);
     this.#run = run;
-    this.#code = code;
     this.#gaps = gaps;
     this.#checker = new ObservedChecker(
       (finding) => this.#report(finding),
@@ -199,12 +195,6 @@ export class MessageVerdicts {
     this.#seen.loosePair = true;
   }
 
-  noteReplyName(request: string, reply: string): void {
-    const names = this.#replyNames.get(request) ?? new Set();
-    if (this.#replyNames.size < 20 && names.size < 4)
-      this.#replyNames.set(request, names.add(reply));
-  }
-
   noteFields({ method, request }: Call, { numbers, entries }: MessageFields): void {
     if (request.kind === "RequestVote" && !numbers.has("lastLogIndex"))
       this.#gaps.note("noLastEntry", method);
@@ -214,14 +204,6 @@ export class MessageVerdicts {
     this.#seen.commit ||= numbers.has("leaderCommit");
     this.#hasEntries ||= request.entries.length > 0;
     this.#stateFields();
-  }
-
-  /** Adds the place to a finding about a client's read, unless an earlier finding may explain it. */
-  placed(finding: Finding): Finding {
-    const { at } = finding;
-    const isRead = at.kind === "answered" && "value" in at.answer;
-    const isFirst = this.#findings.length === 0;
-    return isRead && isFirst ? { ...finding, places: this.#code.placesOfReads } : finding;
   }
 
   /** `isPlain` is true if the logs can be rebuilt entry by entry. */
@@ -322,11 +304,7 @@ export class MessageVerdicts {
   #report(found: Finding): void {
     if (this.#gaps.has("forgetful")) return;
     const { nodes } = this.#run;
-    const places = this.#code.placesOf(found.clues ?? [], this.#replyNames);
-    let finding: Finding = {
-      ...rewordedFinding(found, (text) => withOwnNames(text, nodes)),
-      places,
-    };
+    let finding: Finding = rewordedFinding(found, (text) => withOwnNames(text, nodes));
     const restarted = [...this.#restarted].find(
       ([node, log]) => log === "empty" || node === found.node,
     );

@@ -50,8 +50,7 @@ export class RunWriter {
       found: (finding) => output.note(finding),
     });
     const idOf = (node: number) => this.#idOf(node);
-    const onFinding = (found: Finding) => {
-      const finding = this.reader.placed(found);
+    const onFinding = (finding: Finding) => {
       this.#clientFindings.push(finding);
       output.note(finding);
     };

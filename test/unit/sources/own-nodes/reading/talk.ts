@@ -1,7 +1,6 @@
 import type { Finding } from "../../../../../src/rules/index.ts";
 import { noCorrections } from "../../../../../src/sources/translation/index.ts";
 import { MessageReader } from "../../../../../src/sources/own-nodes/reading/index.ts";
-import type { ProjectCode } from "../../../../../src/sources/own-nodes/reading/project-code.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
 
 type Values = Readonly<Record<string, unknown>>;
@@ -15,14 +14,14 @@ export class Talk {
   #time = 0;
   #id = 0;
 
-  constructor(corrections = noCorrections, code?: ProjectCode) {
+  constructor(corrections = noCorrections) {
     const run = {
       nodes: this.#nodes,
       now: () => this.#time,
       record: (node: string, happening: NodeHappening) => this.#record(node, happening),
       found: (finding: Finding) => void this.findings.push(finding),
     };
-    this.reader = new MessageReader(run, corrections, code);
+    this.reader = new MessageReader(run, corrections);
     for (const node of this.#nodes.keys()) this.#start(node);
   }
 

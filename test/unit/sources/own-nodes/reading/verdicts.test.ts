@@ -1,10 +1,8 @@
 import assert from "node:assert/strict";
-import { join } from "node:path";
 import { test } from "node:test";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 import { verdictGapsIn } from "../../../../../src/views/wording/summary.ts";
 import { cite } from "../../../../../src/rules/finding.ts";
-import { readProjectCode } from "../../../../../src/sources/own-nodes/reading/index.ts";
 import { appendOf, Talk } from "./talk.ts";
 
 /** `ann` leads term 1, and has committed so many entries with `bob`. `over` is added to each commit. */
@@ -399,18 +397,15 @@ test("a leader that commits alone is not told that its matchIndex is wrong", () 
   assert.match(cause?.text ?? "", /A leader must wait until a majority has the entry$/);
 });
 
-const sample = await readProjectCode(join(import.meta.dirname, "../../../../../media/sample"));
-
 function causeIn(talk: Talk, ...others: Parameters<Talk["reader"]["end"]>) {
-  const cause = talk.reader.end(...others)[0]?.cause;
-  return [cause?.check, cause?.places[0]?.function];
+  return talk.reader.end(...others)[0]?.cause?.check;
 }
 
 test("a leader that votes for an older log is held to the entries that it has sent", () => {
-  const talk = withEntries(3, 0, new Talk(undefined, sample));
+  const talk = withEntries(3);
   talk.elect(2, 0, 2);
   assert.match(talk.findings[0]?.text ?? "", /node ann has sent entry 3 of term 1/);
-  assert.deepEqual(causeIn(talk), ["vote-for-up-to-date-log", "handle_request_vote"]);
+  assert.equal(causeIn(talk), "vote-for-up-to-date-log");
 });
 
 test("a leader may lose in a crash what it has only sent", () => {
@@ -430,24 +425,14 @@ test("a voter is held to an entry that its next leader has, too", () => {
 });
 
 test("a committed entry that is replaced goes back to the vote that allowed it", () => {
-  const talk = withEntries(3, 0, new Talk(undefined, sample));
+  const talk = withEntries(3);
   talk.elect(0, 1, 2, [3, 1]);
   talk.copy(0, 1, appendOf(2, [0, 0], []));
   talk.elect(2, 1, 3);
   talk.lose(2, 1, "append_entries", appendOf(3, [0, 0], ["other"]));
   assert.deepEqual(talk.broken, ["committed-stays"]);
-  assert.deepEqual(causeIn(talk), ["committed-stays", "handle_request_vote"]);
-});
-
-test("a wrong read is placed in the handler of reads, unless an earlier finding may explain it", () => {
-  const talk = withEntries(3, 0, new Talk(undefined, sample));
-  const answer = { kind: "confirmed", value: "1" } as const;
-  const at = { seq: 99, time: 99, node: "ann", kind: "answered", action: "a", answer } as const;
-  const rule = cite("clients", "answers-are-linearizable");
-  const read = { ...rule, text: "", certainty: "proved", at, because: [] } as const;
-  assert.equal(talk.reader.placed(read).places?.[0]?.function, "handle_client");
-  talk.elect(2, 1, 2);
-  assert.equal(talk.reader.placed(read).places, undefined);
+  assert.equal(causeIn(talk), "committed-stays");
+  assert.deepEqual(talk.findings[0]?.clues?.[0], { kind: "handler", method: "request_vote" });
 });
 
 test("a candidate does not hold the entries that an older leader still sends to it", () => {
@@ -459,14 +444,14 @@ test("a candidate does not hold the entries that an older leader still sends to 
 });
 
 test("an early commit is the cause of what a client was told just before, and no refusal is blamed", () => {
-  const talk = withEntries(6, 0, new Talk(undefined, sample));
+  const talk = withEntries(6);
   const at = talk.events.at(-1) ?? assert.fail();
   talk.say(0, 2, "append_entries", appendOf(1, [6, 1], ["x"], 6));
   talk.say(2, 0, "append_entries_res", { term: 1, success: false });
   talk.lose(0, 1, "append_entries", appendOf(1, [6, 1], ["x"], 7));
   assert.doesNotMatch(talk.findings.map(({ text }) => text).join(), /refusal/);
   const told = { ...cite("clients", "answers-are-linearizable"), text: "", at, because: [] };
-  assert.equal(causeIn(talk, [{ ...told, certainty: "proved" }])[1], "advance_commit_index");
+  assert.equal(causeIn(talk, [{ ...told, certainty: "proved" }]), "only-success-is-counted");
 });
 
 test("a former leader that sends in a newer term gets no advice on locks", () => {

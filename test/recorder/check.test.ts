@@ -82,9 +82,9 @@ test("a check goes on after a hidden bug, finds the one that fails a test, and f
 
   await plant("entries-are-saved");
   const second = await checkUntil(
-    ({ bugs, absent }) => bugs.length > 0 && absent[0]?.fate === "gone",
+    ({ bugs, verdicts }) => bugs.length > 0 && verdicts[0]?.kind === "noLongerFails",
   );
-  assert.equal(second.absent[0]?.fate, "gone");
+  assert.equal(second.verdicts[0]?.kind, "noLongerFails");
   assert.equal(bugsOf(second)[0], "hidden entries-are-saved false");
   assert.equal(second.parts[1]?.state, "breaksRule");
 

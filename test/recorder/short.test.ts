@@ -253,7 +253,11 @@ async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): P
 test("a check proves a bug that the course's test passes, its seed runs again, and after the fix it is gone", async () => {
   const { bugs, parts } = await checked(
     "leader-commits-own-term",
-    (answer) => answer.bugs[0]?.failure.diagnosis.harm !== undefined,
+    ({ bugs: [bug], parts: [, part] }) =>
+      bug?.kind === "short" &&
+      bug.failure.stage === "measured" &&
+      bug.failure.diagnosis.harm !== undefined &&
+      part?.tests[0]?.hasResult === true,
   );
   assert.equal(parts[1]?.tests[0]?.state, "passed");
   let out = "";
@@ -269,8 +273,8 @@ test("a check proves a bug that the course's test passes, its seed runs again, a
   assert.equal(code, 1);
   for (const step of bugs[0]?.failure.diagnosis.harm?.steps ?? assert.fail("no harm"))
     assert(out.includes(step), out);
-  const mended = await checked("", ({ absent }) => absent[0]?.fate === "gone");
-  assert.deepEqual([mended.bugs, mended.absent[0]?.fate], [[], "gone"]);
+  const mended = await checked("", ({ verdicts }) => verdicts[0]?.kind === "noLongerFails");
+  assert.deepEqual([mended.bugs, mended.verdicts[0]?.kind], [[], "noLongerFails"]);
 });
 
 test("a lab with which the short test cannot be built keeps its other tests", async () => {

@@ -1,5 +1,7 @@
 import { grouped } from "../../platform/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
+import { isSameCause } from "./causes.ts";
+import { fixVerdictsIn, type FixVerdict } from "./fix-verdicts.ts";
 import {
   partOf,
   runsIn,
@@ -9,29 +11,30 @@ import {
   unwrittenFor,
   type CheckedFailure,
   type LabCheck,
-  type PastBug,
   type RunWay,
-  type ShortNotes,
   type TriedTest,
   type UnwrittenPart,
 } from "./lab-check.ts";
-import { fateOf, type BugFate } from "./past-bugs.ts";
-import { shortScopeOf } from "./short-test.ts";
+import { isViolation, type ShortRecord } from "./short-record.ts";
+import { shortScopeOf } from "./short-scope.ts";
 
 /** Answers "Am I done?". Every host shows this one answer. */
-export interface LabAnswer extends Pick<LabCheck, "notes" | "unjudged" | "unread"> {
+export interface LabAnswer extends Pick<
+  LabCheck,
+  "isReplayOnly" | "notes" | "unjudged" | "unread"
+> {
   readonly parts: readonly PartAnswer[];
   /** Our own short test decides no part. Null if the lab has none. */
   readonly short: ShortAnswer | null;
   readonly bugs: readonly (LabBug & { readonly isNew: boolean | null })[];
-  /** The bugs of earlier code that have not shown again. */
-  readonly absent: readonly (PastBug & { readonly fate: Exclude<BugFate, "remains"> })[];
+  /** One for each failure of the code before the last edit. */
+  readonly verdicts: readonly FixVerdict[];
   /** The steps that are left. Empty until all parts hold. */
   readonly lastSteps: readonly Extract<RunWay, "race" | "real">[];
 }
 
-/** `failed` counts the runs that show harm. */
-export interface ShortAnswer extends WayCount, ShortNotes {
+/** `failed` counts the runs with a safety violation, a panic or a hang. */
+export interface ShortAnswer extends WayCount, Omit<ShortRecord, "failures"> {
   readonly scope: ReturnType<typeof shortScopeOf>;
 }
 
@@ -66,40 +69,52 @@ export interface WayCount {
 
 export function labAnswerOf(check: LabCheck): LabAnswer {
   const failures = new Set(trueFailures(check));
-  const { before, notes, unjudged } = check;
-  const unread = check.unread.filter(
-    ({ test }) => test !== shortTest || check.short?.misfit === "",
-  );
+  const { before, isReplayOnly, notes, unjudged, unread } = check;
   const inDoubt = new Set([
     ...undecidedTests(check),
     ...unread.filter(({ way }) => way !== "harsh").map(({ test }) => test),
   ]);
-  const all = check.tests.map((each) => {
+  const tests = check.tests.map((each) => {
     return testAnswer(each, check.failures, failures, inDoubt.has(each.name));
   });
-  const tests = all.filter(({ name }) => name !== shortTest);
-  const ofShort = all.filter(({ name }) => name === shortTest).map(({ harsh }) => harsh);
-  const short = check.short && {
-    ...check.short,
-    ...sumOfCounts(ofShort),
-    scope: shortScopeOf(check),
-  };
+  const short = check.short && shortAnswer(check.short, check);
   const parts = [...grouped(tests, ({ name }) => partOf(name))].map(([name, own]) =>
     partAnswer(name, own, unwrittenFor(own[0]?.name ?? "", check) ?? null),
   );
+  const verdicts = fixVerdictsIn(check);
   const bugs = bugsIn(check).map((bug) => {
-    return { ...bug, isNew: before && !before.some(({ key }) => key === bug.key) };
-  });
-  const found = new Set(bugs.map(({ key }) => key));
-  const absent = (before ?? []).flatMap((past) => {
-    const fate = fateOf(past, check, found);
-    return fate === "remains" ? [] : [{ ...past, fate }];
+    return { ...bug, isNew: before && !verdicts.some((verdict) => isStillFailing(bug, verdict)) };
   });
   const isHolding = parts.length > 0 && parts.every(({ state }) => state === "holds");
   const left = (["race", "real"] as const).filter((way) => {
     return tests.some((each) => each[way].runs === each[way].doubtful);
   });
-  return { parts, short, bugs, absent, lastSteps: isHolding ? left : [], notes, unjudged, unread };
+  const lastSteps = isHolding ? left : [];
+  return { parts, short, bugs, verdicts, lastSteps, isReplayOnly, notes, unjudged, unread };
+}
+
+function isStillFailing({ cause }: LabBug, { kind, failure, isEarlier }: FixVerdict): boolean {
+  const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
+  return kind === "stillFails" && isSameCause(cause, before ?? null);
+}
+
+function shortAnswer({ failures, ...record }: ShortRecord, check: LabCheck): ShortAnswer {
+  const failed = runsIn(failures.filter(isViolation));
+  const counts = { failed, broken: runsIn(failures) - failed, doubtful: 0 };
+  return { ...record, ...counts, scope: shortScopeOf(check) };
+}
+
+/** The check as if the lab had only these tests. */
+export function restrictedTo(names: readonly string[], check: LabCheck): LabCheck {
+  const isChosen = (test: string) => names.includes(test);
+  return {
+    ...check,
+    tests: check.tests.filter(({ name }) => isChosen(name)),
+    failures: check.failures.filter(({ test }) => isChosen(test)),
+    unread: check.unread.filter(({ test }) => isChosen(test)),
+    before: check.before?.filter(({ tests }) => tests.some(isChosen)) ?? null,
+    ...(!isChosen(shortTest) && { short: null, replays: [] }),
+  };
 }
 
 /** Whether nothing is left to write or to fix, as far as the check has seen. */
@@ -119,8 +134,7 @@ export function areTestsSound(
     harsh.failed + harsh.broken === 0 &&
     unread.every(({ test }) => test !== name);
   const hasShort = names.includes(shortTest) && short?.misfit === "" && short.runs > 0;
-  const isShortWrong =
-    hasShort && (passedRunsIn(short) < short.runs || unread.some(({ test }) => test === shortTest));
+  const isShortWrong = hasShort && passedRunsIn(short) < short.runs;
   return (chosen.length > 0 || hasShort) && chosen.every(isSound) && !isShortWrong;
 }
 

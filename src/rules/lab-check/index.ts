@@ -5,6 +5,7 @@ export {
   gradedCountOf,
   openTestsOf,
   passedRunsIn,
+  restrictedTo,
   sumOfCounts,
   type LabAnswer,
   type PartAnswer,
@@ -12,7 +13,9 @@ export {
   type TestAnswer,
   type WayCount,
 } from "./answer.ts";
-export { bugKeyOf, type LabBug } from "./bugs.ts";
+export type { LabBug } from "./bugs.ts";
+export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
+export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
 export {
   emptyCheck,
   harmOfBug,
@@ -25,6 +28,8 @@ export {
   withNotes,
   withoutCause,
   withRun,
+  withUnjudged,
+  type BugExample,
   type CheckedFailure,
   type EndedRun,
   type LabCheck,
@@ -34,5 +39,16 @@ export {
   type UnreadSeed,
   type UnwrittenPart,
 } from "./lab-check.ts";
-export { bugsToFollow } from "./past-bugs.ts";
-export { shortScopeOf, withShortRuns, withShortTest, type ShortRuns } from "./short-test.ts";
+export {
+  emptyShortRecord,
+  isViolation,
+  withCounterexample,
+  withShortRun,
+  type Counterexample,
+  type CounterexampleReplay,
+  type FailureRate,
+  type ShortFit,
+  type ShortRecord,
+  type ShortRun,
+} from "./short-record.ts";
+export { shortScopeOf } from "./short-scope.ts";

@@ -1,38 +1,33 @@
 import type { Diagnosis, ServiceDiagnosis } from "../diagnosis.ts";
 import type { Harm } from "../harm.ts";
+import type { CounterexampleReplay, ShortRecord } from "./short-record.ts";
 
 /** All that is known about one state of a student's lab. It is plain data, and `labAnswerOf` reads it. */
 export interface LabCheck {
-  readonly version: 2;
+  readonly version: 3;
   /** Changes with each edit of the code or of the tests. */
   readonly digest: string;
-  /** In the lab's order. Our own short test is the last, and all its runs count as harsh. */
+  /** The course's tests, in their order. */
   readonly tests: readonly TriedTest[];
   readonly failures: readonly CheckedFailure[];
-  /** They count as runs only after the next check has made them again. */
+  /** They count as runs only when they have their diagnosis. */
   readonly unread: readonly UnreadSeed[];
   readonly unjudged: readonly (UnjudgedRules & { readonly runs: number })[];
   readonly unwritten: readonly UnwrittenPart[];
   /** Null unless a check has built the short test. */
-  readonly short: ShortNotes | null;
-  /** The bugs before the last edit; null if no earlier code was checked. */
+  readonly short: ShortRecord | null;
+  /** The bugs in the course's tests before the last edit; null if no earlier code was checked. */
   readonly before: readonly PastBug[] | null;
+  /** The counterexamples of the short tests before the last edit. */
+  readonly replays: readonly CounterexampleReplay[];
+  /** Whether only the earlier failures have run with this code, after a save. */
+  readonly isReplayOnly: boolean;
   /** What kept the check from its usual way, in whole sentences. */
   readonly notes: readonly string[];
 }
 
 /** The name of our own short test. */
 export const shortTest = "TestRaftLabShort";
-
-export interface ShortNotes {
-  /** The letters of the parts that are not written, or that this edition does not have. */
-  readonly lacking: readonly string[];
-  /** Why the test does not fit this lab; empty if it does. */
-  readonly misfit: string;
-  /** The runs that made no progress long after their last fault, and the shortest of them. */
-  readonly stalls: number;
-  readonly stalledSeed: string | null;
-}
 
 /** How a test has run: in virtual time with the tester's `own` or with `harsh` faults, with `-race`, or in `real` time. */
 export type RunWay = "own" | "harsh" | "race" | "real";
@@ -62,7 +57,7 @@ export interface CheckedFailure {
   readonly diagnosis: Diagnosis;
 }
 
-/** A seed that has failed, but the check was stopped before it had read why. */
+/** A seed that has failed, and is not diagnosed yet. If the check is stopped, the next one begins with it. */
 export interface UnreadSeed {
   readonly test: string;
   readonly way: RunWay;
@@ -86,12 +81,17 @@ export interface UnwrittenPart {
   readonly function: string;
 }
 
-/** A bug of earlier code. */
-export interface PastBug {
+/** A run that shows a bug. `isEarlier` if the bug is the mistake before the one that has stopped the run. */
+export interface BugExample {
+  readonly failure: Pick<CheckedFailure, "diagnosis" | "seconds" | "seed">;
+  readonly isEarlier: boolean;
+}
+
+/** A bug of earlier code, in the course's tests. */
+export interface PastBug extends BugExample {
   readonly key: string;
   /** The shortest run that has shown it. */
   readonly failure: CheckedFailure;
-  readonly isEarlier: boolean;
   readonly tests: readonly string[];
   /** It has shown in `shown` of `runs` runs of these tests. */
   readonly shown: number;
@@ -99,15 +99,12 @@ export interface PastBug {
 }
 
 /** Only in a lab on top of Raft. It is about what has stopped the test, and not about an earlier mistake. */
-export function serviceOfBug({ failure, isEarlier }: PastBug): ServiceDiagnosis | undefined {
+export function serviceOfBug({ failure, isEarlier }: BugExample): ServiceDiagnosis | undefined {
   return isEarlier ? undefined : failure.diagnosis.service;
 }
 
 /** The harm that proves a bug. An earlier mistake in the same run need not have led to it. */
-export function harmOfBug({
-  failure: { diagnosis },
-  isEarlier,
-}: Pick<PastBug, "failure" | "isEarlier">): Harm | undefined {
+export function harmOfBug({ failure: { diagnosis }, isEarlier }: BugExample): Harm | undefined {
   return isEarlier && diagnosis.earlier?.isOrigin !== true ? undefined : diagnosis.harm;
 }
 
@@ -130,7 +127,8 @@ export function emptyCheck(digest: string, names: readonly string[]): LabCheck {
   const none = { own: 0, harsh: 0, race: 0, real: 0 };
   const tests = names.map((name) => ({ name, runs: none, judged: none }));
   const nothing = { failures: [], unread: [], unjudged: [], unwritten: [], notes: [] };
-  return { version: 2, digest, tests, short: null, before: null, ...nothing };
+  const noPast = { before: null, replays: [], isReplayOnly: false };
+  return { version: 3, digest, tests, short: null, ...noPast, ...nothing };
 }
 
 /** The part of the lab in a test's name: `3B` for `TestBasicAgree3B`; empty if the name has no part. */
@@ -166,7 +164,7 @@ export function withNotes(check: LabCheck, notes: readonly string[]): LabCheck {
   return { ...check, notes: [...new Set([...check.notes, ...notes])] };
 }
 
-function withUnjudged(all: LabCheck["unjudged"], next: UnjudgedRules): LabCheck["unjudged"] {
+export function withUnjudged(all: LabCheck["unjudged"], next: UnjudgedRules): LabCheck["unjudged"] {
   const same = all.find(({ text }) => text === next.text);
   if (same === undefined) return [...all, { ...next, runs: 1 }];
   const rules = [...new Set([...same.rules, ...next.rules])];
@@ -197,7 +195,7 @@ export function withoutCause(test: string, complaint: string): Diagnosis {
 }
 
 /** How many runs these failures stand for. */
-export function runsIn(failures: readonly CheckedFailure[]): number {
+export function runsIn(failures: readonly { readonly count: number }[]): number {
   return failures.reduce((sum, { count }) => sum + count, 0);
 }
 

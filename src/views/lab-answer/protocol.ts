@@ -14,7 +14,7 @@ export interface AnswerUpdate {
   /** What Go has said if it could not build the tests; otherwise empty. */
   readonly output: string;
   readonly buttons: readonly AnswerButton[];
-  readonly labels: Readonly<Record<"debug" | "show" | "why", string>>;
+  readonly labels: Readonly<Record<"before" | "debug" | "show" | "why", string>>;
 }
 
 export interface AnswerButton {

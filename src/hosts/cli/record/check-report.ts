@@ -1,14 +1,22 @@
-import { counted } from "../../../cluster/index.ts";
 import {
   areTestsSound,
   harmOfBug,
   isLabSound,
+  labAnswerOf,
   openTestsOf,
+  partOf,
+  restrictedTo,
   serviceOfBug,
   type LabAnswer,
+  type LabCheck,
 } from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
-import { wordedAnswer, type WordedBug, type WordedPart } from "../../../views/wording/index.ts";
+import {
+  wordedAnswer,
+  type WordedAnswer,
+  type WordedBug,
+  type WordedPart,
+} from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 import { aligned } from "../aligned.ts";
 import { shellWord } from "./virtual-report.ts";
@@ -17,61 +25,84 @@ import { shellWord } from "./virtual-report.ts";
 export interface CheckCall {
   /** Whether the code has changed during the check. */
   readonly isOld?: boolean;
-  /** The value of `--run`, and the tests that it matches. */
-  readonly chosen?: { readonly pattern: string; readonly tests: readonly string[] } | undefined;
+  /** The tests that `--run` matches. */
+  readonly chosen?: readonly string[] | undefined;
+  /** Whether the text has the table of parts, the coverage and the caveats. */
+  readonly isVerbose?: boolean;
 }
 
 /** Whether the command exits with 0. */
 export function isCheckPassed(answer: LabAnswer, { isOld = false, chosen }: CheckCall): boolean {
   if (isOld) return false;
-  return chosen === undefined ? isLabSound(answer) : areTestsSound(chosen.tests, answer);
+  return chosen === undefined ? isLabSound(answer) : areTestsSound(chosen, answer);
 }
 
-const oldSentence = "Your code has changed during the check, so this answer is old. Check again.";
+const oldSentence = "Your code has changed during the check, so this result is old. Check again.";
 
-/** The answer of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
-export function labAnswerText(answer: LabAnswer, folder: string, call: CheckCall = {}): string {
-  const { sentence, parts, short, bugs, absent, limits, last } = wordedAnswer(answer, inEnglish);
+/** The result of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
+export function labAnswerText(check: LabCheck, folder: string, call: CheckCall = {}): string {
+  const answer = chosenAnswerOf(check, call);
+  const worded = wordedAnswer(answer, inEnglish);
+  const { sentence, parts, short, bugs, warnings, summary, limits, last } = worded;
   const command = (...words: readonly string[]) =>
-    `  raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
-  const seed = bugs.find((each) => each.seed !== null)?.seed ?? null;
-  const steps = nextFlags(answer).map((flags) => command("--check", ...flags));
+    `raft-lab record ${[folder, ...words].map(shellWord).join(" ")}`;
+  const seed = bugs.find((each) => each.seed !== null)?.seed;
+  const flags = nextFlags(answer);
+  const advice = seed
+    ? [`To see a seed's whole run: ${command("--virtual", "--seed", seed)}`]
+    : call.chosen !== undefined && openTestsOf(answer).length === 0
+      ? []
+      : [flags === undefined ? last : `${last} Next: ${command("--check", ...flags)}`];
+  const table = [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])];
   const results = [
-    [...parts.flatMap(partLines), ...(short === null ? [] : [rowLine(short)])],
+    verdictLines(worded),
     ...bugs.map(bugLines),
-    absent.map(({ label, fact }) => `${label}: ${fact}`),
-    limits,
+    warnings,
+    ...(call.isVerbose === true ? [table, limits] : []),
   ];
-  const advice = [
-    last === "" ? [] : [last, ...steps],
-    seed === null ? [] : ["To see a seed's whole run:", command("--virtual", "--seed", seed)],
-  ];
+  const runs = call.isVerbose === true ? summary : `${summary} --verbose has the details.`;
   const blocks =
     call.isOld === true
-      ? [[oldSentence], ["Before the change:"], ...results]
-      : [[sentence, ...chosenLines(answer, call)], ...results, ...advice];
-  const texts = blocks.map((lines) => lines.map((line) => `${oneLine(line)}\n`).join(""));
+      ? [[oldSentence], ["Before the change:"], ...results, [runs]]
+      : [...results, [sentence, runs, ...advice]];
+  const texts = blocks.map((lines) =>
+    lines
+      .filter((line) => line !== "")
+      .map((line) => `${oneLine(line)}\n`)
+      .join(""),
+  );
   return texts.filter((text) => text !== "").join("\n");
 }
 
-function chosenLines(answer: LabAnswer, { chosen }: CheckCall): readonly string[] {
-  if (chosen === undefined) return [];
-  const { pattern, tests } = chosen;
-  const sound = tests.filter((test) => areTestsSound([test], answer)).length;
-  return [
-    `--run ${shellWord(pattern)}: ${sound} of ${counted(tests.length, "test")} passed without a bug.`,
-  ];
+/** With `--run`, the text is about the chosen tests. A part keeps its name only if all its tests are chosen. */
+function chosenAnswerOf(check: LabCheck, { chosen }: CheckCall): LabAnswer {
+  const whole = labAnswerOf(check);
+  if (chosen === undefined) return whole;
+  const answer = labAnswerOf(restrictedTo(chosen, check));
+  const parts = answer.parts.flatMap((part) => {
+    const isWhole = check.tests.every(
+      ({ name }) => partOf(name) !== part.name || chosen.includes(name),
+    );
+    if (isWhole && part.name !== "") return [part];
+    return part.tests.flatMap(({ name }) =>
+      labAnswerOf(restrictedTo([name], check)).parts.map((each) => ({ ...each, name })),
+    );
+  });
+  // The other tests decide which parts the short tests leave out.
+  return { ...answer, parts, short: answer.short && whole.short };
 }
 
-/** The flags of each check that the answer's last sentence asks for. */
-function nextFlags(answer: LabAnswer): readonly (readonly string[])[] {
+function verdictLines({ verdicts }: Pick<WordedAnswer, "verdicts">): readonly string[] {
+  return verdicts.flatMap(({ text, fact }) => [text, `    Before your edit: ${fact}`]);
+}
+
+/** The flags of the check that the result's last sentence asks for. */
+function nextFlags(answer: LabAnswer): readonly string[] | undefined {
   const [open, ...others] = openTestsOf(answer);
-  if (others.length > 0) return [[]];
-  if (open !== undefined) {
-    const run = ["--run", `^${open.name}$`];
-    return [run, [...run, "--real-time"]];
-  }
-  return answer.lastSteps.map((way) => [way === "race" ? "--race" : "--real-time"]);
+  if (others.length > 0) return [];
+  if (open !== undefined) return ["--run", `^${open.name}$`];
+  const [way] = answer.lastSteps;
+  return way && [way === "race" ? "--race" : "--real-time"];
 }
 
 /** A part whose tests are wrong names this many of them. JSON has all. */
@@ -103,6 +134,7 @@ function bugLines(bug: WordedBug) {
       ...steps.map((step) => `- ${step.text}`),
     ]),
     ...(calls?.notes ?? []),
+    bug.earlier,
     risk,
     often,
     doubt,
@@ -110,43 +142,51 @@ function bugLines(bug: WordedBug) {
   return [age === "" ? heading : `${heading} (${age})`, ...lines.map((line) => `    ${line}`)];
 }
 
-/** The parts, while the check runs. */
-export function tableLines(answer: LabAnswer): readonly string[] {
-  const { parts, short } = wordedAnswer(answer, inEnglish);
-  return [...parts, ...(short === null ? [] : [short])].map(rowLine);
-}
-
 function rowLine({ name, text }: Pick<WordedPart, "name" | "text">): string {
   return `${name}  ${text}`;
 }
 
-export function progressText(answer: LabAnswer, millis: number): string {
-  const { sentence } = wordedAnswer(answer, inEnglish);
-  return `${sentence} (${Math.round(millis / 1000)} s; Ctrl+C stops)`;
+/** More rows than a terminal has could not be erased. */
+const maxNewsLines = 12;
+
+/** What is shown while the check runs. `news` has the verdicts and the failures so far. */
+export function checkProgress(check: LabCheck, millis: number, call: CheckCall) {
+  const { sentence, summary, bugs, verdicts } = wordedAnswer(
+    chosenAnswerOf(check, call),
+    inEnglish,
+  );
+  const news = [
+    ...verdictLines({ verdicts: verdicts.filter(({ kind }) => kind !== "unsure") }),
+    ...bugs.map(({ title, place }) => (place === null ? title : `${title} (${place.text})`)),
+  ];
+  return {
+    news: news.slice(0, maxNewsLines).map((line) => oneLine(line)),
+    summary,
+    status: `${sentence} (${Math.round(millis / 1000)} s; Ctrl+C stops and shows the result)`,
+  };
 }
 
-/** The same answer for other programs: the sentences, and the numbers behind them. */
-export function labAnswerJson(answer: LabAnswer, call: CheckCall = {}): object {
+/** The same result for other programs: the sentences, and the numbers behind them. It has all tests of the lab. */
+export function labAnswerJson(check: LabCheck, call: CheckCall = {}): object {
   const { isOld = false, chosen } = call;
-  const { sentence, bugs, absent, limits } = wordedAnswer(answer, inEnglish);
-  const numberOf = (key: string | null) => answer.bugs.findIndex((each) => each.key === key) + 1;
+  const answer = labAnswerOf(check);
+  const { sentence, bugs, verdicts, warnings, limits } = wordedAnswer(answer, inEnglish);
   return {
     sentence: isOld ? oldSentence : sentence,
     isBuilt: true,
     isSound: !isOld && isLabSound(answer),
     isOld,
-    chosen:
-      chosen === undefined ? null : { tests: chosen.tests, isSound: isCheckPassed(answer, call) },
+    chosen: chosen === undefined ? null : { tests: chosen, isSound: isCheckPassed(answer, call) },
     parts: answer.parts,
     short: answer.short,
     bugs: answer.bugs.map((bug, at) => {
-      const { reach, cause, tests, shown, runs, failure, isNew, mayBe } = bug;
+      const { reach, cause, tests, shown, runs, failure, isNew } = bug;
       const { seed, seconds } = failure;
       const about = {
         fact: bugs[at]?.fact || bugs[at]?.harm?.title,
         reach,
         isNew,
-        mayBeBug: numberOf(mayBe) || null,
+        mayBeBug: null,
       };
       return {
         ...about,
@@ -160,10 +200,15 @@ export function labAnswerJson(answer: LabAnswer, call: CheckCall = {}): object {
         service: serviceOfBug(bug) ?? null,
       };
     }),
-    absent: absent.map(({ fact, isGone }) => ({ fact, isGone })),
+    verdicts: answer.verdicts.map(({ kind, passed, before, failure: { seed } }, at) => {
+      return { kind, fact: verdicts[at]?.fact, seed, passed, before };
+    }),
+    absent: verdicts
+      .filter(({ kind }) => kind !== "stillFails")
+      .map(({ fact, kind }) => ({ fact, isGone: kind === "noLongerFails" })),
     unread: answer.unread,
     unjudged: answer.unjudged,
     lastSteps: answer.lastSteps,
-    limits,
+    limits: [...limits, ...warnings],
   };
 }

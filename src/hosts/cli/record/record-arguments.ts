@@ -24,6 +24,7 @@ export interface RecordAsked {
 export interface CheckAsked extends Pick<RecordAsked, "folder" | "isJson"> {
   readonly way: CheckTask["way"];
   readonly minutes: number;
+  readonly isVerbose: boolean;
   /** Undefined if all tests run. */
   readonly run: TestPattern | undefined;
 }
@@ -32,6 +33,7 @@ export const recordOptions = {
   check: { type: "boolean", default: false },
   minutes: { type: "string" },
   "real-time": { type: "boolean", default: false },
+  verbose: { type: "boolean", default: false },
   run: { type: "string" },
   race: { type: "boolean", default: false },
   "until-failure": { type: "string" },
@@ -60,11 +62,17 @@ export function readCheckArguments(parsed: RecordWords): CheckAsked {
   const way = values.race ? "race" : "own";
   const isJson = isJsonFormat(values.format);
   const run = values.run === undefined ? undefined : testPatternIn(values.run);
-  return { folder: folderIn(parsed), way: isReal ? "real" : way, minutes, run, isJson };
+  return {
+    folder: folderIn(parsed),
+    way: isReal ? "real" : way,
+    minutes,
+    run,
+    isJson,
+    isVerbose: values.verbose,
+  };
 }
 
 export interface TestPattern {
-  readonly text: string;
   matches(test: string): boolean;
 }
 
@@ -76,7 +84,7 @@ function testPatternIn(text: string): TestPattern {
       `with --check, --run takes parts of names, such as 3B or 'Persist|Figure8', not ${text}`,
     );
   }
-  return { text, matches: (test) => parts.some((part) => `^${test}$`.includes(part)) };
+  return { matches: (test) => parts.some((part) => `^${test}$`.includes(part)) };
 }
 
 function folderIn({ positionals }: RecordWords): string {
@@ -88,6 +96,7 @@ export function readRecordArguments(parsed: RecordWords): RecordAsked {
   const folder = folderIn(parsed);
   if (values.minutes !== undefined) throw new UsageError("--minutes needs --check");
   if (values["real-time"]) throw new UsageError("--real-time needs --check");
+  if (values.verbose) throw new UsageError("--verbose needs --check");
   const { virtual: isVirtual, "until-failure": limit } = values;
   if (values.seed !== undefined && !isVirtual) throw new UsageError("--seed needs --virtual");
   const seed = values.seed === undefined ? undefined : seedIn(values.seed);

@@ -4,13 +4,7 @@ import { checkLab, testsInSource, type CheckNews } from "../../../sources/go-tes
 import { shownJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
-import {
-  isCheckPassed,
-  labAnswerJson,
-  labAnswerText,
-  progressText,
-  tableLines,
-} from "./check-report.ts";
+import { checkProgress, isCheckPassed, labAnswerJson, labAnswerText } from "./check-report.ts";
 import { ProgressLine } from "./progress-line.ts";
 import type { CheckAsked, TestPattern } from "./record-arguments.ts";
 import { buildingLine } from "./virtual-report.ts";
@@ -22,14 +16,18 @@ export async function recordCheck(
   terminal: Terminal,
   signal: AbortSignal,
 ): Promise<boolean> {
-  const { folder, way, minutes, run, isJson } = asked;
-  const chosen = run && { pattern: run.text, tests: await testsChosenBy(run, folder) };
+  const { folder, way, minutes, run, isJson, isVerbose } = asked;
+  const chosen = run && (await testsChosenBy(run, folder));
   const progress = new ProgressLine(terminal);
+  let shown = "";
   const show = (news: CheckNews): void => {
     if (news.kind === "building") return progress.show(buildingLine(news));
-    const answer = labAnswerOf(news.check);
-    const table = terminal.isErrOnScreen === true ? tableLines(answer) : [];
-    progress.show(...table, progressText(answer, news.millis));
+    const { news: lines, summary, status } = checkProgress(news.check, news.millis, { chosen });
+    if (terminal.isErrOnScreen === true) return progress.show(...lines, status, summary);
+    // A file or a pipe gets the progress seldom, but a failure or a verdict at once.
+    if (lines.join() === shown) return progress.show(status);
+    shown = lines.join();
+    terminal.err(`${[...lines, status].join("\n")}\n`);
   };
   const millis = minutes * 60_000;
   const task = {
@@ -37,7 +35,7 @@ export async function recordCheck(
     go,
     way,
     millis,
-    only: chosen?.tests,
+    only: chosen,
     thread: terminal.checkThread,
   };
   const end = await checkLab(task, { signal, say: show }).finally(() => progress.clear());
@@ -50,12 +48,10 @@ export async function recordCheck(
     );
     return false;
   }
-  const answer = labAnswerOf(end.check);
-  const call = { isOld: end.isOld, chosen };
-  terminal.out(
-    isJson ? shownJson(labAnswerJson(answer, call)) : labAnswerText(answer, folder, call),
-  );
-  return isCheckPassed(answer, call);
+  const { check, isOld } = end;
+  const call = { isOld, chosen, isVerbose };
+  terminal.out(isJson ? shownJson(labAnswerJson(check, call)) : labAnswerText(check, folder, call));
+  return isCheckPassed(labAnswerOf(check), call);
 }
 
 async function testsChosenBy(run: TestPattern, folder: string): Promise<readonly string[]> {

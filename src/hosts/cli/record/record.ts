@@ -30,7 +30,7 @@ import { unreadText, UsageError, wrongExitCode } from "../failure.ts";
 import { subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab record FOLDER --check [--run NAME] [--minutes N] [--race | --real-time]
-                       [--format text|json]
+                       [--verbose] [--format text|json]
        raft-lab record FOLDER --run NAME [--race] [--until-failure N]
                        [--group NAME] [--out FILE.rafttrace] [--format text|json]
        raft-lab record FOLDER --virtual [--run NAME] [--until-failure N] [--seed SEED] ...
@@ -40,10 +40,11 @@ the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft, o
 a key/value lab on top of Raft. You may also name a test file, or a folder above the lab.
 The command changes no file in FOLDER, and nothing leaves this machine.
 
-  --check            say which parts of the lab hold, and list each bug once. All tests run
-                     in virtual time, seed after seed, and so do short tests of our own. The
-                     answer is kept: another check adds to it, and after an edit it says which
-                     bugs are gone
+  --check            say which parts of the lab pass, and show each kind of failure. After
+                     an edit, the earlier failures are replayed first. Then short tests of
+                     our own run, and then the course's tests, seed after seed, in virtual
+                     time. The result is saved, and another check adds to it
+  --verbose          with --check, also print each part's runs, and what was not checked
   --minutes N        with --check, how long the seeds run; 5 by default
   --real-time        with --check, run each test once in real time
   --run NAME         the tests to run, as for go test -run, such as 3B. With --check, only
@@ -66,7 +67,7 @@ The command changes no file in FOLDER, and nothing leaves this machine.
 The exit code is that of go test. It is 1 if the command ends a test because a node hangs.
 With --virtual, it is also 1 if a rule is broken although the test passes. If a loop never
 waits, virtual time stands still: that test then runs once in real time, and that run counts.
-With --check, it is 0 if all parts hold and no bug was found, and otherwise 1. With --run,
+With --check, it is 0 if all parts pass and no bug was found, and otherwise 1. With --run,
 only the chosen tests count. It is also 1 if your code changes during the check.
 It is 2 if the command is wrong, if the lab or Go is missing, or if FILE cannot be written.
 It is 130 if you stop the command; it then still reports and saves what it has recorded.

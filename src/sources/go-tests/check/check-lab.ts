@@ -1,39 +1,38 @@
 import { rm } from "node:fs/promises";
 import {
   makeTemporaryFolder,
-  runInThread,
   type Thread,
   type ThreadChannel,
 } from "../../../platform/node/index.ts";
-import { sleep } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import {
   emptyCheck,
+  emptyShortRecord,
   shortTest,
   withNotes,
-  withShortRuns,
-  withShortTest,
   type LabCheck,
   type RunWay,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { readPackage } from "../lab/go-package.ts";
 import { codeOnly, testHeads } from "../lab/go-source.ts";
-import { isPlainInRealTime, labIn, type GoLab } from "../lab/lab.ts";
+import { isPlainInRealTime, labIn } from "../lab/lab.ts";
 import { recordTests } from "../recording/record-tests.ts";
 import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
-import { testsMatching, type ShortBuild } from "../running/virtual-program.ts";
-import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
+import { testsMatching } from "../running/virtual-program.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
 import { memoryTestsAmong } from "../virtual/index.ts";
-import { checkLaneJob, type CheckBench, type LaneNews } from "./check-lane.ts";
-import { CheckPlan, type CheckOrder } from "./check-plan.ts";
-import { Dispatcher, type LaneLine } from "./dispatcher.ts";
+import type { CheckBench } from "./check-lane.ts";
+import { CheckPlan } from "./check-plan.ts";
+import { CheckRun } from "./check-run.ts";
+import { Dispatcher } from "./dispatcher.ts";
 import { SharedCheck } from "./shared-check.ts";
+import { mismatchOf } from "./short-fit.ts";
+import { shortRunner } from "./short-runner.ts";
 import { unwrittenLettersOf, unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
@@ -43,13 +42,15 @@ export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" 
   readonly millis: Millis;
   /** The tests to run; by default, all. The others keep their results. */
   readonly only?: readonly string[] | undefined;
+  /** Then only the failures of the code before the last edit run again. */
+  readonly isReplayOnly?: boolean;
   /** Where `checkLaneJob` is served. Without it, the caller's thread reads all recordings, which is slower. */
   readonly thread?: Thread | undefined;
 }
 
 export type CheckNews =
   | ({ readonly kind: "building" } & BuildProgress)
-  /** Comes after the build, and then about twice a second. `millis` have passed since the build. */
+  /** Comes after the build, with each new failure, and about twice a second. `millis` have passed since the build. */
   | {
       readonly kind: "checking";
       readonly check: LabCheck;
@@ -68,16 +69,12 @@ export type CheckEnd =
 /** A check asks no question. It ends after this time, unless the user stops it. */
 export const checkMinutes = 5;
 
-const newsMillis = 500;
-
-/** As in a search, a stopped lane must end its test before the thread of the whole check is terminated. */
-const patienceMillis = 3000;
-
 type Link = Pick<ThreadChannel<CheckNews>, "say" | "signal">;
 
 /** Checks a lab, and keeps the result. A check of the same code adds to the last one. */
 export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
   const { signal } = link;
+  const { isReplayOnly = false, millis, thread } = task;
   const lab = await labIn(task.folder);
   const digest = await digestOfLab(lab);
   const given = { folder: lab.folder, go: task.go, run: ".", isRace: task.way === "race", signal };
@@ -106,13 +103,18 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
         : []),
     ];
     const unwritten = await unwrittenPartsOf(lab, tests);
-    const shared = await SharedCheck.open(lab.folder, { ...emptyCheck(digest, tests), unwritten });
-    shared.change((check) => withNotes(check, notes));
+    const shared = await SharedCheck.open(lab.folder, {
+      ...emptyCheck(digest, tests),
+      unwritten,
+      isReplayOnly,
+    });
+    shared.change((check) => ({
+      ...withNotes(check, notes),
+      isReplayOnly: check.isReplayOnly && isReplayOnly,
+    }));
     const isRealTime = program === null;
-    if (program?.short) await addShortTest(shared, lab, program.short);
-    const chosen = [...tests, ...(program?.short ? [shortTest] : [])].filter(
-      (test) => task.only?.includes(test) !== false,
-    );
+    const isChosen = (test: string) => task.only?.includes(test) !== false;
+    const chosen = tests.filter(isChosen);
     const plan = new CheckPlan(
       shared.check,
       chosen,
@@ -121,6 +123,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
         number: drawnNumber(),
         hasHarshFaults: program?.hasHarshFaults === true,
         isRealTime,
+        isReplayOnly,
       },
     );
     for (const test of ofMemory) plan.leaveVirtualTime(test);
@@ -130,18 +133,60 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
       tests: chosen,
       ways: isRealTime ? [] : ways,
     });
-    return await runLanes(shared, dispatcher, bench, task, link);
+    const hasShortTests = (await decideFit(shared, bench, signal)) && isChosen(shortTest);
+    const run = new CheckRun({
+      bench,
+      shared,
+      plan,
+      dispatcher,
+      millis,
+      thread,
+      signal,
+      shortTests: !hasShortTests ? "none" : isReplayOnly ? "replay" : "search",
+      onProgress: (check, passed) =>
+        link.say({ kind: "checking", check, millis: passed, isRealTime }),
+    });
+    return { kind: "checked", ...(await run.run()) };
   } finally {
     await builds.close();
     await rm(folder, { recursive: true, force: true });
   }
 }
 
-async function addShortTest(shared: SharedCheck, lab: GoLab, build: ShortBuild): Promise<void> {
-  const lacksSnapshots = build.kind === "built" && !build.hasSnapshots;
-  const lacking = [...(await unwrittenLettersOf(lab)), ...(lacksSnapshots ? ["D"] : [])];
-  shared.change((check) => withShortTest(check, lacking));
-  if (build.kind === "unfit") shared.change((check) => withShortRuns(check, build));
+/** Whether the short tests fit the lab. Once they have fitted, a failure in them is the code's, also after an edit. */
+async function decideFit(
+  shared: SharedCheck,
+  bench: CheckBench,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { lab, program } = bench;
+  if (!program?.short) return false;
+  if (shared.check.short?.misfit === "") return program.short.kind === "built";
+  const runner = shortRunner({ ...bench, program }, signal);
+  const build = program.short;
+  const unwritten = await unwrittenLettersOf(lab);
+  const hasCommands = !unwritten.includes("A") && !unwritten.includes("B");
+  const hasSnapshots = build.kind === "built" && build.hasSnapshots;
+  const hasFitted = shared.check.replays.length > 0;
+  const [misfit, ofSnapshots] = await Promise.all([
+    build.kind === "unfit"
+      ? build.why
+      : hasCommands && !hasFitted
+        ? mismatchOf("commands", runner)
+        : "",
+    hasSnapshots && unwritten.length === 0 ? mismatchOf("snapshots", runner) : "",
+  ]);
+  if (signal.aborted) return false;
+  const lacking = [...unwritten, ...(hasSnapshots && ofSnapshots === "" ? [] : ["D"])];
+  const notes =
+    misfit === "" && ofSnapshots !== ""
+      ? [`The short tests leave out snapshots. With them, ${ofSnapshots}.`]
+      : [];
+  shared.change((check) => {
+    if (check.short?.misfit === "") return check;
+    return { ...withNotes(check, notes), short: emptyShortRecord({ lacking, misfit }) };
+  });
+  return misfit === "";
 }
 
 /** What Go says if it cannot build the tests; undefined if it can. */
@@ -156,70 +201,6 @@ async function buildErrorsOf(options: RecordOptions): Promise<string | undefined
 export async function testsInSource(folder: string): Promise<readonly string[]> {
   const code = codeOnly((await readPackage(folder)).tests);
   return Array.from(code.matchAll(testHeads), ([, name = ""]) => name);
-}
-
-async function runLanes(
-  shared: SharedCheck,
-  dispatcher: Dispatcher,
-  bench: CheckBench,
-  { millis, thread }: CheckTask,
-  link: Link,
-): Promise<CheckEnd> {
-  const isRealTime = bench.program === null;
-  const begin = performance.now();
-  const over = new AbortController();
-  const signal = AbortSignal.any([link.signal, over.signal]);
-  const hasChanged = async () => (await digestOfLab(bench.lab)) !== bench.digest;
-  let isOld = false;
-  const watch = async (): Promise<void> => {
-    while (!signal.aborted) {
-      const passed = performance.now() - begin;
-      link.say({ kind: "checking", check: shared.check, millis: passed, isRealTime });
-      await shared.keep();
-      if (!isRealTime && passed >= millis) dispatcher.endTime();
-      isOld = await hasChanged();
-      if (isOld) over.abort();
-      else await sleep(newsMillis, signal);
-    }
-  };
-  const errors: unknown[] = [];
-  const work = () =>
-    runLane(bench, thread, signal, dispatcher.connect()).catch((error: unknown) => {
-      errors.push(error);
-      over.abort();
-    });
-  const lanes = isRealTime ? realTimeLaneCount() : laneCount();
-  const watching = watch();
-  await Promise.all(Array.from({ length: lanes }, work));
-  over.abort();
-  await watching;
-  const check = await shared.close();
-  if (errors.length > 0) throw errors[0];
-  return { kind: "checked", check, isOld: isOld || (await hasChanged()) };
-}
-
-async function runLane(
-  bench: CheckBench,
-  thread: Thread | undefined,
-  ofCheck: AbortSignal,
-  line: LaneLine,
-): Promise<void> {
-  const signal = AbortSignal.any([ofCheck, line.signal]);
-  let send = (_order: CheckOrder | null): void => {};
-  const hear = (news: LaneNews): void => {
-    const order = line.hear(news);
-    if (order !== undefined) send(signal.aborted ? null : order);
-  };
-  const connect = (listener: typeof send) => void (send = listener);
-  try {
-    await (thread === undefined
-      ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
-      : runInThread(thread, bench, { signal, hear, connect, patienceMillis }));
-  } catch (error) {
-    if (!signal.aborted) throw error;
-  } finally {
-    line.close();
-  }
 }
 
 const plainNote =

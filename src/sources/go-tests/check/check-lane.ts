@@ -1,5 +1,3 @@
-import { mkdtemp } from "node:fs/promises";
-import { join } from "node:path";
 import type { ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import type { Diagnosis } from "../../../rules/index.ts";
@@ -7,7 +5,6 @@ import {
   withoutCause,
   type EndedRun,
   type RunWay,
-  type ShortRuns,
   type UnreadSeed,
 } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
@@ -16,11 +13,8 @@ import { recordTests } from "../recording/record-tests.ts";
 import { seedText, type WholeSeed } from "../request/seed.ts";
 import { wholeSeedOf, type VirtualProgram } from "../running/virtual-program.ts";
 import { seedTrier, type SeedBench } from "../search/try-seed.ts";
-import { roundPlayer } from "../short/play-rounds.ts";
-import type { ScriptScope } from "../short/script-scope.ts";
 import type { CheckOrder } from "./check-plan.ts";
 import { endedRunIn, unjudgedRulesIn } from "./ended-runs.ts";
-import { ShortHunt, type HuntTools } from "./short-hunt.ts";
 
 /** What one core needs for its part of a check. */
 export interface CheckBench extends Omit<SeedBench, "program"> {
@@ -40,7 +34,6 @@ export type LaneOutcome = { readonly test: string; readonly millis: Millis } & O
 
 type OrderEnd =
   | { readonly kind: "ended"; readonly run: EndedRun }
-  | { readonly kind: "hunted"; readonly runs: ShortRuns }
   /** This loop has stopped virtual time. */
   | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
   /** The check has ended before this seed. */
@@ -106,27 +99,8 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
 
   if (program === null) return inRealTime;
   const trySeed = await seedTrier({ ...bench, program }, signal);
-  const play = roundPlayer(
-    { ...bench, program, folder: await mkdtemp(join(bench.folder, "rounds-")) },
-    signal,
-  );
   const sayFailed = (seed: WholeSeed, way: RunWay) =>
     link.say({ kind: "failed", failed: { test: seed.test, way, seed: seedText(seed) } });
-
-  const diagnose = async (seed: WholeSeed, way: RunWay): Promise<EndedRun | undefined> => {
-    const built = { kind: "ready", program, notices: [] } as const;
-    const recorded = await recordTests(
-      { ...options, run: "", seed, isRace: seed.isRace },
-      { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
-    );
-    const { millis = 0 } = recorded.tests.at(-1) ?? {};
-    return endedRunIn(
-      { name: seed.test, millis, outcome: "failed" },
-      recorded,
-      way,
-      seedText(seed),
-    );
-  };
 
   const withSeed = async (seed: WholeSeed, { test, way, known }: CheckOrder): Promise<OrderEnd> => {
     const tried = await trySeed(seed, () => sayFailed(seed, way));
@@ -140,7 +114,7 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
     sayFailed(seed, way);
-    const again = await diagnose(seed, way);
+    const again = await diagnoseSeed(seed, way, { ...bench, program }, signal);
     if (!(await isSameCode())) return { kind: "void" };
     if (again?.failure) return ended({ ...again.failure, isRefused, symptom });
     // The failure has not come again, so the test depends on more than its seed. It has failed all the same.
@@ -148,24 +122,35 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     return ended({ ...seen, seconds: tried.millis / 1000, diagnosis });
   };
 
-  const hunt = async (order: CheckOrder, scope: ScriptScope): Promise<OrderEnd> => {
-    const tools: HuntTools = {
-      identity: program.identity,
-      play,
-      read: (seed) =>
-        withSeed(seed, order).then((end) => (end.kind === "ended" ? end.run : undefined)),
-      diagnose: (seed) => diagnose(seed, order.way),
-      sayFailed: (seed) => sayFailed(seed, order.way),
-    };
-    const runs = await new ShortHunt({ ...order, scope }, tools).run();
-    return (await isSameCode()) ? { kind: "hunted", runs } : { kind: "void" };
-  };
-
   return (order: CheckOrder): Promise<OrderEnd> => {
-    const { test, way, isRealTime, number, scope } = order;
+    const { test, way, isRealTime, number } = order;
     if (isRealTime) return inRealTime(order);
-    if (scope !== undefined) return hunt(order, scope);
     const faults = way === "harsh" ? "harsh" : "own";
     return withSeed(wholeSeedOf(program, { test, number, faults }, way === "race"), order);
   };
+}
+
+/** Records a seed that has failed. Undefined if it has no result. */
+export async function diagnoseSeed(
+  seed: WholeSeed,
+  way: RunWay,
+  { lab, go, program, environment }: CheckBench & SeedBench,
+  signal: AbortSignal,
+): Promise<EndedRun | undefined> {
+  const built = { kind: "ready", program, notices: [] } as const;
+  const recorded = await recordTests(
+    {
+      folder: lab.folder,
+      go,
+      environment,
+      signal,
+      largestRecording,
+      run: "",
+      seed,
+      isRace: seed.isRace,
+    },
+    { virtualFor: () => Promise.resolve(built), programFor: () => Promise.resolve(undefined) },
+  );
+  const { millis = 0 } = recorded.tests.at(-1) ?? {};
+  return endedRunIn({ name: seed.test, millis, outcome: "failed" }, recorded, way, seedText(seed));
 }

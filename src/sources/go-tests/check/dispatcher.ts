@@ -1,10 +1,8 @@
 import type { Millis } from "../../../raft/index.ts";
 import {
-  shortScopeOf,
   undecidedTests,
   withNotes,
   withRun,
-  withShortRuns,
   type LabCheck,
   type RunWay,
   type UnreadSeed,
@@ -18,18 +16,15 @@ import type { SharedCheck } from "./shared-check.ts";
 export interface LaneLine {
   /** Stops the lane when its run is no longer needed. */
   readonly signal: AbortSignal;
-  /** Answers the next order, or null if the lane must end, or undefined if it goes on with its order. */
-  hear(news: LaneNews): CheckOrder | null | undefined;
-  /** The lane has ended, perhaps in the middle of an order. */
-  close(): void;
+  report(news: LaneNews): void;
+  /** Null if the lane has nothing more to do. */
+  nextOrder(): CheckOrder | null;
 }
 
 interface Lane {
   readonly stop: AbortController;
   /** The seed that has failed, and that the lane now reads. */
   failed?: UnreadSeed | undefined;
-  /** The test whose excused failure the lane now decides in real time. */
-  deciding?: string | undefined;
 }
 
 /** The seeds that a check can run. It has no ways if only real time is used. */
@@ -63,35 +58,44 @@ export class Dispatcher {
     this.#decidable = new Set(ways.length === 0 ? [] : tests);
   }
 
-  connect(): LaneLine {
+  /** A run in real time mostly waits, so the runs that decide excused failures get a lane of their own. */
+  connect(job: "plan" | "deciding" = "plan"): LaneLine {
     const lane: Lane = { stop: new AbortController() };
-    this.#lanes.push(lane);
+    if (job === "plan") this.#lanes.push(lane);
     return {
       signal: lane.stop.signal,
-      hear: (news) => this.#hear(lane, news),
-      close: () => this.#leaveUnread(lane),
+      report: (news) => this.#report(lane, news),
+      nextOrder: () => (job === "plan" ? this.#nextOrder(lane) : this.#orderToDecide()) ?? null,
     };
   }
 
   /** The time is over. Only the lanes that follow a failure go on. */
   endTime(): void {
     this.#isLate = true;
-    for (const { stop, failed, deciding } of this.#lanes) {
-      if (failed === undefined && deciding === undefined) stop.abort();
+    for (const { stop, failed } of this.#lanes) {
+      if (failed === undefined) stop.abort();
     }
   }
 
-  #hear(lane: Lane, news: LaneNews): CheckOrder | null | undefined {
+  #report(lane: Lane, news: LaneNews): void {
+    if (news.kind === "ready") return;
     if (news.kind === "failed") {
-      lane.failed ??= news.failed;
-      return undefined;
+      const failed = (lane.failed ??= news.failed);
+      this.#shared.change((check) => ({
+        ...check,
+        unread: [...unreadBesides(failed, check), failed],
+      }));
+    } else {
+      this.#book(lane, news);
+      lane.failed = undefined;
     }
-    if (news.kind !== "ready") this.#book(lane, news);
-    lane.failed = undefined;
-    lane.deciding = undefined;
-    if (lane.stop.signal.aborted) return null;
-    const owed = this.#orderToRead(lane) ?? this.#orderToDecide(lane);
-    return owed ?? (this.#isLate ? null : (this.#plan.next(this.#shared.check) ?? null));
+  }
+
+  #nextOrder(lane: Lane): CheckOrder | undefined {
+    if (lane.stop.signal.aborted) return undefined;
+    return (
+      this.#orderToRead(lane) ?? (this.#isLate ? undefined : this.#plan.next(this.#shared.check))
+    );
   }
 
   #book(lane: Lane, outcome: LaneOutcome): void {
@@ -99,40 +103,28 @@ export class Dispatcher {
     if (outcome.kind === "unended" && outcome.millis > usualMillis && lane.failed === undefined) {
       this.#shared.change((check) => withUnendedNote(check, outcome.seed));
     }
-    if (outcome.kind === "void" || outcome.kind === "unended") return this.#leaveUnread(lane);
+    if (outcome.kind === "void" || outcome.kind === "unended") return;
     const { failed } = lane;
     if (failed !== undefined) {
       this.#shared.change((check) => ({ ...check, unread: unreadBesides(failed, check) }));
     }
     if (outcome.kind === "ended")
       return this.#shared.change((check) => withRun(check, outcome.run));
-    if (outcome.kind === "hunted")
-      return this.#shared.change((check) => withShortRuns(check, outcome.runs));
     this.#plan.leaveVirtualTime(outcome.test);
     this.#shared.change((check) => withStuckNote(check, outcome.loop, outcome.seed));
-  }
-
-  #leaveUnread({ failed }: Lane): void {
-    if (failed === undefined) return;
-    this.#shared.change((check) => {
-      return { ...check, unread: [...unreadBesides(failed, check), failed] };
-    });
   }
 
   #orderToRead(lane: Lane): CheckOrder | undefined {
     lane.failed = this.#unread.shift();
     if (lane.failed === undefined) return undefined;
     const { test, way, seed } = lane.failed;
-    const { number = 0, script } = seedIn(seed) ?? {};
-    const short = script === undefined ? {} : { script, scope: shortScopeOf(this.#shared.check) };
-    return { test, way, isRealTime: false, number, known: [], ...short };
+    return { test, way, isRealTime: false, number: seedIn(seed)?.number ?? 0, known: [] };
   }
 
-  #orderToDecide(lane: Lane): CheckOrder | undefined {
+  #orderToDecide(): CheckOrder | undefined {
     const test = undecidedTests(this.#shared.check).find((name) => this.#decidable.has(name));
     if (test === undefined) return undefined;
     this.#decidable.delete(test);
-    lane.deciding = test;
     return { test, way: "real", isRealTime: true, number: 0, known: [] };
   }
 }

@@ -1,79 +1,15 @@
 import { createHash } from "node:crypto";
 import { readFile, realpath } from "node:fs/promises";
 import { join } from "node:path";
-import * as v from "valibot";
 import { isAbsence, withFileLock, writeAtomically } from "../../../platform/node/index.ts";
 import type { LabCheck } from "../../../rules/lab-check/index.ts";
-import { diagnosisSchema } from "../../../trace/index.ts";
 import { keepingFolder } from "../virtual/index.ts";
-
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-
-const way = v.picklist(["own", "harsh", "race", "real"]);
-
-const failure = v.object({
-  test: v.string(),
-  way,
-  seed: v.nullable(v.string()),
-  isRefused: v.boolean(),
-  isDoubtful: v.boolean(),
-  symptom: v.string(),
-  seconds: v.number(),
-  count,
-  diagnosis: diagnosisSchema,
-});
-
-const pastBug = v.object({
-  key: v.string(),
-  failure,
-  isEarlier: v.boolean(),
-  tests: v.array(v.string()),
-  shown: count,
-  runs: count,
-});
-
-const runs = v.object({ own: count, harsh: count, race: count, real: count });
-
-const version1 = v.object({
-  version: v.literal(1),
-  digest: v.string(),
-  tests: v.array(v.object({ name: v.string(), runs, judged: runs })),
-  failures: v.array(failure),
-  unwritten: v.array(v.object({ part: v.string(), function: v.string() })),
-  before: v.nullable(v.array(pastBug)),
-  notes: v.array(v.string()),
-});
-
-const unjudgedRules = v.object({
-  rules: v.array(v.string()),
-  text: v.string(),
-  advice: v.optional(v.string()),
-  runs: count,
-});
-
-const version2 = v.object({
-  ...version1.entries,
-  version: v.literal(2),
-  unread: v.array(v.object({ test: v.string(), way, seed: v.string() })),
-  unjudged: v.array(unjudgedRules),
-  short: v.nullable(
-    v.object({
-      lacking: v.array(v.string()),
-      misfit: v.string(),
-      stalls: count,
-      stalledSeed: v.nullable(v.string()),
-    }),
-  ),
-});
-
-const knownVersion = v.variant("version", [version1, version2]);
-
-const newerVersion = v.object({ version: v.pipe(v.number(), v.gtValue(2)) });
+import { decodeCheck, isNewerCheck } from "./check-schema.ts";
 
 /** The last check of the lab in this folder; undefined if there is none, or if it cannot be read. */
 export async function keptCheck(folder: string): Promise<LabCheck | undefined> {
   try {
-    return checkIn(await jsonAt(await pathFor(folder)));
+    return decodeCheck(await jsonAt(await pathFor(folder)));
   } catch {
     return undefined;
   }
@@ -93,8 +29,8 @@ export async function changeKeptCheck(
     const path = await pathFor(folder);
     return await withFileLock(path, async (): Promise<CheckKeeping> => {
       const json = await jsonAt(path);
-      if (v.is(newerVersion, json)) return { kind: "newer" };
-      const kept = checkIn(json);
+      if (isNewerCheck(json)) return { kind: "newer" };
+      const kept = decodeCheck(json);
       const check = change(kept);
       if (check === undefined) return { kind: "declined" };
       if (check !== kept) await writeAtomically(path, JSON.stringify(check), "user");
@@ -113,21 +49,6 @@ async function jsonAt(path: string): Promise<unknown> {
     if (error instanceof SyntaxError || isAbsence(error)) return undefined;
     throw error;
   }
-}
-
-function checkIn(json: unknown): LabCheck | undefined {
-  const { success, output } = v.safeParse(knownVersion, json);
-  if (!success) return undefined;
-  return output.version === 1 ? migrated(output) : output;
-}
-
-function migrated(old: v.InferOutput<typeof version1>): LabCheck {
-  const read = old.tests
-    .flatMap(({ judged }) => Object.values(judged))
-    .reduce((sum, each) => sum + each, 0);
-  const text = "An earlier version of Raft Lab did not note which rules could judge.";
-  const unjudged = read === 0 ? [] : [{ rules: [], text, runs: read }];
-  return { ...old, version: 2, unread: [], unjudged, short: null };
 }
 
 async function pathFor(folder: string): Promise<string> {

@@ -1,4 +1,4 @@
-import { bugsToFollow, withNotes, type LabCheck } from "../../../rules/lab-check/index.ts";
+import { failuresToReplay, withNotes, type LabCheck } from "../../../rules/lab-check/index.ts";
 import { changeKeptCheck, keptCheck, type CheckKeeping } from "./kept-check.ts";
 
 type Change = (check: LabCheck) => LabCheck;
@@ -9,11 +9,11 @@ export class SharedCheck {
   #check: LabCheck;
   readonly #unkept: Change[] = [];
 
-  /** Goes on with the kept check if that is of the same code. Otherwise `empty` replaces it, and follows its bugs. */
+  /** Goes on with the kept check if that is of the same code. Otherwise `empty` replaces it, and takes over its failures to replay. */
   static async open(folder: string, empty: LabCheck): Promise<SharedCheck> {
     const after = (kept: LabCheck | undefined): LabCheck => {
       if (kept === undefined) return empty;
-      return kept.digest === empty.digest ? kept : { ...empty, before: bugsToFollow(kept) };
+      return kept.digest === empty.digest ? kept : { ...empty, ...failuresToReplay(kept) };
     };
     const keeping = await changeKeptCheck(folder, after);
     const check = keeping.kind === "kept" ? keeping.check : after(await keptCheck(folder));
@@ -64,8 +64,8 @@ function changed(first: LabCheck, changes: readonly Change[]): LabCheck {
 }
 
 const notKeptNotes = {
-  declined: "This answer is not kept, because the kept one is about other code.",
+  declined: "This result is not saved, because the saved one is about other code.",
   newer:
-    "This answer is not kept, because it would replace that of a newer Raft Lab. Update this Raft Lab.",
-  unwritable: "This answer is not kept, because your cache folder cannot be written.",
+    "This result is not saved, because it would replace that of a newer Raft Lab. Update this Raft Lab.",
+  unwritable: "This result is not saved, because your cache folder cannot be written.",
 };

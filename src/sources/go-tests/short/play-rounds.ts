@@ -17,7 +17,7 @@ export interface PlayedRound extends Round {
   readonly story: RoundStory;
   /** The kind of harm, and for a panic its line. Empty if the round shows none. */
   readonly harm: string;
-  /** Why the test does not fit this Raft; empty if it does. */
+  /** Why the round has no result; empty if it has one. */
   readonly misfit: string;
 }
 
@@ -40,13 +40,15 @@ export const mostRounds = 64;
 /** A panic and its stack are at the end of the output. */
 const keptOutput = 64 * 1024;
 
-/** Each call plays in one process, without a recording. */
+const unexplainedExit = "its program has ended outside your code";
+
+/** Each call plays in one process, without a recording. A round whose process dies without a reason runs again. */
 export function roundPlayer(
   { lab, program, environment, folder }: PlayerBench,
   signal: AbortSignal,
 ): RoundPlayer {
   const path = join(folder, storyName);
-  return async (all) => {
+  const play: RoundPlayer = async (all) => {
     const rounds = all.slice(0, mostRounds);
     let output = "";
     await rm(path, { force: true });
@@ -77,6 +79,14 @@ export function roundPlayer(
         : [{ ...round, story, ...verdictOn(story, output, ended.code, lab.folder) }];
     });
   };
+  return async (rounds) => {
+    const played = await play(rounds);
+    const last = played.at(-1);
+    // The system may have killed the process, for example for lack of memory.
+    return last?.misfit === unexplainedExit
+      ? [...played.slice(0, -1), ...(await play([last]))]
+      : played;
+  };
 }
 
 function verdictOn(
@@ -98,7 +108,5 @@ function verdictOn(
   if (own !== undefined) return { harm: `panic ${basename(own.file)}:${own.line}`, misfit: "" };
   // A call of `log.Fatal` or `os.Exit` has no stack. Go itself ends with 2, and Windows with far larger codes.
   const isOwnExit = exitCode !== null && exitCode > 0 && exitCode < 256 && exitCode !== 2;
-  return isOwnExit
-    ? { harm: "panic", misfit: "" }
-    : { harm: "", misfit: "its program has ended outside your code" };
+  return isOwnExit ? { harm: "panic", misfit: "" } : { harm: "", misfit: unexplainedExit };
 }

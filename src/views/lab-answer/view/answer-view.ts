@@ -14,6 +14,10 @@ const icons = {
   unwritten: "edit",
   waits: "circle-large",
   notTried: "circle-large",
+  stillFails: "error",
+  noLongerFails: "pass-filled",
+  failsInAnotherWay: "warning",
+  unsure: "question",
 } as const;
 
 export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult {
@@ -48,27 +52,36 @@ export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult 
     ${answer && resultsView(answer, update, send)}`;
 }
 
-function resultsView(
-  { parts, short, bugs, absent, limits }: WordedAnswer,
-  update: AnswerUpdate,
-  send: Send,
-) {
+function resultsView(answer: WordedAnswer, update: AnswerUpdate, send: Send) {
+  const { verdicts, bugs, warnings, summary, parts, short, limits } = answer;
   return html`<div class="results ${update.isOld ? "is-old" : ""}">
-    <div class="parts">
-      ${repeat(parts, ({ name }) => name, partView)}${short && shortTestView(short)}
-    </div>
-    ${absent.map(
-      ({ isGone, label, fact }) =>
-        html`<p class="absent ${isGone ? "is-passed" : ""}">
-          ${iconView(isGone ? "check" : "question")}<span><b>${label}:</b> ${fact}</span>
-        </p>`,
-    )}
+    ${verdicts.map((verdict) => verdictView(verdict, update))}
     ${repeat(
       bugs,
       ({ key }) => key,
       (bug) => bugView(bug, update, send),
     )}
-    <div class="limits">${limits.map((text) => html`<p>${text}</p>`)}</div>
+    ${warnings.map((text) => html`<p class="warning">${iconView("info")}<span>${text}</span></p>`)}
+    <details class="coverage">
+      <summary>${iconView("chevron-right")}<span>${summary}</span></summary>
+      <div class="parts">
+        ${repeat(parts, ({ name }) => name, partView)}${short && shortTestView(short)}
+      </div>
+      <div class="limits">${limits.map((text) => html`<p>${text}</p>`)}</div>
+    </details>
+  </div>`;
+}
+
+function verdictView(
+  { kind, text, fact }: WordedAnswer["verdicts"][number],
+  { labels }: AnswerUpdate,
+) {
+  return html`<div class="verdict is-${kind}">
+    ${iconView(icons[kind])}
+    <div>
+      <p><b>${text}</b></p>
+      <p class="text">${labels.before} ${fact}</p>
+    </div>
   </div>`;
 }
 
@@ -108,7 +121,7 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
     ${whose === "" ? nothing : html`<p>${whose}</p>`} ${bug.harm && harmView(bug.harm)}
     ${fact && html`<p class="fact">${fact}</p>`}
     ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
-    ${bug.risk && html`<p>${bug.risk}</p>`}
+    ${bug.earlier && html`<p>${bug.earlier}</p>`} ${bug.risk && html`<p>${bug.risk}</p>`}
     <p class="text">${doubt} ${often}</p>
     ${
       reasons.length === 0

@@ -3,12 +3,15 @@ import { unreachable } from "../../../raft/index.ts";
 import type { LabAnswer, PartAnswer } from "../../../rules/lab-check/index.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
+import { verdictsSentence } from "./fix-verdict-texts.ts";
 
 type Verdict = PartAnswer["state"] | "failsSometimes" | "breaksRuleSoFar" | "undecided";
 
-/** Such as "3A and 3B hold. 3C fails. 3D is not written yet. Two different bugs." */
-export function answerSentence({ parts, bugs, unread }: LabAnswer, say: Say): string {
-  if (parts.length === 0) return say("The lab has no tests.");
+/** Such as "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet." */
+export function answerSentence(answer: LabAnswer, say: Say): string {
+  const { parts, short, bugs, unread } = answer;
+  if (answer.isReplayOnly) return verdictsSentence(answer.verdicts, say);
+  if (parts.length === 0 && short === null) return say("The lab has no tests.");
   const byVerdict = (some: readonly PartAnswer[]) =>
     grouped(some, (part) => verdictOn(part, unread));
   const verdicts = byVerdict(parts);
@@ -21,10 +24,15 @@ export function answerSentence({ parts, bugs, unread }: LabAnswer, say: Say): st
     );
     return same.length === 1 ? ofOnePart(verdict, names, say) : ofSeveralParts(verdict, names, say);
   });
-  const isClear = verdicts.has("holds") && !verdicts.has("undecided") && unread.length === 0;
-  const ofBugs =
-    bugs.length > 0 ? [bugsText(bugs, say)] : isClear ? [say("No bug was found.")] : [];
-  return [...ofParts, ...ofBugs].join(" ");
+  if (bugs.length > 0) return [say("A bug was found."), ...ofParts].join(" ");
+  if (unread.length > 0)
+    return [say("A run has failed, and is not diagnosed yet."), ...ofParts].join(" ");
+  if (parts.length === 0)
+    return short?.runs
+      ? say("The short tests found no bug.")
+      : say("The short tests have no result.");
+  const isClear = verdicts.has("holds") && !verdicts.has("undecided");
+  return [...ofParts, ...(isClear ? [say("No bug was found.")] : [])].join(" ");
 }
 
 export function partName({ name }: PartAnswer, all: readonly PartAnswer[], say: Say): string {
@@ -48,7 +56,7 @@ function verdictOn({ state, tests }: PartAnswer, unread: LabAnswer["unread"]): V
 function ofOnePart(verdict: Verdict, name: string, say: Say): string {
   switch (verdict) {
     case "holds":
-      return say("{0} holds.", name);
+      return say("{0} passes.", name);
     case "fails":
       return say("{0} fails.", name);
     case "failsSometimes":
@@ -73,7 +81,7 @@ function ofOnePart(verdict: Verdict, name: string, say: Say): string {
 function ofSeveralParts(verdict: Verdict, names: string, say: Say): string {
   switch (verdict) {
     case "holds":
-      return say("{0} hold.", names);
+      return say("{0} pass.", names);
     case "fails":
       return say("{0} fail.", names);
     case "failsSometimes":
@@ -93,20 +101,4 @@ function ofSeveralParts(verdict: Verdict, names: string, say: Say): string {
     default:
       return unreachable(verdict);
   }
-}
-
-function bugsText(bugs: LabAnswer["bugs"], say: Say): string {
-  const apart = bugs.filter(({ mayBe }) => mayBe === null).length;
-  const isHidden = bugs.every(({ reach }) => reach !== "fails");
-  if (bugs.length === 1) return isHidden ? say("One hidden bug.") : say("One bug.");
-  const least = numberWord(apart, say);
-  if (apart === 1) return say("At least one bug.");
-  if (apart < bugs.length) return say("At least {0} different bugs.", least);
-  const count = least.charAt(0).toUpperCase() + least.slice(1);
-  return isHidden ? say("{0} hidden bugs.", count) : say("{0} different bugs.", count);
-}
-
-function numberWord(count: number, say: Say): string {
-  const words = say("two three four five six seven eight nine ten eleven twelve").split(" ");
-  return words[count - 2] ?? String(count);
 }

@@ -11,9 +11,10 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import type { Say } from "../say.ts";
 import { answerSentence, partName } from "./answer-sentence.ts";
-import { absentTexts, wordedBugs, type WordedBug } from "./worded-bugs.ts";
+import { formatFixVerdict, type FormattedFixVerdict } from "./fix-verdict-texts.ts";
+import { wordedBugs, type WordedBug } from "./worded-bugs.ts";
 import { wordedLimits } from "./worded-limits.ts";
-import { wordedShortTest, type WordedShortTest } from "./worded-short-test.ts";
+import { shortTestWarnings, wordedShortTest, type WordedShortTest } from "./worded-short-test.ts";
 
 /** The answer of Check My Lab in the words that the terminal and VS Code both show. */
 export interface WordedAnswer {
@@ -21,7 +22,11 @@ export interface WordedAnswer {
   readonly parts: readonly WordedPart[];
   readonly short: WordedShortTest | null;
   readonly bugs: readonly WordedBug[];
-  readonly absent: ReturnType<typeof absentTexts>;
+  readonly verdicts: readonly FormattedFixVerdict[];
+  /** Hints, and what has kept the check from running as it should. Most checks have none. */
+  readonly warnings: readonly string[];
+  /** What has run, in one line. `parts`, `short` and `limits` have the details. */
+  readonly summary: string;
   /** What the runs do and do not show. */
   readonly limits: readonly string[];
   /** What to do about the tests without a result, or before handing in; otherwise empty. */
@@ -47,10 +52,34 @@ export function wordedAnswer(answer: LabAnswer, say: Say): WordedAnswer {
     parts,
     short: answer.short && wordedShortTest(answer.short, say),
     bugs: wordedBugs(answer, say),
-    absent: absentTexts(answer, say),
+    verdicts: answer.verdicts.map((verdict) => formatFixVerdict(verdict, say)),
+    warnings: [
+      ...(answer.short === null ? [] : shortTestWarnings(answer.short, say)),
+      ...answer.notes,
+    ],
+    summary: summaryOf(answer, say),
     limits: wordedLimits(answer, say),
     last: lastText(answer, say),
   };
+}
+
+function summaryOf({ parts, short, unjudged }: LabAnswer, say: Say): string {
+  const count = gradedCountOf(parts.flatMap(({ tests }) => tests));
+  const ofCourse = [
+    count.runs === 0
+      ? say("no result yet")
+      : say("{0} of {1} runs passed", passedRunsIn(count), count.runs),
+    ...excusedTexts(count, say),
+    ...parts
+      .filter(({ state }) => state === "unwritten")
+      .slice(0, 1)
+      .map((part) => `${part.name} ${stateText(part, say)}`),
+  ];
+  return [
+    ...(parts.length > 0 ? [say("The course's tests: {0}.", ofCourse.join("; "))] : []),
+    ...(short === null ? [] : [say("Short tests: {0}.", wordedShortTest(short, say).text)]),
+    ...(unjudged.length > 0 ? [say("Some rules were not always checked.")] : []),
+  ].join(" ");
 }
 
 function partText(part: PartAnswer, say: Say): string {
@@ -71,7 +100,7 @@ function stateText({ state, tests, unwritten }: PartAnswer, say: Say): string {
   const runs = passedRunsIn(gradedCountOf(tests));
   switch (state) {
     case "holds":
-      return runs === 1 ? say("holds: 1 run passed") : say("holds: {0} runs passed", runs);
+      return runs === 1 ? say("passes: 1 run passed") : say("passes: {0} runs passed", runs);
     case "fails":
       return tests.length === 1
         ? say("fails its test")
@@ -100,7 +129,7 @@ function stateText({ state, tests, unwritten }: PartAnswer, say: Say): string {
 
 function testText(test: TestAnswer, { unread }: LabAnswer, say: Say): string {
   const seeds = unread.filter((each) => each.test === test.name);
-  const texts = seeds.map(({ seed }) => say("seed {0} failed, and is not read yet", seed));
+  const texts = seeds.map(({ seed }) => say("seed {0} failed, and is not diagnosed yet", seed));
   return [testResultText(test, say), ...texts].join("; ");
 }
 
@@ -155,7 +184,8 @@ function excusedTexts({ doubtful }: WayCount, say: Say): readonly string[] {
   ];
 }
 
-function lastText({ parts, lastSteps }: LabAnswer, say: Say): string {
+function lastText({ parts, lastSteps, isReplayOnly }: LabAnswer, say: Say): string {
+  if (isReplayOnly) return say("Only the earlier failures were replayed with this code.");
   const [open, ...others] = openTestsOf({ parts });
   if (open !== undefined) {
     return others.length === 0

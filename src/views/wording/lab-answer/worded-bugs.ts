@@ -1,13 +1,20 @@
 import { unreachable } from "../../../raft/index.ts";
 import { book, importedFinding, type SourcePlace } from "../../../rules/index.ts";
 import {
+  causeKeyOf,
   harmOfBug,
   partOf,
   shortTest,
   type LabAnswer,
-  type PastBug,
+  type BugExample,
 } from "../../../rules/lab-check/index.ts";
-import { causeTexts, diagnosisTexts, hasFact, placeText } from "../diagnosis-words.ts";
+import {
+  causeTexts,
+  diagnosisTexts,
+  earlierLabel,
+  hasFact,
+  placeText,
+} from "../diagnosis-words.ts";
 import { harmTitle } from "../harm-words.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
@@ -17,9 +24,13 @@ type Bug = LabAnswer["bugs"][number];
 
 export interface WordedBug extends WordedService {
   readonly key: string;
-  /** Such as "Bug 1 fails 3C". */
+  /** Is the same for a problem that a recording shows in the same place. */
+  readonly causeKey: string;
+  /** Such as "Fails 3C". */
   readonly heading: string;
-  /** Whether the bug is new, or has remained after an edit; empty in the first check. */
+  /** The failure in one sentence. */
+  readonly title: string;
+  /** Whether the bug is new, or still fails after an edit; empty in the first check. */
   readonly age: string;
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
@@ -31,6 +42,8 @@ export interface WordedBug extends WordedService {
   /** The cause, the advice and the guesses. */
   readonly reasons: readonly string[];
   readonly place: (SourcePlace & { readonly text: string }) | null;
+  /** Another mistake or a hint that came first in the same run; otherwise empty. */
+  readonly earlier: string;
   /** How often it shows, in which tests, and its shortest seed. */
   readonly often: string;
   /** What is not certain about it; empty if nothing. */
@@ -41,23 +54,17 @@ export interface WordedBug extends WordedService {
 }
 
 export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] {
-  return bugs.map((bug, at) => {
-    const { key, reach, cause, tests, failure, isNew, mayBe } = bug;
+  return bugs.map((bug) => {
+    const { key, reach, cause, tests, failure, isNew } = bug;
     const [fact = "", ...reasons] = textsOf(bug, say);
     const harm = harmOfBug(bug);
     const place = cause?.places[0];
-    const number = bugs.slice(0, at + 1).filter((each) => each.mayBe === null).length;
-    const hint =
-      harm === undefined ? say("This is only a hint.") : say("Its cause is only a hint.");
-    const doubts = [
-      ...(hasFact(cause) ? [] : [say("The cause is not known.")]),
-      ...(hasFact(cause) && cause?.isHint ? [hint] : []),
-      ...(mayBe === null ? [] : [say("The runs do not show whether this is a further bug.")]),
-    ];
     return {
       key,
-      heading: mayBe === null ? headingOf(bug, number, say) : uncountedHeadingOf(bug, say),
-      age: isNew === null ? "" : isNew ? say("new") : say("remains"),
+      causeKey: cause === null ? key : causeKeyOf(cause),
+      heading: headingOf(bug, say),
+      title: bugTitle(bug, say),
+      age: isNew === null ? "" : isNew ? say("new") : say("still fails"),
       reach,
       harm: harm === undefined ? null : { title: harmTitle(harm, say), steps: harm.steps },
       fact: harm === undefined ? fact : factBehindHarm(bug, fact, say),
@@ -65,7 +72,8 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
       reasons,
       place: place === undefined ? null : { ...place, text: placeText(place, say) },
       often: oftenText(bug, say),
-      doubt: doubts.join(" "),
+      doubt: doubtText(bug, say),
+      earlier: earlierText(bug, say),
       tests,
       seed: failure.seed,
       ...wordedService(bug, say),
@@ -73,21 +81,29 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
   });
 }
 
-/** One line for each bug of the earlier code that has not shown again. */
-export function absentTexts({ absent }: LabAnswer, say: Say) {
-  return absent.map((bug) => {
-    const [fact = ""] = textsOf(bug, say);
-    const label = bug.fate === "gone" ? say("Gone") : say("Not seen again, in too few runs to say");
-    const harm = hasFact(bug.failure.diagnosis.cause) ? undefined : harmOfBug(bug);
-    return {
-      isGone: bug.fate === "gone",
-      label,
-      fact: harm === undefined ? fact : harmTitle(harm, say),
-    };
-  });
+/** One sentence that names a failure. */
+export function bugTitle(bug: BugExample, say: Say): string {
+  const harm = harmOfBug(bug);
+  return harm === undefined ? (textsOf(bug, say)[0] ?? "") : harmTitle(harm, say);
 }
 
-function textsOf({ failure: { diagnosis }, isEarlier }: PastBug, say: Say): readonly string[] {
+function doubtText(bug: Bug, say: Say): string {
+  if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
+    return say("This run is not shortened or diagnosed yet.");
+  if (!hasFact(bug.cause)) return say("The cause is not known.");
+  return bug.cause?.isHint === true ? say("Its cause is only a hint.") : "";
+}
+
+/** In a test of the course, a certain earlier mistake has a row of its own. */
+function earlierText({ kind, failure, isEarlier }: Bug, say: Say): string {
+  const { earlier } = failure.diagnosis;
+  if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
+  const [fact = ""] = causeTexts(earlier, say);
+  const places = earlier.places.slice(0, 1).map((place) => `(${placeText(place, say)})`);
+  return [earlierLabel(earlier, say), fact, ...places].join(" ");
+}
+
+function textsOf({ failure: { diagnosis }, isEarlier }: BugExample, say: Say): readonly string[] {
   return isEarlier && diagnosis.earlier !== undefined
     ? causeTexts({ ...diagnosis.earlier, repeats: 0 }, say)
     : diagnosisTexts(
@@ -101,51 +117,52 @@ function factBehindHarm({ cause }: Bug, fact: string, say: Say): string {
 }
 
 function riskText(bug: Bug, say: Say): string {
-  const { cause, reach, failure, isEarlier } = bug;
+  const { cause, reach, isEarlier } = bug;
   const hasDoneHarm =
-    reach === "fails" || harmOfBug(bug) !== undefined || (failure.isRefused && !isEarlier);
+    reach === "fails" ||
+    harmOfBug(bug) !== undefined ||
+    (bug.kind === "course" && bug.failure.isRefused && !isEarlier);
   const rule = cause === null || hasDoneHarm ? null : importedFinding(cause, null, []).rule;
   return rule === null
     ? ""
-    : say("No harm was traced to it. Why the rule matters: {0}", book[rule].otherwise);
+    : say("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);
 }
 
-function headingOf({ reach, tests, failure }: Bug, number: number, say: Say): string {
-  if (failure.test === shortTest && reach !== "fails")
-    return say("Bug {0} is hidden: the course's tests may not notice it", number);
+function headingOf({ kind, reach, tests }: Bug, say: Say): string {
+  if (kind === "short" && reach !== "fails") return say("Found by the short tests");
   const parts = [...new Set(tests.map(partOf))].filter((part) => part !== "");
   switch (reach) {
     case "fails":
-      return parts.length === 0
-        ? say("Bug {0} fails a test", number)
-        : say("Bug {0} fails {1}", number, joined(parts, say));
+      return parts.length === 0 ? say("Fails a test") : say("Fails {0}", joined(parts, say));
     case "hidden":
-      return say("Bug {0} is hidden: the tester does not notice it", number);
+      return say("Breaks a rule, which the tester does not notice");
     case "harsh":
-      return say("Bug {0} shows only under harsh faults, which the course does not grade", number);
+      return say("Shows only under harsh faults, which the course does not grade");
     default:
       return unreachable(reach);
   }
 }
 
-function uncountedHeadingOf({ reach, tests, failure }: Bug, say: Say): string {
-  if (failure.test === shortTest) return say("Another finding in the short tests");
-  if (reach === "harsh") return say("Another finding under harsh faults");
-  const parts = [...new Set(tests.map((test) => partOf(test) || test))];
-  return reach === "fails"
-    ? say("Another failure in {0}", joined(parts, say))
-    : say("Another finding in {0}", joined(parts, say));
-}
-
 const mostNamed = 3;
 
-function oftenText({ shown, runs, tests, failure }: Bug, say: Say): string {
-  if (failure.test === shortTest)
-    return say("In {0} of {1} short runs. Seed: {2}", shown, runs, failure.seed ?? "");
+function oftenText(bug: Bug, say: Say): string {
+  const { shown, runs, failure } = bug;
+  const tests = bug.tests.filter((test) => test !== shortTest);
   const names =
     tests.length > mostNamed
       ? [...tests.slice(0, mostNamed - 1), say("{0} more tests", tests.length - mostNamed + 1)]
       : tests;
+  if (bug.kind === "short") {
+    return tests.length === 0
+      ? say("In {0} of {1} short runs. Seed: {2}", shown, runs, bug.failure.seed)
+      : say(
+          "In {0} of {1} short runs, and in {2}. Seed: {3}",
+          shown,
+          runs,
+          joined(names, say),
+          bug.failure.seed,
+        );
+  }
   const often = say("In {0} of {1} runs of {2}.", shown, runs, joined(names, say));
   if (failure.seed === null) return `${often} ${say("It has shown only in real time.")}`;
   return `${often} ${say("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;

@@ -7,11 +7,10 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
-import { shortTestLimits } from "./worded-short-test.ts";
 
 /** What the runs of a check do and do not show. */
 export function wordedLimits(answer: LabAnswer, say: Say): readonly string[] {
-  const { parts, short, bugs, unread, unjudged, notes } = answer;
+  const { parts, short, bugs, unread, unjudged } = answer;
   const tests = parts.flatMap((part) => part.tests);
   return [
     ...(bugs.length > 0 ? [say("One bug can hide the next, so check again after each fix.")] : []),
@@ -21,17 +20,15 @@ export function wordedLimits(answer: LabAnswer, say: Say): readonly string[] {
     ...judgedTexts(tests, short, unjudged.length === 0, say),
     ...unjudgedTexts(unjudged, say),
     ...(bugs.length === 0 ? blindSpotTexts(tests, say) : []),
-    ...(short === null ? [] : shortTestLimits(short, say)),
-    ...notes,
   ];
 }
 
 function unreadText({ seed, way }: LabAnswer["unread"][number], say: Say): string {
-  const fact = say("Seed {0} failed, but the check was stopped before it had read why.", seed);
+  const fact = say("Seed {0} failed, and is not diagnosed yet.", seed);
   const next =
     way === "race"
-      ? say("The next check with -race begins with it.")
-      : say("The next check begins with it.");
+      ? say("If the check is stopped, the next one with -race begins with it.")
+      : say("If the check is stopped, the next one begins with it.");
   return `${fact} ${next}`;
 }
 
@@ -114,14 +111,14 @@ function judgedTexts(
   );
   const ofTester =
     runs === 1
-      ? say("The tester judged 1 run: {0}.", shares)
-      : say("The tester judged {0} runs: {1}.", runs, shares);
+      ? say("The tester checked 1 run: {0}.", shares)
+      : say("The tester checked {0} runs: {1}.", runs, shares);
   const ofCourse = judged === runs ? say("every run") : say("{0} of {1}", judged, runs);
   const read = short?.runs
     ? say("{0}, and {1} of the {2} short runs", ofCourse, short.judged, short.runs)
     : ofCourse;
   const ofRules = haveAllRulesJudged
-    ? say("The rules of Raft judged {0}.", read)
+    ? say("The rules of Raft checked {0}.", read)
     : say("The rules of Raft read {0}, with these gaps:", read);
   return [`${ofTester} ${ofRules}`];
 }
@@ -136,15 +133,15 @@ function unjudgedTexts(unjudged: LabAnswer["unjudged"], say: Say): readonly stri
     const where = runs === 1 ? say("1 run") : say("{0} runs", runs);
     const head =
       rules.length === 0
-        ? say("Perhaps not fully judged: {0}.", where)
-        : say("Not judged in {0}: {1}.", where, rulesText(rules, say));
+        ? say("Perhaps not fully checked: {0}.", where)
+        : say("Not checked in {0}: {1}.", where, rulesText(rules, say));
     return [head, text, ...(advice === undefined ? [] : [advice])].join(" ");
   });
   const others = [...new Set(sorted.slice(mostReasons).flatMap(({ rules }) => rules))];
   if (others.length === 0) return texts;
   return [
     ...texts,
-    say("Not judged in some runs, for other reasons: {0}.", rulesText(others, say)),
+    say("Not checked in some runs, for other reasons: {0}.", rulesText(others, say)),
   ];
 }
 

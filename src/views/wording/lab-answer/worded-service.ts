@@ -1,6 +1,6 @@
 import { unreachable } from "../../../raft/index.ts";
 import type { ServiceDiagnosis } from "../../../rules/index.ts";
-import { serviceOfBug, type PastBug } from "../../../rules/lab-check/index.ts";
+import { serviceOfBug, type BugExample } from "../../../rules/lab-check/index.ts";
 import { serviceHeading, symptomTexts } from "../diagnosis-words.ts";
 import type { Say } from "../say.ts";
 
@@ -16,7 +16,7 @@ export interface WordedService {
   } | null;
 }
 
-export function wordedService(bug: PastBug, say: Say): WordedService {
+export function wordedService(bug: BugExample, say: Say): WordedService {
   const service = serviceOfBug(bug);
   if (service === undefined) return { whose: "", calls: null };
   const { diagnosis } = bug.failure;

@@ -24,13 +24,13 @@ export function wordedShortTest(short: ShortAnswer, say: Say): WordedShortTest {
 
 function rowTexts(short: ShortAnswer, say: Say): readonly string[] {
   const { misfit, runs, judged, failed, broken, scope } = short;
-  if (misfit !== "") return [say("do not fit your lab")];
+  if (misfit !== "") return [say("cannot run")];
   if (runs === 0)
     return [
       scope.mayRun ? say("no result yet") : say("wait until your nodes elect a leader and agree"),
     ];
   return [
-    failed > 0 ? say("harm in {0} of {1} runs", failed, runs) : say("no harm in {0} runs", runs),
+    failed > 0 ? say("{0} of {1} runs failed", failed, runs) : say("no failure in {0} runs", runs),
     ...(broken > 0 ? [say("a broken rule in {0} of {1} that were read", broken, judged)] : []),
     ...(scope.hasSnapshots
       ? []
@@ -38,25 +38,34 @@ function rowTexts(short: ShortAnswer, say: Say): readonly string[] {
   ];
 }
 
-/** What the short test could not do, and its hint. */
-export function shortTestLimits(
-  { misfit, runs, stalls, stalledSeed }: ShortAnswer,
+/** What the short tests could not do, and their hint. */
+export function shortTestWarnings(
+  { misfit, runs, stalls, stalledSeed, inconclusive }: ShortAnswer,
   say: Say,
 ): readonly string[] {
   if (misfit !== "")
     return [
-      say(
-        "Raft Lab's short test does not fit your lab, so it says nothing about your Raft: {0}.",
-        misfit,
-      ),
+      say("Raft Lab's short tests cannot run, so they say nothing about your Raft: {0}.", misfit),
     ];
-  if (stalledSeed === null) return [];
-  return [
-    say(
-      "A hint: in {0} of {1} short runs, not all nodes had applied a new command long after the last fault. One such seed is {2}.",
-      stalls,
-      runs,
-      stalledSeed,
-    ),
-  ];
+  const warnings: string[] = [];
+  if (stalledSeed !== null) {
+    warnings.push(
+      say(
+        "A hint: in {0} of {1} short runs, not all nodes had applied a new command long after the last fault. One such seed is {2}.",
+        stalls,
+        runs,
+        stalledSeed,
+      ),
+    );
+  }
+  if (inconclusive !== null) {
+    warnings.push(
+      say(
+        "Some short runs have no result, such as seed {0}: {1}.",
+        inconclusive.seed,
+        inconclusive.why,
+      ),
+    );
+  }
+  return warnings;
 }

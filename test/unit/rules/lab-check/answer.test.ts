@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Cause } from "../../../../src/rules/index.ts";
 import {
   labAnswerOf,
-  bugsToFollow,
+  failuresToReplay,
   isLabSound,
   partOf,
   type EndedRun,
@@ -33,16 +33,16 @@ test("a part is the end of a test's name", () => {
   assert.deepEqual(["TestBasicAgree3B", "TestMine"].map(partOf), ["3B", ""]);
 });
 
-test("one sentence says which parts hold, which fail, which are not written, and how many bugs there are", () => {
+test("one sentence says whether a bug was found, which parts pass, which fail, and which are not written", () => {
   const runs = [...passing(a, 3), ...passing(b, 3), failing(c, unsaved), failing(c2, cutLog)];
   const unwritten = [{ part: "3D", function: "Snapshot" }];
   const { sentence, parts } = worded(checkOf(tests, runs, { unwritten }));
-  assert.equal(sentence, "3A and 3B hold. 3C fails. 3D is not written yet. Two different bugs.");
+  assert.equal(sentence, "A bug was found. 3A and 3B pass. 3C fails. 3D is not written yet.");
   assert.deepEqual(
     parts.map(({ text }) => text),
     [
-      "holds: 3 runs passed",
-      "holds: 3 runs passed",
+      "passes: 3 runs passed",
+      "passes: 3 runs passed",
       "fails 2 of 2 tests",
       "not written yet: Snapshot does nothing",
     ],
@@ -79,12 +79,12 @@ test("failures with the same cause in the same function are one bug, with its te
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 14);
   const short = failing(d, moved, { seconds: 2, seed: "9-k3f9-D3D" });
   const { sentence, bugs } = worded(checked([failing(c, unsaved), ...passing(c, 8), short]));
-  assert.equal(sentence, "3A and 3B hold. 3C fails sometimes. 3D fails. One bug.");
+  assert.equal(sentence, "A bug was found. 3A and 3B pass. 3C fails sometimes. 3D fails.");
   assert.deepEqual(
     bugs.map(({ heading, often }) => [heading, often]),
     [
       [
-        "Bug 1 fails 3C and 3D",
+        "Fails 3C and 3D",
         "In 2 of 10 runs of TestC3C and TestD3D. Shortest seed: 9-k3f9-D3D (2.0\u00A0s).",
       ],
     ],
@@ -108,8 +108,8 @@ test("bugs that fail a test come first, the earliest part before later ones, and
 test("a failure under harsh faults is doubtful apart, and its part holds", () => {
   const check = checked([...passing(b, 5), failing(b, cutLog, { way: "harsh" })]);
   const { sentence, parts } = worded(check);
-  assert.equal(sentence, "3A, 3B, 3C and 3D hold. One hidden bug.");
-  assert.equal(parts[1]?.text, "holds: 5 runs passed; unsafe in 1 of 1 harsh seeds");
+  assert.equal(sentence, "A bug was found. 3A, 3B, 3C and 3D pass.");
+  assert.equal(parts[1]?.text, "passes: 5 runs passed; unsafe in 1 of 1 harsh seeds");
   assert(!isLabSound(labAnswerOf(check)));
 });
 
@@ -124,30 +124,23 @@ test("a run that only the tester has judged says nothing about a hidden bug", ()
   const unread = passing(b, 40).map((run) => ({ ...run, isJudged: false }));
   const check = checked([failing(b, cutLog, { isRefused: false }), ...passing(b, 1), ...unread]);
   assert.match(worded(check).parts[1]?.tests[0]?.text ?? "", /42 seeds, .* 1 of 2 that were read/);
-  const { absent } = labAnswerOf(checked(unread, { before: bugsToFollow(check) }));
-  assert.equal(absent[0]?.fate, "unsure");
+  const { verdicts } = labAnswerOf(checked(unread, failuresToReplay(check)));
+  assert.equal(verdicts[0]?.kind, "unsure");
 });
 
-test("a failure without a proved cause is listed, but is not counted as a further bug", () => {
-  const { sentence, bugs } = worded(
-    checked([failing(b, cutLog), failing(c, stall), failing(d, null)]),
-  );
-  assert.match(sentence, /At least one bug\.$/);
+test("a failure with only a hint, or without a cause, comes after those with a certain cause", () => {
+  const { bugs } = worded(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
   assert.deepEqual(
     bugs.map(({ heading, doubt }) => `${heading}. ${doubt}`),
-    [
-      "Bug 1 fails 3B. ",
-      "Another failure in 3C. This is only a hint. The runs do not show whether this is a further bug.",
-      "Another failure in 3D. The cause is not known. The runs do not show whether this is a further bug.",
-    ],
+    ["Fails 3D. ", "Fails 3B. Its cause is only a hint.", "Fails 3C. The cause is not known."],
   );
 });
 
-test("one rule at two guessed places may be one bug, and without a place it is", () => {
-  const sentenceWith = (other: Cause) =>
-    worded(checked([failing(c, unsaved), failing(c2, other)])).sentence;
-  assert.match(sentenceWith(causeIn("persist", "vote-is-saved")), /At least one bug/);
-  assert.match(sentenceWith({ ...unsaved, places: [] }), / One bug\.$/);
+test("one rule in two functions has two rows, and without a place it joins the other", () => {
+  const rowsWith = (other: Cause) =>
+    worded(checked([failing(c, unsaved), failing(c2, other)])).bugs.length;
+  assert.equal(rowsWith(causeIn("persist", "vote-is-saved")), 2);
+  assert.equal(rowsWith({ ...unsaved, places: [] }), 1);
 });
 
 test("a hang is one bug if one run shows its line, and another only its function", () => {
@@ -156,37 +149,32 @@ test("a hang is one bug if one run shows its line, and another only its function
     return causeIn("Start", "no-deadlock", { places: [place] });
   };
   const runs = [failing(c, at("function", 1)), failing(c2, at("exact", 5))];
-  assert.match(worded(checked(runs)).sentence, / One bug\.$/);
+  assert.equal(worded(checked(runs)).bugs.length, 1);
 });
 
-test("a hang whose stack leads to the function of another bug may be that bug", () => {
-  const own = causeIn("apply", "no-deadlock");
-  const hang = { ...own, places: [...own.places, ...cutLog.places] };
-  assert.match(worded(checked([failing(b, cutLog), failing(c, own)])).sentence, /Two different/);
-  assert.match(worded(checked([failing(b, cutLog), failing(c, hang)])).sentence, /At least one/);
-});
-
-test("neither a panic nor a hint tells two bugs apart, even in an earlier part", () => {
-  for (const effect of [stall, causeIn("apply", "no-panic")]) {
-    assert.match(
-      worded(checked([failing(b, effect), failing(d, cutLog)])).sentence,
-      /At least one/,
+test("two failures may have one fix, so no sentence counts the bugs", () => {
+  const hang = causeIn("apply", "no-deadlock");
+  const others = [
+    hang,
+    { ...hang, places: [...hang.places, ...cutLog.places] },
+    stall,
+    unsaved,
+    causeIn("apply", "no-panic"),
+    causeIn("elect", "election-safety"),
+  ];
+  for (const other of others) {
+    const { sentence, bugs } = worded(checked([failing(c, cutLog), failing(c2, other)]));
+    assert.equal(sentence, "A bug was found. 3A, 3B and 3D pass. 3C fails.");
+    assert.deepEqual(
+      bugs.map(({ heading }) => heading),
+      ["Fails 3C", "Fails 3C"],
     );
   }
 });
 
-test("two rules may have one fix if one call breaks both, or if one shows only with the other", () => {
-  const ofVote = (cause: Cause) => ({ ...cause, method: "RequestVote" });
-  const ofOneCall = [
-    failing(b, ofVote(causeIn("follow", "one-vote-per-term"))),
-    failing(c, ofVote(unsaved)),
-  ];
-  assert.match(worded(checked(ofOneCall)).sentence, /At least one/);
-  const { bugs } = worded(checked([failing(c, cutLog, { earlier: unsaved })]));
-  assert.deepEqual(
-    bugs.map(({ heading }) => heading),
-    ["Bug 1 fails 3C", "Another finding in 3C"],
-  );
+test("an earlier hint is shown with the failure of its run", () => {
+  const [bug] = worded(checked([failing(c, cutLog, { earlier: stall })])).bugs;
+  assert.match(bug?.earlier ?? "", /^An earlier hint: next-index-finds-match in send\./);
 });
 
 test("a panic belongs to its origin, also in a shorter run that does not show the origin", () => {
@@ -196,15 +184,7 @@ test("a panic belongs to its origin, also in a shorter run that does not show th
   );
   assert.deepEqual(
     bugs.map(({ heading, fact }) => [heading, fact]),
-    [["Bug 1 fails 3B and 3C", `${cutLog.text}.`]],
-  );
-});
-
-test("two leaders are the effect of a mistake, and no second bug for sure", () => {
-  const effect = causeIn("elect", "election-safety");
-  assert.match(
-    worded(checked([failing(c, unsaved), failing(c2, effect)])).sentence,
-    /At least one/,
+    [["Fails 3B and 3C", `${cutLog.text}.`]],
   );
 });
 
@@ -239,9 +219,9 @@ test("a doubtful failure in a few seeds accuses nobody, but in most seeds or in 
 
 test("an excused failure stays in its row, and is not counted as passed", () => {
   const runs = [failing(b, null, { isDoubtful: true }), ...passing(b, 4)];
-  assert.equal(worded(checked(runs)).sentence, "3A, 3C and 3D hold. 3B is not decided yet.");
+  assert.equal(worded(checked(runs)).sentence, "3A, 3C and 3D pass. 3B is not decided yet.");
   const { parts, limits } = worded(checked([...runs, ...passing(b, 1, "real")]));
-  assert.equal(parts[1]?.text, "holds: 5 runs passed; 1 failed seed is excused");
+  assert.equal(parts[1]?.text, "passes: 5 runs passed; 1 failed seed is excused");
   assert.match(limits[0] ?? "", /passed it in real time/);
 });
 
@@ -249,7 +229,7 @@ test("a part that breaks a rule does not pass while a test is too long to end, a
   const { sentence, parts, last } = worded(
     checkOf([c, c2], [failing(c, unsaved, { isRefused: false })]),
   );
-  assert.equal(sentence, "3C breaks a rule. One hidden bug.");
+  assert.equal(sentence, "A bug was found. 3C breaks a rule.");
   assert.equal(parts[0]?.text, "breaks a rule in 1 of 2 tests; 1 test has no result");
   assert.equal(last, "TestFigure3C has no result yet. Run more seeds, or run it in real time.");
   const [failed] = worded(checkOf([c, c2], [failing(c, unsaved)])).parts;
@@ -262,29 +242,56 @@ const old = checked([
   ...passing(c, 9),
 ]);
 
-test("after an edit, a bug is gone, remains or is new", () => {
+test("after an edit, a bug no longer fails, still fails, or is new", () => {
   const moved = causeIn("RequestVote", "vote-is-saved", {}, 99);
   const runs = [failing(c, moved), failing(d, causeIn("Snapshot", "save-keeps-snapshot"))];
-  const { bugs, absent } = worded(checked(runs, { before: bugsToFollow(old) }));
+  const { bugs, verdicts } = worded(checked(runs, failuresToReplay(old)));
   assert.deepEqual(
     bugs.map(({ age }) => age),
-    ["remains", "new"],
+    ["still fails", "new"],
   );
-  assert.deepEqual(absent, [
-    { isGone: true, label: "Gone", fact: "late-request-keeps-log in AppendEntries." },
-  ]);
+  assert.deepEqual(
+    verdicts.map(({ text, fact }) => [text, fact]),
+    [
+      [
+        "No longer fails in 30 runs; before, it failed in 3 of 3.",
+        "late-request-keeps-log in AppendEntries.",
+      ],
+      ["Still fails.", "vote-is-saved in RequestVote."],
+    ],
+  );
 });
 
 test("a rare bug is gone only after enough runs, and is followed through the next edit until then", () => {
-  const after = (runs: readonly EndedRun[]) => checked(runs, { before: bugsToFollow(old) });
-  const fates = (check: LabCheck) => labAnswerOf(check).absent.map(({ fate }) => fate);
-  assert.deepEqual(fates(after(passing(c, 20))), ["gone", "unsure"]);
-  assert.deepEqual(fates(after(passing(c, 40))), ["gone", "gone"]);
-  assert.equal(bugsToFollow(after(passing(c, 20))).length, 1);
+  const after = (runs: readonly EndedRun[]) => checked(runs, failuresToReplay(old));
+  const fates = (check: LabCheck) => labAnswerOf(check).verdicts.map(({ kind }) => kind);
+  assert.deepEqual(fates(after(passing(c, 20))), ["noLongerFails", "unsure"]);
+  assert.deepEqual(fates(after(passing(c, 40))), ["noLongerFails", "noLongerFails"]);
+  assert.equal(failuresToReplay(after(passing(c, 20))).before?.length, 1);
 });
 
 test("a bug is not gone while another one ends its tests first", () => {
   const runs = [1, 2, 3, 4].map(() => failing(b, causeIn("Start", "no-panic")));
-  const { absent } = labAnswerOf(checked(runs, { before: bugsToFollow(old) }));
-  assert.equal(absent[0]?.fate, "unsure");
+  const { verdicts } = labAnswerOf(checked(runs, failuresToReplay(old)));
+  assert.equal(verdicts[0]?.kind, "failsInAnotherWay");
+});
+
+test("the same rule in the same function, but for another reason, does not still fail", () => {
+  const because = (cause: string) => ({ ...unsaved, parts: { fact: "it commits", cause } });
+  const before = failuresToReplay(checked([failing(b, because("node 1 counts itself twice"))]));
+  const after = (cause: string) => {
+    const { verdicts, bugs } = labAnswerOf(
+      checked([failing(b, because(cause)), ...passing(b, 30)], before),
+    );
+    return [verdicts[0]?.kind, bugs[0]?.isNew];
+  };
+  assert.deepEqual(after("node 2 counts itself twice"), ["stillFails", false]);
+  assert.deepEqual(after("matchIndex is too high"), ["failsInAnotherWay", true]);
+});
+
+test("a failure without a cause does not still fail because another test fails without one", () => {
+  const before = failuresToReplay(checked([failing(b, null)]));
+  const after = (name: string) =>
+    labAnswerOf(checked([failing(name, null)], before)).verdicts[0]?.kind;
+  assert.deepEqual([after(b), after(c)], ["stillFails", "noLongerFails"]);
 });

@@ -85,7 +85,7 @@ test("a row counts the passed runs, the excused ones, and the tests that have no
 test("the runs add up", () => {
   always(({ runs, answer, worded }) => {
     const [, total = "0", shares = ""] =
-      /tester judged (\d+) runs?: ([^.]*)/.exec(worded.limits.join(" ")) ?? [];
+      /tester checked (\d+) runs?: ([^.]*)/.exec(worded.limits.join(" ")) ?? [];
     const sum = [...shares.matchAll(/\d+/g)].reduce((all, [share]) => all + Number(share), 0);
     assert.deepEqual([Number(total), sum], [runs.length, runs.length]);
     const passed = runs.filter(({ way, failure }) => way !== "harsh" && failure === null);
@@ -99,7 +99,7 @@ test("each rule that could not judge is named", () => {
     const limits = worded.limits.join(" ");
     const gaps = runs.filter(({ isJudged }) => isJudged).flatMap(({ unjudged = [] }) => unjudged);
     for (const rule of gaps.flatMap(({ rules }) => rules)) assert(limits.includes(rule));
-    if (gaps.length > 0) assert.doesNotMatch(limits, /rules of Raft judged/);
+    if (gaps.length > 0) assert.doesNotMatch(limits, /rules of Raft checked/);
   });
 });
 

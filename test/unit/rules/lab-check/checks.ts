@@ -1,8 +1,13 @@
 import type { Cause, Harm, ServiceDiagnosis } from "../../../../src/rules/index.ts";
 import {
   emptyCheck,
+  emptyShortRecord,
   shortTest,
+  withoutCause,
   withRun,
+  withShortRun,
+  type Counterexample,
+  type ShortRun,
   type EndedRun,
   type LabCheck,
   type RunWay,
@@ -73,8 +78,38 @@ export function failing(test: string, cause: Cause | null, how: Failing = {}): E
   return { test, way, isJudged: true, failure };
 }
 
-/** A run of our own short test with two leaders. */
-export function harmed(cause: Cause | null): EndedRun {
-  const harm = { kind: "twoLeaders", steps: ["Node 1 crashes.", "Two lead."] } as const;
-  return failing(shortTest, cause, { way: "harsh", harm, seed: "7-k3f9-RaftLabShort-N3wR1" });
+/** A measured counterexample with two leaders, unless `kind` says otherwise. With null, it only breaks a rule. */
+export function counterexampleWith(
+  cause: Cause | null,
+  kind: Harm["kind"] | null = "twoLeaders",
+  number = 7,
+): Counterexample {
+  const seed = `${number}-k3f9-RaftLabShort-N3wR1`;
+  const harm = kind && { kind, steps: ["Node 1 crashes.", "Two lead."] };
+  const diagnosis = { ...withoutCause(shortTest, ""), cause, ...(harm && { harm }) };
+  return {
+    seed,
+    originalSeed: seed,
+    stage: "measured",
+    seconds: 1,
+    diagnosis,
+    baseline: { failed: 10, runs: 50 },
+  };
+}
+
+export function failedShortRun(...about: Parameters<typeof counterexampleWith>): ShortRun {
+  const counterexample = counterexampleWith(...about);
+  const { harm, cause } = counterexample.diagnosis;
+  const symptom = harm?.kind ?? cause?.check ?? "";
+  return {
+    kind: "failed",
+    seed: counterexample.seed,
+    isRead: harm === undefined,
+    symptom,
+    counterexample,
+  };
+}
+
+export function shortRecordOf(runs: readonly ShortRun[], lacking: readonly string[] = []) {
+  return runs.reduce(withShortRun, emptyShortRecord({ lacking, misfit: "" }));
 }

@@ -1,4 +1,4 @@
-import { l10n, ViewColumn, window, type Disposable, type WebviewPanel } from "vscode";
+import { l10n, ViewColumn, window, workspace, type Disposable, type WebviewPanel } from "vscode";
 import { openTestsOf } from "../../../../rules/lab-check/index.ts";
 import {
   decodeAnswerRequest,
@@ -24,6 +24,7 @@ export class AnswerPanel implements Disposable {
   readonly #listening: Disposable;
   #panel: WebviewPanel | undefined;
   #folder = "";
+  #closed = new AbortController();
 
   constructor(parts: Pick<Parts, "channel" | "extension">, labs: CheckedLabs, obey: Obey) {
     this.#parts = parts;
@@ -52,7 +53,11 @@ export class AnswerPanel implements Disposable {
     const { extension, channel } = this.#parts;
     [this.#panel, this.#folder] = [panel, folder];
     panel.iconPath = panelIcon(extension.extensionUri);
-    panel.onDidDispose(() => void (this.#panel = undefined));
+    this.#closed = new AbortController();
+    panel.onDidDispose(() => {
+      this.#panel = undefined;
+      this.#closed.abort();
+    });
     hearPage(panel.webview, channel, decodeAnswerRequest, async (request) => {
       const shown = this.#labs.of(this.#folder);
       if (request.kind === "ready") await this.#post();
@@ -61,13 +66,21 @@ export class AnswerPanel implements Disposable {
     showPage(panel.webview, extension.extensionUri, { name: "lab-answer", title: titleOf() });
   }
 
+  /** Replays the failures that the open editor shows, if their code has changed. Closing the editor stops that. */
+  async replay(): Promise<void> {
+    const shown = this.#labs.of(this.#folder);
+    if (this.#panel === undefined || shown === undefined || !workspace.isTrusted) return;
+    await this.#labs.replay(shown.lab, this.#closed.signal);
+  }
+
   dispose(): void {
     this.#listening.dispose();
   }
 
   async #post(): Promise<void> {
     const shown = this.#labs.of(this.#folder);
-    if (shown !== undefined) await postToPage(this.#panel, answerUpdateOf(shown));
+    if (shown !== undefined)
+      await postToPage(this.#panel, answerUpdateOf(shown, this.#labs.canReplay(shown.lab)));
   }
 }
 
@@ -75,40 +88,48 @@ function titleOf(): string {
   return l10n.t("Check My Lab");
 }
 
-function answerUpdateOf(shown: CheckedLab): AnswerUpdate {
-  const { lab, result, isOld, progress, output } = shown;
+function answerUpdateOf(shown: CheckedLab, canReplay: boolean): AnswerUpdate {
+  const { lab, result, isOld, progress, output, isReplay } = shown;
   return {
     folder: lab.uri.toString(),
     name: lab.name,
     answer: result?.worded ?? null,
     isOld,
-    status: statusOf(shown),
+    status: statusOf(shown, canReplay),
     isRunning: progress !== null,
-    output,
+    output: isReplay ? "" : output,
     buttons: buttonsOf(shown),
     labels: {
       debug: l10n.t("Debug This Moment"),
       show: l10n.t("Show on the Cluster Panel"),
       why: l10n.t("Why"),
+      before: l10n.t("Before your edit:"),
     },
   };
 }
 
-function statusOf({ result, isOld, progress, output }: CheckedLab): string {
+function statusOf(
+  { result, isOld, progress, output, isReplay }: CheckedLab,
+  canReplay: boolean,
+): string {
   if (progress !== null) return progress.charAt(0).toUpperCase() + progress.slice(1);
-  if (output !== "") {
+  if (output !== "" && isReplay && isOld)
+    return l10n.t("Your code does not build yet. The next save tries again.");
+  if (output !== "" && !isReplay) {
     return isOld
-      ? l10n.t("Go could not build the tests, so this answer is old.")
+      ? l10n.t("Go could not build the tests, so this result is old.")
       : l10n.t("Go could not build the tests.");
   }
   if (result === null) return l10n.t("Your lab is not checked yet.");
-  return isOld ? l10n.t("This answer is old: your code has changed.") : "";
+  if (isOld) return l10n.t("This result is old: your code has changed.");
+  return canReplay ? l10n.t("Each save replays the failures while this tab is open.") : "";
 }
 
 function buttonsOf({ result, isOld, progress }: CheckedLab): AnswerUpdate["buttons"] {
   if (progress !== null) return [{ action: "stop", label: l10n.t("Stop"), isPrimary: false }];
   if (result === null) return [{ action: "own", label: l10n.t("Check My Lab"), isPrimary: true }];
-  if (isOld) return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
+  if (isOld || result.answer.isReplayOnly)
+    return [{ action: "own", label: l10n.t("Check Again"), isPrimary: true }];
   const labels = { race: l10n.t("Check with -race"), real: l10n.t("Run in Real Time") };
   const more = { action: "own", label: l10n.t("Run More Seeds") } as const;
   if (openTestsOf(result.answer).length > 0) {

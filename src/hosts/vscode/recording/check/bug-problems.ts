@@ -17,7 +17,7 @@ export async function bugProblems(
   isOld: boolean,
 ): Promise<readonly BugProblem[]> {
   const problems = bugs.map(async (bug): Promise<readonly BugProblem[]> => {
-    const { key, heading, reach, harm, place, doubt } = bug;
+    const { causeKey, heading, reach, harm, place, doubt } = bug;
     const fact = harm === null ? bug.fact : `${harm.title} ${bug.fact}`;
     const own = tests.filter(({ name }) => bug.tests.includes(name));
     const ofTests = own.flatMap(({ name, item: { uri, range } }) =>
@@ -32,7 +32,7 @@ export async function bugProblems(
     const diagnostic = new Diagnostic(location.range, text, severity);
     diagnostic.source = l10n.t("Raft Lab: {0}", heading);
     diagnostic.relatedInformation = ofTests;
-    return [{ bug: key, uri: location.uri, diagnostic }];
+    return [{ bug: causeKey, uri: location.uri, diagnostic }];
   });
   return (await Promise.all(problems)).flat();
 }

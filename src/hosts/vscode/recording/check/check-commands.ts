@@ -78,7 +78,11 @@ export class CheckCommands implements Disposable {
       files.onDidCreate(read),
       files.onDidDelete(read),
       // The watcher does not see a lab outside the workspace, nor a check in the terminal.
-      workspace.onDidSaveTextDocument(({ languageId }) => languageId === "go" && read()),
+      workspace.onDidSaveTextDocument(({ languageId }) => {
+        if (languageId !== "go") return;
+        read();
+        this.#panel.replay().catch((error: unknown) => parts.channel.error(String(error)));
+      }),
       window.onDidEndTerminalShellExecution(read),
       checked.onDidChange((lab) => void this.#spread(lab)),
     ];
@@ -146,11 +150,12 @@ export class CheckCommands implements Disposable {
     const states = result.answer.parts.flatMap((part) => part.tests.map(({ state }) => state));
     const isRunning = this.#checked.isRunning(lab);
     // Each marking is a run in VS Code's list of results, so the states are marked when the check has ended.
-    const mark = JSON.stringify([result.check.digest, states, isOld]);
+    const mark = JSON.stringify([result.check.digest, states, isOld, result.answer.isReplayOnly]);
     if (isRunning || tests.length === 0 || this.#marked.get(lab.folder) === mark) return;
     this.#marked.set(lab.folder, mark);
     const { controller } = this.#tree;
     const items = tests.map(({ item }) => item);
+    if (result.answer.isReplayOnly) return controller.invalidateTestResults(items);
     const request = new TestRunRequest(items, [], undefined, false, true);
     const run = controller.createTestRun(request, l10n.t("Check My Lab"), false);
     await markVerdicts(run, tests, result);
@@ -182,11 +187,11 @@ export class CheckCommands implements Disposable {
         await window.showTextDocument(location.uri, { ...options, selection: location.range });
       return;
     }
-    const { seed, test } = bug.failure;
+    const { seed, diagnosis } = bug.failure;
     const folder = lab.uri.toString();
     const ran = await execute("raftLab.runSeedAgain", { folder, seed });
     if (request.kind === "show" || ran === undefined || "refused" in fieldsOf(ran)) return;
-    await execute("raftLab.debugMoment", { diagnosis: test, isEarlier: bug.isEarlier });
+    await execute("raftLab.debugMoment", { diagnosis: diagnosis.test, isEarlier: bug.isEarlier });
   }
 }
 

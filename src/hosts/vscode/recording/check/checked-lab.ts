@@ -14,6 +14,8 @@ export interface CheckedLab {
   readonly progress: string | null;
   /** What Go has said if the last check could not build the tests; otherwise empty. */
   readonly output: string;
+  /** Whether the last run was a replay after a save, which the user has not asked for. */
+  readonly isReplay: boolean;
 }
 
 export interface LabResult {

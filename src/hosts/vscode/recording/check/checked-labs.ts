@@ -1,6 +1,11 @@
 import { EventEmitter, l10n, type Disposable, type ExtensionContext } from "vscode";
 import { runInThread } from "../../../../platform/node/index.ts";
-import { withRun, type EndedRun } from "../../../../rules/lab-check/index.ts";
+import {
+  failuresToReplay,
+  withRun,
+  type EndedRun,
+  type LabCheck,
+} from "../../../../rules/lab-check/index.ts";
 import {
   changeKeptCheck,
   digestOfLab,
@@ -14,10 +19,13 @@ import type { StudentLab } from "../labs.ts";
 import { buildingText } from "../virtual-progress.ts";
 import { resultOfCheck, type CheckedLab, type LabResult } from "./checked-lab.ts";
 
-export type CheckRequest = Pick<CheckTask, "go" | "millis" | "only" | "way">;
+export type CheckRequest = Pick<CheckTask, "go" | "isReplayOnly" | "millis" | "only" | "way">;
 
 /** How long a stopped check may take to end. After that, its thread is terminated. */
 const patienceMillis = 5000;
+
+/** After a save, the course's tests that failed before get this long. */
+const replayMillis = 20_000;
 
 /** Runs the checks of a window's labs, and holds their answers. Every view of an answer listens here. */
 export class CheckedLabs implements Disposable {
@@ -26,6 +34,10 @@ export class CheckedLabs implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #labs = new Map<string, CheckedLab>();
   readonly #running = new Map<string, { stop: AbortController; end: Promise<unknown> }>();
+  /** The Go of each lab that the user has checked in this window. */
+  readonly #goPaths = new Map<string, string>();
+  /** The labs whose whole check has not built the tests yet. Such a check takes up a saved file by itself. */
+  readonly #starting = new Map<string, CheckRequest>();
 
   constructor(extension: ExtensionContext) {
     this.#extension = extension;
@@ -53,14 +65,32 @@ export class CheckedLabs implements Disposable {
 
   /** Runs a check. One that is running for this lab ends first. */
   async run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckEnd> {
+    this.#goPaths.set(keyOf(lab), request.go);
+    if (request.isReplayOnly !== true) this.#starting.set(keyOf(lab), request);
     while (this.isRunning(lab)) await this.stop(lab);
     const stop = new AbortController();
     const end = this.#run(lab, request, AbortSignal.any([signal, stop.signal])).finally(() => {
       this.#running.delete(keyOf(lab));
+      this.#endStart(lab, request);
       this.#change(lab, { progress: null });
     });
     this.#running.set(keyOf(lab), { stop, end: end.catch(() => {}) });
     return await end;
+  }
+
+  /** Whether a save would replay failures. No code runs before the user has started a check in this window. */
+  canReplay(lab: StudentLab): boolean {
+    const check = this.of(keyOf(lab))?.result?.check;
+    return this.#goPaths.has(keyOf(lab)) && check !== undefined && hasReplayableFailure(check);
+  }
+
+  /** Replays the failures of the last result, if the code has changed since. */
+  async replay(lab: StudentLab, signal: AbortSignal): Promise<void> {
+    const go = this.#goPaths.get(keyOf(lab));
+    if (go === undefined || !this.canReplay(lab)) return;
+    const hasChanged = (await digestOfLab(lab)) !== this.of(keyOf(lab))?.result?.check.digest;
+    if (!hasChanged || this.#starting.has(keyOf(lab))) return;
+    await this.run(lab, { go, way: "own", millis: replayMillis, isReplayOnly: true }, signal);
   }
 
   async stop(lab: StudentLab): Promise<void> {
@@ -96,14 +126,24 @@ export class CheckedLabs implements Disposable {
   }
 
   async #run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckEnd> {
-    this.#change(lab, { progress: l10n.t("Go is building the tests"), output: "" });
+    const isReplay = request.isReplayOnly === true;
+    const first = isReplay
+      ? l10n.t("Replaying the failures with your edit")
+      : l10n.t("Go is building the tests");
+    this.#change(lab, { progress: first, output: "", isReplay, ...(isReplay && { isOld: true }) });
     const hear = (news: CheckNews): void => {
       if (news.kind === "building") {
         if (news.step !== "tests") this.#change(lab, { progress: buildingText(news) });
         return;
       }
-      const progress = progressText(news.millis, news.isRealTime ? null : request.millis);
-      this.#change(lab, { progress, result: resultOfCheck(news.check), isOld: false });
+      this.#endStart(lab, request);
+      const result = resultOfCheck(news.check);
+      // The old result stays until there is a verdict, so that the page does not go blank at each save.
+      if (isReplay && result.answer.verdicts.every(({ kind }) => kind === "unsure")) return;
+      const progress = isReplay
+        ? first
+        : progressText(news.millis, news.isRealTime ? null : request.millis);
+      this.#change(lab, { progress, result, isOld: false });
     };
     const thread = threadFor("checkLane", this.#extension);
     const task: CheckTask = { ...request, folder: lab.folder, thread };
@@ -124,12 +164,25 @@ export class CheckedLabs implements Disposable {
     return end;
   }
 
+  #endStart(lab: StudentLab, request: CheckRequest): void {
+    if (this.#starting.get(keyOf(lab)) === request) this.#starting.delete(keyOf(lab));
+  }
+
   #change(lab: StudentLab, change: Partial<CheckedLab>): void {
-    const nothing = { result: null, isOld: false, progress: null, output: "" };
+    const nothing = { result: null, isOld: false, progress: null, output: "", isReplay: false };
     const changed = { ...nothing, ...this.of(keyOf(lab)), ...change, lab };
     this.#labs.set(keyOf(lab), changed);
     this.#changed.fire(changed);
   }
+}
+
+/** A failure with `-race` or in real time would take too long. */
+function hasReplayableFailure(check: LabCheck): boolean {
+  const { before, replays } = failuresToReplay(check);
+  return (
+    replays.length > 0 ||
+    (before ?? []).some(({ failure: { way } }) => way === "own" || way === "harsh")
+  );
 }
 
 function keyOf({ uri }: StudentLab): string {

@@ -7,48 +7,67 @@ import {
 } from "../../../../../src/hosts/cli/record/record-arguments.ts";
 import { runCommandLine } from "../../../../../src/hosts/cli/command-line.ts";
 import {
+  checkProgress,
   isCheckPassed,
   labAnswerJson,
   labAnswerText,
 } from "../../../../../src/hosts/cli/record/check-report.ts";
 import { ProgressLine } from "../../../../../src/hosts/cli/record/progress-line.ts";
-import { labAnswerOf } from "../../../../../src/rules/lab-check/index.ts";
-import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
+import { labAnswerOf, shortTest } from "../../../../../src/rules/lab-check/index.ts";
+import {
+  causeIn,
+  checkOf,
+  failing,
+  passing,
+  shortRecordOf,
+} from "../../../rules/lab-check/checks.ts";
 
 const [a, b] = ["TestA3A", "TestB3B"] as const;
 const cause = causeIn("AppendEntries", "conflict-is-removed", { text: "node 1 \u001B[2Jkeeps it" });
-const answer = labAnswerOf(
-  checkOf([a, b], [...passing(a, 12), failing(b, cause), ...passing(b, 1)]),
-);
+const check = checkOf([a, b], [...passing(a, 12), failing(b, cause), ...passing(b, 1)]);
+const answer = labAnswerOf(check);
 
 function terminalInto(printed: string[]) {
   const print = (text: string) => void printed.push(text);
   return { out: print, err: print, version: () => Promise.resolve(""), isErrOnScreen: true };
 }
 
-test("the text has the sentence, the parts, each bug, and the command for its seed", () => {
-  const lines = labAnswerText(answer, "my lab/raft").split("\n");
-  assert.deepEqual(lines.slice(0, 7), [
-    "3A holds. 3B fails sometimes. One bug.",
-    "",
-    "3A  holds: 12 runs passed",
-    "3B  fails its test",
-    "      TestB3B  fails in 1 of 2 seeds",
-    "",
-    "Bug 1 fails 3B",
+test("the text has each bug, and then three lines with the parts, the runs and the next command", () => {
+  const lines = labAnswerText(check, "my lab/raft").split("\n");
+  assert.equal(lines[0], "Fails 3B");
+  assert.deepEqual(lines.slice(lines.indexOf("") + 1, -2), [
+    "A bug was found. 3A passes. 3B fails sometimes.",
+    "The course's tests: 13 of 14 runs passed. --verbose has the details.",
   ]);
   assert.match(lines.at(-2) ?? "", /record .my lab\/raft. --virtual --seed 7-k3f9-B3B$/);
   assert(!lines.join("").includes("\u001B"), "a program's text stays text");
 });
 
-test("when all parts hold, the text gives the commands for -race and for real time", () => {
-  const text = labAnswerText(labAnswerOf(checkOf([a], passing(a, 1))), "raft");
-  assert.match(text, /hand in.*\n.*raft --check --race\n.*raft --check --real-time\n$/);
+test("--verbose adds the table of parts and the caveats", () => {
+  const text = labAnswerText(check, "raft", { isVerbose: true });
+  assert(
+    text.includes(
+      "3A  passes: 12 runs passed\n3B  fails its test\n      TestB3B  fails in 1 of 2 seeds\n",
+    ),
+  );
+  assert.match(text, /The tester checked 14 runs/);
+});
+
+test("the progress gives no all-clear while a failed seed is being diagnosed", () => {
+  const unread = [{ test: a, way: "harsh", seed: "7" }] as const;
+  const { status } = checkProgress(checkOf([a], passing(a, 3), { unread }), 0, {});
+  assert.match(status, /^A run has failed, and is not diagnosed yet\. 3A passes\. \(/);
+});
+
+test("when all parts pass, the text gives the command for -race, and then that for real time", () => {
+  const after = (way: "own" | "race") => labAnswerText(checkOf([a], passing(a, 1, way)), "raft");
+  assert.match(after("own"), /hand in.*raft --check --race\n$/);
+  assert.match(after("race"), /hand in.*raft --check --real-time\n$/);
 });
 
 test("the JSON has the same sentence, and the numbers behind it", () => {
-  const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labAnswerJson(answer)));
-  assert.deepEqual([sentence, isSound], ["3A holds. 3B fails sometimes. One bug.", false]);
+  const { sentence, isSound, parts, bugs } = JSON.parse(JSON.stringify(labAnswerJson(check)));
+  assert.deepEqual([sentence, isSound], ["A bug was found. 3A passes. 3B fails sometimes.", false]);
   assert.deepEqual(parts[1].tests[0].own, {
     runs: 2,
     judged: 2,
@@ -61,34 +80,49 @@ test("the JSON has the same sentence, and the numbers behind it", () => {
 });
 
 test("an answer about code that has changed says so first, and does not pass", () => {
-  const sound = labAnswerOf(checkOf([a], passing(a, 1)));
+  const sound = checkOf([a], passing(a, 1));
   const call = { isOld: true };
-  assert.deepEqual([isCheckPassed(sound, {}), isCheckPassed(sound, call)], [true, false]);
+  assert.deepEqual(
+    [{}, call].map((each) => isCheckPassed(labAnswerOf(sound), each)),
+    [true, false],
+  );
   assert.match(labAnswerText(sound, "raft", call), /^Your code has changed during the check/);
   assert.doesNotMatch(labAnswerText(sound, "raft", call), /hand in|No bug/);
   assert.match(JSON.stringify(labAnswerJson(sound, call)), /"isSound":false,"isOld":true/);
 });
 
-test("with --run, only the chosen tests decide the exit code, and the table stays whole", () => {
-  const ofA = { chosen: { pattern: "3A", tests: [a] } };
-  const ofBoth = { chosen: { pattern: "3", tests: [a, b] } };
+test("with --run, only the chosen tests decide the exit code, and the text speaks of them", () => {
+  const ofA = { chosen: [a] };
+  const ofBoth = { chosen: [a, b] };
   assert.deepEqual([isCheckPassed(answer, ofA), isCheckPassed(answer, ofBoth)], [true, false]);
-  assert.match(labAnswerText(answer, "raft", ofBoth), /3B fails.*\n--run 3: 1 of 2 tests passed/);
+  assert.match(
+    labAnswerText(check, "raft", ofA),
+    /^3A passes\. No bug was found\.\n.*12 of 12 runs.*\n$/,
+  );
+  const short = shortRecordOf([{ kind: "passed", seed: "1", isRead: false }]);
+  const partly = checkOf([a, "TestOther3A"], passing(a, 1), { short });
+  assert.match(labAnswerText(partly, "raft", ofA), /^TestA3A passes\./);
+  assert.match(
+    labAnswerText(partly, "raft", { chosen: [shortTest] }),
+    /^The short tests found no bug\.\nShort.*\n$/,
+  );
   const unsafe = checkOf([a], [...passing(a, 1), failing(a, cause, { way: "harsh" })]);
   assert(!isCheckPassed(labAnswerOf(unsafe), ofA));
 });
 
-test("a test without a result gets the commands that run it", () => {
-  const text = labAnswerText(labAnswerOf(checkOf([a, b], passing(a, 1))), "raft");
-  assert.match(text, /no result yet\..*\n.*--check --run .\^TestB3B\$.\n.* --real-time\n$/);
+test("a test without a result gets the command that runs it", () => {
+  const text = labAnswerText(checkOf([a, b], passing(a, 1)), "raft");
+  assert.match(text, /no result yet\..*in real time\. Next: .*--check --run .\^TestB3B\$.\n$/);
 });
 
 test("a bug in a key/value lab says whose it is and lists the tries, but an earlier mistake does not", () => {
   const requests = [{ text: "clerk 1's Put", steps: [{ text: "try 1 was lost" }] }];
   const service = { raft: "brokenToo", requests, notes: [] } as const;
   const run = failing(b, cause, { service, earlier: causeIn("RequestVote", "vote-is-saved") });
-  const ofService = labAnswerOf(checkOf([b], [run]));
-  const [first = "", second = ""] = labAnswerText(ofService, "kvraft").split("Bug 2");
+  const ofService = checkOf([b], [run]);
+  const [first = "", second = assert.fail("one row")] = labAnswerText(ofService, "kvraft").split(
+    "Breaks a rule",
+  );
   assert.match(first, /this is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
   assert.doesNotMatch(second, /service|clerk/);
   assert.deepEqual(JSON.parse(JSON.stringify(labAnswerJson(ofService))).bugs[0].service, service);
@@ -107,6 +141,7 @@ for (const [words, message] of [
   ["--check --run 3B(", "--run takes parts of names"],
   ["--check --minutes soon", "--minutes needs a number above 0"],
   ["--check --real-time --race", "--real-time runs each test once"],
+  ["--virtual --verbose", "--verbose needs --check"],
   ["--virtual --minutes 3", "--minutes needs --check"],
 ] as const) {
   test(`record ${words} is refused`, async () => {

@@ -50,7 +50,7 @@ test("the check of the lab stands above the package's name, in a file that has t
 test("the answer stands beside it, and says if it is old", () => {
   const result = resultOfCheck(checkOf(["TestA3A"], passing("TestA3A", 1)));
   const beside = (isOld: boolean) => lensesIn(text, folder, seeds, { result, isOld })[1]?.command;
-  assert.equal(beside(false)?.title, "3A holds. No bug was found.");
-  assert.equal(beside(true)?.title, "Before your edit: 3A holds. No bug was found.");
+  assert.equal(beside(false)?.title, "3A passes. No bug was found.");
+  assert.equal(beside(true)?.title, "Before your edit: 3A passes. No bug was found.");
   assert.deepEqual(beside(true)?.arguments, [{ folder, isShown: true }]);
 });

@@ -1,15 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import {
-  bugsToFollow,
-  shortTest,
-  withRun,
-  withShortRuns,
-  withShortTest,
-  type LabCheck,
-} from "../../../../../src/rules/lab-check/index.ts";
+import { failuresToReplay, type LabCheck } from "../../../../../src/rules/lab-check/index.ts";
 import { CheckPlan } from "../../../../../src/sources/go-tests/check/check-plan.ts";
-import { causeIn, checkOf, failing, harmed, passing } from "../../../rules/lab-check/checks.ts";
+import { causeIn, checkOf, failing, passing } from "../../../rules/lab-check/checks.ts";
 
 const [a, b, c] = ["TestA3A", "TestB3B", "TestUnreliable3C"] as const;
 const tests = [a, b, c];
@@ -46,7 +39,7 @@ test("each test runs once in the lab's order, and then most seeds go to the test
 
 test("after an edit, the seed that failed comes first, and then its test", () => {
   const old = checkOf(tests, [failing(c, cause, { seed: "7-k3f9-x" }), failing(b, cause)]);
-  const orders = ordersOf(checkOf(tests, [], { before: bugsToFollow(old) }), 3);
+  const orders = ordersOf(checkOf(tests, [], failuresToReplay(old)), 3);
   assert.deepEqual(
     orders.map(({ test: name, number }) => [name, number]),
     [
@@ -116,29 +109,19 @@ test("a test that virtual time cannot run gets no seed, not even its first one",
   );
 });
 
-test("the short test comes after the course's tests, and gets two thirds of the time", () => {
-  const orders = ordersOf(withShortTest(checkOf(tests, []), ["D"]), 303);
+test("after a save, only the tests that failed run, until their failure has a verdict", () => {
+  const past = failuresToReplay(checkOf(tests, [failing(b, cause)]));
+  const check = checkOf(tests, [], past);
+  const plan = new CheckPlan(check, tests, "own", {
+    number: 100,
+    hasHarshFaults: true,
+    isRealTime: false,
+    isReplayOnly: true,
+  });
   assert.deepEqual(
-    orders.slice(0, 4).map(({ test: name }) => name),
-    [...tests, shortTest],
+    ordersOf(check, 3, plan).map((each) => `${each.test} ${each.way} ${each.number}`),
+    [7, 100, 101].map((number) => `${b} own ${number}`),
   );
-  const short = orders.filter(({ test: name }) => name === shortTest);
-  assert.deepEqual(
-    short.filter(({ isOpening }) => isOpening),
-    short.slice(0, 1),
-  );
-  assert(short.every(({ scope }) => scope?.hasSnapshots === false));
-  assert.equal((short.length / orders.length).toFixed(1), "0.7");
-});
-
-test("a short test that does not fit gets no time", () => {
-  const unfit = withShortRuns(withShortTest(checkOf(tests, []), []), { kind: "unfit", why: "x" });
-  const harsh = ordersOf(unfit, 30).filter(({ way }) => way === "harsh");
-  assert.deepEqual(new Set(harsh.map(({ test: name }) => name)), new Set(tests));
-});
-
-test("after an edit, the short test begins with the script that did harm", () => {
-  const before = bugsToFollow(withRun(withShortTest(checkOf(tests, []), []), harmed(cause)));
-  const order = ordersOf(withShortTest(checkOf(tests, [], { before }), []), 4).at(-1);
-  assert.deepEqual([order?.test, order?.number, order?.script], [shortTest, 7, "N3wR1"]);
+  assert.equal(plan.next(checkOf(tests, passing(b, 5), past)), undefined);
+  assert.equal(plan.next(checkOf(tests, [failing(b, cause)], past)), undefined);
 });

@@ -19,8 +19,11 @@ function running(check = checkOf([name], passing(name, 5))) {
   });
   const dispatcher = new Dispatcher(shared, plan, { tests: [name], ways: ["own"] });
   const lane = dispatcher.connect();
-  const order = lane.hear({ kind: "ready" });
-  const end = (run: EndedRun) => lane.hear({ kind: "ended", run, test: name, millis: 1 });
+  const order = lane.nextOrder();
+  const end = (run: EndedRun) => {
+    lane.report({ kind: "ended", run, test: name, millis: 1 });
+    return lane.nextOrder();
+  };
   const state = () => labAnswerOf(shared.check).parts[0]?.state;
   return { shared, dispatcher, lane, order, end, state };
 }
@@ -28,44 +31,48 @@ function running(check = checkOf([name], passing(name, 5))) {
 test("when the time is over, only a lane with a failed seed goes on, and its failure counts", () => {
   const { dispatcher, lane, end, state } = running();
   const other = dispatcher.connect();
-  other.hear({ kind: "ready" });
-  lane.hear({ kind: "failed", failed });
+  other.nextOrder();
+  lane.report({ kind: "failed", failed });
   dispatcher.endTime();
   assert.deepEqual([lane.signal.aborted, other.signal.aborted], [false, true]);
   assert.equal(end(failing(name, null)), null);
   assert.equal(state(), "fails");
 });
 
-test("a failed seed of a stopped check keeps its part from holding, and the next check begins with it", () => {
+test("a failed seed keeps its part from passing at once, and the next check begins with it", () => {
   const first = running();
-  first.lane.hear({ kind: "failed", failed });
-  first.lane.close();
+  first.lane.report({ kind: "failed", failed });
   assert.equal(first.state(), "notTried");
-  const { shared, lane, order, end, state } = running(first.shared.check);
+  const { shared, order, end, state } = running(first.shared.check);
   assert.equal(order?.number, 7);
   end(failing(name, null));
-  lane.close();
   assert.deepEqual([state(), shared.check.unread], ["fails", []]);
 });
 
 test("an excused failure gets one run in real time, even after the time is over", () => {
   const { dispatcher, lane, end, state } = running();
-  lane.hear({ kind: "failed", failed });
+  lane.report({ kind: "failed", failed });
   dispatcher.endTime();
-  const order = end(failing(name, null, { isDoubtful: true }));
+  assert.equal(end(failing(name, null, { isDoubtful: true })), null);
+  const deciding = dispatcher.connect("deciding");
+  const order = deciding.nextOrder();
   assert.deepEqual([order?.way, order?.isRealTime, state()], ["real", true, "notTried"]);
-  assert.equal(dispatcher.connect().hear({ kind: "ready" }), null);
+  assert.equal(dispatcher.connect("deciding").nextOrder(), null);
   dispatcher.endTime();
-  assert(!lane.signal.aborted);
+  assert(!deciding.signal.aborted);
   assert.equal(end({ test: name, way: "real", isJudged: true, failure: null }), null);
   assert.equal(state(), "holds");
+});
+
+test("a run in real time takes no lane from the other tests", () => {
+  assert.equal(running().end(failing(name, null, { isDoubtful: true }))?.way, "own");
 });
 
 test("a seed that has run long without an end is named, but not one that has just begun", () => {
   const notesAfter = (millis: number) => {
     const { shared, dispatcher, lane } = running();
     dispatcher.endTime();
-    lane.hear({ kind: "unended", seed: failed.seed, test: name, millis });
+    lane.report({ kind: "unended", seed: failed.seed, test: name, millis });
     return shared.check.notes.join();
   };
   assert.equal(notesAfter(2000), "");

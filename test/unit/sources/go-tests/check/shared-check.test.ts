@@ -60,17 +60,17 @@ test("a check of old code does not replace that of the new code", async (context
   const { open, kept } = await labFor(context);
   const old = await open("old");
   const newer = await finish(await open("new"), onePass);
-  assert.match((await finish(old, onePass)).notes.join(), /not kept/);
+  assert.match((await finish(old, onePass)).notes.join(), /not saved/);
   assert.deepEqual(await kept(), newer);
 });
 
 test("an answer of a newer version is not replaced, and the check says so", async (context) => {
   const { open, file } = await labFor(context);
-  await writeFile(file, '{"version":3}');
+  await writeFile(file, '{"version":4}');
   const { tests, notes } = await finish(await open(), onePass);
   assert.equal(tests[0]?.runs.own, 1);
   assert.match(notes.join(), /newer Raft Lab/);
-  assert.equal(await readFile(file, "utf8"), '{"version":3}');
+  assert.equal(await readFile(file, "utf8"), '{"version":4}');
 });
 
 test("a damaged file and the lock of a killed check hold up no later one", async (context) => {
@@ -92,9 +92,42 @@ test("an answer of version 1 opens whole, but does not claim that all rules have
   const { unread, unjudged, ...rest } = await kept();
   // The reader adds the parts of each cause.
   const read = JSON.stringify(rest, (key, value: unknown) => (key === "parts" ? undefined : value));
-  assert.deepEqual(JSON.parse(read), { ...JSON.parse(text), version: 2, short: null });
+  assert.deepEqual(JSON.parse(read), {
+    ...JSON.parse(text),
+    version: 3,
+    short: null,
+    replays: [],
+    isReplayOnly: false,
+  });
   assert.deepEqual([unread, unjudged.map(({ runs }) => runs)], [[], [91]]);
   await finish(await open(rest.digest), passing("TestInitialElection2A", 1));
   const { version, tests } = JSON.parse(await readFile(file, "utf8"));
-  assert.deepEqual([version, tests[0].runs.own], [2, 38]);
+  assert.deepEqual([version, tests[0].runs.own], [3, 38]);
+});
+
+test("the short tests of version 2 become one row, which is replayed after an edit", async (context) => {
+  const { open, kept, file } = await labFor(context);
+  const released = new URL(
+    "../../../../released/6086e86/2-lab-answer/answer.json",
+    import.meta.url,
+  );
+  const old = JSON.parse(await readFile(released, "utf8"));
+  const [failure] = old.failures;
+  const before = [{ key: "", failure, isEarlier: false, tests: [failure.test], shown: 1, runs: 9 }];
+  await writeFile(file, JSON.stringify({ ...old, before }));
+  const { bugs, verdicts } = labAnswerOf(await kept());
+  assert.deepEqual(
+    bugs.map(({ shown, runs }) => [shown, runs]),
+    [[2, 24]],
+  );
+  assert.deepEqual(
+    verdicts.map((each) => [each.kind, each.before]),
+    [["stillFails", { failed: 1, runs: 9 }]],
+  );
+  await open("edited");
+  const { replays } = await kept();
+  assert.deepEqual(
+    replays.map(({ counterexample }) => counterexample.seed),
+    [failure.seed],
+  );
 });

@@ -1,0 +1,43 @@
+import type { Cause, Diagnosis } from "../diagnosis.ts";
+import { importedFinding, type SourcePlace } from "../finding.ts";
+import { isOnlyEffect, isPanic } from "../observed/index.ts";
+
+/** The cause, or the certain mistake that has led to it. */
+export function firstCauseOf({ cause, earlier }: Diagnosis): Cause | null {
+  return earlier?.isOrigin === true && !earlier.isHint ? earlier : cause;
+}
+
+/** 0 for a certain mistake, and 2 for no cause. A panic is mostly the effect of a mistake in another function. */
+export function vaguenessOf(cause: Cause | null): number {
+  if (cause === null) return 2;
+  const finding = importedFinding(cause, null, []);
+  return Number(cause.isHint || isOnlyEffect(finding) || isPanic(finding));
+}
+
+/** Names a cause and its place, without the number of a line, which the next edit would change. */
+export function bugKeyOf(code: string, [place]: readonly SourcePlace[]): string {
+  if (place === undefined) return code;
+  // One function may panic in two lines, for two reasons.
+  const isOfStack = place.precision === "exact" && place.did === undefined;
+  return [code, place.function, ...(isOfStack ? [place.code] : [])].join("\n");
+}
+
+export function causeKeyOf(cause: Cause | null): string {
+  return cause === null ? "unknown" : bugKeyOf(cause.check, cause.places);
+}
+
+/** Whether two runs, perhaps of different code, break the same rule in the same place for the same reason. */
+export function isSameCause(one: Cause | null, other: Cause | null): boolean {
+  // The numbers of nodes, terms and entries differ from run to run.
+  const reasonOf = (cause: Cause | null) => cause?.parts?.cause?.replaceAll(/\d+/g, "");
+  return causeKeyOf(one) === causeKeyOf(other) && reasonOf(one) === reasonOf(other);
+}
+
+/** Whether a replay has failed as its counterexample did. */
+export function isSameFailure(before: Diagnosis, now: Diagnosis): boolean {
+  const cause = firstCauseOf(before);
+  // One certain mistake may end in several kinds of violation.
+  if (vaguenessOf(cause) === 0)
+    return [now.cause, now.earlier ?? null].some((each) => isSameCause(cause, each));
+  return before.harm?.kind === now.harm?.kind && isSameCause(cause, now.cause);
+}

@@ -1,0 +1,181 @@
+import { sleep } from "../../../platform/index.ts";
+import { runInThread, type Thread } from "../../../platform/node/index.ts";
+import type { Millis } from "../../../raft/index.ts";
+import type { LabCheck } from "../../../rules/lab-check/index.ts";
+import { digestOfLab } from "../debugging/lab-digest.ts";
+import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
+import { drawnNumber } from "../search/search-seeds.ts";
+import { checkLaneJob, type CheckBench, type LaneNews } from "./check-lane.ts";
+import type { CheckOrder, CheckPlan } from "./check-plan.ts";
+import type { Dispatcher, LaneLine } from "./dispatcher.ts";
+import type { SharedCheck } from "./shared-check.ts";
+import { shortRunner } from "./short-runner.ts";
+import { ShortTests } from "./short-tests.ts";
+
+interface CheckConfig {
+  readonly bench: CheckBench;
+  readonly shared: SharedCheck;
+  readonly plan: CheckPlan;
+  readonly dispatcher: Dispatcher;
+  /** With `replay`, the short tests look for no new failures. */
+  readonly shortTests: "none" | "replay" | "search";
+  readonly millis: Millis;
+  readonly thread: Thread | undefined;
+  readonly signal: AbortSignal;
+  readonly onProgress: (check: LabCheck, millis: Millis) => void;
+}
+
+const progressMillis = 500;
+
+/** As in a search, a stopped lane must end its test before the thread of the whole check is terminated. */
+const stopTimeoutMillis = 3000;
+
+/** The short tests find most bugs within this time, so the course's tests wait for it. */
+const headStartMillis: Millis = 5000;
+
+/** For each second of the course's tests, the short tests get this many. Each test needs its first result soon. */
+const shortShare = { inFirstRound: 0.5, later: 2 };
+
+/**
+ * Runs a check after its build: first the replays, then the short tests, and then the course's tests beside them.
+ * A lane stands for one core. The short tests have little to read, so they need no worker thread.
+ */
+export class CheckRun {
+  readonly #config: CheckConfig;
+  readonly #begin = performance.now();
+  readonly #over = new AbortController();
+  readonly #late = new AbortController();
+  readonly #signal: AbortSignal;
+  readonly #short: ShortTests | undefined;
+  readonly #lanes: number;
+  readonly #errors: unknown[] = [];
+  #shortBudget: Millis;
+  #deciding = Promise.resolve();
+
+  constructor(config: CheckConfig) {
+    const { bench, shared, shortTests, millis } = config;
+    const { program } = bench;
+    const signal = AbortSignal.any([config.signal, this.#over.signal]);
+    this.#config = config;
+    this.#signal = signal;
+    this.#lanes = program === null ? realTimeLaneCount() : laneCount();
+    this.#shortBudget = this.#lanes * Math.min(headStartMillis, millis / 4);
+    if (program === null || shortTests === "none") return;
+    const runner = shortRunner({ ...bench, program }, signal, () => this.#over.abort());
+    const onNews = () => this.#showProgress();
+    this.#short = new ShortTests({ shared, runner, signal, onNews, firstNumber: drawnNumber() });
+  }
+
+  /** `isOld` if the code has changed, which ends the check. */
+  async run(): Promise<{ readonly check: LabCheck; readonly isOld: boolean }> {
+    const watching = this.#guard(this.#watch());
+    await this.#guard(this.#short?.replay(this.#lanes));
+    this.#decideInRealTime();
+    await Promise.all(Array.from({ length: this.#lanes }, () => this.#guard(this.#runLane())));
+    await this.#deciding;
+    const wasEdited = this.#over.signal.aborted;
+    this.#over.abort();
+    await watching;
+    const check = await this.#config.shared.close();
+    if (this.#errors.length > 0) throw this.#errors[0];
+    return { check, isOld: wasEdited || (await this.#hasChanged()) };
+  }
+
+  /** An error ends all lanes, and is thrown when the check is saved. */
+  async #guard(work: Promise<void> | undefined): Promise<void> {
+    try {
+      await work;
+    } catch (error) {
+      this.#errors.push(error);
+      this.#over.abort();
+    }
+  }
+
+  async #watch(): Promise<void> {
+    const { bench, shared, dispatcher, millis } = this.#config;
+    while (!this.#signal.aborted) {
+      this.#showProgress();
+      await sleep(progressMillis, this.#signal);
+      await shared.keep();
+      if (bench.program !== null && performance.now() - this.#begin >= millis) {
+        this.#late.abort();
+        dispatcher.endTime();
+      }
+      if (await this.#hasChanged()) this.#over.abort();
+    }
+  }
+
+  #showProgress(): void {
+    this.#config.onProgress(this.#config.shared.check, performance.now() - this.#begin);
+  }
+
+  async #hasChanged(): Promise<boolean> {
+    const { lab, digest } = this.#config.bench;
+    return (await digestOfLab(lab)) !== digest;
+  }
+
+  async #runLane(): Promise<void> {
+    const { dispatcher, plan } = this.#config;
+    await this.#runOrders(dispatcher.connect(), async (spent) => {
+      this.#decideInRealTime();
+      this.#shortBudget +=
+        spent * (plan.isInFirstRound ? shortShare.inFirstRound : shortShare.later);
+      await this.#runShortTests(() => this.#shortBudget > 0);
+    });
+    await this.#runShortTests(() => true);
+  }
+
+  #decideInRealTime(): void {
+    const decide = () => this.#guard(this.#runOrders(this.#config.dispatcher.connect("deciding")));
+    this.#deciding = this.#deciding.then(decide);
+  }
+
+  /** A failure is explained even after the time is over. */
+  async #runShortTests(hasTime: () => boolean): Promise<void> {
+    const short = this.#short;
+    if (short === undefined || this.#signal.aborted) return;
+    const signal = AbortSignal.any([this.#signal, this.#late.signal]);
+    await short.explain();
+    while (
+      this.#config.shortTests === "search" &&
+      !signal.aborted &&
+      short.maySearch &&
+      hasTime()
+    ) {
+      const begin = performance.now();
+      await short.search(signal);
+      await short.explain();
+      this.#shortBudget -= performance.now() - begin;
+    }
+  }
+
+  /** Runs tests of the course in a worker that starts with the first one. `beforeOrder` gets the last run's time. */
+  async #runOrders(line: LaneLine, beforeOrder?: (spent: Millis) => Promise<void>): Promise<void> {
+    const { bench, thread } = this.#config;
+    const signal = AbortSignal.any([this.#signal, line.signal]);
+    const nextOrder = async (spent: Millis) => {
+      await this.#guard(beforeOrder?.(spent));
+      return signal.aborted ? null : line.nextOrder();
+    };
+    const first = await nextOrder(0);
+    if (first === null) return;
+    let send = (_order: CheckOrder | null): void => {};
+    let sending = Promise.resolve();
+    const hear = (news: LaneNews): void => {
+      line.report(news);
+      if (news.kind === "ready") send(first);
+      else if (news.kind === "failed") this.#showProgress();
+      else sending = this.#guard(nextOrder(news.millis).then(send));
+    };
+    const connect = (listener: typeof send) => void (send = listener);
+    try {
+      await (thread === undefined
+        ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
+        : runInThread(thread, bench, { signal, hear, connect, patienceMillis: stopTimeoutMillis }));
+    } catch (error) {
+      if (!signal.aborted) throw error;
+    } finally {
+      await sending;
+    }
+  }
+}

@@ -1,0 +1,151 @@
+import type { Millis } from "../../../raft/index.ts";
+import {
+  isSameFailure,
+  requiredPasses,
+  type Counterexample,
+  type CounterexampleReplay,
+  type FailureRate,
+  type ShortRun,
+} from "../../../rules/lab-check/index.ts";
+import { scriptText } from "../request/script.ts";
+import type { PlayedRound, Round } from "../short/play-rounds.ts";
+import { provenRunOf, roundOfSeed, shortRunOf, type ShortRunner } from "./short-runner.ts";
+
+export interface ReplayResult extends Omit<CounterexampleReplay, "counterexample"> {
+  readonly runs: readonly ShortRun[];
+}
+
+/** A counterexample that rarely fails must not hold up the others. The next check goes on with it. */
+const replayTimeoutMillis: Millis = 10_000;
+
+/** Not every run shows the same cause of one mistake. So a replay fails in another way only after this many. */
+const maxOtherFailures = 4;
+
+/** Replays a counterexample with changed code on this many cores, until it has a verdict. */
+export async function replayCounterexample(
+  replay: CounterexampleReplay,
+  runner: ShortRunner,
+  cores: number,
+): Promise<ReplayResult> {
+  const { counterexample } = replay;
+  const deadline = performance.now() + replayTimeoutMillis;
+  const runs: ShortRun[] = [];
+  const count = (kind: ShortRun["kind"]) => runs.filter((run) => run.kind === kind).length;
+  const passed = () => replay.passed + count("passed");
+  // Code that makes no progress cannot show a violation, but is not fixed.
+  const isStuck = () =>
+    count("stalled") + count("inconclusive") >= Math.max(maxOtherFailures, 2 * passed());
+  for await (const { round, brokenRule } of runsOfScripts(
+    counterexample,
+    runner,
+    cores,
+    replay.passed,
+  )) {
+    const run = await diagnosedRunOf(round, brokenRule, runner);
+    if (
+      run.kind === "failed" &&
+      run.isDiagnosed &&
+      isSameFailure(counterexample.diagnosis, run.counterexample.diagnosis)
+    ) {
+      const again = successorOf(counterexample, run.counterexample, round);
+      return {
+        failure: "same",
+        passed: passed(),
+        runs: [{ ...run, counterexample: again }, ...runs],
+      };
+    }
+    runs.push(run);
+    const isDecided =
+      passed() >= requiredPasses(replay) || count("failed") >= maxOtherFailures || isStuck();
+    if (isDecided || performance.now() > deadline) break;
+  }
+  return { failure: count("failed") > 0 || isStuck() ? "other" : null, passed: passed(), runs };
+}
+
+async function diagnosedRunOf(
+  round: PlayedRound,
+  brokenRule: string | undefined,
+  runner: ShortRunner,
+): Promise<ShortRun & { readonly isDiagnosed?: true }> {
+  const run =
+    brokenRule === undefined
+      ? await provenRunOf(round, runner)
+      : shortRunOf(round, runner.identity, brokenRule);
+  if (run.kind !== "failed") return run;
+  const found = await runner.diagnose(roundOfSeed(run.seed) ?? round);
+  if (found === undefined || found.diagnosis.harm?.kind !== run.counterexample.diagnosis.harm?.kind)
+    return run;
+  return { ...run, isDiagnosed: true, counterexample: { ...run.counterexample, ...found } };
+}
+
+/** The old rate holds until the new one is measured, and a script that was shrunk before needs no more shrinking. */
+function successorOf(old: Counterexample, next: Counterexample, { script }: Round): Counterexample {
+  const isShrunk =
+    old.stage !== "seen" && scriptText(script) === scriptText(roundOfSeed(old.seed)?.script ?? []);
+  return {
+    ...next,
+    originalSeed: old.originalSeed,
+    baseline: old.baseline,
+    stage: isShrunk ? "shrunk" : "seen",
+  };
+}
+
+/** A rate is known well enough after this many failures, runs or milliseconds. */
+const baselineLimits = { failed: 10, runs: 400, millis: 4000 };
+
+/** How often the code that has this counterexample fails under the seeds of a replay. */
+export async function measureBaseline(
+  counterexample: Counterexample,
+  symptom: string,
+  runner: ShortRunner,
+): Promise<FailureRate> {
+  const deadline = performance.now() + baselineLimits.millis;
+  let [failed, runs] = [0, 0];
+  for await (const { round, brokenRule } of runsOfScripts(counterexample, runner, 1, 0)) {
+    runs++;
+    if ((round.harm || brokenRule) === symptom) failed++;
+    if (
+      failed >= baselineLimits.failed ||
+      runs >= baselineLimits.runs ||
+      performance.now() > deadline
+    )
+      break;
+  }
+  return { failed, runs };
+}
+
+/** Few enough that a verdict never waits long for a process. */
+const roundsPerProcess = 12;
+
+/**
+ * Changed code has another schedule, so the counterexample's own seed proves little. This plays its two scripts in
+ * turn, under one seed after the other. If it has only broken a rule, the rules read each run.
+ */
+async function* runsOfScripts(
+  { seed, originalSeed, diagnosis }: Counterexample,
+  runner: ShortRunner,
+  cores: number,
+  skipped: number,
+): AsyncGenerator<{ readonly round: PlayedRound; readonly brokenRule?: string }, void> {
+  const [shrunk, original] = [roundOfSeed(seed), roundOfSeed(originalSeed)];
+  if (shrunk === undefined || original === undefined) return;
+  let next = skipped;
+  const nextRound = (): Round => ({
+    script: (next % 2 === 0 ? shrunk : original).script,
+    number: shrunk.number + next++,
+  });
+  const playBatch = () => runner.play(Array.from({ length: roundsPerProcess }, nextRound));
+  for (;;) {
+    const played = (await Promise.all(Array.from({ length: cores }, playBatch))).flat();
+    if (played.length === 0) return;
+    for (const round of played) {
+      if (diagnosis.harm !== undefined || round.harm !== "" || round.misfit !== "") {
+        yield { round };
+        continue;
+      }
+      const read = await runner.read(round);
+      if (read === undefined) return;
+      yield { round, brokenRule: read.symptom };
+    }
+  }
+}

@@ -1,0 +1,45 @@
+import { scriptStep as step, type FaultScript } from "../request/script.ts";
+import type { PlayedRound } from "../short/play-rounds.ts";
+import { sentencesOf } from "../short/story.ts";
+import type { ShortRunner } from "./short-runner.ts";
+
+const oneCommand = [step("submit", 1), step("untilAllApplied")];
+
+/** They have no fault, and one command at a time, so that no race fails them. */
+const fixedScripts = {
+  commands: [step("cluster", 3), step("untilWin"), ...oneCommand],
+  snapshots: [
+    step("cluster", 3),
+    step("snapshots", 2),
+    step("untilWin"),
+    ...oneCommand,
+    ...oneCommand,
+  ],
+} satisfies Record<string, FaultScript>;
+
+const fixedSeeds = [1, 2, 3, 4];
+
+/**
+ * Why our service cannot use this feature of a Raft; empty if it can. If the plainest use always fails, the Raft may
+ * rely on its own tester, such as on commands that are numbers. If it has a bug instead, the course's tests show it.
+ */
+export async function mismatchOf(
+  feature: keyof typeof fixedScripts,
+  runner: ShortRunner,
+): Promise<string> {
+  let why = "";
+  for (const number of fixedSeeds) {
+    const [round] = await runner.play([{ number, script: fixedScripts[feature] }]);
+    if (round === undefined || fits(round)) return "";
+    // Such a run may take seconds, so it is repeated only once.
+    if (round.misfit !== "" && round.misfit === why) break;
+    const how = round.story.end === "open" ? "The program ends." : sentencesOf(round.story).at(-1);
+    why = round.misfit || `even their plainest run always fails ("${how}")`;
+  }
+  return why;
+}
+
+/** Two leaders and a hang do not depend on the commands or snapshots that a service uses. */
+function fits({ story: { end } }: PlayedRound): boolean {
+  return end === "passed" || end === "twoLeaders" || end === "hang";
+}

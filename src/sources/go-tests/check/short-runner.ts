@@ -1,0 +1,129 @@
+import { mkdtemp } from "node:fs/promises";
+import { join } from "node:path";
+import {
+  shortTest,
+  withoutCause,
+  type Counterexample,
+  type ShortRun,
+  type UnjudgedRules,
+} from "../../../rules/lab-check/index.ts";
+import { digestOfLab } from "../debugging/lab-digest.ts";
+import { scriptIn, scriptText } from "../request/script.ts";
+import { seedIn, seedText, shortSeed, type WholeSeed } from "../request/seed.ts";
+import { seedTrier, type SeedBench } from "../search/try-seed.ts";
+import { roundPlayer, type PlayedRound, type Round } from "../short/play-rounds.ts";
+import { harmIn } from "../short/story.ts";
+import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
+import { unjudgedRulesIn } from "./ended-runs.ts";
+
+/** Runs short tests with one build of a lab. Calls may overlap. A call that was stopped returns nothing. */
+export interface ShortRunner {
+  /** As in a seed. */
+  readonly identity: string;
+  /** Plays rounds in one process, until one shows a violation. */
+  play(rounds: readonly Round[], signal?: AbortSignal): Promise<readonly PlayedRound[]>;
+  /** Lets the rules read a round. */
+  read(round: Round): Promise<ReadRound | undefined>;
+  /** Records a round that has failed, with its variables and lines. */
+  diagnose(round: Round): Promise<Pick<Counterexample, "diagnosis" | "seconds"> | undefined>;
+}
+
+interface ReadRound {
+  /** The first broken rule; empty if there is none. */
+  readonly symptom: string;
+  readonly unjudged: readonly UnjudgedRules[];
+}
+
+/** `onEdited` is called if a diagnosis finds that the code has changed. It would then name wrong lines. */
+export function shortRunner(
+  bench: CheckBench & SeedBench,
+  ofCheck: AbortSignal,
+  onEdited?: () => void,
+): ShortRunner {
+  const { identity } = bench.program;
+  const idleFolders: string[] = [];
+  let trier: ReturnType<typeof seedTrier> | undefined;
+  return {
+    identity,
+    async play(rounds, signal = ofCheck) {
+      const folder = idleFolders.pop() ?? (await mkdtemp(join(bench.folder, "rounds-")));
+      const played = await roundPlayer({ ...bench, folder }, signal)(rounds);
+      idleFolders.push(folder);
+      return played;
+    },
+    async read(round) {
+      trier ??= seedTrier(bench, ofCheck);
+      const tried = await (await trier)(seedOfRound(round, identity));
+      if (tried === undefined || tried.isRefused || !(tried.isJudged || tried.hasFailed))
+        return undefined;
+      return { symptom: tried.symptom, unjudged: unjudgedRulesIn(tried.coverage) };
+    },
+    async diagnose(round) {
+      const { failure } =
+        (await diagnoseSeed(seedOfRound(round, identity), "harsh", bench, ofCheck)) ?? {};
+      const isEdited = (await digestOfLab(bench.lab)) !== bench.digest;
+      if (isEdited) onEdited?.();
+      if (isEdited || ofCheck.aborted || !failure?.diagnosis) return undefined;
+      return { diagnosis: failure.diagnosis, seconds: failure.seconds };
+    },
+  };
+}
+
+export function seedOfRound({ number, script }: Round, identity: string): WholeSeed {
+  return { ...shortSeed(number, scriptText(script)), identity };
+}
+
+/** Undefined if the seed is not that of a short test. */
+export function roundOfSeed(seed: string): Round | undefined {
+  const { number = 0, script: text = "" } = seedIn(seed) ?? {};
+  const script = scriptIn(text);
+  return script && { number, script };
+}
+
+/** The result of a round, before any diagnosis. `brokenRule` is what the rules have found, if they have read it. */
+export function shortRunOf(round: PlayedRound, identity: string, brokenRule?: string): ShortRun {
+  const seed = seedText(seedOfRound(round, identity));
+  const run = { seed, isRead: brokenRule !== undefined };
+  if (round.misfit !== "") return { ...run, kind: "inconclusive", why: round.misfit };
+  const symptom = round.harm || brokenRule;
+  if (!symptom) return { ...run, kind: round.story.end === "stalled" ? "stalled" : "passed" };
+  const harm = harmIn(round.story, "");
+  const diagnosis = {
+    ...withoutCause(shortTest, harm?.steps.at(-1) ?? symptom),
+    ...(harm && { harm }),
+  };
+  const seconds = (round.story.lines.at(-1)?.time ?? 0) / 1000;
+  const counterexample = {
+    seed,
+    originalSeed: seed,
+    stage: "seen",
+    seconds,
+    diagnosis,
+    baseline: null,
+  } as const;
+  return { ...run, kind: "failed", symptom, counterexample };
+}
+
+/** Earlier rounds in a process may have changed the student's package variables, such as a random generator. */
+const maxReproductions = 20;
+
+/** Runs a script in processes of its own until it shows this violation again. Only then is the failure proven. */
+export async function reproduce(
+  { number, script }: Round,
+  symptom: string,
+  runner: ShortRunner,
+): Promise<PlayedRound | undefined> {
+  for (let tries = 0; tries < maxReproductions; tries++) {
+    const [again] = await runner.play([{ number: number + tries, script }]);
+    if (again === undefined || again.harm === symptom) return again;
+  }
+  return undefined;
+}
+
+/** As `shortRunOf`, but a violation counts only if it can be reproduced. */
+export async function provenRunOf(round: PlayedRound, runner: ShortRunner): Promise<ShortRun> {
+  const proven = round.harm === "" ? round : await reproduce(round, round.harm, runner);
+  const misfit =
+    "it failed, but not again when it ran alone; your code may keep something in package variables";
+  return shortRunOf(proven ?? { ...round, misfit }, runner.identity);
+}

@@ -1,0 +1,204 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cause } from "../../../../../src/rules/index.ts";
+import {
+  failuresToReplay,
+  labAnswerOf,
+  type LabAnswer,
+  type LabCheck,
+} from "../../../../../src/rules/lab-check/index.ts";
+import { SharedCheck } from "../../../../../src/sources/go-tests/check/shared-check.ts";
+import { mismatchOf } from "../../../../../src/sources/go-tests/check/short-fit.ts";
+import type { ShortRunner } from "../../../../../src/sources/go-tests/check/short-runner.ts";
+import { ShortTests } from "../../../../../src/sources/go-tests/check/short-tests.ts";
+import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
+import { plotsIn } from "../../../../../src/sources/go-tests/short/plots.ts";
+import {
+  causeIn,
+  checkOf,
+  counterexampleWith,
+  failedShortRun,
+  shortRecordOf,
+} from "../../../rules/lab-check/checks.ts";
+
+type End = "passed" | "stalled" | "outOfOrder" | "twoLeaders" | "hang";
+
+/** How a round ends in a pretended Raft. `at` is the round's position in its process. */
+type Raft = (round: Round, at: number) => End;
+
+const unsaved = causeIn("RequestVote", "vote-is-saved");
+const { signal } = new AbortController();
+
+function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): ShortRunner {
+  const violationOf = (end: End) => (end === "passed" || end === "stalled" ? null : end);
+  return {
+    identity: "k3f9",
+    play(rounds) {
+      const played: PlayedRound[] = [];
+      for (const [at, round] of rounds.slice(0, 64).entries()) {
+        const end = raft(round, at);
+        const lines = [{ kind: end, time: 0, steps: round.script.length, text: "It skips." }];
+        const story = { end, lines, faults: 0, requests: 1 };
+        played.push({ ...round, story, harm: violationOf(end) ?? "", misfit: "" });
+        if (violationOf(end) !== null) break;
+      }
+      return Promise.resolve(played);
+    },
+    read: () => Promise.resolve({ symptom: brokenRule, unjudged: [] }),
+    diagnose(round) {
+      const { diagnosis, seconds } = counterexampleWith(cause, violationOf(raft(round, 0)));
+      return Promise.resolve({ diagnosis, seconds });
+    },
+  };
+}
+
+function running(runner: ShortRunner, more: Partial<LabCheck> = {}) {
+  const shared = new SharedCheck("", checkOf([], [], { short: shortRecordOf([]), ...more }));
+  const news: LabAnswer[] = [];
+  const result = () => labAnswerOf(shared.check);
+  const tests = new ShortTests({
+    shared,
+    runner,
+    signal,
+    firstNumber: 1,
+    onNews: () => void news.push(result()),
+  });
+  return { tests, shared, news, result };
+}
+
+async function searched(runner: ShortRunner, times = 1) {
+  const check = running(runner);
+  for (let turn = 0; turn < times; turn++) {
+    await check.tests.search(signal);
+    await check.tests.explain();
+  }
+  return { ...check, ...check.result() };
+}
+
+const correct: Raft = () => "passed";
+const failsWith =
+  (step: string): Raft =>
+  ({ script }) =>
+    script.some(({ kind }) => kind === step) ? "outOfOrder" : "passed";
+
+test("without a failure, the rules read one round, and each round counts once", async () => {
+  const { short, bugs } = await searched(runnerOf(correct));
+  assert.deepEqual([short?.runs, short?.judged, bugs], [64, 1, []]);
+});
+
+test("a failure is shown before its diagnosis, and a known one is only counted", async () => {
+  const { news, bugs } = await searched(runnerOf(failsWith("partition")), 3);
+  assert.deepEqual(
+    news.map(({ bugs: [bug] }) => bug?.kind === "short" && [bug.failure.stage, bug.cause]),
+    [
+      ["seen", null],
+      ["shrunk", unsaved],
+      ["measured", unsaved],
+    ],
+  );
+  assert.deepEqual(
+    bugs.map(({ shown }) => shown),
+    [3],
+  );
+});
+
+test("a failure that needs no fault is a bug, and leaves the earlier ones alone", async () => {
+  const { tests, result } = running(runnerOf(failsWith("submit"), null), {
+    short: shortRecordOf([failedShortRun(unsaved)]),
+  });
+  await tests.search(signal);
+  await tests.explain();
+  assert.deepEqual(
+    result().bugs.map(({ failure }) => failure.diagnosis.harm?.kind),
+    ["twoLeaders", "outOfOrder"],
+  );
+  assert(tests.maySearch);
+});
+
+test("the tests do not fit only if each fixed run fails in a way that our service may cause", async () => {
+  const mismatch = (raft: Raft) => mismatchOf("commands", runnerOf(raft));
+  assert.match(await mismatch(() => "outOfOrder"), /always fails \("It skips\."\)/);
+  assert.equal(await mismatch(({ number }) => (number < 4 ? "outOfOrder" : "passed")), "");
+  assert.deepEqual([await mismatch(() => "twoLeaders"), await mismatch(() => "hang")], ["", ""]);
+  assert.equal(await mismatch(failsWith("snapshots")), "");
+  assert.notEqual(await mismatchOf("snapshots", runnerOf(failsWith("snapshots"))), "");
+});
+
+test("a failure that does not come again in a process of its own is no bug", async () => {
+  const { short, bugs } = await searched(runnerOf((_, at) => (at === 5 ? "outOfOrder" : "passed")));
+  assert.deepEqual([short?.runs, bugs], [5, []]);
+  assert.match(short?.inconclusive?.why ?? "", /not again when it ran alone/);
+});
+
+test("a failure that was reproduced stays, even if its recording gives no diagnosis", async () => {
+  const { bugs } = await searched({
+    ...runnerOf(failsWith("partition")),
+    diagnose: () => Promise.resolve(undefined),
+  });
+  assert.deepEqual(
+    bugs.map(({ cause, failure }) => [cause, failure.diagnosis.harm?.kind]),
+    [[null, "outOfOrder"]],
+  );
+});
+
+test("a broken rule stays a finding, and aimed faults try for its violation", async () => {
+  const symptoms = async (raft: Raft) => {
+    const { shared } = await searched(runnerOf(raft, unsaved, "vote-is-saved"));
+    return shared.check.short?.failures.map(({ symptom }) => symptom);
+  };
+  assert.deepEqual(await symptoms(correct), ["vote-is-saved"]);
+  assert.deepEqual(await symptoms(failsWith("untilTime")), ["vote-is-saved", "outOfOrder"]);
+});
+
+test("the first process plays each plot of the written parts, and nothing else", async () => {
+  const scripts = new Set<Round["script"]>();
+  const runner = runnerOf(({ script }) => {
+    scripts.add(script);
+    return "passed";
+  });
+  await running(runner, { short: shortRecordOf([], ["D"]) }).tests.search(signal);
+  assert.deepEqual([...scripts], plotsIn({ hasCrashes: true, hasSnapshots: false }));
+});
+
+/** The verdict on a counterexample with seed 7, which failed in 10 of 50 runs. */
+async function verdictWith(runner: ShortRunner, old = failedShortRun(unsaved)) {
+  const { tests, result } = running(
+    runner,
+    failuresToReplay(checkOf([], [], { short: shortRecordOf([old]) })),
+  );
+  await tests.replay(2);
+  return result()
+    .verdicts.map(({ kind, passed }) => `${kind} ${passed}`)
+    .join();
+}
+
+const failsAt =
+  (seed: number): Raft =>
+  ({ number }) =>
+    number === seed ? "twoLeaders" : "passed";
+
+test("a replay begins with the old seed, and goes on because an edit changes the schedule", async () => {
+  assert.equal(await verdictWith(runnerOf(failsAt(7))), "stillFails 0");
+  assert.equal(await verdictWith(runnerOf(failsAt(57))), "stillFails 50");
+  assert.equal(await verdictWith(runnerOf(correct)), "noLongerFails 60");
+});
+
+test("the same violation with another cause, or with none, fails in another way", async () => {
+  for (const cause of [causeIn("elect", "leader-has-majority"), null]) {
+    assert.equal(await verdictWith(runnerOf(() => "twoLeaders", cause)), "failsInAnotherWay 0");
+  }
+});
+
+test("code that makes no progress is not fixed", async () => {
+  assert.equal(await verdictWith(runnerOf(() => "stalled")), "failsInAnotherWay 0");
+});
+
+test("the rules read the replays of a broken rule", async () => {
+  const old = failedShortRun(unsaved, null);
+  assert.equal(await verdictWith(runnerOf(correct, unsaved, "vote-is-saved"), old), "stillFails 0");
+  assert.equal(await verdictWith(runnerOf(correct), old), "noLongerFails 60");
+  assert.equal(
+    await verdictWith({ ...runnerOf(correct), read: () => Promise.resolve(undefined) }, old),
+    "unsure 0",
+  );
+});

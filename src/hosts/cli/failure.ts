@@ -25,6 +25,9 @@ export function unreadText(path: string, error: string): string {
   return error === "ENOENT" ? `${path} does not exist` : `${path} cannot be read (${error})`;
 }
 
+/** Ends the output if a refused export or archive has left no result. */
+export const pastLimitText = "there is no result, because the input exceeds a limit";
+
 /** Ends the output if the logs have exceeded their `LineBudget`. A notice before it names the limit. */
 export const tooManyLinesText =
   "the logs do not fit into the memory. NODE_OPTIONS=--max-old-space-size=MEGABYTES gives the command more";

@@ -198,8 +198,7 @@ test("an archive under another name is not read as one log, and a password is na
   assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /n1\.log .*password/);
 });
 
-const refusal =
-  /^\S+ information unreadable This archive holds more than 10 GB of logs or more than 20,000 files/;
+const refusal = /^\S+ information unreadable This archive holds more than 20,000 files/;
 
 test("a file that says it is too large is named, and not unpacked", async (t) => {
   const files = {
@@ -211,6 +210,44 @@ test("a file that says it is too large is named, and not unpacked", async (t) =>
     assert.match(printed, /huge\.log .*This file has more than 1 GB/);
   }
   assert.match((await commandOn(t, files, "leaders", "b.tgz")).printed, wholeCluster);
+});
+
+test("an input that is refused at a limit is not said to lack elections, and the exit code is 2", async (t) => {
+  const files = {
+    "b.zip": zipOf([{ name: "huge.log", content: "" }], { saidBytes: 2_000_000_000 }),
+  };
+  for (const command of ["leaders", "check"]) {
+    for (const path of ["b.zip", "."]) {
+      const { printed, code } = await commandOn(t, files, command, path);
+      assert.match(printed, /more than 1 GB[\s\S]*exceeds a limit/);
+      assert.doesNotMatch(printed, /election/);
+      assert.equal(code, 2);
+    }
+  }
+});
+
+test("an archive with too many bytes is refused before its logs are read", async (t) => {
+  const content = Buffer.alloc(600_000, "0000\n");
+  const large = [
+    { name: "a.log", content },
+    { name: "b.log.gz", content: gzipSync(content) },
+  ];
+  for (const [name, pack] of Object.entries(packers)) {
+    const folder = await folderWith(t, { [name]: pack(large) });
+    let bytesRead = 0;
+    const goesOn = async (_found: unknown, bytes: number) => {
+      bytesRead += bytes;
+      return true;
+    };
+    const { notices } = await archiveLogs(join(folder, name), [], { goesOn }, 1_000_000);
+    assert.deepEqual(notices, [{ name: "", notice: { kind: "archive", why: "large" } }]);
+    assert.ok(bytesRead < 100_000, `${name}: ${bytesRead}`);
+  }
+});
+
+test("a name that is longer than any path is damage", async (t) => {
+  const files = { "b.zip": zipOf([{ name: "a".repeat(5_000), content: "" }]) };
+  assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /archive is damaged/);
 });
 
 test("a file that is no log does not count towards the limit", async (t) => {
@@ -226,7 +263,9 @@ longTest("an archive with too many files is refused", async (t) => {
   const many = Array.from({ length: 20_001 }, (_, at) => ({ name: `${at}.go`, content: "" }));
   const files = { "a.zip": zipOf(many), "a.tgz": tgzOf(many) };
   for (const name of Object.keys(files)) {
-    assert.match((await commandOn(t, files, "leaders", name)).printed, refusal);
+    const { printed, code } = await commandOn(t, files, "leaders", name);
+    assert.match(printed, refusal);
+    assert.equal(code, 2);
   }
 });
 

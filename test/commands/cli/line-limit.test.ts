@@ -72,3 +72,25 @@ longTest(
     }
   },
 );
+
+const padding = "x".repeat(900_000);
+const letters = (at: number) => at.toString(2).replaceAll("0", "y").replaceAll("1", "z");
+
+/** Each function writes one part of a file, of which only a few bytes are needed later. */
+const paddedParts: Readonly<Record<string, (at: number) => string>> = {
+  "unknown-lines.log": (at) => `the ${letters(at)} candidate ${padding}\n`,
+  "names.log": (at) => `${rows[1]?.line.replace("10.4.0.1", `10.400.400.${at}`)} a=${padding}\n`,
+  "labels.json": (at) =>
+    `${JSON.stringify({ ...rows[0], labels: { pod: at === 0 ? "a" : at + padding } })}\n`,
+  "between-rows.json": (at) => `${at === 0 ? "[" : ""}${JSON.stringify(rows[0])},"${padding}",`,
+};
+
+longTest("the unused text of long lines and rows does not fill the heap", async (t) => {
+  for (const [name, partAt] of Object.entries(paddedParts)) {
+    const text = Array.from({ length: 80 }, (_, at) => partAt(at)).join("");
+    const cwd = await folderWith(t, { [name]: text });
+    const command = ["--max-old-space-size=64", "--max-semi-space-size=1", main, "leaders", name];
+    const { status, stderr } = spawnSync(process.execPath, command, { cwd, encoding: "utf8" });
+    assert.ok(status === 0 || status === 3, `${name}: ${stderr}`);
+  }
+});

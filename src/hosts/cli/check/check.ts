@@ -6,13 +6,14 @@ import {
   findInFolders,
   findNamed,
   folderWithFiles,
+  isPastLimit,
   LineBudget,
   standardInput,
   oneLine,
 } from "../../../sources/files/node/index.ts";
 import type { ClusterAccount } from "../../../sources/logs/index.ts";
 import { exampleNames } from "../../../sources/text/index.ts";
-import { fail, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { foldersFrom, labFoldersBelow } from "../folders.ts";
 import { isJsonFormat, onlyPath, subcommand } from "../subcommand.ts";
 import type { Terminal } from "../terminal.ts";
@@ -41,9 +42,9 @@ Node files are recognised by name, also as "127.0.0.1_8000 (1).log":
   ${exampleNames.join(", ")}
 
 The exit code is 0 if no finding is an error, and 1 if one is. It is 2 if the
-command is wrong, a path does not exist, a folder cannot be read, or the logs do
-not fit into the memory. It is 3 if there is no node file, and no log with a
-line of a node that check understands.
+command is wrong, a path does not exist, a folder cannot be read, or the input
+is too large. It is 3 if there is no node file, and no log with a line of a
+node that check understands.
 `;
 
 const checksHelp = `Usage: raft-lab checks FOLDER
@@ -140,10 +141,13 @@ async function checkNamed(
   }
   if (failures.length > 0) return fail(terminal, ...failures);
   const budget = new LineBudget();
-  const found = checkFound(await findNamed(paths, { budget }), dirname(paths[0] ?? "."));
+  const named = await findNamed(paths, { budget });
+  const found = checkFound(named, dirname(paths[0] ?? "."));
   const checked = { ...found, accounts: form === "json" ? [] : found.accountsIn("") };
   print(checked, "", form, terminal);
   if (budget.isExceeded) return fail(terminal, tooManyLinesText);
+  const isRefused = named.notices.some(({ notice }) => isPastLimit(notice));
+  if (isRefused && checked.files === 0) return fail(terminal, pastLimitText);
   return exitCodeOf(checked, [], terminal);
 }
 
@@ -178,7 +182,9 @@ async function checkFolders(
   const causes: (readonly PrintedFinding[])[] = [];
   const accounts: (readonly ClusterAccount[])[] = [];
   let [files, logs] = [0, noLogsRead];
+  let isRefused = false;
   for await (const found of all) {
+    isRefused ||= found.notices.some(({ notice }) => isPastLimit(notice));
     const checked = checkFound(found);
     files += checked.files;
     causes.push(checked.causes.map((each) => moved(each, found.below)));
@@ -190,6 +196,7 @@ async function checkFolders(
   }
   for (const each of unreadable) failed(each.folder, each.error);
   if (budget.isExceeded) failures.push(tooManyLinesText);
+  else if (isRefused && files === 0) failures.push(pastLimitText);
   const judged = {
     ...logs,
     accounts: accounts.flat(),

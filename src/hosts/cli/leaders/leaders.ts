@@ -14,9 +14,11 @@ import {
   findInArchives,
   findInFolders,
   findNamed,
+  isPastLimit,
   LineBudget,
   standardInput,
   oneLine,
+  type FileNotice,
   type FoundFiles,
   type SkippedFile,
 } from "../../../sources/files/node/index.ts";
@@ -28,7 +30,7 @@ import { leadersJson } from "./leaders-json.ts";
 import { readingText, withLogsRead, type LogsRead } from "../check/reading-text.ts";
 import { findingsText } from "../check/check-report.ts";
 import type { Terminal } from "../terminal.ts";
-import { fail, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
+import { fail, pastLimitText, tooManyLinesText, unreadText, UsageError } from "../failure.ts";
 import { isJsonFormat, subcommand } from "../subcommand.ts";
 
 const help = `Usage: raft-lab leaders FILE_OR_FOLDER… [--all] [--format text|json]
@@ -47,8 +49,8 @@ standard input:
   --all          print every row; without it, long series of rows, runs and groups are folded
   --format FORM  text or json; with json, the remarks on what was read go to stderr
 
-The exit code is 0 on success, 2 if the command is wrong, nothing can be read or the logs do
-not fit into the memory, and 3 if no log mentions an election.
+The exit code is 0 on success, 2 if the command is wrong, nothing can be read or the input is
+too large, and 3 if no election is found.
 `;
 
 export const leadersSubcommand = subcommand({
@@ -72,6 +74,7 @@ async function leaders(
   const gathered: Gathered = {
     groups: [],
     remarks: new Set(),
+    notices: [],
     skipped: [],
     documents: [],
     archives: new Set(),
@@ -113,6 +116,8 @@ async function leaders(
     }
     return 0;
   }
+  terminal.err(remarks);
+  if (gathered.notices.some(isPastLimit)) return fail(terminal, pastLimitText);
   const place = paths.length === 1 ? oneLine(first) : "these files";
   const unread = groups.flat().find((log) => log.unread !== null)?.unread;
   const why = unread == null ? "" : ` Raft Lab does not read the logs of ${unread}.`;
@@ -121,9 +126,10 @@ async function leaders(
     documents.length === 0
       ? ""
       : ` A Markdown file is read only if you name it. Not read: ${listed(documents, 4)}.`;
-  terminal.err(
-    `${remarks}raft-lab: no log in ${place} mentions an election that Raft Lab understands.${why}${advice}\n`,
-  );
+  const result = gathered.notices.some(({ kind }) => kind !== "empty" && kind !== "utf16")
+    ? `no election was found in ${place}, but lines may be missing, for the reasons above.`
+    : `no log in ${place} mentions an election that Raft Lab understands.`;
+  terminal.err(`raft-lab: ${result}${why}${advice}\n`);
   return 3;
 }
 
@@ -133,6 +139,7 @@ interface Gathered {
   readonly groups: (readonly LabLog[])[];
   /** Lines about files that were not read whole, and about mistakes in `raft-lines.json`. */
   readonly remarks: Set<string>;
+  readonly notices: FileNotice[];
   readonly skipped: SkippedFile[];
   readonly documents: string[];
   /** The named archives are read together, because each may hold one node. */
@@ -181,6 +188,7 @@ function taken(
   for (const finding of readingFindings(found, linesFolder)) {
     gathered.remarks.add(findingsText([finding], folder));
   }
+  for (const { notice } of found.notices) gathered.notices.push(notice);
   for (const { file, missed } of found.skipped)
     gathered.skipped.push({ file: join(folder, file), missed });
   for (const file of found.documents) gathered.documents.push(join(folder, file));

@@ -7,11 +7,12 @@ import { errorName } from "../../../cluster/index.ts";
 import type { LineForm } from "../../logs/index.ts";
 import { isArchive, isNamedAsLog, isPassedOver, mayBeLog } from "../../text/index.ts";
 import { mayHoldLogs } from "./exports/export-form.ts";
+import { inputLimits } from "./input-limits.ts";
 import { openFlags, type LeftOut } from "./lab-files.ts";
 import { piecesOf, readPieces, smallPieceBytes } from "./lab-log-file.ts";
 import type { ReadLimits } from "./lab-log-file.ts";
 import type { FileNotice, ReadLog } from "./notice.ts";
-import { peeked } from "./peeked.ts";
+import { peeked, type Peeked } from "./peeked.ts";
 import { tarMembers } from "./tar-members.ts";
 import { zipMembers, type ArchiveMember } from "./zip-members.ts";
 
@@ -22,12 +23,6 @@ export interface ArchiveLogs {
   readonly notices: LeftOut[];
 }
 
-// These limits keep a small archive from taking for ever. The notices and docs/logs.md name them, too.
-const mostMembers = 20_000;
-const mostBytesOfMember = 1_000_000_000;
-/** Only the files that are read as logs count. */
-const mostBytesRead = 10_000_000_000;
-
 interface ArchiveOptions extends ReadLimits {
   readonly signal?: AbortSignal | undefined;
 }
@@ -37,17 +32,23 @@ export async function archiveLogs(
   path: string,
   forms: readonly LineForm[],
   options: ArchiveOptions = {},
-  mostBytes = mostBytesRead,
+  maxBytes: number = inputLimits.maxArchiveBytes,
 ): Promise<ArchiveLogs> {
-  const reading = new ArchiveReading(forms, options, mostBytes);
-  const count = (members = 1) => reading.countMembers(members);
-  const members = /\.zip$/i.test(path) ? eachInZip(path, count) : eachInTar(path, count, options);
+  let measured: Promise<FileNotice | null> | undefined;
+  const reading = new ArchiveReading(forms, options, async (bytesRead) => {
+    if (bytesRead > maxBytes) return tooManyBytes;
+    // Measuring unpacks a tar a second time, so it waits until the logs turn out to be large.
+    if (bytesRead > maxBytes / 200) measured ??= measuredExcess(path, maxBytes, options);
+    return measured ?? null;
+  });
   try {
-    for await (const member of members) {
+    for await (const member of membersOf(path, smallPieceBytes, options)) {
       await reading.take(member);
-      if (reading.isTooLarge || options.budget?.isExceeded === true) break;
+      if (reading.excess !== null) return refused(reading.excess);
+      if (options.budget?.isExceeded === true) break;
     }
   } catch (error) {
+    if (error instanceof TooManyMembers) return refused({ kind: "manyMembers" });
     const isOfSystem = error instanceof Error && "syscall" in error;
     reading.tell(
       "",
@@ -59,6 +60,87 @@ export async function archiveLogs(
   return reading.result();
 }
 
+class TooManyMembers extends Error {}
+
+const tooManyBytes: FileNotice = { kind: "archive", why: "large" };
+
+function refused(notice: FileNotice): ArchiveLogs {
+  return { logs: new Map(), notices: [{ name: "", notice }] };
+}
+
+/** Large pieces are unpacked faster. That work is done outside the main thread. */
+const largePieceBytes = 1024 * 1024;
+
+/** Adds up the sizes of the logs without reading their lines, which would take minutes. */
+async function measuredExcess(
+  path: string,
+  maxBytes: number,
+  options: ArchiveOptions,
+): Promise<FileNotice | null> {
+  let bytes = 0;
+  try {
+    for await (const member of membersOf(path, largePieceBytes, options)) {
+      const use = useOf(member);
+      const log = use.kind === "log" ? await openedLog(member, use.path, largePieceBytes) : null;
+      if (log === null) continue;
+      if (isGzipped(member.name)) {
+        for await (const piece of log.all) {
+          options.signal?.throwIfAborted();
+          bytes += piece.length;
+          if (bytes > maxBytes) break;
+        }
+      } else bytes += member.bytes;
+      await log.close();
+      if (bytes > maxBytes) return tooManyBytes;
+    }
+  } catch (error) {
+    // The reading meets any other error, too, and reports it after the logs before it.
+    if (error instanceof TooManyMembers) return { kind: "manyMembers" };
+  }
+  return null;
+}
+
+type MemberUse =
+  | { readonly kind: "log" | "otherFile" | "ignored"; readonly path: string }
+  | { readonly kind: "notice"; readonly path: string; readonly notice: FileNotice };
+
+/** Decides by a member's name and size whether it may be read as a log. */
+function useOf({ name, path, bytes, obstacle }: ArchiveMember): MemberUse {
+  const unread = (notice: FileNotice): MemberUse => ({ kind: "notice", path: path ?? "", notice });
+  if (path === undefined) return unread({ kind: "leadsOut", member: name });
+  const base = posix.basename(path);
+  // macOS stores the attributes of each file under such a name.
+  if (base.startsWith("._")) return { kind: "ignored", path };
+  if (path.split("/").some(isPassedOver)) return { kind: "otherFile", path };
+  if (isArchive(base)) return unread({ kind: "archive", why: "nested" });
+  if (!mayBeLog(base) || (obstacle === "link" && !isNamedAsLog(base)))
+    return { kind: "otherFile", path };
+  if (obstacle !== null) return unread({ kind: "archive", why: obstacle });
+  if (/\.(?:bz2|xz|zst)$/i.test(base)) return unread({ kind: "packed" });
+  if (bytes > inputLimits.maxArchivedLogBytes)
+    return unread({ kind: "archive", why: "largeMember" });
+  return { kind: "log", path };
+}
+
+/** Null if the first bytes show that the member is no log. */
+async function openedLog(
+  { pieces }: ArchiveMember,
+  path: string,
+  pieceBytes: number,
+): Promise<Peeked | null> {
+  const log = await peeked(isGzipped(path) ? unpacked(pieces(), pieceBytes) : pieces());
+  if (await mayHoldLogs(posix.basename(path), log.start)) return log;
+  await log.close();
+  return null;
+}
+
+function isGzipped(name: string): boolean {
+  return /\.gz$/i.test(name);
+}
+
+/** Names the limit that the archive exceeds, as far as that is known after this many bytes of logs. */
+type ExcessAt = (bytesRead: number) => Promise<FileNotice | null>;
+
 /** Reads each member of one archive, or notes why it does not. */
 class ArchiveReading {
   readonly #logs = new Map<string, ReadLog | null>();
@@ -66,54 +148,32 @@ class ArchiveReading {
   readonly #otherFiles: string[] = [];
   readonly #forms: readonly LineForm[];
   readonly #limits: ReadLimits;
-  #bytesLeft: number;
-  #membersLeft = mostMembers;
+  readonly #excessAt: ExcessAt;
+  #bytesRead = 0;
+  excess: FileNotice | null = null;
 
-  constructor(forms: readonly LineForm[], limits: ReadLimits, mostBytes: number) {
+  constructor(forms: readonly LineForm[], limits: ReadLimits, excessAt: ExcessAt) {
     this.#forms = forms;
     this.#limits = limits;
-    this.#bytesLeft = mostBytes;
-  }
-
-  get isTooLarge(): boolean {
-    return this.#bytesLeft < 0 || this.#membersLeft < 0;
-  }
-
-  countMembers(members: number): void {
-    this.#membersLeft -= members;
-    if (this.isTooLarge) throw new RangeError("The archive has too many files.");
+    this.#excessAt = excessAt;
   }
 
   tell(name: string, notice: FileNotice): void {
     this.#notices.push({ name, notice });
   }
 
-  async take({ name, path, bytes, obstacle, pieces }: ArchiveMember): Promise<void> {
-    if (path === undefined) return this.tell("", { kind: "leadsOut", member: name });
-    const base = posix.basename(path);
-    // macOS stores the attributes of each file under such a name.
-    if (base.startsWith("._")) return;
-    if (path.split("/").some(isPassedOver)) return this.#passOver(path);
-    if (isArchive(base)) return this.tell(path, { kind: "archive", why: "nested" });
-    if (!mayBeLog(base) || (obstacle === "link" && !isNamedAsLog(base)))
-      return this.#passOver(path);
-    if (obstacle !== null) return this.tell(path, { kind: "archive", why: obstacle });
-    if (/\.(?:bz2|xz|zst)$/i.test(base)) return this.tell(path, { kind: "packed" });
-    if (bytes > mostBytesOfMember) return this.tell(path, { kind: "archive", why: "largeMember" });
-    const { start, all, close } = await peeked(/\.gz$/i.test(base) ? unpacked(pieces()) : pieces());
-    if (await mayHoldLogs(base, start)) {
-      this.#logs.set(path, await readPieces(this.#counted(all), path, this.#forms, this.#limits));
-    } else this.#passOver(path);
-    await close();
+  async take(member: ArchiveMember): Promise<void> {
+    const use = useOf(member);
+    const { path } = use;
+    if (use.kind === "ignored") return;
+    if (use.kind === "notice") return this.tell(path, use.notice);
+    const log = use.kind === "log" ? await openedLog(member, path, smallPieceBytes) : null;
+    if (log === null) return this.#passOver(path);
+    this.#logs.set(path, await readPieces(this.#counted(log.all), path, this.#forms, this.#limits));
+    await log.close();
   }
 
   result(): ArchiveLogs {
-    if (this.isTooLarge) {
-      return {
-        logs: new Map(),
-        notices: [{ name: "", notice: { kind: "archive", why: "large" } }],
-      };
-    }
     if (this.#otherFiles.length > 0)
       this.tell("", { kind: "otherFiles", members: this.#otherFiles });
     return { logs: this.#logs, notices: this.#notices };
@@ -125,11 +185,27 @@ class ArchiveReading {
 
   async *#counted(pieces: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
     for await (const piece of pieces) {
-      this.#bytesLeft -= piece.length;
-      if (this.isTooLarge) return;
+      this.#bytesRead += piece.length;
+      this.excess = await this.#excessAt(this.#bytesRead);
+      if (this.excess !== null) return;
       yield piece;
     }
   }
+}
+
+function membersOf(
+  path: string,
+  pieceBytes: number,
+  options: ArchiveOptions,
+): AsyncGenerator<ArchiveMember> {
+  let members = 0;
+  const count = (more = 1) => {
+    members += more;
+    if (members > inputLimits.maxArchiveFiles) throw new TooManyMembers();
+  };
+  return /\.zip$/i.test(path)
+    ? eachInZip(path, count)
+    : eachInTar(path, count, pieceBytes, options);
 }
 
 async function* eachInZip(
@@ -148,10 +224,11 @@ async function* eachInZip(
 async function* eachInTar(
   path: string,
   count: () => void,
+  pieceBytes: number,
   { signal }: ArchiveOptions,
 ): AsyncGenerator<ArchiveMember> {
   const file = await retryRead(path, () => open(path, openFlags));
-  const pieces = piecesOf(file, smallPieceBytes);
+  const pieces = piecesOf(file, pieceBytes);
   // It takes long to get past a large file, even if that file is not read.
   const next = () => {
     signal?.throwIfAborted();
@@ -166,14 +243,17 @@ async function* eachInTar(
 }
 
 /** A rotated log in an archive is compressed once more. */
-async function* unpacked(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+async function* unpacked(
+  packed: AsyncIterable<Uint8Array>,
+  chunkSize: number,
+): AsyncGenerator<Uint8Array> {
   async function* copies() {
     for await (const piece of packed) yield Buffer.from(piece);
   }
   let ended = (): void => {};
   const end = new Promise<void>((resolve) => (ended = resolve));
   try {
-    for await (const piece of pipeline(copies(), createGunzip(), () => ended())) {
+    for await (const piece of pipeline(copies(), createGunzip({ chunkSize }), () => ended())) {
       if (piece instanceof Uint8Array) yield piece;
     }
   } finally {

@@ -16,8 +16,11 @@ export function pathInArchive(bytes: Uint8Array, isUtf8: boolean): string | unde
  * that can be read as UTF-8 is read as UTF-8. Other names are in the code page of the machine that made the
  * zip, usually 437 or 850. We use 850 for both: it has all letters of 437 at the same places, and more
  * letters where 437 has characters for drawing lines.
+ *
+ * @throws if the name is longer than a path on Linux. Thousands of such names would fill the memory.
  */
 export function decodedName(bytes: Uint8Array, isUtf8: boolean): string {
+  if (bytes.length > maxPathBytes) throw new RangeError("A name in the archive is too long.");
   try {
     return new TextDecoder("utf-8", { fatal: !isUtf8, ignoreBOM: true }).decode(bytes);
   } catch {
@@ -26,6 +29,8 @@ export function decodedName(bytes: Uint8Array, isUtf8: boolean): string {
     ).join("");
   }
 }
+
+const maxPathBytes = 4096;
 
 const codePage850 =
   "ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜø£Ø×ƒ" +

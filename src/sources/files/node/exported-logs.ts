@@ -1,12 +1,12 @@
 import { grouped } from "../../../platform/index.ts";
 import { noLineCounts, type PlacedStatement } from "../../logs/index.ts";
 import type { ExportedLog } from "./exports/held-rows.ts";
-import type { FileNotice, ReadLog } from "./notice.ts";
+import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
 
 /** Gives the lines of a node's log the numbers that they have in the export. */
 export function placedInExport(
   { document, notice }: ReadLog,
-  { writer, lacksLabel, rows }: ExportedLog,
+  { writer, lacksLabel, unknownLabels, rows }: ExportedLog,
 ): ReadLog {
   const lineOf = (line: number) => rows[line]?.line ?? line;
   const moved = <Placed extends { readonly line: number }>(each: Placed) => ({
@@ -46,7 +46,7 @@ export function placedInExport(
       },
     },
     notice: areMixed
-      ? { kind: "export", why: "unlabelled" }
+      ? { kind: "unlabelled", names: lacksLabel ? [] : unknownLabels }
       : notice && "line" in notice
         ? moved(notice)
         : notice,
@@ -85,6 +85,6 @@ export function wholeExport(read: readonly ReadLog[], notice: FileNotice | null)
         holes,
       })),
     },
-    notice: notice && ofPart ? { kind: "several", notices: [notice, ofPart] } : (notice ?? ofPart),
+    notice: joinedNotices([notice, ofPart]),
   };
 }

@@ -487,6 +487,9 @@ const refusals: ReadonlySet<FileNotice["kind"]> = new Set([
   "export",
   "largeExport",
   "unknownColumns",
+  "missingText",
+  "unlabelled",
+  "openQuote",
   "looseLines",
   "several",
 ]);

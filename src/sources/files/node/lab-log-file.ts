@@ -20,14 +20,16 @@ import {
 import { bytesLookedAt, reportFormOf } from "../../text/index.ts";
 import { withJoinedParts } from "../documents/joined-parts.ts";
 import { placedInExport, wholeExport } from "./exported-logs.ts";
-import { exportFormOf } from "./exports/export-form.ts";
-import type { ReadRows } from "./exports/export-row.ts";
+import { exportFormOf, type RowsForm } from "./exports/export-form.ts";
+import { ExportQuery } from "./exports/export-query.ts";
+import { ExportSize } from "./exports/export-size.ts";
 import { HeldRows } from "./exports/held-rows.ts";
 import { gunzipped } from "./gunzipped.ts";
+import { inputLimits } from "./input-limits.ts";
 import { openFlags } from "./lab-files.ts";
 import { LineBudget } from "./line-budget.ts";
 import { LogDecoder } from "./log-decoder.ts";
-import type { FileNotice, ReadLog } from "./notice.ts";
+import { joinedNotices, type FileNotice, type ReadLog } from "./notice.ts";
 import { peeked } from "./peeked.ts";
 import { SharedTexts } from "./shared-texts.ts";
 import { WordSearch } from "./word-search.ts";
@@ -35,8 +37,8 @@ import { WordSearch } from "./word-search.ts";
 /** The file is read in pieces of this size. Larger ones stay in memory long after they were read. */
 const pieceBytes = 256 * 1024;
 
-/** No line about Raft is longer. Longer ones are dropped, so that they do not fill the memory. */
-const longestLine = 1024 * 1024;
+/** A slice of a line keeps the whole line in memory. So the statement of a longer line is copied. */
+const maxSlicedLength = 500;
 
 /** A hint quotes the line that it has guessed. The text of this many guesses is kept, unless it is too long. */
 const [mostQuotes, longestQuote] = [20_000, 500];
@@ -54,7 +56,9 @@ export async function readLabLog(
   limits: ReadLimits = {},
 ): Promise<ReadLog | null> {
   const size = limits.goesOn === undefined ? pieceBytes : smallPieceBytes;
-  return withFile(path, (file) => readPieces(piecesOf(file, size), basename(path), forms, limits));
+  return withFile(path, (file) =>
+    readPieces(piecesOf(file, size), basename(path), forms, limits, piecesOf(file)),
+  );
 }
 
 export interface ReadLimits {
@@ -100,18 +104,26 @@ export interface ReadSoFar {
   readonly unread: string | null;
 }
 
-/** Reads a log that comes in pieces, such as the output of another program. */
+/**
+ * Reads a log that comes in pieces, such as the output of another program. `preview` has the same bytes, if they can
+ * be read twice. Then an export that is too large is refused before it is parsed.
+ */
 export async function readPieces(
   pieces: AsyncIterable<Uint8Array>,
   name: string,
   forms: readonly LineForm[],
   given: ReadLimits = {},
+  preview?: AsyncIterable<Uint8Array>,
 ): Promise<ReadLog | null> {
   const limits = withBudget(given);
   const { start, all, close } = await peeked(pieces);
   const text = new LogDecoder().decode(start).slice(0, 4 * bytesLookedAt);
   const form = whyNoLog(text) ?? (await exportFormOf(name, start));
-  if (form?.kind === "rows") return readExport(all, form.read, name, forms, limits);
+  if (form?.kind === "rows") {
+    const excess = preview === undefined ? null : await excessIn(preview, form, limits);
+    if (excess === null) return readExport({ form, start: text, pieces: all }, name, forms, limits);
+    return close().then(() => unreadLog(name, forms, excess));
+  }
   if (form !== null) return close().then(() => unreadLog(name, forms, form));
   const read = await readText(all, name, forms, limits);
   return read && { ...read, document: withJoinedParts(read.document) };
@@ -139,30 +151,68 @@ function whyNoLog(start: string): FileNotice | null {
   return isArchive ? { kind: "archive", why: "unnamed" } : null;
 }
 
-/** A row that waits to be sorted takes less than a tenth of the heap that a line about Raft takes. */
-const rowsForLine = 10;
-const nothingYet: ReadSoFar = { statements: [], unread: null };
+async function isStopped({ goesOn }: ReadLimits): Promise<boolean> {
+  return (await goesOn?.({ statements: [], unread: null }, 0)) === false;
+}
+
+function maxRowsOf({ budget }: Budgeted): number {
+  return inputLimits.rowsPerRaftLine * budget.limit;
+}
+
+async function excessIn(
+  pieces: AsyncIterable<Uint8Array>,
+  form: RowsForm,
+  limits: Budgeted,
+): Promise<FileNotice | null> {
+  const size = new ExportSize(form, maxRowsOf(limits));
+  try {
+    for await (const piece of pieces) {
+      size.add(piece);
+      if (size.excess !== null || (await isStopped(limits))) break;
+    }
+  } catch {
+    // The reading meets the same damage, and reports it.
+  }
+  return size.excess;
+}
+
+interface ExportInput {
+  readonly form: RowsForm;
+  /** The first lines, which `pieces` has, too. */
+  readonly start: string;
+  readonly pieces: AsyncIterable<Uint8Array>;
+}
 
 /** Reads the lines of each node in an export as if they were a file of their own. */
 async function readExport(
-  pieces: AsyncIterable<Uint8Array>,
-  readRows: ReadRows,
+  { form, start, pieces }: ExportInput,
   name: string,
   forms: readonly LineForm[],
   limits: Budgeted,
 ): Promise<ReadLog | null> {
-  const held = new HeldRows(rowsForLine * limits.budget.limit);
-  const isStopped = async () => (await limits.goesOn?.(nothingYet, 0)) === false;
+  const held = new HeldRows(maxRowsOf(limits));
+  const size = new ExportSize(form, maxRowsOf(limits));
+  const query = new ExportQuery();
   async function* texts(): AsyncGenerator<string> {
     const decoder = new LogDecoder();
     for await (const bytes of pieces) {
+      size.add(bytes);
       yield decoder.decodeText(bytes);
-      if (held.excess !== null || (await isStopped())) return;
+      if ((size.excess ?? held.excess) !== null || (await isStopped(limits))) return;
     }
   }
-  const notice = await readRows(texts(), (row) => held.add(row)).catch(damageOf);
-  if (held.excess !== null) return unreadLog(name, forms, held.excess);
-  if (await isStopped()) return null;
+  const damage = await form
+    .read(
+      texts(),
+      (row) => held.add(row),
+      (response) => query.readResponse(response),
+    )
+    .catch(damageOf);
+  const excess = size.excess ?? held.excess;
+  if (excess !== null) return unreadLog(name, forms, excess);
+  if (await isStopped(limits)) return null;
+  query.readTitle(start.split("\n", held.firstLine).join("\n"));
+  const notice = joinedNotices([damage, held.notice, ...query.notices(held.count)]);
   const parts: ReadLog[] = [];
   for await (const log of held.logs()) {
     const read = await readText(log.pieces, name, forms, limits);
@@ -196,7 +246,7 @@ async function readText(
       if (end > done) reading.take(text, done, end);
       const kept = end <= charactersAround ? 0 : text.indexOf("\n", end - charactersAround) + 1;
       [rest, done] = [text.slice(kept), end - kept];
-      if (rest.length - done > longestLine) {
+      if (rest.length - done > inputLimits.maxLineBytes) {
         longLines.add(reading.lineNumber);
         [rest, done] = ["", 0];
       }
@@ -353,7 +403,8 @@ class Reading implements ReadSoFar {
       const newline = text.indexOf("\n", main);
       const { length } =
         from === main && newline === to ? decoded : decodedLine(text, main, newline);
-      const placed = { line: this.#line, length, statement: this.#texts.of(statement) };
+      const own = decoded.length > maxSlicedLength ? structuredClone(statement) : statement;
+      const placed = { line: this.#line, length, statement: this.#texts.of(own) };
       this.#kept.add(placed);
       this.#holes.add(placed, () => this.#textUpTo(text, done, main));
       // The answer quotes the wins, also those that come late in a long log.

@@ -5,7 +5,7 @@ export class LineBudget {
   readonly limit: number;
   #kept = 0;
 
-  constructor(limit = linesThatFit(getHeapStatistics().heap_size_limit)) {
+  constructor(limit = linesThatFit(getHeapStatistics().heap_size_limit, process.versions.v8)) {
     this.limit = limit;
   }
 
@@ -20,12 +20,17 @@ export class LineBudget {
 
 /** A line takes most if each one begins a leadership: about 1,700 bytes. The garbage collector needs the rest. */
 const bytesForLine = 2_500;
-/** The heap's size includes our code and the space for new objects, which has 200 MB in Node 24. */
-const reservedBytes = 230_000_000;
+/** Our code takes this much of the heap. */
+const reservedBytes = 30_000_000;
 /** The user reads the limit, so it is a round number. */
 const step = 10_000;
 
-function linesThatFit(heapBytes: number): number {
-  const lines = (heapBytes - reservedBytes) / bytesForLine;
+/**
+ * The heap's size includes the space for new objects, which holds no line for long. It has 48 MB in Node 20 and 22,
+ * and 192 MB in Node 24, whose V8 has version 13.
+ */
+export function linesThatFit(heapBytes: number, v8Version: string): number {
+  const newSpaceBytes = (Number.parseInt(v8Version, 10) < 13 ? 48 : 192) * 1024 * 1024;
+  const lines = (heapBytes - newSpaceBytes - reservedBytes) / bytesForLine;
   return Math.max(1, Math.floor(lines / step)) * step;
 }

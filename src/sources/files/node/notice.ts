@@ -2,6 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import type { LabLog } from "../../logs/index.ts";
 import { listed, shownText } from "../../text/index.ts";
+import { byteLimitText, inputLimits } from "./input-limits.ts";
 import { oneLine } from "./texts.ts";
 
 /** The reason why a file of a lab is not read, or a remark about how it is stored. */
@@ -25,6 +26,8 @@ export type FileNotice =
   | { readonly kind: "packed" }
   /** The file is an archive or lies in one, and was not read, or only in part. */
   | { readonly kind: "archive"; readonly why: keyof typeof aboutArchives }
+  /** The archive has too many files, and was not read. */
+  | { readonly kind: "manyMembers" }
   /** This member of the archive has an absolute path, or one with `..`. */
   | { readonly kind: "leadsOut"; readonly member: string }
   /** By their names or their first bytes, these members of the archive are no logs. */
@@ -34,10 +37,28 @@ export type FileNotice =
   | {
       readonly kind: "largeExport";
       readonly limit: number;
-      readonly of: "rows" | "streams" | "GB of text";
+      readonly of: "rows" | "streams" | "bytes";
     }
   /** The file is a table with lines of a log, and none of these names says which column has them. */
   | { readonly kind: "unknownColumns"; readonly names: readonly string[] }
+  /** No row of the export has a text. `names` are its columns. */
+  | {
+      readonly kind: "missingText";
+      readonly names: readonly string[];
+      readonly emptyColumn: string | null;
+    }
+  /** The export mixes nodes, and no known label tells them apart. `names` are its unknown labels. */
+  | { readonly kind: "unlabelled"; readonly names: readonly string[] }
+  /** The export has fewer rows than its query has matched. */
+  | { readonly kind: "missingRows"; readonly rows: number; readonly matched: number }
+  /** The export has as many rows as its query allows, or as queries allow by default. */
+  | { readonly kind: "queryLimit"; readonly rows: number; readonly isStated: boolean }
+  /** `count` rows lack the field with the text. `line` is the first of them, counted from 1. */
+  | { readonly kind: "textlessRows"; readonly line: number; readonly count: number }
+  /** `count` rows hold several lines of a log. `line` is the first of them, counted from 1. */
+  | { readonly kind: "joinedLines"; readonly line: number; readonly count: number }
+  /** Stray quotes have joined `count` lines of a table. `line` is the first of them, counted from 1. */
+  | { readonly kind: "openQuote"; readonly line: number; readonly count: number }
   /** `count` rows of a table have too few or too many cells. `line` is the first of them, counted from 1. */
   | { readonly kind: "unfitRows"; readonly line: number; readonly count: number }
   /** `count` lines of an export lack the store's time and labels. `line` is the first of them, counted from 1. */
@@ -62,6 +83,19 @@ export interface ReadLog {
   readonly notice: FileNotice | null;
 }
 
+export function joinedNotices(all: readonly (FileNotice | null)[]): FileNotice | null {
+  const notices = all.filter((notice) => notice !== null);
+  return notices.length > 1 ? { kind: "several", notices } : (notices[0] ?? null);
+}
+
+/** True if one of the `inputLimits` has ended the reading of an export or an archive. */
+export function isPastLimit(notice: FileNotice): boolean {
+  if (notice.kind === "several") return notice.notices.some(isPastLimit);
+  if (notice.kind === "archive") return ["large", "largeMember"].includes(notice.why);
+  if (notice.kind === "export") return notice.why === "longRow";
+  return notice.kind === "largeExport" || notice.kind === "manyMembers";
+}
+
 /** The code that the editor shows beside each notice, as it shows the code of a problem. */
 export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   notAFile: "not-a-file",
@@ -75,11 +109,19 @@ export const noticeCodes: Readonly<Record<FileNotice["kind"], string>> = {
   damaged: "torn-file",
   packed: "unreadable",
   archive: "unreadable",
+  manyMembers: "unreadable",
   leadsOut: "unreadable",
   otherFiles: "unreadable",
   export: "unreadable",
   largeExport: "unreadable",
   unknownColumns: "unreadable",
+  missingText: "unreadable",
+  unlabelled: "unreadable",
+  missingRows: "unreadable",
+  queryLimit: "unreadable",
+  textlessRows: "unreadable",
+  joinedLines: "unreadable",
+  openQuote: "unreadable",
   unfitRows: "unreadable",
   looseLines: "unreadable",
   several: "unreadable",
@@ -121,6 +163,8 @@ export function fileNoticeText(notice: FileNotice): string {
       return "Raft Lab unpacks only gzip, so this file was not read. Unpack it first.";
     case "archive":
       return aboutArchives[notice.why];
+    case "manyMembers":
+      return `This archive holds more than ${withCommas(inputLimits.maxArchiveFiles)} files, so it was not read. Unpack the logs that you need.`;
     case "leadsOut":
       return `${oneLine(notice.member)} was not read, because its path leads out of the archive.`;
     case "otherFiles": {
@@ -129,12 +173,31 @@ export function fileNoticeText(notice: FileNotice): string {
     }
     case "export":
       return aboutExports[notice.why];
-    case "largeExport":
-      return `This export has more than ${notice.limit.toLocaleString("en-US")} ${notice.of}. More cannot be sorted in the memory, so it was not read. Export a shorter time, or the plain lines of each node.`;
-    case "unknownColumns": {
-      const names = listed(notice.names.map((name) => `"${oneLine(shownText(name, 30))}"`));
-      return `This export was not read, because its columns are unknown: ${names}. Call the column with the lines "message", that with the node "host", and that with the time "time".`;
+    case "largeExport": {
+      const { limit, of } = notice;
+      const size = of === "bytes" ? byteLimitText(limit) : `${withCommas(limit)} ${of}`;
+      return `This export has more than ${size}. More cannot be sorted in the memory, so it was not read. Export a shorter time, or the plain lines of each node.`;
     }
+    case "unknownColumns":
+      return `This export was not read, because its columns are unknown: ${columnList(notice.names)}. Call the column with the lines "message", that with the node "host", and that with the time "time".`;
+    case "missingText":
+      return notice.emptyColumn === null
+        ? `This export has no column "message", "line", "log" or "body", only ${columnList(notice.names)}. Export it again with the text of the lines.`
+        : `The column ${columnList([notice.emptyColumn])} is empty in every row of this export. Export it again with the text of the lines.`;
+    case "unlabelled":
+      return notice.names.length === 0
+        ? 'This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with a column "pod", "host" or "@logStream".'
+        : `This export mixes several nodes, and no known label tells them apart. Only the lines that name their node were used. Unknown labels: ${columnList(notice.names)}. If one names the node, rename it to "pod". Otherwise export "pod", "host" or "@logStream", too.`;
+    case "missingRows":
+      return `This export is incomplete: it has ${withCommas(notice.rows)} of the ${withCommas(notice.matched)} rows that its query matched. ${raiseLimit}`;
+    case "queryLimit":
+      return `This export may be incomplete: it has exactly ${withCommas(notice.rows)} rows, which is ${notice.isStated ? "the limit of its query" : "a common limit for a query"}. ${raiseLimit}`;
+    case "textlessRows":
+      return `The text is missing in ${counted(notice.count, "row")} of this export, first in line ${notice.line}.`;
+    case "joinedLines":
+      return `This export has ${counted(notice.count, "row")} with several dated lines, first in line ${notice.line}. Such a row is read as one line, so events may be missing.`;
+    case "openQuote":
+      return `A quote in line ${notice.line} is not closed in its row, so ${notice.count} lines were not read. Remove or close that quote.`;
     case "unfitRows":
       return `The reading left out ${counted(notice.count, "row")} with more or fewer cells than the header, first in line ${notice.line}.`;
     case "looseLines":
@@ -148,12 +211,13 @@ export function fileNoticeText(notice: FileNotice): string {
     case "earlierRun":
       return 'This file seems to be from an earlier run, so it was left out. In a terminal, "raft-lab check FILE" checks it by itself.';
     case "tooManyLines":
-      return `With this file, the logs have more than ${notice.limit.toLocaleString("en-US")} lines about Raft. More do not fit into the memory, so its cluster was not judged, and no further log was read. Choose fewer logs, or a shorter time.`;
+      return `With this file, the logs have more than ${withCommas(notice.limit)} lines about Raft. More do not fit into the memory, so its cluster was not judged, and no further log was read. Choose fewer logs, or a shorter time.`;
     case "longLines": {
       const { line, count } = notice;
+      const limit = byteLimitText(inputLimits.maxLineBytes);
       return count === 1
-        ? `Line ${line} is longer than 1 MB, so most of it was not read. The other lines were read.`
-        : `${count} lines are longer than 1 MB, so most of their text was not read. The first is line ${line}. The other lines were read.`;
+        ? `Line ${line} is longer than ${limit}, so most of it was not read. The other lines were read.`
+        : `${count} lines are longer than ${limit}, so most of their text was not read. The first is line ${line}. The other lines were read.`;
     }
     case "notCompared": {
       const { logs, unseen } = notice;
@@ -166,22 +230,30 @@ export function fileNoticeText(notice: FileNotice): string {
   }
 }
 
+function withCommas(count: number): string {
+  return count.toLocaleString("en-US");
+}
+
+function columnList(names: readonly string[]): string {
+  return listed(names.map((name) => `"${oneLine(shownText(name, 30))}"`));
+}
+
+const raiseLimit = "Raise the limit, or export a shorter time.";
+
 const whats: Readonly<Record<"folder" | "special", string>> = {
   folder: "a folder",
   special: "a pipe or a device",
 };
 
 const aboutArchives = {
-  large:
-    "This archive holds more than 10 GB of logs or more than 20,000 files, so it was not read. Unpack the logs that you need.",
+  large: `This archive holds more than ${byteLimitText(inputLimits.maxArchiveBytes)} of logs, so it was not read. Unpack the logs that you need.`,
   damaged:
     "This archive is damaged or incomplete. It was read as far as possible, so logs or lines may be missing.",
   nested: "This archive lies in another one, so it was not read. Unpack the outer one first.",
   password: "This file is encrypted with a password, so it was not read. Unpack it first.",
   method: "Raft Lab cannot read the compression method of this file. Unpack it first.",
   link: 'This is a link or a device, so it was not read. "tar -h --hard-dereference" packs the file that a link points to.',
-  largeMember:
-    "This file has more than 1 GB, so it was not read. If it is a log, unpack the archive first.",
+  largeMember: `This file has more than ${byteLimitText(inputLimits.maxArchivedLogBytes)}, so it was not read. If it is a log, unpack the archive first.`,
   unnamed:
     "This is an archive, so it was not read as a log. Save it with the ending .tar.gz, .tar or .zip, and name that file.",
   beside:
@@ -191,10 +263,16 @@ const aboutArchives = {
 } as const;
 
 const aboutExports = {
-  longRow: "A row of this export has more than 10 MB. The export was read only up to that row.",
+  longRow: `A row of this export has more than ${byteLimitText(inputLimits.maxRowBytes)}. The export was read only up to that row.`,
   tornRow:
     "This export is damaged or incomplete. It ends in the middle of a row, which was not read.",
   broken: "This export is damaged or incomplete. It was read up to the point where it breaks off.",
-  unlabelled:
-    'This export mixes several nodes, and does not say which one printed each line. Only the lines that name their node were used. Export it as CSV or JSON, with a column "pod", "host" or "@logStream".',
+  awsText:
+    'This is the output of "aws logs" with "--output text", which cannot be read. Run that command again with "--output json".',
+  nextPage:
+    "This export may be incomplete: it ends with a token for the next page. Export all pages.",
+  unfinished:
+    "This export may be incomplete: its query had not completed. Export the results of a complete query.",
+  filtered:
+    "The query of this export has a filter, so lines may be missing. Export all lines of the nodes.",
 } as const;

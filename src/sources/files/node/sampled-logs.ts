@@ -12,13 +12,13 @@ import { LogDecoder } from "./log-decoder.ts";
 import { Slices } from "./slices.ts";
 
 const mostFolders = 300;
-const mostLogs = 60;
+export const maxLogsToLearnFrom = 60;
 /** A log that is rotated every hour has many files, and counts as one. */
 const mostFiles = 300;
 
 function areEnough(paths: readonly string[]): boolean {
   const wholes = new Set(paths.map((path) => logPartOf(path).whole));
-  return wholes.size >= mostLogs || paths.length >= mostFiles;
+  return wholes.size >= maxLogsToLearnFrom || paths.length >= mostFiles;
 }
 
 /** The paths of the first logs in a folder and below it. */

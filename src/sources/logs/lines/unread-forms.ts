@@ -26,8 +26,11 @@ export function noteUnread({ forms, wins }: UnreadLines, whole: string, line: nu
   const isWin = known?.isWin ?? seemsToWin(text);
   if (isWin && wins.length < mostWins) wins.push(line);
   if (known !== undefined) known.count++;
-  else if (forms.size < (isWin ? 2 : 1) * mostForms)
-    forms.set(key, { count: 1, isWin, text, line });
+  else if (forms.size < (isWin ? 2 : 1) * mostForms) {
+    // Without a copy, the slice would keep the whole line in memory.
+    const copy = text.split("").join("");
+    forms.set(copy.replaceAll(numbers, ""), { count: 1, isWin, text: copy, line });
+  }
 }
 
 /** The form that is most worth teaching: one about a win, else one about a leader, else any. */

@@ -1,17 +1,34 @@
 import { clockAt, timeInLine } from "../../../logs/index.ts";
 import { beginsAsLog, bytesLookedAt } from "../../../text/index.ts";
 import { LogDecoder } from "../log-decoder.ts";
+import type { FileNotice } from "../notice.ts";
 import { hasFields, type ExportRow, type ReadRows } from "./export-row.ts";
-import { isTextField, isTimeField, nodeLabels, plainFieldName } from "./field-names.ts";
+import {
+  isKnownField,
+  isTextField,
+  isTimeField,
+  nodeLabels,
+  plainFieldName,
+} from "./field-names.ts";
 import { readJsonRows } from "./json-rows.ts";
 import { lineRowsReaderFor } from "./line-rows.ts";
 import { rowContentOf } from "./row-content.ts";
 import { readTableRows, type TableLayout } from "./table-rows.ts";
 
 export type ExportForm =
-  | { readonly kind: "rows"; readonly read: ReadRows }
-  /** The rows hold lines of a log, but no name says in which field. */
-  | { readonly kind: "unknownColumns"; readonly names: readonly string[] };
+  | RowsForm
+  /** The reason why the export cannot be read. */
+  | Extract<FileNotice, { readonly kind: "unknownColumns" | "export" }>;
+
+export interface RowsForm {
+  readonly kind: "rows";
+  readonly read: ReadRows;
+  /** True if the number of lines says nothing about the number of rows, as in a JSON list. */
+  readonly hasFreeLayout?: boolean;
+}
+
+/** `aws logs … --output text` has no header and escapes nothing. Read as a plain log, its first word becomes a node. */
+const awsTextRow = /^(?:EVENTS\s{1,8}\d{13}|RESULTS\s{1,8}@)/;
 
 /** A title, or the query, may fill this many lines above a table. */
 const linesLookedAt = 40;
@@ -23,6 +40,7 @@ export async function exportFormOf(name: string, start: Uint8Array): Promise<Exp
   // JSON that was copied from a ticket may have a comment or a fence above it.
   const titleLines = lines.findIndex((line) => !/^(?:$|\/\/|#|```)/.test(line.trim()));
   if (/^[[{]/.test(lines[titleLines]?.trim() ?? "")) return formOfJson(sample, titleLines);
+  if (lines.some((line) => awsTextRow.test(line))) return { kind: "export", why: "awsText" };
   // The last line may be cut.
   if (lines.length > 1) lines.pop();
   const table = await formOfTable(name, lines);
@@ -41,10 +59,13 @@ export async function mayHoldLogs(name: string, start: Uint8Array): Promise<bool
 
 async function formOfJson(sample: string, titleLines: number): Promise<ExportForm | null> {
   const rows: ExportRow[] = [];
-  const read: ReadRows = (pieces, take) => readJsonRows(titleLines, pieces, take);
+  const read: ReadRows = (pieces, take, onResponse) =>
+    readJsonRows(titleLines, pieces, take, onResponse);
   const end = await read([sample], (row) => rows.push(row));
   const isOneLongRow = rows.length === 0 && end?.kind === "export" && end.why === "tornRow";
-  if (isOneLongRow || areOfStore(rows)) return { kind: "rows", read };
+  const hasRowPerLine = rows.length > 1 && rows.every(({ line }, at) => line === titleLines + at);
+  if (isOneLongRow || areOfStore(rows))
+    return { kind: "rows", read, hasFreeLayout: !hasRowPerLine };
   // The reader of plain lines knows more kinds of single objects, such as those of the journal.
   return rows.some(({ isAlone }) => isAlone === true) ? null : unknownColumnsIn(rows);
 }
@@ -71,6 +92,7 @@ async function formOfTable(name: string, lines: readonly string[]): Promise<Expo
 
 /** Markdown is first, because the query above such a table lists the same names, with commas. */
 const delimiters = ["|", ",", ";", "\t"];
+const insightsColumns: ReadonlySet<unknown> = new Set(["@message", "@timestamp", "@logStream"]);
 /** Each try parses the sample again. */
 const mostLayouts = 8;
 
@@ -81,8 +103,8 @@ function possibleLayouts(
   const layouts = delimiters.flatMap((delimiter) =>
     lines.slice(0, linesLookedAt).flatMap((line, titleLines) => {
       const names = namesIn(line, delimiter);
-      const isOnlyText = delimiter === "," && names[0] === "@message";
-      if (names.length < 2 && !isOnlyText) return [];
+      const isOnlyColumn = delimiter === "," && insightsColumns.has(names[0]);
+      if (names.length < 2 && !isOnlyColumn) return [];
       const isFirstOfTable = isNamedAsTable && titleLines === 0;
       const areNames = names.every((name) => /^\D{0,60}$/.test(name));
       return isFirstOfTable || areNames || names.some(isTextField)
@@ -99,11 +121,26 @@ function namesIn(line: string, delimiter: string): readonly string[] {
 
 /** A store leaves out the text of some rows. Single objects without a text are the lines of a program. */
 function areOfStore(rows: readonly ExportRow[]): boolean {
+  if (rows.length > 0 && rows.every(({ fields }) => rowContentOf(fields) === null))
+    return mostly(rows, isOfStoreWithoutText);
   return mostly(
     rows.filter(({ fields, isAlone }) => isAlone === true || rowContentOf(fields) !== null),
     isOfStore,
   );
 }
+
+/** The query may have left out the column with the text, or named a field that the lines do not have. */
+function isOfStoreWithoutText({ fields }: ExportRow): boolean {
+  if (holdsWholeLine(fields)) return false;
+  const names = Object.keys(fields);
+  const hasStoreField = names.some((name) => storeFields.includes(plainFieldName(name)));
+  const hasOnlyKnownFields = names.every(isKnownField);
+  return names.some(isTimeField)
+    ? hasStoreField || hasOnlyKnownFields
+    : hasStoreField && hasOnlyKnownFields;
+}
+
+const storeFields = ["logstream", "loggroup", "ingestiontime", "tsns"];
 
 /**
  * A program may print rows, too, with its term or its node in other fields than the message. Those fields would be

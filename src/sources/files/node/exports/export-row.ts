@@ -8,7 +8,7 @@ export interface ExportRow {
   readonly line: number;
   /** The program's line, the store's time and the labels, under the names that the store gives them. */
   readonly fields: RowFields;
-  /** The object with the labels of many rows. They may follow the rows, so it is complete only at the end. */
+  /** The object around the list of rows. Its labels may follow the list, so they are known only after it. */
   readonly stream?: RowFields;
   /** True for a JSON object that is in no list. A program may print its own lines in this form. */
   readonly isAlone?: boolean;
@@ -16,14 +16,15 @@ export interface ExportRow {
 
 export type TextPieces = AsyncIterable<string> | readonly string[];
 
-/** Parses an export while it is read, and gives each row to `take`. The notice says which rows were not read. */
+/**
+ * Parses an export while it is read, and gives each row to `take`. `onResponse` gets the objects around the rows of
+ * JSON. The notice says which rows were not read.
+ */
 export type ReadRows = (
   pieces: TextPieces,
   take: (row: ExportRow) => void,
+  onResponse?: (response: RowFields) => void,
 ) => Promise<FileNotice | null>;
-
-/** A parser holds a row until it ends, so a lost quote could fill the memory. The notice names this limit. */
-export const mostRowBytes = 10_000_000;
 
 export function hasFields(value: unknown): value is RowFields {
   return typeof value === "object" && value !== null && !Array.isArray(value);

@@ -19,6 +19,7 @@ export const nodeLabels: readonly string[] = [
   "servicename",
   "job",
   "filename",
+  "serviceinstanceid",
   "namespace",
   "node",
 ];
@@ -37,9 +38,12 @@ const aliases: ReadonlyMap<string, string> = new Map([
 /** Each row repeats the same few names. */
 const plainNames = new Map<string, string>();
 const mostPlainNames = 1_000;
+/** A longer name is none of ours, and a thousand of them could fill the memory. */
+const maxNameLength = 200;
 
 /** One form for all spellings of a name: `pod` for `Pod Name`, `k8s_pod_name` and `kubernetes.pod_name`. */
 export function plainFieldName(name: string): string {
+  if (name.length > maxNameLength) return "";
   const known = plainNames.get(name);
   if (known !== undefined) return known;
   // In Logs Insights, `log` is a container's line, but `@log` is the name of the log group.
@@ -63,6 +67,11 @@ export function isTextField(name: unknown): boolean {
     name.length <= longestTextField &&
     textFields.includes(plainFieldName(name))
   );
+}
+
+export function isKnownField(name: string): boolean {
+  const plain = plainFieldName(name);
+  return [textFields, timeFields, nodeLabels, labelGroups].some((names) => names.includes(plain));
 }
 
 export function isTimeField(name: string): boolean {

@@ -1,10 +1,12 @@
 import { addToGroup, getOrInsert } from "../../../../platform/index.ts";
 import type { Millis } from "../../../../raft/index.ts";
 import { timeInLine } from "../../../logs/index.ts";
-import type { FileNotice } from "../notice.ts";
+import { inputLimits } from "../input-limits.ts";
+import { joinedNotices, type FileNotice } from "../notice.ts";
 import { Slices } from "../slices.ts";
 import type { ExportRow, RowFields } from "./export-row.ts";
-import { rowContentOf, rowLabelsOf } from "./row-content.ts";
+import { isKnownField, isTextField, isTimeField } from "./field-names.ts";
+import { rowContentOf, rowLabelsOf, unknownLabelsOf, type RowLabels } from "./row-content.ts";
 import { streamWriters } from "./stream-writers.ts";
 
 /** The lines that one node has printed, the oldest first. */
@@ -13,6 +15,8 @@ export interface ExportedLog {
   readonly writer: string | null;
   /** True if these rows lack the label that the other rows have. */
   readonly lacksLabel: boolean;
+  /** The fields of the first row that may name a node, but have an unknown name. */
+  readonly unknownLabels: readonly string[];
   /** The place of each line in the export. */
   readonly rows: readonly { readonly line: number }[];
   readonly pieces: AsyncIterable<Uint8Array>;
@@ -22,15 +26,13 @@ interface Row {
   readonly line: number;
   readonly time: Millis;
   /** The rows with the same labels share this object. */
-  readonly stream: RowFields;
+  stream: RowLabels;
   /** The place of the text, with its newline. */
   readonly page: Buffer;
   readonly from: number;
   readonly to: number;
 }
 
-const mostGigabytes = 2;
-const mostStreams = 20_000;
 const pageBytes = 1024 * 1024;
 const pieceBytes = 32 * 1024;
 const rowsLookedAt = 200;
@@ -42,11 +44,19 @@ const rowsInStep = 10_000;
  */
 export class HeldRows {
   readonly #rows: Row[] = [];
-  readonly #streams = new Map<RowFields | string, RowFields>();
+  readonly #streams = new Map<string, RowLabels>();
   readonly #mostRows: number;
   #page = Buffer.alloc(0);
   #usedOfPage = 0;
-  #bytes = 0;
+  #first: ExportRow | null = null;
+  #count = 0;
+  readonly #textless = { count: 0, line: 0 };
+  readonly #joined = { count: 0, line: 0 };
+  /** The object around the latest rows, and the index of the first of them. */
+  #enclosing: { readonly fields: RowFields | undefined; readonly from: number } = {
+    fields: undefined,
+    from: 0,
+  };
 
   constructor(mostRows: number) {
     this.#mostRows = mostRows;
@@ -56,15 +66,49 @@ export class HeldRows {
   get excess(): FileNotice | null {
     const kind = "largeExport";
     if (this.#rows.length > this.#mostRows) return { kind, limit: this.#mostRows, of: "rows" };
-    if (this.#streams.size > mostStreams) return { kind, limit: mostStreams, of: "streams" };
-    return this.#bytes > mostGigabytes * 1e9
-      ? { kind, limit: mostGigabytes, of: "GB of text" }
-      : null;
+    const limit = inputLimits.maxStreams;
+    return this.#streams.size > limit ? { kind, limit, of: "streams" } : null;
   }
 
-  add({ line, fields, stream }: ExportRow): void {
+  /** The number of rows, with those whose text is empty. */
+  get count(): number {
+    return this.#count;
+  }
+
+  get firstLine(): number {
+    return this.#first?.line ?? 0;
+  }
+
+  /** Names the rows whose text is missing, or is not read line by line. */
+  get notice(): FileNotice | null {
+    if (this.#first !== null && this.#rows.length === 0) {
+      const names = Object.keys(this.#first.fields);
+      return { kind: "missingText", names, emptyColumn: names.find(isTextField) ?? null };
+    }
+    return joinedNotices([
+      this.#textless.count === 0 ? null : { kind: "textlessRows", ...this.#textless },
+      this.#joined.count === 0 ? null : { kind: "joinedLines", ...this.#joined },
+    ]);
+  }
+
+  add(row: ExportRow): void {
+    const { line, fields, stream } = row;
     const content = rowContentOf(fields);
-    if (content === null) return;
+    if (content === null && !isRowOfLog(fields)) return;
+    this.#first ??= row;
+    this.#count++;
+    if (content === null) {
+      const isEmptyLine = Object.keys(fields).some(
+        (name) => isTextField(name) && fields[name] === "",
+      );
+      if (!isEmptyLine && this.#textless.count++ === 0) this.#textless.line = line + 1;
+      return;
+    }
+    if (content.hasSeveralLines && this.#joined.count++ === 0) this.#joined.line = line + 1;
+    if (stream !== this.#enclosing.fields) {
+      this.#inheritLabels();
+      this.#enclosing = { fields: stream, from: this.#rows.length };
+    }
     const { text, time, labels } = content;
     const from = this.#write(text);
     const before = this.#rows.at(-1);
@@ -72,7 +116,7 @@ export class HeldRows {
       // If several rows share a line of the file, they are numbered instead.
       line: Math.max(line, (before?.line ?? -1) + 1),
       time: time ?? before?.time ?? 0,
-      stream: getOrInsert(this.#streams, stream ?? JSON.stringify(labels), () => stream ?? labels),
+      stream: this.#streamWith(labels),
       page: this.#page,
       from,
       to: this.#usedOfPage,
@@ -81,11 +125,18 @@ export class HeldRows {
 
   /** The log of each node, in the order of their names. */
   async *logs(): AsyncGenerator<ExportedLog> {
-    const streams = [...this.#streams.values()];
-    const names = streamWriters(streams.map(rowLabelsOf));
+    this.#inheritLabels();
+    const slices = new Slices();
+    const used = new Set<RowLabels>();
+    for (const [at, { stream }] of this.#rows.entries()) {
+      used.add(stream);
+      if (at % rowsInStep === 0) await slices.rest();
+    }
+    const streams = [...used];
+    const names = streamWriters(streams);
+    const unknownLabels = unknownLabelsOf({ ...this.#first?.stream, ...this.#first?.fields });
     const writers = new Map(streams.map((stream, at) => [stream, names[at]]));
     const byWriter = new Map<string | null, Row[]>();
-    const slices = new Slices();
     for (const [at, row] of this.#rows.entries()) {
       addToGroup(byWriter, writers.get(row.stream) ?? null, row);
       if (at % rowsInStep === 0) await slices.rest();
@@ -100,8 +151,25 @@ export class HeldRows {
       if ((directionOf(rows) || direction) < 0) rows.reverse();
       rows.sort((one, other) => one.time - other.time);
       const lacksLabel = writer === null && byWriter.size > 1;
-      yield { writer, lacksLabel, rows, pieces: piecesOfRows(rows) };
+      yield { writer, lacksLabel, unknownLabels, rows, pieces: piecesOfRows(rows) };
     }
+  }
+
+  /** Gives the latest rows the labels of the object around them. A row's own label wins. */
+  #inheritLabels(): void {
+    const outer = rowLabelsOf(this.#enclosing.fields ?? {});
+    if (Object.keys(outer).length === 0) return;
+    const merged = new Map<RowLabels, RowLabels>();
+    for (const row of this.#rows.slice(this.#enclosing.from)) {
+      row.stream = getOrInsert(merged, row.stream, () =>
+        this.#streamWith({ ...outer, ...row.stream }),
+      );
+    }
+  }
+
+  /** The labels are copied, because a slice of the file's text would keep a whole piece in memory. */
+  #streamWith(labels: RowLabels): RowLabels {
+    return getOrInsert(this.#streams, JSON.stringify(labels), () => structuredClone(labels));
   }
 
   /** Returns the position of the text on the current page. */
@@ -113,9 +181,15 @@ export class HeldRows {
     }
     const from = this.#usedOfPage;
     this.#usedOfPage += this.#page.write(`${text}\n`, from);
-    this.#bytes += length;
     return from;
   }
+}
+
+/** JSON may have other lists, such as that of the searched streams. */
+function isRowOfLog(fields: RowFields): boolean {
+  const names = Object.keys(fields);
+  const hasOnlyLabels = names.length > 0 && names.every(isKnownField);
+  return names.some(isTimeField) || names.some(isTextField) || hasOnlyLabels;
 }
 
 /** Positive if the times mostly rise, and negative if they mostly fall. */

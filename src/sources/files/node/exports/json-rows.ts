@@ -4,10 +4,10 @@ import {
   type ParsedElementInfo,
   type ParsedTokenInfo,
 } from "@streamparser/json";
+import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
 import {
   hasFields,
-  mostRowBytes,
   withoutTitle,
   type ExportRow,
   type RowFields,
@@ -20,8 +20,9 @@ export async function readJsonRows(
   titleLines: number,
   pieces: TextPieces,
   take: (row: ExportRow) => void,
+  onResponse: (response: RowFields) => void = () => {},
 ): Promise<FileNotice | null> {
-  const rows = new JsonRows(titleLines, take);
+  const rows = new JsonRows(titleLines, take, onResponse);
   for await (const piece of withoutTitle(pieces, titleLines)) {
     const problem = rows.write(Buffer.from(piece));
     if (problem !== null) return problem;
@@ -35,6 +36,7 @@ const deepest = 200;
 class JsonRows {
   readonly #parser = new JSONParser({ separator: "" });
   readonly #take: (row: ExportRow) => void;
+  readonly #onResponse: (response: RowFields) => void;
   #isBroken = false;
   #line: number;
   /** The line in which the current row names its text; null before that. */
@@ -45,9 +47,14 @@ class JsonRows {
   /** A value that ends above this depth has held rows. */
   #rowDepth = 0;
 
-  constructor(firstLine: number, take: (row: ExportRow) => void) {
+  constructor(
+    firstLine: number,
+    take: (row: ExportRow) => void,
+    onResponse: (response: RowFields) => void,
+  ) {
     this.#line = firstLine;
     this.#take = take;
+    this.#onResponse = onResponse;
     this.#parser.onToken = (token) => this.#handleToken(token);
     this.#parser.onValue = (value) => this.#handleValue(value);
     this.#parser.onError = () => {
@@ -63,7 +70,7 @@ class JsonRows {
       this.#bytesSinceRow += to - from;
       this.#parser.write(bytes.subarray(from, to));
       if (this.#isBroken) return { kind: "export", why: "broken" };
-      if (this.#bytesSinceRow > mostRowBytes) return { kind: "export", why: "longRow" };
+      if (this.#bytesSinceRow > inputLimits.maxRowBytes) return { kind: "export", why: "longRow" };
       if (newline !== -1) this.#line++;
       from = to;
     }
@@ -86,14 +93,21 @@ class JsonRows {
   }
 
   #handleValue(element: ParsedElementInfo): void {
-    const { value, parent, stack } = element;
-    if (typeof value !== "object" || this.#isBroken) return;
-    const hasHeldRows = stack.length < this.#rowDepth;
+    const { value, key, parent, stack } = element;
+    if (this.#isBroken) return;
+    const isContainer = typeof value === "object";
+    const hasHeldRows = isContainer && stack.length < this.#rowDepth;
     if (hasHeldRows) this.#rowDepth = stack.length;
-    const row = this.#rowOf(element);
-    if (row === null || (hasHeldRows && !Object.keys(row.fields).some(isTextField))) return;
-    // Otherwise the parser would collect all rows in their list.
-    if (Array.isArray(parent)) parent.pop();
+    const row = isContainer ? this.#rowOf(element) : null;
+    // A page of CloudWatch may be empty.
+    const isPage = hasHeldRows || (hasFields(value) && Array.isArray(value["events"]));
+    const isRow = row !== null && (!isPage || Object.keys(row.fields).some(isTextField));
+    // Otherwise the parser would collect all rows, and all that lies between them.
+    if (Array.isArray(parent)) {
+      if (isRow || stack.length <= this.#rowDepth) parent.pop();
+    } else if (parent !== undefined && hasHeldRows) parent[String(key)] = null;
+    if (hasFields(value) && stack.length <= this.#rowDepth) this.#onResponse(value);
+    if (!isRow) return;
     this.#take(row);
     this.#textLine = null;
     this.#bytesSinceRow = 0;
@@ -115,10 +129,11 @@ class JsonRows {
     }
     const fields = Array.isArray(value) ? fieldsOfPairs(value) : value;
     if (!hasFields(fields)) return null;
-    if (this.#openLists === 1) return { line, fields };
+    const row = hasFields(owner?.value) ? { line, fields, stream: owner.value } : { line, fields };
+    if (this.#openLists === 1) return row;
     // A list in a list may be a page of rows, or a part of one row.
     const names = Object.keys(fields);
-    return names.some(isTextField) && names.some(isTimeField) ? { line, fields } : null;
+    return names.some(isTextField) && names.some(isTimeField) ? row : null;
   }
 }
 

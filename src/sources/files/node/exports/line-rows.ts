@@ -1,6 +1,7 @@
 import { withoutColours } from "../../../logs/index.ts";
+import { inputLimits } from "../input-limits.ts";
 import type { FileNotice } from "../notice.ts";
-import { mostRowBytes, type ExportRow, type ReadRows, type TextPieces } from "./export-row.ts";
+import type { ExportRow, ReadRows, TextPieces } from "./export-row.ts";
 
 /** Finds the reader for a tool that prints its time and labels in front of each line; null for other lines. */
 export function lineRowsReaderFor(name: string, lines: readonly string[]): ReadRows | null {
@@ -31,7 +32,8 @@ const lineForms = [
 ];
 const hasOwnFrame = /^(?:\{ ?"|(?:\[\d{1,10}\] |raft|\[| {1,8})?\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:)/;
 /** Grafana and logcli say what was asked before they print the rows. */
-const besideRows = /^(?:\s{0,2}$|[A-Z][a-z ]{1,40}: |[\d/: ]{0,20}(?:https?:|Common labels))/;
+const besideRows =
+  /^(?:\s{0,2}$|[A-Z][a-z ]{1,40}: |(?:: )?"\d{1,9} lines? |[\d/: ]{0,20}(?:https?:|Common labels))/;
 
 /** A line without the frame may continue the row above, or be a damaged row of another node. So it is only named. */
 async function readLineRows(
@@ -57,7 +59,7 @@ async function readLineRows(
     const lines = [rest + first, ...others];
     rest = lines.pop() ?? "";
     for (const text of lines) handleLine(text);
-    if (rest.length > mostRowBytes) return { kind: "export", why: "longRow" };
+    if (rest.length > inputLimits.maxRowBytes) return { kind: "export", why: "longRow" };
   }
   handleLine(rest);
   return loose.count === 0 ? null : { kind: "looseLines", ...loose };

@@ -1,7 +1,14 @@
 import type { Millis } from "../../../../raft/index.ts";
 import { clockAt, objectIn, timeInLine } from "../../../logs/index.ts";
 import { hasFields, type RowFields } from "./export-row.ts";
-import { labelGroups, nodeLabels, plainFieldName, textFields, timeFields } from "./field-names.ts";
+import {
+  isKnownField,
+  labelGroups,
+  nodeLabels,
+  plainFieldName,
+  textFields,
+  timeFields,
+} from "./field-names.ts";
 
 /** The values of those `nodeLabels` that a row has. */
 export type RowLabels = Readonly<Record<string, string>>;
@@ -9,6 +16,8 @@ export type RowLabels = Readonly<Record<string, string>>;
 export interface RowContent {
   /** The line that the program has printed. */
   readonly text: string;
+  /** True if a collector has put further lines with their own dates into this row. */
+  readonly hasSeveralLines: boolean;
   readonly time: Millis | null;
   readonly labels: RowLabels;
 }
@@ -26,16 +35,18 @@ export function rowContentOf(fields: RowFields): RowContent | null {
   // On EKS, the collector wraps each line in JSON, together with its pod.
   const { kubernetes, log } = objectIn(message.includes('"kubernetes"') ? message : "");
   const isWrapped = hasFields(kubernetes);
+  const entry = (isWrapped && typeof log === "string" ? log : message).trim();
   // An entry with several lines is read as one.
-  const text = (isWrapped && typeof log === "string" ? log : message)
-    .trim()
-    .replaceAll(/\r?\n/g, " ");
+  const text = entry.replaceAll(/\r?\n/g, " ");
   return {
     text,
+    hasSeveralLines: text !== entry && datedLine.test(entry),
     time: timeOf(byName, text),
     labels: rowLabelsOf(isWrapped ? { ...fields, kubernetes } : fields),
   };
 }
+
+const datedLine = /\n.{0,30}\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:/;
 
 /** Logs Insights turns a line in JSON into an object. */
 function messageIn(value: unknown): string {
@@ -67,12 +78,25 @@ export function rowLabelsOf(fields: RowFields): RowLabels {
   return labels;
 }
 
+/** The names of the other fields and labels. The user may know that one of them names the node. */
+export function unknownLabelsOf(fields: RowFields): readonly string[] {
+  const groups = Object.keys(fields)
+    .filter((name) => labelGroups.includes(plainFieldName(name)))
+    .map((name) => groupIn(fields[name]));
+  return [...groups, fields].flatMap((each) =>
+    Object.keys(each).filter((name) => !isKnownField(name) && scalarIn(each[name]) !== ""),
+  );
+}
+
+/** CloudWatch allows no longer name for a stream. The labels of all streams stay in the heap. */
+const maxLabelLength = 512;
+
 function ownLabelsOf(fields: RowFields): Record<string, string> {
   const labels: Record<string, string> = {};
   for (const name of Object.keys(fields)) {
     const label = plainFieldName(name);
     const value = nodeLabels.includes(label) ? scalarIn(fields[name]) : "";
-    if (value !== "") labels[label] = value;
+    if (value !== "") labels[label] = value.slice(0, maxLabelLength);
   }
   return labels;
 }

@@ -1,8 +1,10 @@
 import { finished } from "node:stream/promises";
 import { CsvError, parse } from "csv-parse";
-import type { FileNotice } from "../notice.ts";
-import { mostRowBytes, withoutTitle, type ExportRow, type TextPieces } from "./export-row.ts";
-import { isTextField } from "./field-names.ts";
+import { clockAt } from "../../../logs/index.ts";
+import { inputLimits } from "../input-limits.ts";
+import { joinedNotices, type FileNotice } from "../notice.ts";
+import { withoutTitle, type ExportRow, type TextPieces } from "./export-row.ts";
+import { isTextField, isTimeField } from "./field-names.ts";
 
 export interface TableLayout {
   /** A bar means a table in Markdown, which has no quotes. */
@@ -10,6 +12,12 @@ export interface TableLayout {
   /** The number of lines above the header. */
   readonly titleLines: number;
 }
+
+/**
+ * More than a spreadsheet has columns. The rest of a row becomes one cell, because the parser's limit for a row
+ * counts only the text of cells, and millions of empty ones would fill the heap.
+ */
+const maxCells = 20_000;
 
 /** Reads a table in CSV or Markdown. Its header names the fields. */
 export async function readTableRows(
@@ -20,16 +28,21 @@ export async function readTableRows(
   let header: readonly string[] | undefined;
   let line = titleLines;
   const unfit = { count: 0, line: 0 };
+  const swallowed = { count: 0, line: 0 };
   const handleCells = (cells: string[]): null => {
     header ??= headerOf(cells, delimiter);
-    if (!isDecoration(cells, header)) {
+    // The parser's own count takes CRLF in a cell for two lines.
+    let lines = 1;
+    for (const cell of cells) if (cell.includes("\n")) lines += cell.split("\n").length - 1;
+    if (lines > 1 && hasOpenQuote(cells, header, delimiter)) {
+      swallowed.line ||= line + 1;
+      swallowed.count += lines;
+    } else if (!isDecoration(cells, header)) {
       const fields = fieldsOf(cells, header, delimiter);
       if (fields !== null) take({ line, fields });
       else if (unfit.count++ === 0) unfit.line = line + 1;
     }
-    // The parser's own count takes CRLF in a cell for two lines.
-    for (const cell of cells) if (cell.includes("\n")) line += cell.split("\n").length - 1;
-    line++;
+    line += lines;
     return null;
   };
   const parser = parse({
@@ -39,7 +52,8 @@ export async function readTableRows(
     ltrim: true,
     relax_quotes: true,
     relax_column_count: true,
-    max_record_size: mostRowBytes,
+    max_record_size: inputLimits.maxRowBytes,
+    ignore_last_delimiters: maxCells,
     on_record: handleCells,
   });
   const failure = finished(parser.resume()).catch((error: unknown) => error);
@@ -50,11 +64,30 @@ export async function readTableRows(
   }
   parser.end();
   const error = await failure;
-  if (error !== undefined) {
-    const isLong = error instanceof CsvError && error.code === "CSV_MAX_RECORD_SIZE";
-    return { kind: "export", why: isLong ? "longRow" : "broken" };
-  }
-  return unfit.count === 0 ? null : { kind: "unfitRows", ...unfit };
+  const isLong = error instanceof CsvError && error.code === "CSV_MAX_RECORD_SIZE";
+  return joinedNotices([
+    error === undefined ? null : { kind: "export", why: isLong ? "longRow" : "broken" },
+    swallowed.count === 0 ? null : { kind: "openQuote", ...swallowed },
+    unfit.count === 0 ? null : { kind: "unfitRows", ...unfit },
+  ]);
+}
+
+/** True if a record of several lines is really several rows. The parser reads from a stray quote to the next one. */
+function hasOpenQuote(
+  cells: readonly string[],
+  header: readonly string[],
+  delimiter: string,
+): boolean {
+  // If the next quote is in the middle of a cell, the parser puts the first one back.
+  if (cells.some((cell) => /^"[^"\n]*\n/.test(cell))) return true;
+  const column = header.findIndex(isTimeField);
+  const looksLikeRow = (line: string) => {
+    const parts = line.split(delimiter, header.length);
+    const time = parts[column]?.trim() ?? "";
+    const hasTime = time.length === cells[column]?.length && clockAt(time, 0)?.end === time.length;
+    return hasTime && parts.length === header.length;
+  };
+  return cells.join(delimiter).split("\n").filter(looksLikeRow).length > 1;
 }
 
 /** Each row of CSV may end with a delimiter, which begins no column. */

@@ -1,0 +1,21 @@
+/** The limits for other programs' logs. The notices quote them, and a test holds docs/logs.md to them. */
+export const inputLimits = {
+  /** No line about Raft is longer. */
+  maxLineBytes: 1024 * 1024,
+  /** A parser holds a row until it ends, so a lost quote could fill the memory. */
+  maxRowBytes: 10_000_000,
+  /** The size of the file after unpacking, which is known long before its rows are parsed. */
+  maxExportBytes: 2_000_000_000,
+  maxStreams: 20_000,
+  /** A row that waits to be sorted takes less than a tenth of the heap that a line of the `LineBudget` takes. */
+  rowsPerRaftLine: 10,
+  maxArchiveFiles: 20_000,
+  maxArchivedLogBytes: 1_000_000_000,
+  /** Only the files that are read as logs count. */
+  maxArchiveBytes: 10_000_000_000,
+} as const;
+
+/** A limit in bytes as the user reads it, such as "10 MB". */
+export function byteLimitText(bytes: number): string {
+  return bytes < 1e9 ? `${Math.round(bytes / 1e6)} MB` : `${Math.round(bytes / 1e9)} GB`;
+}

@@ -1,10 +1,41 @@
 import type { harmKinds } from "../trace/index.ts";
+import type { SourcePlace } from "./finding.ts";
 
-/** What our own short test has seen a Raft do to its service. It rests on no reading of a message. */
+/** What our own short test has seen a Raft do to its service. Only `mistake` and `logs` rest on a recording. */
 export interface Harm {
   readonly kind: HarmKind;
   /** What has happened, in whole sentences. The last one is the harm. */
   readonly steps: readonly string[];
+  /** Only if the diagnosis is certain of a wrong act. */
+  readonly mistake?: MarkedStep | undefined;
+  /** Only if an entry or a snapshot was seen. */
+  readonly logs?: LastLogs | undefined;
+}
+
+interface MarkedStep {
+  /** Its index in `steps`. */
+  readonly step: number;
+  /** As in the cause whose fact the step states. */
+  readonly check: string;
+  readonly place?: SourcePlace | undefined;
+}
+
+/** The nodes' logs as they were last seen. A node may have other entries in its memory. */
+export interface LastLogs {
+  readonly source: "saves" | "messages";
+  readonly nodes: readonly LastLog[];
+}
+
+export interface LastLog {
+  readonly node: number;
+  /** The last index that its snapshot replaces; 0 without one. */
+  readonly snapshotIndex: number;
+  /** The command of a no-op entry is null. */
+  readonly entries: readonly {
+    readonly index: number;
+    readonly term: number;
+    readonly command: string | null;
+  }[];
 }
 
 export type HarmKind = (typeof harmKinds)[number];

@@ -31,4 +31,4 @@ export type {
   ServiceDiagnosis,
 } from "./diagnosis.ts";
 export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";
-export type { Harm, HarmKind } from "./harm.ts";
+export type { Harm, HarmKind, LastLog, LastLogs } from "./harm.ts";

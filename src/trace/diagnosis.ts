@@ -73,7 +73,27 @@ export const harmKinds = [
   "wrongSnapshot",
   "panic",
   "hang",
+  "wrongIndex",
 ] as const;
+
+const nodeLogSchema = v.object({
+  node: countSchema,
+  snapshotIndex: countSchema,
+  entries: list(
+    v.object({ index: countSchema, term: v.number(), command: v.nullable(v.string()) }),
+  ),
+});
+
+const harmSchema = v.object({
+  kind: v.picklist(harmKinds),
+  steps: list(v.string()),
+  mistake: v.optional(
+    v.object({ step: countSchema, check: v.string(), place: v.optional(sourcePlaceSchema) }),
+  ),
+  logs: v.optional(
+    v.object({ source: v.picklist(["saves", "messages"]), nodes: list(nodeLogSchema) }),
+  ),
+});
 
 /** A `Diagnosis`, as a saved run stores it. */
 export const diagnosisSchema = v.object({
@@ -84,7 +104,7 @@ export const diagnosisSchema = v.object({
   complaint: v.string(),
   lastEvents: list(v.string()),
   evidence: v.optional(list(v.object({ text: v.string(), place: v.optional(sourcePlaceSchema) }))),
-  harm: v.optional(v.object({ kind: v.picklist(harmKinds), steps: list(v.string()) })),
+  harm: v.optional(harmSchema),
   service: v.optional(serviceSchema),
   library: v.optional(v.string()),
 });

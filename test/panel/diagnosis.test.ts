@@ -105,6 +105,32 @@ test("all else unfolds by the keys, and an earlier mistake leads to its moment a
   assert.deepEqual(await where(), ["node 0", "At the fault"]);
 });
 
+test("a counterexample marks its mistake, links its line, and ends with the logs", async (context) => {
+  const { page, source, click, describe, ran, textOf } = await failure(context);
+  const diagnosis = source.diagnoses?.[0] ?? assert.fail();
+  const place = {
+    file: "vote.go",
+    line: 7,
+    function: "vote",
+    code: "return a < b",
+    precision: "exact",
+  } as const;
+  const entries = [{ index: 2, term: 3, command: "<i>" }];
+  const harm = {
+    kind: "twoCommands",
+    steps: ["Node 0 is cut off.", "Node 1 votes twice.", "Node 1 applies B."],
+    mistake: { step: 1, check: "one-vote-per-term", place },
+    logs: { source: "saves", nodes: [{ node: 0, snapshotIndex: 1, entries }] },
+  } as const;
+  await describe({ diagnoses: [{ ...diagnosis, harm }] });
+  await page.locator("[data-fold='story']").click();
+  assert.match(await textOf(".is-mistake"), /^Mistake: Node 1 votes twice\.\s+at vote\.go:7/);
+  assert.match(await textOf(".counterexample table"), /node 0\s+snapshot\s+<i> t3/);
+  assert.deepEqual(await faultsOf(page, "dark"), []);
+  await click(".is-mistake button");
+  assert.deepEqual(await ran(), { kind: "run", command: "goToCode", file: "vote.go", line: 7 });
+});
+
 test("the keys open the debugger for the diagnosis, the moment, a print, an event and a change", async (context) => {
   const { page, seq, press, click, ran } = await failure(context);
   const debugged = async (selector: string, ...keys: readonly string[]) => {

@@ -1,6 +1,6 @@
 /**
  * `npm run trial -- recorder:short [FOLDER…]` plays seeds of our own short test, on the stand-in lab unless folders
- * are named. It shrinks each kind of harm, and prints its story. The exit code is 1 unless all seeds pass.
+ * are named. It shrinks each kind of harm, and prints its counterexample. The exit code is 1 unless all seeds pass.
  *
  *   --seeds N       for each lab (1000)
  *   --planted FILE  plants the mistakes that the tests of `recorder:planted --out FILE` have passed, and counts
@@ -10,8 +10,10 @@ import { readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { parseArgs } from "node:util";
 import { grouped } from "../../src/platform/index.ts";
-import { findGo } from "../../src/sources/go-tests/index.ts";
+import { findGo, recordTests } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import { scriptText } from "../../src/sources/go-tests/request/script.ts";
+import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
 import {
   mostRounds,
@@ -21,6 +23,8 @@ import {
 import { plotsIn } from "../../src/sources/go-tests/short/plots.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
 import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { counterexampleLines, wordedCounterexample } from "../../src/views/wording/index.ts";
+import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";
 import { withBuild, withCopyOf, withMistake, type BuiltSolution } from "./planted/solution-copy.ts";
 
@@ -76,12 +80,28 @@ async function tellFailures(built: BuiltSolution): Promise<number> {
     const told = first?.harm
       ? await shrunkRound(first, roundPlayer(built, signal), 8000, plotsIn(scopeOf(built)))
       : first;
-    const story =
-      told &&
-      `${told.story.faults} faults, ${told.story.requests} requests. ${sentencesOf(told.story).join(" ")}`;
+    const story = told && (await counterexampleOf(told, built));
     console.log(`${others.length + 1} × ${kind}: ${story ?? "it does not come again"}`);
   }
   return failures.length;
+}
+
+async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promise<string> {
+  const { number, story } = round;
+  const script = scriptText(round.script);
+  const head = `${number}:${script}, ${story.faults} faults, ${story.requests} requests.`;
+  if (round.harm === "") return `${head} ${sentencesOf(story).join(" ")}`;
+  const { lab, program, environment } = built;
+  const { diagnoses } = await recordTests(
+    { folder: lab.folder, go, environment, run: "", seed: shortSeed(number, script) },
+    {
+      virtualFor: () => Promise.resolve({ kind: "ready", program, notices: [] }),
+      programFor: () => Promise.resolve(undefined),
+    },
+  );
+  const harm = diagnoses[0]?.harm;
+  if (harm === undefined) return `${head} Its recorded run does not fail.`;
+  return [head, ...counterexampleLines(wordedCounterexample(harm, inEnglish))].join("\n");
 }
 
 /** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */

@@ -10,6 +10,7 @@ import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
 import { scriptIn, scriptText } from "../../src/sources/go-tests/request/script.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
+import { withMistakeAndLogs } from "../../src/sources/go-tests/short/counterexample.ts";
 import { aimedScript, drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
 import {
   roundPlayer,
@@ -128,12 +129,13 @@ for (const [bug, kind, rule] of [
   test(`the bug ${bug} does the harm ${kind}, and its recording tells the same story`, async () => {
     const round = await firstHarm(bug, kind);
     const [diagnosis] = (await recorded(round, bug)).diagnoses;
-    const told = sentencesOf(round.story);
-    assert.deepEqual(
-      [diagnosis?.harm?.kind, diagnosis?.harm?.steps.slice(0, told.length)],
-      [kind, told],
-    );
-    const rules = [diagnosis?.cause?.check, diagnosis?.earlier?.check];
+    assert.equal(diagnosis?.harm?.kind, kind);
+    // Only the recorded run has the last words of a panic.
+    const ending = kind === "panic" ? [diagnosis.complaint] : [];
+    const harm = { kind, steps: [...sentencesOf(round.story), ...ending] };
+    const told = withMistakeAndLogs({ ...diagnosis, harm }, round.story, undefined);
+    assert.deepEqual(diagnosis.harm.steps, told.harm?.steps);
+    const rules = [diagnosis.cause?.check, diagnosis.earlier?.check];
     assert(rule === undefined || rules.includes(rule), rules.join());
   });
 }
@@ -224,7 +226,7 @@ test("faults that are aimed at a broken rule leave the run as it is until then, 
     })),
   );
   const until = ({ story }: PlayedRound) =>
-    story.lines.filter(({ time, text }) => time < moment - 1 && text !== "");
+    story.lines.filter(({ time, kind }) => time < moment - 1 && kind !== "wait");
   for (const each of aimed) assert.deepEqual(until(each), until(round));
   assert.equal(aimed.at(-1)?.harm, "twoCommands");
 });

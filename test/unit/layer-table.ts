@@ -136,9 +136,23 @@ export const layerTable: readonly Layer[] = [
   },
   { folder: "views/frame", job: "connects a page to its host", imports: [] },
   {
+    folder: "views/counterexample",
+    job: "draws the steps to a failure of a short test",
+    imports: ["views/wording"],
+    packages: ["lit"],
+  },
+  {
     folder: "views/panel",
     job: "the page of the panel",
-    imports: [...core, "platform", "rules", "run/history", "views/wording", "views/frame"],
+    imports: [
+      ...core,
+      "platform",
+      "rules",
+      "run/history",
+      "views/wording",
+      "views/frame",
+      "views/counterexample",
+    ],
     packages: ["lit", "valibot"],
   },
   {
@@ -168,7 +182,7 @@ export const layerTable: readonly Layer[] = [
   {
     folder: "views/lab-answer",
     job: "the page with the answer of Check My Lab",
-    imports: ["views/wording", "views/frame"],
+    imports: ["views/wording", "views/frame", "views/counterexample"],
     packages: ["lit", "valibot"],
   },
   {

@@ -51,14 +51,27 @@ const ofApplying: Rules = [
   "snapshot-is-newer",
 ];
 
+/** These mistakes can move an entry to another index. */
+const ofPositions: Rules = [
+  "log-is-what-was-accepted",
+  "log-survives-restart",
+  "request-describes-own-log",
+  "snapshot-matches-index",
+];
+
 /** Whether a broken rule can lead to this harm. A Raft often breaks another rule in the same run. */
-function mayCauseHarm({ rule }: Pick<Finding, "rule">, harm: HarmKind): boolean {
+function mayCauseHarm({ rule, method = "" }: Finding, harm: HarmKind): boolean {
+  // A node with an old tail behind its snapshot cannot win, and the next entry removes that tail. So it takes a
+  // second mistake to do harm.
+  if (rule === "conflict-is-removed" && method.toLowerCase().includes("snap")) return false;
   switch (harm) {
     case "twoLeaders":
       return ofElections.includes(rule);
     case "outOfOrder":
     case "wrongSnapshot":
       return ofApplying.includes(rule);
+    case "wrongIndex":
+      return ofPositions.includes(rule);
     case "twoCommands":
     case "panic":
       return !ofOneVote.includes(rule);

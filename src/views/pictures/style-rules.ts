@@ -48,6 +48,15 @@ export const styleRules: readonly (readonly [string, Readonly<Record<string, str
   [".of-no-term", { "--term": "var(--muted)" }],
   [".head-area", { fill: "transparent", stroke: "none" }],
   [".hatch-line", { opacity: "0.6" }],
+  [
+    ".counterexample code",
+    { "font-weight": "400", "font-size": "12px", "font-family": "var(--mono)" },
+  ],
+  [
+    ".counterexample table",
+    { "font-weight": "400", "font-size": "12px", "font-family": "var(--mono)" },
+  ],
+  [".counterexample th", { "font-weight": "400" }],
   [".link", { fill: "none", stroke: "var(--hair)" }],
   [".link.is-cut", { stroke: "var(--faint)" }],
   [".link.is-slow", { stroke: "var(--muted)", "stroke-width": "1.2" }],

@@ -1,6 +1,65 @@
 import { unreachable } from "../../raft/index.ts";
-import type { Diagnosis, Harm } from "../../rules/index.ts";
+import type { Cause, Diagnosis, Harm, SourcePlace } from "../../rules/index.ts";
+import { aligned } from "./aligned.ts";
+import { placeText } from "./diagnosis-words.ts";
 import type { Say } from "./say.ts";
+import { wordedLogs, type WordedLogs } from "./worded-logs.ts";
+
+/** The steps to a failure of a short test, as every host shows them. */
+export interface WordedCounterexample {
+  readonly title: string;
+  readonly steps: readonly WordedStep[];
+  readonly logs: WordedLogs | null;
+}
+
+export interface WordedStep {
+  readonly text: string;
+  /** Marks the mistake; empty for any other step. */
+  readonly label: string;
+  /** `quote` is empty if only the function is known. */
+  readonly place: (SourcePlace & { readonly text: string; readonly quote: string }) | null;
+}
+
+export function wordedCounterexample(harm: Harm, say: Say): WordedCounterexample {
+  const { mistake, logs } = harm;
+  const steps = harm.steps.map((text, at): WordedStep => {
+    if (at !== mistake?.step) return { text, label: "", place: null };
+    const { place } = mistake;
+    // The last step is the failure itself, and an unseen mistake may have led to it.
+    const label = at === harm.steps.length - 1 ? say("Failure:") : say("Mistake:");
+    if (place === undefined) return { text, label, place: null };
+    const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
+    return { text, label, place: { ...place, text: placeText(place, say), quote } };
+  });
+  return { title: harmTitle(harm, say), steps, logs: logs ? wordedLogs(logs, say) : null };
+}
+
+/** Whether a step already states the fact and the first place of this cause. */
+export function isMarkedIn(harm: Harm | undefined, cause: Cause | null): boolean {
+  return cause !== null && harm?.mistake?.check === cause.check;
+}
+
+/** The title, the steps and the logs, for a terminal. */
+export function counterexampleLines({
+  title,
+  steps,
+  logs,
+}: WordedCounterexample): readonly string[] {
+  const width = String(steps.length).length;
+  const stepLines = steps.flatMap(({ text, label, place }, at) => {
+    const number = `${String(at + 1).padStart(width)}.`;
+    if (label === "") return [`  ${number} ${text}`];
+    const below =
+      place === null ? [] : [place.quote === "" ? place.text : `${place.text}: ${place.quote}`];
+    return [
+      `> ${number} ${label} ${text}`,
+      ...below.map((line) => `    ${" ".repeat(width)}${line}`),
+    ];
+  });
+  if (logs === null) return [title, ...stepLines];
+  const table = aligned([logs.head, ...logs.rows.map(({ name, cells }) => [name, ...cells])]);
+  return [title, ...stepLines, logs.caption, ...table.map((row) => `  ${row}`)];
+}
 
 export function harmTitle({ kind }: Harm, say: Say): string {
   switch (kind) {
@@ -16,6 +75,8 @@ export function harmTitle({ kind }: Harm, say: Say): string {
       return say("Your Raft can panic.");
     case "hang":
       return say("Your Raft can hang.");
+    case "wrongIndex":
+      return say("Your Raft can apply a command at another index than Start returned.");
     default:
       return unreachable(kind);
   }

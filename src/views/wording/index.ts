@@ -49,7 +49,17 @@ export {
   type WordedAnswer,
   type WordedPart,
 } from "./lab-answer/worded-answer.ts";
-export { harmTexts, harmTitle } from "./harm-words.ts";
+export { aligned } from "./aligned.ts";
+export {
+  counterexampleLines,
+  harmTexts,
+  harmTitle,
+  isMarkedIn,
+  wordedCounterexample,
+  type WordedCounterexample,
+  type WordedStep,
+} from "./harm-words.ts";
+export type { WordedLogs } from "./worded-logs.ts";
 export type { WordedBug } from "./lab-answer/worded-bugs.ts";
 export { ownNodesSummary } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";

@@ -1,6 +1,6 @@
 import { mkdirSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
-import { aligned } from "../../../src/hosts/cli/aligned.ts";
+import { aligned } from "../../../src/views/wording/index.ts";
 import { grouped } from "../../../src/platform/index.ts";
 import { judgeRun, type JudgedEnd, type RunVerdict } from "./judge-run.ts";
 import { readKeptRun } from "./kept-run.ts";

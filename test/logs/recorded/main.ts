@@ -9,7 +9,7 @@
  */
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
-import { aligned } from "../../../src/hosts/cli/aligned.ts";
+import { aligned } from "../../../src/views/wording/index.ts";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { judgeLog } from "./judge-log.ts";
 import { hasPrints, recordLogs } from "./record-logs.ts";

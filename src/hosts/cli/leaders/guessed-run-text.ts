@@ -5,7 +5,7 @@ import {
   type LeaderHistory,
 } from "../../../sources/logs/index.ts";
 import { shownText } from "../../../sources/text/index.ts";
-import { aligned } from "../aligned.ts";
+import { aligned } from "../../../views/wording/index.ts";
 
 const longestQuote = 160;
 

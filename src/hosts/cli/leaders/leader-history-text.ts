@@ -16,7 +16,7 @@ import {
 } from "../../../sources/logs/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { listed } from "../../../sources/text/index.ts";
-import { aligned } from "../aligned.ts";
+import { aligned } from "../../../views/wording/index.ts";
 
 type Remarks = Pick<ClusterAccount, "signs" | "endings" | "spells" | "standsOut">;
 

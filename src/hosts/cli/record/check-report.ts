@@ -12,13 +12,14 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import {
+  aligned,
+  counterexampleLines,
   wordedAnswer,
   type WordedAnswer,
   type WordedBug,
   type WordedPart,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
-import { aligned } from "../aligned.ts";
 import { shellWord } from "./virtual-report.ts";
 
 /** What the report says about one call of the command, besides the lab's answer. */
@@ -123,12 +124,12 @@ function bugLines(bug: WordedBug) {
   const code = place?.precision === "function" ? "" : (place?.code.replaceAll("\t", " ") ?? "");
   const lines = [
     whose,
-    ...(harm === null
-      ? []
-      : [harm.title, ...harm.steps.map((step, at) => `${String(at + 1).padStart(3)}. ${step}`)]),
-    fact,
+    ...(harm === null ? [] : counterexampleLines(harm)),
+    bug.isMarked ? "" : fact,
     ...reasons,
-    ...(place === null ? [] : [code === "" ? place.text : `${place.text}: ${code}`]),
+    ...(place === null || bug.isMarked
+      ? []
+      : [code === "" ? place.text : `${place.text}: ${code}`]),
     ...(calls?.stories ?? []).flatMap(({ text, steps }) => [
       text,
       ...steps.map((step) => `- ${step.text}`),

@@ -12,15 +12,17 @@ import { shownJson } from "../../../sources/text/index.ts";
 import {
   causeHeading,
   causeTexts,
+  counterexampleLines,
   diagnosisText,
   diagnosisTexts,
   earlierLabel,
   evidenceHeading,
   evidenceTexts,
-  harmTexts,
   headlineOf,
+  isMarkedIn,
   laterEndingTexts,
   placeText,
+  reasonsTexts,
   relatedText,
   recordingSummary,
   repeatsText,
@@ -28,6 +30,7 @@ import {
   serviceTexts,
   symptomTexts,
   verdictLines,
+  wordedCounterexample,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
@@ -90,9 +93,34 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 
 /** A test that the tester has not failed has a diagnosis only if it breaks a rule. */
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
-  const [title, ...steps] = harmTexts(diagnosis, inEnglish);
-  const story = title === undefined ? [] : [title, ...steps.map(indented)];
-  return [...story, ...explanationLines(diagnosis, isOnlyRule)];
+  const { test, harm, cause, earlier } = diagnosis;
+  if (harm === undefined) return explanationLines(diagnosis, isOnlyRule);
+  const story = counterexampleLines(wordedCounterexample(harm, inEnglish)).map((line) =>
+    oneLine(line),
+  );
+  if (harm.mistake === undefined) return [...story, ...explanationLines(diagnosis, isOnlyRule)];
+  const stepLabel = `About step ${harm.mistake.step + 1}:`;
+  const linesOf = (each: Cause, label: string) =>
+    isMarkedIn(harm, each)
+      ? [stepLabel, ...markedCauseLines(each, test)]
+      : [label, ...causeLines(each, test)];
+  return [
+    ...story,
+    ...(cause === null ? [] : linesOf(cause, causeHeading(diagnosis, inEnglish))),
+    ...(earlier === undefined ? [] : linesOf(earlier, earlierLabel(earlier, inEnglish))),
+  ];
+}
+
+/** All about a cause but its fact and its first line, which a step has shown. */
+function markedCauseLines(cause: Cause, test: string): readonly string[] {
+  return [
+    ...cause.places
+      .flatMap((place) => placeLines(place))
+      .slice(1)
+      .map((line) => indented(line.trimStart())),
+    ...reasonsTexts(cause, inEnglish).map(indented),
+    indented(notesText({ ...cause, test, repeats: 0 })),
+  ];
 }
 
 function explanationLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {

@@ -2,7 +2,6 @@ import { counted } from "../../../cluster/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
-import { aligned } from "../aligned.ts";
 import type { EndedNodes } from "./own-nodes-feed.ts";
 import {
   causeLines,
@@ -11,6 +10,7 @@ import {
   listedLines,
 } from "../record/recording-report.ts";
 import {
+  aligned,
   causeHeading,
   ownNodesSummary,
   unseenText,

@@ -9,6 +9,7 @@ import { ofSavedLogs } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { lastIndexOf, savedTermAt } from "../model/placed-log.ts";
 import { endOf } from "../model/rebuilt-log.ts";
+import { keptTailWatch } from "./kept-tails.ts";
 
 interface AcceptedAppend {
   readonly call: PlacedAppend;
@@ -154,7 +155,10 @@ export const conflictIsRemoved: ObservedDetector = {
   needs: ofSavedLogs,
   watch(cluster) {
     const conflicts = new SavedConflicts(cluster);
+    const keptTailIn = keptTailWatch(cluster);
     return (fact, found) => {
+      const tail = keptTailIn(fact);
+      if (tail !== undefined) found(tail);
       for (const each of conflicts.take(fact))
         if (each.memory === "old") found(conflictFinding(each));
     };

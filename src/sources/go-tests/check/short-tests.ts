@@ -15,7 +15,7 @@ import {
 import { seedText } from "../request/seed.ts";
 import { aimedScript, drawnScript } from "../short/drawn-script.ts";
 import { mostRounds, type PlayedRound, type Round } from "../short/play-rounds.ts";
-import { plotsIn } from "../short/plots.ts";
+import { plotsIn, plotsToRead } from "../short/plots.ts";
 import { shrunkRound } from "../short/shrink-round.ts";
 import { measureBaseline, replayCounterexample } from "./replay-counterexample.ts";
 import type { SharedCheck } from "./shared-check.ts";
@@ -44,6 +44,9 @@ const shrinkTimeoutMillis: Millis = 8000;
 /** A broken rule gets this many processes of aimed rounds. */
 const aimedBatches = 4;
 
+/** The rules read their own plots in these searches. The first ones are left to the quicker violations. */
+const readingSearches = new Set([4, 8]);
+
 /** The search ends after this many violations. A frequent one must not end it before a rarer one has shown. */
 const maxViolations = 200;
 
@@ -53,6 +56,7 @@ export class ShortTests {
   /** The counterexamples that a lane has begun to explain. */
   readonly #claimed = new Set<string>();
   #number: number;
+  #searches = 0;
 
   constructor(context: ShortContext) {
     this.#context = context;
@@ -87,6 +91,7 @@ export class ShortTests {
   async search(signal: AbortSignal): Promise<void> {
     const { shared, runner, firstNumber } = this.#context;
     const scope = shortScopeOf(shared.check);
+    if (readingSearches.has(++this.#searches)) await this.#readPlots(signal);
     // The first rounds play the plots unchanged. They cost least, and their counterexamples are the clearest.
     const plots = this.#number === firstNumber ? plotsIn(scope) : [];
     const played = await runner.play(
@@ -133,6 +138,15 @@ export class ShortTests {
 
   #batch(roundOf: (number: number, at: number) => Round): readonly Round[] {
     return Array.from({ length: mostRounds }, (_, at) => roundOf(this.#number++, at));
+  }
+
+  async #readPlots(signal: AbortSignal): Promise<void> {
+    const { shared, runner } = this.#context;
+    for (const script of plotsToRead(shortScopeOf(shared.check))) {
+      const played = await runner.play([{ number: this.#number++, script }], signal);
+      if (played[0]?.story.end === "passed") await this.#read(played[0], signal);
+      else await this.#recordRounds(played);
+    }
   }
 
   async #read(round: PlayedRound, signal: AbortSignal): Promise<void> {

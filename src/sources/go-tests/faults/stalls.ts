@@ -55,6 +55,8 @@ export function stallsIn<Owner extends RecordedLife>(
   code: StackSource,
   lives: RecordedLives<Owner>,
 ): readonly Stall<Owner>[] {
+  // A paused goroutine may hold a lock, but it will go on.
+  if (goroutines.some(isPaused)) return [];
   const workers = goroutines.flatMap((goroutine) => workerOf(goroutine, code, lives) ?? []);
   const queues: [Worker<Owner>, ...Worker<Owner>[]][] = [];
   for (const worker of workers.filter(({ wanted }) => wanted !== undefined)) {
@@ -97,7 +99,7 @@ function workerOf<Owner>(
   const { frames } = goroutine;
   const all = code.own(frames);
   const [innermost] = all;
-  if (innermost === undefined) return undefined;
+  if (innermost === undefined || isPaused(goroutine)) return undefined;
   const below = frames.slice(0, frames.indexOf(innermost));
   const isLocking = /Mutex\)\.R?Lock$/.test(below.at(-1)?.name ?? "") && !isAtWork(goroutine);
   const [top = innermost, ...rest] = isLocking && code.isWrapper(innermost) ? all.slice(1) : all;
@@ -112,6 +114,11 @@ function workerOf<Owner>(
     life: life ?? (isMaking ? lives.newest : undefined),
     wanted,
   };
+}
+
+/** Whether the script of a short test holds it back. */
+function isPaused({ frames }: Goroutine): boolean {
+  return frames.some(({ name }) => name.endsWith("(*raftlabRound).pause"));
 }
 
 function isMake({ name }: StackFrame): boolean {

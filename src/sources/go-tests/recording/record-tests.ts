@@ -28,6 +28,8 @@ import { readerFor, ServiceReader } from "./service-reader.ts";
 import { readStudentCode } from "../lab/student-code.ts";
 import { runProgram } from "../running/test-program.ts";
 import { TesterOutput } from "../output/tester-output.ts";
+import { withMistakeAndLogs } from "../short/counterexample.ts";
+import { LogFollower } from "../short/log-follower.ts";
 import { harmIn, storiesIn } from "../short/story.ts";
 import { runSeed } from "../running/virtual-program.ts";
 
@@ -81,6 +83,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     const faults = new FaultFinder(stackSource);
     let listener: Pick<RecordOptions, "onEvent" | "onFinding"> = options;
     const evidence = new TestEvidence(withService ?? code, (test) => faults.evidenceOf(test));
+    const logs = new LogFollower();
     const reader = readerFor(lab, options.group, {
       faults,
       source: {
@@ -94,6 +97,7 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
         tests.take(event);
         diagnoses.take(event);
         evidence.take(event);
+        if (seed?.script !== undefined) logs.take(event);
         listener.onEvent?.(event);
       },
       onFinding: (found) => {
@@ -196,7 +200,11 @@ export async function recordTests(options: RecordOptions, builds?: Built): Promi
     if (seed === undefined) return recorded;
     const [story] = seed.script === undefined || exitCode === null ? [] : await storiesIn(folder);
     const harm = story && faults.endlessLoop === null ? harmIn(story, lastWords) : undefined;
-    return verdictOnSeed(seed, recorded, output, diagnoses, harm);
+    const verdict = verdictOnSeed(seed, recorded, output, diagnoses, harm);
+    if (story === undefined) return verdict;
+    const lastLogs = reader.isWhole ? logs.logs : undefined;
+    const explained = verdict.diagnoses.map((each) => withMistakeAndLogs(each, story, lastLogs));
+    return { ...verdict, diagnoses: explained };
   } finally {
     await own?.close();
     await rm(folder, { recursive: true, force: true });

@@ -22,6 +22,8 @@ const letters = {
   snapshots: "E",
   /** A message takes up to this many milliseconds more. */
   travel: "T",
+  /** A lost call fails after up to this many milliseconds, in place of 100. */
+  longDelays: "W",
 
   untilCandidate: "v",
   untilWin: "w",
@@ -52,6 +54,15 @@ const letters = {
   restart: "R",
   /** Waits until a node saves twice in a row. The value counts such moments. */
   restartBetweenSaves: "K",
+
+  /** A later call of `Start` is paused before its lock or send with this number, counted from 1. */
+  pauseInStart: "B",
+  /** The next goroutine of these nodes that sends on applyCh is paused before that. */
+  pauseBeforeApply: "C",
+  /** Waits until so many different lines have come to a lock or a send, and pauses the goroutine at the last. */
+  pauseAtLine: "F",
+  /** The paused goroutines go on. Without this step, each does so after 3 s. */
+  resume: "U",
 
   heal: "H",
   /** The held messages of these nodes arrive; with 0, all of them. */

@@ -2,7 +2,12 @@ import { draw, invariant, type Millis } from "../../../raft/index.ts";
 import type { PlayedRound } from "./play-rounds.ts";
 import { plotsIn } from "./plots.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
-import { scriptStep as step, type FaultScript, type ScriptStepKind } from "../request/script.ts";
+import {
+  scriptStep as step,
+  type FaultScript,
+  type ScriptStep,
+  type ScriptStepKind,
+} from "../request/script.ts";
 
 /**
  * The script of a seed. Two of three seeds vary a plot. The third is a free row of reigns: a node wins, gets
@@ -61,6 +66,8 @@ class Playwright {
       "slowPartition",
       "restart",
       "restart",
+      "pauseAtLine",
+      "pauseBeforeApply",
     );
     this.#deposals = this.#someOf(
       "partition",
@@ -93,7 +100,9 @@ class Playwright {
       ...plot
         .slice(1)
         .flatMap((each) => [
-          ...this.#maybe(1 - rate / 3, () => [each]),
+          ...this.#maybe(1 - rate / 3, () => [
+            each.kind === "pauseAtLine" ? this.#pauseAtLine() : each,
+          ]),
           ...this.#maybe(rate, addition),
         ]),
     ];
@@ -113,6 +122,8 @@ class Playwright {
     return [
       ...(this.#hasSnapshots ? [step("snapshots", this.#oneOf(2, 2, 3, 4))] : []),
       ...this.#maybe(0.3, () => [step("travel", this.#oneOf(5, 30))]),
+      // MIT's network takes up to 7 s.
+      ...this.#maybe(0.1, () => [step("longDelays", this.#oneOf(1000, 7000))]),
     ];
   }
 
@@ -137,6 +148,9 @@ class Playwright {
   }
 
   #work(): FaultScript {
+    const pauses = this.#troubles.some(
+      (kind) => kind === "pauseAtLine" || kind === "pauseBeforeApply",
+    );
     return this.#times(this.#oneOf(0, 1, 1, 2, 3), () => [
       ...this.#maybe(0.15, () => [step("heal")]),
       ...this.#maybe(this.#troubleRate, () => this.#trouble()),
@@ -146,16 +160,23 @@ class Playwright {
         this.#chance(0.3) ? step("releaseAtSend", this.#anyNodes()) : step("release"),
         ...this.#moment(),
       ]),
+      ...this.#maybe(pauses ? 0.4 : 0, () => [step("resume")]),
     ]);
   }
 
   #trouble(): FaultScript {
     const kind = this.#oneOf(...this.#troubles);
+    if (kind === "pauseAtLine") return [this.#pauseAtLine()];
     if (kind === "restart" && this.#chance(0.2))
       return [step("restartBetweenSaves", this.#oneOf(1, 1, 2, 3))];
     return [
       step(kind, kind === "restart" ? this.#oneOf(subject, this.#anyNodes()) : this.#followers()),
     ];
+  }
+
+  /** The order of the lines differs from one Raft to the next. */
+  #pauseAtLine(): ScriptStep {
+    return step("pauseAtLine", 1 + this.#below(8));
   }
 
   #commands(): FaultScript {

@@ -5,6 +5,7 @@ import { framesIn, goroutineHead } from "../output/goroutines.ts";
 import { standstillIn } from "../output/standstill.ts";
 import { shortTest } from "../../../rules/lab-check/index.ts";
 import { scriptText, type FaultScript } from "../request/script.ts";
+import { panicMismatch } from "./panic-mismatch.ts";
 import { storiesIn, storyName, type RoundStory } from "./story.ts";
 
 /** One run of the short test. The number decides the timeouts, the delays and the order of the goroutines. */
@@ -89,18 +90,16 @@ export function roundPlayer(
   };
 }
 
-function verdictOn(
-  { end, lines }: RoundStory,
-  output: string,
-  exitCode: number | null,
-  folder: string,
-) {
+function verdictOn(story: RoundStory, output: string, exitCode: number | null, folder: string) {
+  const { end, lines } = story;
   if (end === "unfit") return { harm: "", misfit: lines.at(-1)?.text ?? "" };
   if (end === "passed" || end === "stalled") return { harm: "", misfit: "" };
   if (end !== "open") return { harm: end, misfit: "" };
   const printed = output.split("\n");
   if (standstillIn(printed) !== undefined)
     return { harm: "", misfit: "a loop that never waits stops virtual time" };
+  const misfit = panicMismatch(story, output);
+  if (misfit !== "") return { harm: "", misfit };
   const stack = printed.findIndex((line) => goroutineHead(line) !== undefined);
   const own = framesIn(printed.slice(stack + 1)).find(
     ({ file }) => basename(dirname(file)) === basename(folder) && !file.endsWith("_test.go"),

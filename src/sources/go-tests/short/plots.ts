@@ -1,17 +1,25 @@
 import { invariant } from "../../../raft/index.ts";
-import { scriptIn, type FaultScript } from "../request/script.ts";
+import { scriptIn, scriptText, type FaultScript } from "../request/script.ts";
 import { isInScope, type ScriptScope } from "./script-scope.ts";
 
 export function plotsIn(scope: ScriptScope): readonly FaultScript[] {
   return plots.filter((plot) => plot.every(({ kind }) => isInScope(kind, scope)));
 }
 
+/** The plots whose bug may break a rule without any violation, so that only a recorded run shows it. */
+export function plotsToRead(scope: ScriptScope): readonly FaultScript[] {
+  return plotsIn(scope).filter((plot) => scriptText(plot) === conflictingTail.replaceAll(" ", ""));
+}
+
+/** A snapshot ends in the middle of a deposed leader's entries, and another entry is committed behind it. */
+const conflictingTail = "N3 E2 w P1 S5 w S3 a p120 H p300 S1 a";
+
 /**
  * The situations that the paper warns of. Blind chance needs thousands of seeds to reach the longer ones. They
  * only make trouble, and expect nothing of a Raft. `request/script.ts` explains the letters.
  */
 const plots: readonly FaultScript[] = [
-  // Without a fault, a failure shows that the test does not fit.
+  // Some bugs need no fault.
   "N3 w S2 a",
   // §5.2: a node misses an election, and asks for the votes of the same term. Meanwhile a node may restart.
   "N3 v L2 w w",
@@ -47,6 +55,20 @@ const plots: readonly FaultScript[] = [
   "N3 E2 w L4 S3 c p20 H K1 S1 a",
   // Old snapshots and entries reach a node together with new ones.
   "N3 E2 w Y4 S3 c Z4 S2 a p120 H S1 n G a",
+  conflictingTail,
+  // A leader is deposed in the middle of Start, or a second call overtakes the first.
+  "N3 w B2 S1 P1 w H p200 U S1 a",
+  "N3 w B2 S1 S1 U a",
+  // On the way to applyCh, an entry overtakes an entry or a snapshot, or a snapshot overtakes an entry.
+  "N3 w C1 S1 c S1 c",
+  "N3 E2 w L4 S2 c p20 C4 H c S1 p300",
+  "N3 E2 w C4 S1 p250 L4 S3 c p20 H p300 U a",
+  // A goroutine of a leader or a candidate goes on in a later term, or after a snapshot.
+  "N3 w P1 S1 F1 w S1 c H p200 U p20 S1 a",
+  "N3 v F3 P1 w H p200 U p20 S1 a",
+  "N3 E2 w S1 F1 S3 a U a",
+  // The lost calls of a leader fail only after it was deposed.
+  "N3 W2000 w P1 S1 w S1 c H p900 S1 a",
 ].map((text) => {
   const script = scriptIn(text.replaceAll(" ", ""));
   invariant(script !== undefined, "a plot is a script");

@@ -5,7 +5,16 @@ import { codeOnly, goFunctionsIn, Insertions } from "../lab/go-source.ts";
 import type { GoLab } from "../lab/lab.ts";
 import { goFile } from "../virtual/index.ts";
 
-const ofNetwork = ["faults", "interruptions", "nodes", "rounds", "script", "service", "wires"];
+const ofNetwork = [
+  "faults",
+  "interruptions",
+  "nodes",
+  "pauses",
+  "rounds",
+  "script",
+  "service",
+  "wires",
+];
 
 /**
  * Adds the short test to a Raft lab. It changes no run of the course's tests. `overlay` is the `Replace` that has

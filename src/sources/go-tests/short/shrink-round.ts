@@ -1,16 +1,20 @@
 import type { Millis } from "../../../raft/index.ts";
 import type { PlayedRound, Round, RoundPlayer } from "./play-rounds.ts";
-import { scriptStep, type FaultScript, type ScriptStep } from "../request/script.ts";
+import { scriptStep, scriptText, type FaultScript, type ScriptStep } from "../request/script.ts";
 import { sentencesOf } from "./story.ts";
 
 /** Without a step, another node may win an election. So each smaller script gets this many seeds. */
 const seedsOfScript = 10;
 
+/** A script that fails often does so within this many seeds. */
+const seedsOfFrequent = 4;
+
 /**
  * Takes steps away while the same harm remains, for at most `millis`. Answers a round that shows the harm in a
  * process of its own; undefined if there is none, because the harm rests on what earlier rounds have left behind.
  *
- * A long script may show by luck what one of the `plots` shows in a few steps.
+ * A long script may show by luck what one of the `plots` shows in a few steps. A script that fails often is never
+ * given up for one that needs luck: after an edit, each seed gives another run.
  */
 export async function shrunkRound(
   found: PlayedRound,
@@ -21,35 +25,56 @@ export async function shrunkRound(
   const end = performance.now() + millis;
   const firstAmong = async (
     rounds: readonly Round[],
-    isWanted: (round: PlayedRound) => boolean,
+    isWanted: (round: PlayedRound) => Promise<boolean>,
   ) => {
-    const fits = (round?: PlayedRound) => round?.harm === found.harm && isWanted(round);
+    const fits = async (round?: PlayedRound) =>
+      round?.harm === found.harm && (await isWanted(withoutRest(round)));
     for (let left = rounds; left.length > 0;) {
       const played = await play(left);
-      const [last] =
-        played.length > 1 && fits(played.at(-1)) ? await play(played.slice(-1)) : played.slice(-1);
-      if (last === undefined || fits(last)) return last && withoutRest(last);
+      const needsOwnProcess = played.length > 1 && (await fits(played.at(-1)));
+      const [last] = needsOwnProcess ? await play(played.slice(-1)) : played.slice(-1);
+      if (last === undefined || (await fits(last))) return last && withoutRest(last);
       left = performance.now() < end ? left.slice(played.length) : [];
     }
     return undefined;
   };
-  let best = await firstAmong(
-    withSeeds([found.script], found.number, 4 * seedsOfScript),
-    () => true,
+  const failsOften = frequencyTest(found, play);
+  let best = await firstAmong(withSeeds([found.script], found.number, 4 * seedsOfScript), () =>
+    Promise.resolve(true),
   );
   while (best !== undefined && performance.now() < end) {
     const known: PlayedRound = best;
+    const isFrequent = await failsOften(known.script);
     const shorter = plots.filter(({ length }) => length < known.script.length);
     const rounds = withSeeds(
       [...shorter, ...smallerScripts(known.script), known.script],
       known.number,
-      seedsOfScript,
+      isFrequent ? seedsOfFrequent : seedsOfScript,
     );
-    const smaller = await firstAmong(rounds, (round) => sizeOf(round) < sizeOf(known));
+    const smaller = await firstAmong(
+      rounds,
+      async (round) =>
+        sizeOf(round) < sizeOf(known) && (!isFrequent || (await failsOften(round.script))),
+    );
     if (smaller === undefined) break;
     best = smaller;
   }
   return best;
+}
+
+/** Makes a test of whether a script fails like `found` in each of two small samples of other seeds. */
+function frequencyTest(found: PlayedRound, play: RoundPlayer) {
+  const results = new Map<string, boolean>();
+  return async (script: FaultScript): Promise<boolean> => {
+    const failsFrom = async (offset: number) => {
+      const played = await play(withSeeds([script], found.number + offset, seedsOfFrequent));
+      return played.at(-1)?.harm === found.harm;
+    };
+    const text = scriptText(script);
+    const result = results.get(text) ?? ((await failsFrom(1000)) && (await failsFrom(2000)));
+    results.set(text, result);
+    return result;
+  };
 }
 
 /** The first number keeps the run as it was, up to the step that has changed. */
@@ -67,9 +92,16 @@ function withoutRest(round: PlayedRound): PlayedRound {
   return { ...round, script: round.script.slice(0, round.story.lines.at(-1)?.steps) };
 }
 
-/** How much a student must read: a fault weighs most, then a sentence, then a message. */
+/** How much a student must read: a fault weighs most, then a step, then an act in it, then a message. */
 function sizeOf({ script, story }: PlayedRound): number {
-  return 100 * story.faults + 10 * sentencesOf(story).length + 5 * script.length + story.requests;
+  const acts = story.lines.filter(({ act }) => act !== undefined).length;
+  return (
+    100 * story.faults +
+    20 * sentencesOf(story).length +
+    5 * acts +
+    5 * script.length +
+    story.requests
+  );
 }
 
 /** The boldest cuts come first. The first step makes the cluster, and stays. */

@@ -3,6 +3,7 @@ import { join } from "node:path";
 import type { Millis } from "../../../raft/index.ts";
 import type { Harm, HarmKind } from "../../../rules/index.ts";
 import { harmKinds } from "../../../trace/index.ts";
+import { actVerbs, joinedSteps, type RoutineAct } from "./joined-steps.ts";
 
 /** The name of the file into which `virtual/go/short` writes what happens. */
 export const storyName = "story";
@@ -24,8 +25,9 @@ export interface StoryLine {
   readonly time: Millis;
   /** How many steps of the script had begun. */
   readonly steps: number;
-  /** Empty for a line that only marks a moment. */
+  /** Empty for an act, and for a line that only marks a moment. */
   readonly text: string;
+  readonly act?: RoutineAct;
 }
 
 const ends = [
@@ -53,8 +55,19 @@ export function harmIn(story: RoundStory, lastWords: string): Harm | undefined {
   return kind && { kind, steps };
 }
 
-export function sentencesOf({ lines }: RoundStory): readonly string[] {
-  return lines.map(({ text }) => text).filter((text) => text !== "");
+/** The steps of a round. How it has ended is a step of its own. */
+export function sentencesOf(story: RoundStory): readonly string[] {
+  const before = linesBeforeEnd(story);
+  return [...joinedSteps(before), ...joinedSteps(story.lines.slice(before.length))];
+}
+
+export function linesBeforeEnd({ end, lines }: RoundStory): readonly StoryLine[] {
+  return end === "open" ? lines : lines.slice(0, -1);
+}
+
+function actIn([name, node, number, command = ""]: readonly string[]): RoutineAct | undefined {
+  const verb = actVerbs.find((each) => each === name);
+  return verb && { verb, node: Number(node), number: Number(number), command };
 }
 
 function storyOf(text: string): RoundStory {
@@ -62,8 +75,9 @@ function storyOf(text: string): RoundStory {
     .split("\n")
     .slice(0, -1)
     .map((line) => line.split("\t"));
-  const lines = rows.map(([kind = "", time, , steps, sentence = ""]) => {
-    return { kind, time: Number(time), steps: Number(steps), text: sentence };
+  const lines = rows.map(([kind = "", time, , steps, sentence = "", ...ofAct]) => {
+    const act = actIn(ofAct);
+    return { kind, time: Number(time), steps: Number(steps), text: sentence, ...(act && { act }) };
   });
   return {
     end: ends.find((each) => each === lines.at(-1)?.kind) ?? "open",

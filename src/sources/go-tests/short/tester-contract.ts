@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { goFileText } from "../lab/go-package.ts";
-import { codeOnly } from "../lab/go-source.ts";
+import { closing, codeOnly } from "../lab/go-source.ts";
 
 /** How the student's own tester uses a Raft. A service that asks for more would see harm in a correct one. */
 export interface TesterContract {
@@ -28,10 +28,22 @@ export async function testerContractOf(folder: string): Promise<TesterContract> 
 export function testerContractIn(tester: string): TesterContract {
   const code = codeOnly(tester);
   const capacity = /\bmake\(chan [\w.]{0,40}ApplyMsg, ?(\w{1,40})/.exec(code)?.[1] ?? "0";
+  const call = code.indexOf(".Snapshot(");
+  // The function that takes the snapshots, up to that call.
+  const start = Math.max(0, code.lastIndexOf("\nfunc ", call));
+  const readsApplyCh = (from: number) =>
+    ["range ", "<-"].some((each) => code.slice(from, call).includes(each));
+  const literal = code.lastIndexOf("go func(", call);
+  const isInLiteral = literal >= start && closing(code, code.indexOf("{", literal)) > call;
+  const snapshotsAside =
+    /\bgo [\w.[\]]{1,60}\.Snapshot\(/.test(code) ||
+    (call !== -1 && isInLiteral && !readsApplyCh(literal));
+  // If another function takes them, we do not know whether applyCh is read meanwhile. So no send may block.
+  const isKnown = call === -1 || snapshotsAside || readsApplyCh(start);
   return {
-    buffer: /^\d{1,3}$/.test(capacity) ? Number(capacity) : largeBuffer,
-    takesSnapshots: code.includes(".Snapshot("),
-    snapshotsAside: /\bgo [\w.[\]]{1,60}\.Snapshot\(/.test(code),
+    buffer: isKnown && /^\d{1,3}$/.test(capacity) ? Number(capacity) : largeBuffer,
+    takesSnapshots: call !== -1,
+    snapshotsAside,
     asksToInstall: code.includes(".CondInstallSnapshot("),
     isStrict: code
       .replaceAll(" ", "")

@@ -1,4 +1,4 @@
-import { randomUUID } from "node:crypto";
+import { createHash, randomUUID } from "node:crypto";
 import { mkdir, readFile, realpath, rename, symlink, writeFile } from "node:fs/promises";
 import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
@@ -28,7 +28,9 @@ export async function keepPatch(
 ): Promise<Readonly<Record<string, string>>> {
   const replaced: Record<string, string> = {};
   for (const [file, text] of patched) {
-    const copy = join(folder, file.replaceAll("/", "-"));
+    // Two releases share this folder if their patches differ only in what a seed's mark leaves out.
+    const digest = createHash("sha256").update(text).digest("hex").slice(0, 8);
+    const copy = join(folder, `${digest}-${file.replaceAll("/", "-")}`);
     replaced[join(goRoot, "src", file)] = copy;
     if ((await readFile(copy, "utf8").catch(() => undefined)) === text) continue;
     // Another window may be building with this file, and must never see half of it.

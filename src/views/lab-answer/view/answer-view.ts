@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
 import { repeat } from "lit/directives/repeat.js";
+import { counterexampleView } from "../../counterexample/view/index.ts";
 import type { WordedAnswer, WordedBug, WordedPart } from "../../wording/index.ts";
 import type { AnswerRequest } from "../decode-request.ts";
 import type { AnswerUpdate } from "../protocol.ts";
@@ -112,13 +113,15 @@ function shortTestView({ name, state, text, about }: NonNullable<WordedAnswer["s
 }
 
 function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
-  const { key, heading, age, reach, whose, fact, reasons, place, calls, often, doubt, seed } = bug;
-  const link = (kind: "debug" | "open" | "show", label: string) =>
+  const { key, heading, age, reach, whose, reasons, calls, often, doubt, seed } = bug;
+  const { fact, place } = bug.isMarked ? { fact: "", place: null } : bug;
+  const link = (kind: "debug" | "open" | "openMistake" | "show", label: string) =>
     html`<button class="link" @click=${() => send({ kind, bug: key })}>${label}</button>`;
   const code = place === null || place.precision === "function" ? "" : place.code;
   return html`<section class="bug reaches-${reach}">
     <h2>${heading}${age === "" ? nothing : html` <span class="age">${age}</span>`}</h2>
-    ${whose === "" ? nothing : html`<p>${whose}</p>`} ${bug.harm && harmView(bug.harm)}
+    ${whose === "" ? nothing : html`<p>${whose}</p>`}
+    ${bug.harm && harmView(bug.harm, (label) => link("openMistake", label))}
     ${fact && html`<p class="fact">${fact}</p>`}
     ${place && html`<p>${link("open", place.text)} ${code && html`<code>${code}</code>`}</p>`}
     ${bug.earlier && html`<p>${bug.earlier}</p>`} ${bug.risk && html`<p>${bug.risk}</p>`}
@@ -140,11 +143,9 @@ function bugView(bug: WordedBug, { labels, isOld }: AnswerUpdate, send: Send) {
   </section>`;
 }
 
-function harmView({ title, steps }: NonNullable<WordedBug["harm"]>) {
-  return html`<p class="fact"><b>${title}</b></p>
-    <ol class="story">
-      ${steps.map((step) => html`<li>${step}</li>`)}
-    </ol>`;
+function harmView(harm: NonNullable<WordedBug["harm"]>, link: (label: string) => unknown) {
+  return html`<p class="fact"><b>${harm.title}</b></p>
+    ${counterexampleView(harm, ({ text }) => link(text))}`;
 }
 
 function callsView({ heading, stories, notes }: NonNullable<WordedBug["calls"]>) {

@@ -15,7 +15,12 @@ import {
   hasFact,
   placeText,
 } from "../diagnosis-words.ts";
-import { harmTitle } from "../harm-words.ts";
+import {
+  harmTitle,
+  isMarkedIn,
+  wordedCounterexample,
+  type WordedCounterexample,
+} from "../harm-words.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
 import { wordedService, type WordedService } from "./worded-service.ts";
@@ -34,7 +39,9 @@ export interface WordedBug extends WordedService {
   readonly age: string;
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
-  readonly harm: { readonly title: string; readonly steps: readonly string[] } | null;
+  readonly harm: WordedCounterexample | null;
+  /** Whether a step of `harm` shows the fact and the place. */
+  readonly isMarked: boolean;
   /** Empty if only the harm is known. */
   readonly fact: string;
   /** What a broken rule can lead to, if no run has shown that; otherwise empty. */
@@ -66,7 +73,8 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
       title: bugTitle(bug, say),
       age: isNew === null ? "" : isNew ? say("new") : say("still fails"),
       reach,
-      harm: harm === undefined ? null : { title: harmTitle(harm, say), steps: harm.steps },
+      harm: harm === undefined ? null : wordedCounterexample(harm, say),
+      isMarked: isMarkedIn(harm, cause),
       fact: harm === undefined ? fact : factBehindHarm(bug, fact, say),
       risk: riskText(bug, say),
       reasons,
@@ -98,6 +106,7 @@ function doubtText(bug: Bug, say: Say): string {
 function earlierText({ kind, failure, isEarlier }: Bug, say: Say): string {
   const { earlier } = failure.diagnosis;
   if (earlier === undefined || isEarlier || (kind === "course" && !earlier.isHint)) return "";
+  if (isMarkedIn(failure.diagnosis.harm, earlier)) return "";
   const [fact = ""] = causeTexts(earlier, say);
   const places = earlier.places.slice(0, 1).map((place) => `(${placeText(place, say)})`);
   return [earlierLabel(earlier, say), fact, ...places].join(" ");

@@ -175,3 +175,13 @@ test("an unsaved vote is the cause of a second vote only after its node's restar
     answersForHarm("twoLeaders", findings, new Map([[node, 1000]])).cause?.rule;
   assert.deepEqual([ruleWith(1), ruleWith(2)], ["vote-is-saved", "one-vote-per-term"]);
 });
+
+test("an old tail behind a snapshot is not the cause of a harm", () => {
+  const causeWith = (method: string) =>
+    answersForHarm("twoCommands", [{ ...found("conflict-is-removed", 500), method }], noRestarts)
+      .cause?.method;
+  assert.deepEqual(["AppendEntries", "InstallSnapshot"].map(causeWith), [
+    "AppendEntries",
+    undefined,
+  ]);
+});

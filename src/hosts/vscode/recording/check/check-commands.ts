@@ -178,8 +178,9 @@ export class CheckCommands implements Disposable {
     }
     const bug = result?.answer.bugs.find(({ key }) => key === request.bug);
     if (bug === undefined) return;
-    if (request.kind === "open") {
-      const place = bug.cause?.places[0];
+    if (request.kind === "open" || request.kind === "openMistake") {
+      const place =
+        request.kind === "open" ? bug.cause?.places[0] : bug.failure.diagnosis.harm?.mistake?.place;
       const location =
         place && ((await movedLocationOf(place, lab)) ?? (await locationOf(place, lab)));
       const options = { viewColumn: ViewColumn.One };

@@ -1,5 +1,6 @@
 import { html, nothing } from "lit";
 import type { Diagnosis, RequestStory } from "../../../../rules/index.ts";
+import { counterexampleView } from "../../../counterexample/view/index.ts";
 import {
   causeTexts,
   diagnosisText,
@@ -11,6 +12,7 @@ import {
   serviceHeading,
   symptomTexts,
   unseenText,
+  wordedCounterexample,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
@@ -53,11 +55,12 @@ export function diagnosisFolds(
 
 type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | undefined;
 
-const story: FoldOf = ({ harm }, { say }) => {
+const story: FoldOf = ({ harm }, scene) => {
   if (harm === undefined) return undefined;
-  const content = html`<ol>
-    ${harm.steps.map((step) => html`<li>${step}</li>`)}
-  </ol>`;
+  const { say } = scene;
+  const content = counterexampleView(wordedCounterexample(harm, say), (place) =>
+    codeLink(place, place.text, scene),
+  );
   return { name: "story", title: say("What happened"), content };
 };
 

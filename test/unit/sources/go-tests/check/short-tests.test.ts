@@ -12,7 +12,7 @@ import { mismatchOf } from "../../../../../src/sources/go-tests/check/short-fit.
 import type { ShortRunner } from "../../../../../src/sources/go-tests/check/short-runner.ts";
 import { ShortTests } from "../../../../../src/sources/go-tests/check/short-tests.ts";
 import type { PlayedRound, Round } from "../../../../../src/sources/go-tests/short/play-rounds.ts";
-import { plotsIn } from "../../../../../src/sources/go-tests/short/plots.ts";
+import { plotsIn, plotsToRead } from "../../../../../src/sources/go-tests/short/plots.ts";
 import {
   causeIn,
   checkOf,
@@ -158,6 +158,16 @@ test("the first process plays each plot of the written parts, and nothing else",
   });
   await running(runner, { short: shortRecordOf([], ["D"]) }).tests.search(signal);
   assert.deepEqual([...scripts], plotsIn({ hasCrashes: true, hasSnapshots: false }));
+});
+
+test("the rules read their own plots, even if each process ends with a violation", async () => {
+  const scripts: Round["script"][] = [];
+  const read: ShortRunner["read"] = ({ script }) => {
+    scripts.push(script);
+    return Promise.resolve(undefined);
+  };
+  await searched({ ...runnerOf(failsWith("restart")), read }, 4);
+  assert.deepEqual(scripts, plotsToRead({ hasCrashes: true, hasSnapshots: true }));
 });
 
 /** The verdict on a counterexample with seed 7, which failed in 10 of 50 runs. */

@@ -57,6 +57,20 @@ test("the contract is read from the tester's code, and not from its comments", (
   assert.deepEqual(Object.values(testerContractIn(comments)), [0, false, false, false, false]);
 });
 
+test("a send may block during Snapshot only if the tester's reader of applyCh calls it itself", () => {
+  const [call, loop] = ["rf.Snapshot(index, data)", "for m := range applyCh {"];
+  const contracts = [
+    `func read() {\n${loop}\n${call}\n}\n}`,
+    `func start() {\ngo func() {\n${loop}\n${call}\n}\n}()\n}`,
+    `func read() {\n${loop}\ngo func(index int) {\n${call}\n}(1)\n}\n}`,
+    `func read() {\n${loop}\ngo take()\n}\n}\nfunc take() {\n${call}\n}`,
+  ].map(testerContractIn);
+  assert.deepEqual(
+    contracts.map(({ buffer, snapshotsAside }) => `${buffer} ${snapshotsAside}`),
+    ["0 false", "0 false", "0 true", "1000 false"],
+  );
+});
+
 test("only a lock or a channel of the whole package is shared between the nodes", () => {
   const texts = [
     "var once sync.Once",

@@ -11,3 +11,13 @@ func RaftLabBeginRound(seed uint64) {
 	raftlabChooseNoise()
 	getg().raftlab.rank = 0
 }
+
+// RaftLabPauseHook is called before the lab's code locks or sends, and may wait. It gets the place of the call for
+// FuncForPC(pc - 1), and the address of the channel; 0 for a lock. It is nil unless a script pauses goroutines.
+var RaftLabPauseHook func(pc uintptr, channel uintptr)
+
+func raftlabOfferPause(pc uintptr, channel uintptr) {
+	if RaftLabPauseHook != nil && raftlabIsInRun() && raftlabPlaceAt(pc).kind == raftlabInLab {
+		RaftLabPauseHook(pc, channel)
+	}
+}

@@ -2,7 +2,7 @@ package labrpc
 
 // The faults of a script. The paper allows them all: messages are lost, delayed or reordered, and nodes crash.
 
-import "fmt"
+import "math/bits"
 
 // What a link does with a message.
 type raftlabPassage int
@@ -31,6 +31,8 @@ func (round *raftlabRound) fault(letter byte, nodes raftlabNodes) {
 		round.restartAllBut(0)
 		if round.mendLinks() {
 			round.tell("fault", "Now the network cuts only %v off.", nodes)
+		} else if bits.OnesCount(uint(nodes)) == 1 {
+			round.tellAct("fault", bits.TrailingZeros(uint(nodes)), "isCutOff", 0, "")
 		} else {
 			round.tell("fault", "The network cuts %v off.", nodes)
 		}
@@ -84,7 +86,7 @@ func (round *raftlabRound) separate(some raftlabNodes, others raftlabNodes, pass
 // Makes all links whole, and restarts all nodes but those that stay down. Held messages are still held.
 func (round *raftlabRound) heal(stayDown raftlabNodes) {
 	if round.mendLinks() {
-		round.tell("step", "The network works again.")
+		round.tell("step", "The network heals.")
 	}
 	round.restartAllBut(stayDown)
 }
@@ -100,7 +102,7 @@ func (round *raftlabRound) mendLinks() (wasBlocked bool) {
 func (round *raftlabRound) restartAllBut(stayDown raftlabNodes) {
 	round.eachNode(round.allNodes()&^stayDown, func(node *raftlabPeer) {
 		if node.isDown {
-			round.tell("step", "Node %d restarts.", node.number)
+			round.tellAct("step", node.number, "restarts", 0, "")
 			round.start(node.number, node)
 		}
 	})
@@ -109,12 +111,13 @@ func (round *raftlabRound) restartAllBut(stayDown raftlabNodes) {
 func (round *raftlabRound) endFaults() {
 	round.heal(0)
 	round.release(round.allNodes())
+	round.endPauses()
 	round.recordLinks()
 }
 
 func (round *raftlabRound) crashAndRestart(node *raftlabPeer) {
 	if !node.isDown {
-		round.tell("fault", "Node %d crashes%s and restarts.", node.number, round.justAfter(node))
+		round.tellReboot(node)
 		round.crash(node)
 		round.start(node.number, node)
 	}
@@ -122,16 +125,17 @@ func (round *raftlabRound) crashAndRestart(node *raftlabPeer) {
 
 func (round *raftlabRound) crashAndStayDown(node *raftlabPeer) {
 	if !node.isDown {
-		round.tell("fault", "Node %d crashes.", node.number)
+		round.tellAct("fault", node.number, "crashes", 0, "")
 		round.crash(node)
 	}
 }
 
-func (round *raftlabRound) justAfter(node *raftlabPeer) string {
-	if round.answered == nil || round.answered.to != node {
-		return ""
+func (round *raftlabRound) tellReboot(node *raftlabPeer) {
+	if call := round.answered; call != nil && call.to == node {
+		round.tell("fault", "Node %d crashes just after its reply to node %d's %s, and restarts.", node.number, call.from.number, call.method)
+	} else {
+		round.tellAct("fault", node.number, "reboots", 0, "")
 	}
-	return fmt.Sprintf(" just after its reply to node %d's %s,", round.answered.from.number, round.answered.method)
 }
 
 func (round *raftlabRound) eachNode(nodes raftlabNodes, act func(*raftlabPeer)) {

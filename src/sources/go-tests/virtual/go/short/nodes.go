@@ -21,6 +21,8 @@ type raftlabPeer struct {
 	isDown  bool
 	disk    reflect.Value
 	ports   []*raftlabPort
+	// The address of its channel.
+	applyCh uintptr
 	// These two are set when Make has returned, and then `made` is closed.
 	raft  raftlabRaft
 	start reflect.Value
@@ -33,17 +35,22 @@ type raftlabPeer struct {
 	handled []*raftlabErrand
 	// The last index that its service has, and the highest that it has had in any life.
 	applied, highest int
+	// Since its last command, it has applied a message that is neither a snapshot nor empty.
+	hasSentUnknown bool
 	// Is noted only while the script waits for two saves in a row.
 	saving raftlabSaving
 }
 
 type raftlabOpenCall struct {
-	method string
-	since  time.Duration
+	method    string
+	since     time.Duration
+	goroutine uint64
+	// Are counted only while a pause is planned.
+	locksAndSends int
 }
 
 func (round *raftlabRound) makeCluster(size int) {
-	round.network, round.leaders = &Network{}, map[int]int{}
+	round.network, round.leaders, round.started = &Network{}, map[int]int{}, map[string]raftlabStarted{}
 	for number := 0; number < size; number++ {
 		disk := reflect.New(round.makeNode.Type().In(2).Elem())
 		round.nodes = append(round.nodes, &raftlabPeer{number: number, disk: disk})
@@ -75,6 +82,7 @@ func (round *raftlabRound) start(number int, before *raftlabPeer) {
 func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd, termBefore int) {
 	message := round.makeNode.Type().In(3).Elem()
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, message), raftlabContract.buffer)
+	node.applyCh = applyCh.Pointer()
 	round.restore(node)
 	go round.applier(node, applyCh)
 	round.watch(node, "Make", func() {
@@ -147,9 +155,11 @@ func (round *raftlabRound) callStart(node *raftlabPeer, count int) {
 	for at := range commands {
 		commands[at] = round.nextCommand()
 	}
-	round.tell("step", "A client gives %s to node %d.", raftlabListed(commands), node.number)
 	for _, command := range commands {
-		round.watch(node, "Start", func() { node.start.Call([]reflect.Value{reflect.ValueOf(command)}) })
+		round.tellAct("step", node.number, "receives", 0, command)
+		var results []reflect.Value
+		round.watch(node, "Start", func() { results = node.start.Call([]reflect.Value{reflect.ValueOf(command)}) })
+		round.noteStart(node, command, results)
 	}
 	round.happen(raftlabAccepts, node.number)
 }
@@ -166,7 +176,7 @@ func (round *raftlabRound) nextCommand() string {
 
 // Makes a call of the student's code, and notes it until it returns.
 func (round *raftlabRound) watch(node *raftlabPeer, method string, call func()) {
-	open := &raftlabOpenCall{method, round.now()}
+	open := &raftlabOpenCall{method: method, since: round.now(), goroutine: runtime.RaftLabGoroutine()}
 	node.calls = append(node.calls, open)
 	call()
 	for at, each := range node.calls {

@@ -34,9 +34,10 @@ type raftlabRound struct {
 	raftlabScript
 	raftlabWires
 	raftlabLedger
+	raftlabPauses
 	makeNode reflect.Value
 	story    *os.File
-	begin    int64
+	begin    time.Time
 	// All goroutines of the round that belong to no node run in this pretended process.
 	process int
 	// The present life of each node.
@@ -80,7 +81,7 @@ func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 		raftlabPlaying = &raftlabRound{
 			makeNode: reflect.ValueOf(makeNode),
 			story:    story,
-			begin:    runtime.RaftLabNanos(),
+			begin:    time.Now(),
 			process:  raftlabNewProcess(),
 			ended:    make(chan string, 1),
 		}
@@ -112,14 +113,32 @@ func (round *raftlabRound) after(wait time.Duration, then func()) (timer *time.T
 }
 
 func (round *raftlabRound) now() time.Duration {
-	return time.Duration(runtime.RaftLabNanos() - round.begin)
+	return time.Since(round.begin)
 }
 
-// Writes a line of the story at once, because a panic may come next.
 func (round *raftlabRound) tell(kind string, format string, values ...interface{}) {
+	round.write(kind, raftlabOneField.Replace(fmt.Sprintf(format, values...)))
+}
+
+// A routine act has no sentence yet, because short/joined-steps.ts joins it with others.
+func (round *raftlabRound) tellAct(kind string, node int, verb string, number int, command interface{}) {
+	round.write(kind, fmt.Sprintf("\t%s\t%d\t%d\t%s", verb, node, number, raftlabOneField.Replace(raftlabCommandName(command))))
+}
+
+var raftlabOneField = strings.NewReplacer("\n", " ", "\t", " ")
+
+func raftlabCommandName(command interface{}) string {
+	if command == nil {
+		return "nil"
+	}
+	return fmt.Sprint(command)
+}
+
+// Writes a line of the story at once, because a panic may come next. Its time is rounded as the recorder's is.
+func (round *raftlabRound) write(kind string, fields string) {
 	if !round.isOver {
-		text := strings.ReplaceAll(fmt.Sprintf(format, values...), "\n", " ")
-		fmt.Fprintf(round.story, "%s\t%d\t%d\t%d\t%s\n", kind, round.now()/time.Millisecond, round.requests, round.done, text)
+		micros := time.Now().UnixNano()/1000 - round.begin.UnixNano()/1000
+		fmt.Fprintf(round.story, "%s\t%.3f\t%d\t%d\t%s\n", kind, float64(micros)/1000, round.requests, round.done, fields)
 	}
 }
 
@@ -140,7 +159,7 @@ func (round *raftlabRound) end(kind string, text string) {
 }
 
 func (round *raftlabRound) stop(harm string) {
-	round.isOver = true
+	round.isOver, runtime.RaftLabPauseHook = true, nil
 	round.stopWaiting()
 	for _, node := range round.nodes {
 		runtime.RaftLabKill(node.process)

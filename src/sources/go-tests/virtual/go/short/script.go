@@ -24,6 +24,8 @@ const (
 	raftlabAllApplied
 	raftlabRequests
 	raftlabSavesAgain
+	// A goroutine is about to lock or send.
+	raftlabReachesLine
 )
 
 type raftlabScript struct {
@@ -91,6 +93,12 @@ func (round *raftlabRound) step(letter byte, value int) {
 		round.snapshotEvery = value
 	case 'T':
 		round.travelMillis = value
+	case 'W':
+		round.maxLossMillis = value
+	case 'B', 'C', 'F':
+		round.planPause(letter, value)
+	case 'U':
+		round.endPauses()
 	case 'v':
 		round.await(raftlabCampaigns, 1, raftlabElectionWait)
 	case 'w':

@@ -32,19 +32,46 @@ type raftlabLedger struct {
 	// The command of each entry, and the node that has applied it first.
 	committed     []interface{}
 	firstAppliers []int
+	// The commands that Start has accepted.
+	started map[string]raftlabStarted
 	// Is 0 if the service takes no snapshots.
 	snapshotEvery int
+}
+
+// The index that Start has returned on a node.
+type raftlabStarted struct{ node, index int }
+
+func (round *raftlabRound) noteStart(node *raftlabPeer, command string, results []reflect.Value) {
+	isAccepted := len(results) == 3 && results[0].Kind() == reflect.Int && results[2].Interface() == true
+	if !isAccepted {
+		return
+	}
+	round.started[command] = raftlabStarted{node.number, int(results[0].Int())}
+	// The command may be applied before Start returns.
+	for at, each := range round.committed {
+		if each == command {
+			round.checkIndex(round.firstAppliers[at], at+1, command)
+		}
+	}
+}
+
+// The tester looks for a command at the index that Start has returned. No command is submitted twice.
+func (round *raftlabRound) checkIndex(node int, index int, command interface{}) {
+	text, _ := command.(string)
+	if started, isKnown := round.started[text]; isKnown && started.index != index {
+		round.harm("wrongIndex", "Node %d applies %s as entry %d, but Start on node %d returned index %d for it.", node, text, index, started.node, started.index)
+	}
 }
 
 func (round *raftlabRound) noteLeader(node *raftlabPeer) {
 	if other, isKnown := round.leaders[node.term]; isKnown {
 		if other != node.number {
-			round.harm("twoLeaders", "Node %d becomes leader of term %d, which node %d has won.", node.number, node.term, other)
+			round.harm("twoLeaders", "Node %d leads term %d, which node %d has won.", node.number, node.term, other)
 		}
 		return
 	}
 	round.leaders[node.term] = node.number
-	round.tell("step", "Node %d becomes leader of term %d.", node.number, node.term)
+	round.tellAct("step", node.number, "leads", node.term, "")
 	if node.term >= round.newestTerm {
 		round.newestTerm = node.term
 		round.rankFirst(node.number)
@@ -64,6 +91,9 @@ func (round *raftlabRound) applier(node *raftlabPeer, applyCh reflect.Value) {
 		} else if raftlabFieldOf(message, "CommandValid") == true {
 			index, _ := raftlabFieldOf(message, "CommandIndex").(int)
 			round.apply(node, index, raftlabFieldOf(message, "Command"))
+			node.hasSentUnknown = false
+		} else if !message.IsZero() {
+			node.hasSentUnknown = true
 		}
 		if round.awaited == raftlabAllApplied && round.haveApplied(len(round.committed), round.withLeader()) {
 			round.happen(raftlabAllApplied, node.number)
@@ -83,6 +113,10 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	isStrict := raftlabContract.isStrict && round.snapshotEvery > 0
 	skipsEntries := index > node.highest+1
 	if skipsEntries || isStrict && index != node.applied+1 {
+		// A student's own tester may count such a message as a no-op entry, or as a snapshot.
+		if node.hasSentUnknown && index > node.applied {
+			round.giveUp("your Raft applies a message that is neither a command nor a snapshot")
+		}
 		round.harm("outOfOrder", "Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
 		return
 	}
@@ -93,7 +127,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	}
 	if index <= len(round.committed) && !reflect.DeepEqual(round.committed[index-1], command) {
 		other, first := round.firstAppliers[index-1], round.committed[index-1]
-		round.harm("twoCommands", "Node %d applies %v as entry %d, where node %d has applied %v.", node.number, command, index, other, first)
+		round.harm("twoCommands", "Node %d applies %v as entry %d, where node %d has applied %v.", node.number, raftlabCommandName(command), index, other, raftlabCommandName(first))
 		return
 	}
 	if isRepeated {
@@ -102,7 +136,8 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	node.reach(index)
 	if index > len(round.committed) {
 		round.committed, round.firstAppliers = append(round.committed, command), append(round.firstAppliers, node.number)
-		round.tell("step", "Node %d applies %v as entry %d.", node.number, command, index)
+		round.checkIndex(node.number, index, command)
+		round.tellAct("step", node.number, "applies", index, command)
 		round.happen(raftlabCommits, node.number)
 	}
 	if round.snapshotEvery == 0 || index%round.snapshotEvery != 0 || node.isDown {
@@ -135,7 +170,7 @@ func (round *raftlabRound) takeSnapshot(node *raftlabPeer, index int) {
 		encoder.Encode(index)
 		encoder.Encode(append([]interface{}{nil}, round.committed[:index]...))
 	})
-	round.tell("step", "Node %d takes a snapshot up to entry %d.", node.number, index)
+	round.tellAct("step", node.number, "snapshots", index, "")
 	round.watch(node, "Snapshot", func() { raft.Snapshot(index, state.Bytes()) })
 }
 
@@ -155,7 +190,7 @@ func (round *raftlabRound) install(node *raftlabPeer, message reflect.Value) {
 	case taken != index:
 		round.harm("wrongSnapshot", "Node %d applies the snapshot up to entry %d, but calls it entry %d.", node.number, taken, index)
 	default:
-		round.tell("step", "Node %d applies the snapshot up to entry %d.", node.number, index)
+		round.tellAct("step", node.number, "installs", index, "")
 		node.reach(index)
 	}
 }
@@ -187,10 +222,16 @@ func (round *raftlabRound) restore(node *raftlabPeer) {
 	}
 }
 
-// Like the tester, this believes the number at the beginning. Some Rafts add data of their own behind it.
+// Decodes as much as the tester: one number until 2021, and later the commands, too. Some Rafts add data of their
+// own behind them.
 func (round *raftlabRound) indexIn(snapshot []byte) (index int, isKnown bool) {
 	var err error
-	runtime.RaftLabAside(func() { err = gob.NewDecoder(bytes.NewReader(snapshot)).Decode(&index) })
+	runtime.RaftLabAside(func() {
+		decoder := gob.NewDecoder(bytes.NewReader(snapshot))
+		if err = decoder.Decode(&index); err == nil && raftlabContract.isStrict {
+			err = decoder.Decode(new([]interface{}))
+		}
+	})
 	return index, err == nil && index >= 0 && index <= len(round.committed)
 }
 

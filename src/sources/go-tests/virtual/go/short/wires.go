@@ -24,8 +24,10 @@ type raftlabWires struct {
 	links   [raftlabMostNodes][raftlabMostNodes]raftlabWire
 	// A message takes a millisecond, and up to this many more.
 	travelMillis int
-	requests     int
-	held         []*raftlabErrand
+	// A lost call fails within this time, or within 100 ms if that is more.
+	maxLossMillis int
+	requests      int
+	held          []*raftlabErrand
 	// The call whose handler returns at this moment.
 	answered *raftlabErrand
 }
@@ -154,7 +156,11 @@ func (errand *raftlabErrand) addressee() *raftlabPeer {
 }
 
 func (round *raftlabRound) lose(errand *raftlabErrand) {
-	round.after(raftlabMillisBelow(100), func() { errand.finish(false) })
+	limit := 100
+	if round.maxLossMillis > limit {
+		limit = round.maxLossMillis
+	}
+	round.after(raftlabMillisBelow(limit), func() { errand.finish(false) })
 }
 
 func (errand *raftlabErrand) finish(isOk bool) {

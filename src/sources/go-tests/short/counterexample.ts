@@ -1,0 +1,75 @@
+import {
+  importedFinding,
+  type Cause,
+  type Diagnosis,
+  type Harm,
+  type LastLogs,
+} from "../../../rules/index.ts";
+import { isOnlyEffect } from "../../../rules/observed/index.ts";
+import { joinedSteps } from "./joined-steps.ts";
+import { linesBeforeEnd, type RoundStory, type StoryLine } from "./story.ts";
+
+/** Adds what the recording shows to the steps of a short test: the wrong act at its time, and the logs. */
+export function withMistakeAndLogs(
+  diagnosis: Diagnosis,
+  story: RoundStory,
+  logs: LastLogs | undefined,
+): Diagnosis {
+  const { harm, cause, earlier } = diagnosis;
+  if (harm === undefined) return diagnosis;
+  const suspects = [...(earlier?.isOrigin === true ? [earlier] : []), ...(cause ? [cause] : [])];
+  const mistake = suspects.find((each) => !each.isHint && !isOnlyEffect(findingOf(each)));
+  const marked = mistake === undefined ? harm : withMistake(harm, story, mistake);
+  return { ...diagnosis, harm: { ...marked, ...(logs && { logs }) } };
+}
+
+function withMistake(harm: Harm, story: RoundStory, cause: Cause): Harm {
+  const {
+    check,
+    text,
+    fact = text,
+    places: [place],
+  } = cause;
+  const lines = linesBeforeEnd(story);
+  const isEnd = isViolationItself(cause, story);
+  const earlier = isEnd
+    ? lines
+    : lines.slice(0, lines.findLastIndex((line) => isBefore(line, cause)) + 1);
+  const before = joinedSteps(earlier);
+  const after = isEnd ? [] : [...joinedSteps(lines.slice(earlier.length)), ...harm.steps.slice(-1)];
+  return {
+    ...harm,
+    steps: [...before, sentenceOf(fact), ...after],
+    mistake: { step: before.length, check, ...(place && { place }) },
+  };
+}
+
+/** Such a cause says the same as the last step, and takes its place. */
+function isViolationItself(cause: Cause, { end, lines }: RoundStory): boolean {
+  const finding = findingOf(cause);
+  if (end === "open") return finding.rule === "no-panic";
+  const isAtEnd = lines.every((line) => microsAfter(line, cause) <= 0);
+  return end === "outOfOrder" && finding.rule === "applied-in-order" && isAtEnd;
+}
+
+/** Within one microsecond, a fault or an applied entry is the reaction to a node's act. Anything else leads to it. */
+function isBefore(line: StoryLine, cause: Cause): boolean {
+  const isReaction = line.kind !== "step" || line.act?.verb === "applies";
+  const micros = microsAfter(line, cause);
+  return micros < 0 || (micros === 0 && !isReaction);
+}
+
+function microsAfter({ time }: StoryLine, { seconds }: Cause): number {
+  return Math.round(1e3 * time - 1e6 * seconds);
+}
+
+function findingOf(cause: Cause) {
+  return importedFinding(cause, null, []);
+}
+
+/** A name such as commitIndex keeps its spelling. */
+function sentenceOf(fact: string): string {
+  const [word = ""] = fact.split(" ", 1);
+  const text = word === word.toLowerCase() ? fact.charAt(0).toUpperCase() + fact.slice(1) : fact;
+  return text.endsWith(".") ? text : `${text}.`;
+}

@@ -1,0 +1,40 @@
+import type { NodeId } from "../../../raft/index.ts";
+import type { LastLog, LastLogs } from "../../../rules/index.ts";
+import type { TraceEvent } from "../../../trace/index.ts";
+import { nodeNumberOf } from "../diagnosis/last-events.ts";
+
+/** Follows each node's log through the trace of one short test. */
+export class LogFollower {
+  readonly #logs = new Map<NodeId, LastLog>();
+  #source: LastLogs["source"] = "messages";
+
+  /** Undefined if no entry and no snapshot was seen. */
+  get logs(): LastLogs | undefined {
+    const nodes = [...this.#logs.values()].toSorted((one, other) => one.node - other.node);
+    const isEmpty = nodes.every((log) => log.snapshotIndex === 0 && log.entries.length === 0);
+    return isEmpty ? undefined : { source: this.#source, nodes };
+  }
+
+  take(event: TraceEvent): void {
+    if (event.node === null) return;
+    if (event.kind === "saved") this.#source = "saves";
+    const empty = { node: nodeNumberOf(event.node), snapshotIndex: 0, entries: [] };
+    this.#logs.set(event.node, logAfter(this.#logs.get(event.node) ?? empty, event));
+  }
+}
+
+function logAfter(log: LastLog, event: TraceEvent): LastLog {
+  const before = (end: number) => log.entries.filter(({ index }) => index < end);
+  if (event.kind === "truncated") return { ...log, entries: before(event.from) };
+  if (event.kind === "compacted") {
+    const entries = log.entries.filter(({ index }) => index > event.index);
+    return { ...log, snapshotIndex: event.index, entries };
+  }
+  if (event.kind !== "appended") return log;
+  const added = event.entries.map((entry, at) => ({
+    index: event.first + at,
+    term: entry.term,
+    command: entry.kind === "command" ? entry.command : null,
+  }));
+  return { ...log, entries: [...before(event.first), ...added] };
+}

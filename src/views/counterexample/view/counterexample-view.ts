@@ -1,0 +1,41 @@
+import { html, nothing, type TemplateResult } from "lit";
+import type { WordedCounterexample, WordedLogs, WordedStep } from "../../wording/index.ts";
+
+/** The steps and the logs, without the title. `linkTo` draws the link that opens the line of the mistake. */
+export function counterexampleView(
+  { steps, logs }: WordedCounterexample,
+  linkTo: (place: NonNullable<WordedStep["place"]>) => unknown,
+): TemplateResult {
+  const stepView = ({ text, label, place }: WordedStep) => {
+    if (label === "") return html`<li>${text}</li>`;
+    const code = place?.quote ? html`<code>${place.quote}</code>` : nothing;
+    return html`<li class="is-mistake">
+      <b>${label}</b> ${text} ${place && html`<div>${linkTo(place)} ${code}</div>`}
+    </li>`;
+  };
+  return html`<div class="counterexample">
+    <ol>
+      ${steps.map(stepView)}
+    </ol>
+    ${logs && logsView(logs)}
+  </div>`;
+}
+
+function logsView({ caption, head, rows }: WordedLogs): TemplateResult {
+  const rowView = ({ name, cells }: WordedLogs["rows"][number]) =>
+    html`<tr>
+      <th scope="row">${name}</th>
+      ${cells.map((cell) => html`<td>${cell}</td>`)}
+    </tr>`;
+  return html`<p>${caption}</p>
+    <div class="counterexample-logs">
+      <table aria-label=${caption}>
+        <tbody>
+          <tr>
+            ${head.map((text) => html`<th scope="col">${text}</th>`)}
+          </tr>
+          ${rows.map(rowView)}
+        </tbody>
+      </table>
+    </div>`;
+}

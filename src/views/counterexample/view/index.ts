@@ -1,0 +1,1 @@
+export { counterexampleView } from "./counterexample-view.ts";

@@ -1,0 +1,182 @@
+/** Bugs that need a paused goroutine or a demanding service. One build has them all, and each test plays fixed seeds. */
+import assert from "node:assert/strict";
+import { readFile, rm } from "node:fs/promises";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { Builds, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
+import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
+import {
+  scriptIn,
+  scriptText,
+  type FaultScript,
+} from "../../src/sources/go-tests/request/script.ts";
+import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
+import type { SeedBench } from "../../src/sources/go-tests/search/try-seed.ts";
+import { roundPlayer, type Round } from "../../src/sources/go-tests/short/play-rounds.ts";
+import { plotsIn, plotsToRead } from "../../src/sources/go-tests/short/plots.ts";
+import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { changedLab, inRaft } from "./changed-lab.ts";
+
+const builds = new Builds();
+const scope = { hasCrashes: true, hasSnapshots: true };
+const [strict, lenient] = ["0 false true false", "0 false false false"];
+let [go, root] = ["", ""];
+let bench: SeedBench;
+
+const variants = inRaft([
+  ["heartbeat = 20", "heartbeat = 60"],
+  ["rand.Intn(80)", "rand.Intn(300)"],
+  [
+    "(int, int, bool) {\n",
+    `$&if broken == "checks-before-it-locks" {
+      if term, isLeader := rf.GetState(); !isLeader { return -1, term, false }
+      rf.mu.Lock() // checks-before-it-locks
+      defer rf.mu.Unlock()
+      rf.log = append(rf.log[:len(rf.log):len(rf.log)], Entry{rf.currentTerm, command})
+      rf.persist()
+      return rf.last(), rf.currentTerm, true
+    }
+    if broken == "takes-only-numbers" { _ = command.(int) }
+    `,
+  ],
+  [
+    "return rf.last(), rf.currentTerm, true\n}",
+    `if broken == "reads-the-index-later" {
+      rf.mu.Unlock()
+      rf.mu.Lock() // reads-the-index-later
+    }
+    $&`,
+  ],
+  [
+    "\t\tapplyCh <- message\n\t\trf.mu.Lock()",
+    `if broken == "entries-race" || broken == "snapshot-races" && message.SnapshotValid {
+      go func() { applyCh <- message }() // entries-race // snapshot-races
+      time.Sleep(heartbeat)
+      rf.mu.Lock()
+      continue
+    }
+    if broken == "cuts-the-snapshot" && message.SnapshotValid { message.Snapshot = message.Snapshot[:8] }
+    if broken == "has-own-messages" && message.CommandIndex == 1 { message.CommandValid = false }
+    $&`,
+  ],
+  ["rf.termAt(index) == term {", '(rf.termAt(index) == term || broken == "keeps-the-tail") {'],
+  ["go rf.tick()", 'if broken == "needs-its-tester" { (*Raft)(nil).wait() }\n$&'],
+  [
+    'if !rf.peers[i].Call("Raft.AppendEntries", &args, &reply) {',
+    'sent := time.Now()\n$&\nif broken == "expects-quick-losses" && time.Since(sent) > time.Second { panic("late") }',
+  ],
+]);
+
+before(async () => {
+  go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  root = await changedLab(variants, []);
+  const lab = await labIn(join(root, "raft"));
+  const build = await builds.virtualFor(lab, { folder: lab.folder, go, run: "." });
+  assert(build.kind === "ready");
+  assert.deepEqual(build.program.short, { kind: "built", hasSnapshots: true });
+  bench = { lab, program: build.program, environment: {}, folder: root };
+});
+
+after(async () => {
+  await builds.close();
+  await rm(root, { recursive: true, force: true });
+});
+
+/** The first round that fails, or else the last one. */
+async function lastRound(bug: string, scripts: readonly FaultScript[], contract = strict) {
+  const environment = { ...bench.program.environment, RAFTLAB_CONTRACT: contract, RAFT_BREAK: bug };
+  const play = roundPlayer(
+    { ...bench, program: { ...bench.program, environment } },
+    new AbortController().signal,
+  );
+  const played = await play(scripts.map((script, number) => ({ script, number })));
+  return played.at(-1) ?? assert.fail("not played");
+}
+
+function scriptOf(text: string): FaultScript {
+  return scriptIn(text) ?? assert.fail(text);
+}
+
+function recorded({ number, script }: Round, bug: string) {
+  const seed = shortSeed(number, scriptText(script));
+  return recordTests(
+    { folder: bench.lab.folder, go, run: "", seed, environment: { RAFT_BREAK: bug } },
+    builds,
+  );
+}
+
+const eachPlotTwice = [...plotsIn(scope), ...plotsIn(scope)];
+
+for (const [bug, kind, action] of [
+  ["checks-before-it-locks", "twoCommands", "locks"],
+  ["reads-the-index-later", "wrongIndex", "locks"],
+  ["entries-race", "outOfOrder", "sends on applyCh"],
+  ["snapshot-races", "outOfOrder", "sends on applyCh"],
+] as const) {
+  test(`a plot shows the bug ${bug}, and names the line of the pause`, async () => {
+    const pausing = eachPlotTwice.filter((plot) => /[BC]/.test(scriptText(plot)));
+    const round = await lastRound(bug, pausing);
+    assert.equal(round.harm, kind);
+    const code = (await readFile(join(bench.lab.folder, "raft.go"), "utf8")).split("\n");
+    const line = 1 + code.findIndex((each) => each.includes(`// ${bug}`));
+    const [diagnosis] = (await recorded(round, bug)).diagnoses;
+    const story = diagnosis?.harm?.steps.join(" ") ?? "";
+    assert(story.includes(`is paused before it ${action} at raft.go:${line}.`), story);
+  });
+}
+
+test("a correct Raft breaks no rule while a goroutine is paused, however long", async () => {
+  for (const text of ["N3wB1S1p3500", "N3wS1F2P1wS1cHp3500", "N3E2wC4S3p3500"]) {
+    const round = await lastRound("", [scriptOf(text)]);
+    assert.match(sentencesOf(round.story).join(" "), /is paused .* goes on/);
+    const { exitCode, findings } = await recorded(round, "");
+    assert.deepEqual([round.story.end, exitCode, findings], ["passed", 0, []]);
+  }
+});
+
+test("the rules see a conflicting tail behind a snapshot in its plot", async () => {
+  const round = await lastRound("keeps-the-tail", plotsToRead(scope));
+  const [diagnosis] = (await recorded(round, "keeps-the-tail")).diagnoses;
+  assert.equal(diagnosis?.cause?.isHint, false);
+  assert.match(diagnosis.cause.text, /snapshot/);
+  assert.deepEqual((await recorded(round, "")).findings, []);
+});
+
+test("a snapshot without its commands is wrong only if the tester decodes them", async () => {
+  const scripts = [scriptOf("N3E2wD4S2a")];
+  assert.equal((await lastRound("cuts-the-snapshot", scripts)).story.end, "wrongSnapshot");
+  assert.equal((await lastRound("cuts-the-snapshot", scripts, lenient)).story.end, "passed");
+});
+
+test("with long delays, a lost call fails only after seconds", async () => {
+  const harmOf = async (text: string) =>
+    (await lastRound("expects-quick-losses", [scriptOf(text)])).harm;
+  assert.match(await harmOf("N3W7000wP1p3000"), /^panic/);
+  assert.equal(await harmOf("N3wP1p3000"), "");
+});
+
+test("a Raft that may be correct under its own tester is not accused", async () => {
+  for (const [variant, why] of [
+    ["takes-only-numbers", /no strings/],
+    ["has-own-messages", /neither a command nor a snapshot/],
+    ["needs-its-tester", /nil pointer/],
+  ] as const) {
+    const { harm, misfit } = await lastRound(variant, [scriptOf("N3wS2a")]);
+    assert.equal(harm, "");
+    assert.match(misfit, why);
+  }
+});
+
+test("a counterexample has the wrong vote before the election, with its line, and ends with the logs", async () => {
+  const bug = "vote-for-up-to-date-log";
+  const round = await lastRound(
+    bug,
+    Array.from({ length: 32 }, () => scriptOf("N3wL2S1cP1wS1c")),
+  );
+  const [diagnosis] = (await recorded(round, bug)).diagnoses;
+  const { steps, mistake, logs } = diagnosis?.harm ?? assert.fail("no counterexample");
+  assert.equal(mistake?.place?.function, "RequestVote");
+  assert.match(steps.slice(mistake.step).join("\n"), /^Node \d votes for .*\nNode \d leads term/);
+  const commands = logs?.nodes.map(({ entries }) => entries.map(({ command }) => command).join());
+  assert.deepEqual(commands?.toSorted(), ["A", "B", "B"]);
+});

@@ -1,0 +1,153 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Cause, Diagnosis, LastLog, LastLogs } from "../../../../../src/rules/index.ts";
+import { withMistakeAndLogs } from "../../../../../src/sources/go-tests/short/counterexample.ts";
+import {
+  joinedSteps,
+  type RoutineAct,
+} from "../../../../../src/sources/go-tests/short/joined-steps.ts";
+import {
+  harmIn,
+  type RoundStory,
+  type StoryLine,
+} from "../../../../../src/sources/go-tests/short/story.ts";
+import { diagnosisIn } from "../../../../../src/trace/index.ts";
+import {
+  counterexampleLines,
+  wordedCounterexample,
+} from "../../../../../src/views/wording/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+
+function act(
+  time: number,
+  node: number,
+  verb: RoutineAct["verb"],
+  number = 0,
+  command = "",
+): StoryLine {
+  return { kind: "step", time, steps: 0, text: "", act: { verb, node, number, command } };
+}
+
+test("undisturbed work is one step, with only the last snapshot of each node", () => {
+  const work = ["A", "B", "C"].flatMap((command, at) => [
+    act(at, 0, "receives", 0, command),
+    act(at, 0, "applies", at + 1, command),
+    act(at, 1, "snapshots", at + 1),
+    act(at, 0, "snapshots", at + 1),
+  ]);
+  assert.deepEqual(joinedSteps([act(0, 0, "leads", 1), ...work]), [
+    "Node 0 leads term 1, receives A, B and C from a client, and applies A, B and C as entries 1 to 3. Nodes 0 and 1 take a snapshot up to entry 3.",
+  ]);
+});
+
+test("no act moves past a fault", () => {
+  const lines = [
+    act(0, 0, "receives", 0, "A"),
+    act(5, 0, "isCutOff"),
+    act(5, 0, "receives", 0, "B"),
+    act(9, 2, "reboots"),
+    act(9, 1, "reboots"),
+  ];
+  assert.deepEqual(joinedSteps(lines), [
+    "Node 0 receives A from a client, is cut off, and receives B from a client.",
+    "Nodes 1 and 2 crash and restart.",
+  ]);
+});
+
+const story: RoundStory = {
+  end: "twoCommands",
+  faults: 1,
+  requests: 9,
+  lines: [
+    act(100, 0, "leads", 1),
+    { ...act(300.007, 0, "crashes"), kind: "fault" },
+    { kind: "twoCommands", time: 400, steps: 0, text: "Node 1 applies B." },
+  ],
+};
+
+const cause: Cause = {
+  check: "entries-are-saved",
+  text: "node 0 saves nothing. It must save",
+  fact: "node 0 saves nothing",
+  isHint: false,
+  section: "",
+  method: null,
+  node: 0,
+  seconds: 0.300007,
+  repeats: 0,
+  places: [{ file: "raft.go", line: 7, function: "Start", code: "return", precision: "exact" }],
+};
+
+function explained(causes: Pick<Diagnosis, "cause" | "earlier">, own = story, logs?: LastLogs) {
+  const diagnosis = {
+    test: "",
+    seq: 0,
+    complaint: "",
+    lastEvents: [],
+    harm: harmIn(own, ""),
+    ...causes,
+  };
+  const stored = JSON.stringify(withMistakeAndLogs(diagnosis, own, logs));
+  return diagnosisIn(stored)?.harm ?? assert.fail(stored);
+}
+
+function logOf(node: number, snapshotIndex: number, commands: string): LastLog {
+  const entries = Array.from(commands, (command, at) => ({
+    index: snapshotIndex + at + 1,
+    term: 1,
+    command,
+  }));
+  return { node, snapshotIndex, entries };
+}
+
+function linesWith(...nodes: readonly LastLog[]) {
+  return counterexampleLines(
+    wordedCounterexample(explained({ cause }, story, { source: "saves", nodes }), inEnglish),
+  );
+}
+
+test("the mistake comes before the fault that reacts to it, and is stored with the logs", () => {
+  assert.deepEqual(linesWith(logOf(0, 0, "A"), logOf(1, 1, "B")), [
+    "Your Raft can apply two different commands as one entry.",
+    "  1. Node 0 leads term 1.",
+    "> 2. Mistake: Node 0 saves nothing.",
+    "     at raft.go:7, in Start: return",
+    "  3. Node 0 crashes.",
+    "  4. Node 1 applies B.",
+    "The logs, as last seen on disk (t is the term):",
+    "  entry   1         2",
+    "  node 0  A t1      -",
+    "  node 1  snapshot  B t1",
+  ]);
+});
+
+test("long logs show their first conflict", () => {
+  assert.deepEqual(linesWith(logOf(0, 0, "ABCDEFGHIJKL"), logOf(1, 0, "ABX")).slice(-3), [
+    "  entry   2     3     4     5     6     7     8     …",
+    "  node 0  B t1  C t1  D t1  E t1  F t1  G t1  H t1  …",
+    "  node 1  B t1  X t1  -     -     -     -     -     -",
+  ]);
+});
+
+test("a hint, a mere effect and an unrelated earlier mistake are not marked", () => {
+  for (const causes of [
+    { cause: { ...cause, isHint: true } },
+    { cause: { ...cause, check: "log-matching" } },
+    { cause: null, earlier: { ...cause, seq: 0 } },
+  ])
+    assert.deepEqual(explained(causes), harmIn(story, ""));
+});
+
+test("a panic is marked as the last step, unless its origin is certain", () => {
+  const open = { ...story, end: "open", lines: story.lines.slice(0, 1) } as const;
+  const panic = { ...cause, check: "no-panic", fact: "node 0 panics" };
+  const endWith = (isHint: boolean) => {
+    const { steps, mistake } = explained(
+      { cause: panic, earlier: { ...cause, seq: 0, isOrigin: true, isHint } },
+      open,
+    );
+    return steps.slice(mistake?.step);
+  };
+  assert.deepEqual(endWith(true), ["Node 0 panics."]);
+  assert.deepEqual(endWith(false), ["Node 0 saves nothing.", "The program ends."]);
+});

@@ -75,6 +75,10 @@ export const namedPrograms = {
       "test/recorder/planted/main.ts",
       "plants mistakes in finished labs",
     ),
+    "recorder:replay": program(
+      "test/recorder/replay-trial.ts",
+      "counts the right verdicts after an edit",
+    ),
     "recorder:short": program("test/recorder/short-seeds.ts", "plays N seeds of the short test"),
     "recorder:stalls": {
       purpose: "records bugs that stop progress; needs a quiet machine",

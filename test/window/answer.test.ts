@@ -10,14 +10,19 @@ import { brokenLab } from "./broken-lab.ts";
 
 const version = versionNamed(process.env["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 
-/** Each bug as the right code, and as a student might write it. */
+/** Each bug as the right code, as a student might write it, and its function. */
 const bugs = [
   [
     'index <= rf.last() && rf.termAt(index) != entry.Term && broken != "conflict-is-removed"',
     "index < rf.start && rf.termAt(index) != entry.Term",
+    "AppendEntries",
   ],
-  ['isBehind && broken != "vote-for-up-to-date-log"', "isBehind && rf.role == leader"],
-  ['broken == "applies-under-the-lock"', "rf.lastApplied > 0"],
+  [
+    'isBehind && broken != "vote-for-up-to-date-log"',
+    "isBehind && rf.role == leader",
+    "RequestVote",
+  ],
+  ['broken == "applies-under-the-lock"', "rf.lastApplied > 0", "apply"],
 ] as const;
 
 const inRelease = {
@@ -38,19 +43,40 @@ suite(`Check My Lab in VS Code ${version}`, () => {
   let workbench: Workbench;
   before(async () => {
     const files = { ...right, [raftFile]: raftWith(bugs) };
-    const settings = { "editor.minimap.enabled": false, "editor.fontSize": 12 };
+    const settings = {
+      "editor.minimap.enabled": false,
+      "editor.fontSize": 12,
+      "files.autoSave": "off",
+    };
     workbench = await Workbench.open({ version, files, settings, width: 1400, height: 860 });
   });
   after(() => workbench.close());
 
   const long = { timeout: 300_000 };
 
-  async function stopAt(sentence: RegExp, gone: number): Promise<void> {
+  /** Stops the check when its headline matches, and it has a failure in each of these functions. */
+  async function stopAt(sentence: RegExp, left: readonly (typeof bugs)[number][]): Promise<void> {
     const answer = await workbench.labAnswer();
     await answer.locator("h1:not(.is-old)", { hasText: sentence }).waitFor(long);
-    if (gone > 0) await answer.locator(".absent.is-passed").waitFor(long);
+    for (const [, , name] of left) {
+      await answer
+        .locator(".bug.reaches-fails .link", { hasText: `in ${name}` })
+        .first()
+        .waitFor(long);
+    }
     await answer.getByRole("button", { name: "Stop" }).click();
     await answer.getByRole("button", { name: "Run More Seeds" }).waitFor();
+  }
+
+  /** Changes the code in the editor, and saves it. */
+  async function save(code: string): Promise<void> {
+    const { page } = workbench;
+    await page.locator(".tab", { hasText: "raft.go" }).click();
+    await page.keyboard.press("Control+A");
+    await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(code)})`);
+    await page.keyboard.press("Control+V");
+    await page.locator(".tab.dirty").waitFor();
+    await page.keyboard.press("Control+S");
   }
 
   async function pictures(name: string): Promise<void> {
@@ -65,25 +91,56 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     const path = join(workbench.workspace, raftFile);
     assert.notEqual(await readFile(path, "utf8"), raftWith(left));
     await writeFile(path, raftWith(left));
-    await (await workbench.labAnswer()).getByText("This answer is old").waitFor();
+    await (await workbench.labAnswer()).getByText("This result is old").waitFor();
     await workbench.reload();
     const answer = await workbench.labAnswer();
-    await answer.getByText("This answer is old").waitFor();
+    await answer.getByText("This result is old").waitFor();
     await workbench.picture(`answer-old-${left.length}`);
     await answer.getByRole("button", { name: "Check Again" }).click();
+    await answer
+      .locator(".results:not(.is-old) .verdict:not(.is-stillFails, .is-unsure)")
+      .first()
+      .waitFor(long);
   }
 
-  test("three bugs are listed once each, in the answer, the Problems and the Test Explorer", async () => {
+  test("three bugs are listed in the result, the Problems and the Test Explorer", async () => {
     const { page } = workbench;
     await workbench.openFile("src/raft/test_test.go");
     await page.locator(".codelens-decoration a", { hasText: /^Check\sMy\sLab$/ }).click();
-    await stopAt(/Three different bugs\./, 0);
-    await page.locator(".codelens-decoration a", { hasText: /Three\sdifferent/ }).waitFor();
-    await page.locator('.statusbar a[aria-label^="Errors: 3"]').waitFor();
+    await stopAt(/A bug was found\./, bugs);
+    await page.locator(".codelens-decoration a", { hasText: /A\sbug\swas\sfound/ }).waitFor();
+    await page
+      .locator(".statusbar")
+      .getByRole("button", { name: /^Errors: [3-9]/ })
+      .waitFor();
     await pictures("3");
     await workbench.palette("Testing: Focus on Test Explorer View");
     await page.locator(".test-explorer .codicon-testing-failed-icon").first().waitFor();
     await workbench.picture("answer-tests");
+  });
+
+  test("each save replays the failures, until they no longer fail", async () => {
+    const answer = await workbench.labAnswer();
+    const headline = (hasText: RegExp) =>
+      answer.locator("h1:not(.is-old)", { hasText }).waitFor(long);
+    await workbench.page.context().grantPermissions(["clipboard-read", "clipboard-write"]);
+    await answer.locator(".bug .link").first().click();
+    await save(`${raftWith(bugs)}\nfunc unfinished() { nowhere() }\n`);
+    await answer.getByText("Your code does not build yet.").waitFor(long);
+    assert.equal(await answer.locator(".output").count(), 0);
+    await workbench.picture("answer-save-not-built");
+    await save(raftWith(bugs).replace("rand.Intn(80)", "rand.Intn(90)"));
+    await headline(/still fail/i);
+    await workbench.picture("answer-save-still-fails");
+    await save(raftWith([]));
+    await headline(/no longer fail/i);
+    await answer.getByRole("button", { name: "Check Again" }).waitFor(long);
+    assert.equal(await answer.locator(".bug, .is-stillFails").count(), 0);
+    await workbench.page
+      .locator(".statusbar")
+      .getByRole("button", { name: "No Problems" })
+      .waitFor();
+    await pictures("save-fixed");
   });
 
   test(
@@ -91,24 +148,25 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     inRelease,
     async () => {
       await mend(bugs.slice(1));
-      await stopAt(/Two different bugs\./, 1);
+      await stopAt(/A bug was found\./, bugs.slice(1));
       await pictures("2");
+      await (await workbench.labAnswer()).locator(".coverage > summary").click();
       await (await workbench.labAnswer()).locator(".part summary", { hasText: "2B" }).click();
       for (const theme of ["dark", "hc-dark", "hc-light", "light"] as const) {
         await workbench.theme(theme);
         await workbench.picture(`answer-${theme}`);
       }
       await mend(bugs.slice(2));
-      await stopAt(/One bug\./, 1);
+      await stopAt(/A bug was found\./, bugs.slice(2));
       await pictures("1");
     },
   );
 
   test("Debug This Moment stops at the line of the bug", inRelease, async () => {
     const answer = await workbench.labAnswer();
-    const place = await answer.locator(".bug p .link").innerText();
+    const place = await answer.locator(".bug .link").first().innerText();
     const line = /raft\.go:(\d+)/.exec(place)?.[1] ?? assert.fail(place);
-    await answer.getByRole("button", { name: "Debug This Moment" }).click();
+    await answer.getByRole("button", { name: "Debug This Moment" }).first().click();
     const { page } = workbench;
     const top = page.locator(".debug-call-stack .stack-frame .line-number").first();
     await top.filter({ hasText: new RegExp(`^${line}\\b`) }).waitFor(long);
@@ -119,7 +177,7 @@ suite(`Check My Lab in VS Code ${version}`, () => {
 
   test("when all holds, the answer offers -race and real time", inRelease, async () => {
     await mend([]);
-    await stopAt(/2A, 2B, 2C and 2D hold\.\s+No bug was found\./, 1);
+    await stopAt(/2A, 2B, 2C and 2D pass\.\s+No bug was found\./, []);
     const answer = await workbench.labAnswer();
     await answer.locator("button.primary", { hasText: "Check with -race" }).waitFor();
     await answer.getByRole("button", { name: "Run in Real Time" }).waitFor();

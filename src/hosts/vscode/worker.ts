@@ -3,7 +3,7 @@ import { serveJobs, type JobLoader } from "../../platform/node/index.ts";
 import type { JobName } from "./ui/thread.ts";
 
 void serveJobs({
-  check: async () => (await import("../../sources/go-tests/index.ts")).checkLab,
+  check: async () => (await import("../../sources/go-tests/index.ts")).checkJob,
   checkLane: async () => (await import("../../sources/go-tests/index.ts")).checkLaneJob,
   checklist: async () => (await import("./checklist/checklist-job.ts")).checklistJob,
   debugging: async () => (await import("./recording/debugging/debug-job.ts")).debugJob,

@@ -133,7 +133,7 @@ export function areTestsSound(
     state === "passed" &&
     harsh.failed + harsh.broken === 0 &&
     unread.every(({ test }) => test !== name);
-  const hasShort = names.includes(shortTest) && short?.misfit === "" && short.runs > 0;
+  const hasShort = names.includes(shortTest) && short !== null && short.runs > 0;
   const isShortWrong = hasShort && passedRunsIn(short) < short.runs;
   return (chosen.length > 0 || hasShort) && chosen.every(isSound) && !isShortWrong;
 }

@@ -46,6 +46,7 @@ export {
   type CheckTask,
 } from "./check/check-lab.ts";
 export { checkLaneJob } from "./check/check-lane.ts";
+export { checkJob, CheckWorker } from "./check/check-worker.ts";
 export { endedRunIn } from "./check/ended-runs.ts";
 export { changeKeptCheck, keptCheck } from "./check/kept-check.ts";
 export { Builds } from "./running/builds.ts";

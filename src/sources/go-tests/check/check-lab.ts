@@ -7,7 +7,6 @@ import {
 import type { Millis } from "../../../raft/index.ts";
 import {
   emptyCheck,
-  emptyShortRecord,
   shortTest,
   withNotes,
   type LabCheck,
@@ -22,18 +21,16 @@ import type { RecordOptions } from "../request/recording.ts";
 import type { BuildProgress } from "../request/search.ts";
 import { Builds } from "../running/builds.ts";
 import { goEnvironment } from "../running/go-environment.ts";
-import { testsMatching } from "../running/virtual-program.ts";
+import { testsMatching, type VirtualBuild } from "../running/virtual-program.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
 import { memoryNotice, realTimeNotice } from "../search/virtual-notices.ts";
 import { memoryTestsAmong } from "../virtual/index.ts";
-import type { CheckBench } from "./check-lane.ts";
 import { CheckPlan } from "./check-plan.ts";
 import { CheckRun } from "./check-run.ts";
 import { Dispatcher } from "./dispatcher.ts";
 import { SharedCheck } from "./shared-check.ts";
-import { mismatchOf } from "./short-fit.ts";
-import { shortRunner } from "./short-runner.ts";
-import { unwrittenLettersOf, unwrittenPartsOf } from "./unwritten-parts.ts";
+import { decideFit } from "./short-fit.ts";
+import { unwrittenPartsOf } from "./unwritten-parts.ts";
 
 export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" | "go"> {
   /** `own` has harsh seeds and our short test, too. `real` runs each test once, however long that takes. */
@@ -87,7 +84,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     const build = task.way === "real" ? undefined : await builds.virtualFor(lab, options);
     const program = build?.kind === "ready" ? build.program : null;
     const listed = program === null ? undefined : await testsMatching(program, options);
-    const output = listed === undefined ? await buildErrorsOf(options) : undefined;
+    const output = listed === undefined ? await buildErrorsOf(build, options) : undefined;
     if (signal.aborted) return { kind: "stopped" };
     // If a file was saved during the build, it is not known which code Go has built.
     if ((await digestOfLab(lab)) !== digest) return await checkLab(task, link);
@@ -131,7 +128,7 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
     const ways: readonly RunWay[] = task.way === "race" ? ["race"] : ["own", "harsh"];
     const dispatcher = new Dispatcher(shared, plan, {
       tests: chosen,
-      ways: isRealTime ? [] : ways,
+      ways: isRealTime || isReplayOnly ? [] : ways,
     });
     const hasShortTests = (await decideFit(shared, bench, signal)) && isChosen(shortTest);
     const run = new CheckRun({
@@ -153,44 +150,12 @@ export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {
   }
 }
 
-/** Whether the short tests fit the lab. Once they have fitted, a failure in them is the code's, also after an edit. */
-async function decideFit(
-  shared: SharedCheck,
-  bench: CheckBench,
-  signal: AbortSignal,
-): Promise<boolean> {
-  const { lab, program } = bench;
-  if (!program?.short) return false;
-  if (shared.check.short?.misfit === "") return program.short.kind === "built";
-  const runner = shortRunner({ ...bench, program }, signal);
-  const build = program.short;
-  const unwritten = await unwrittenLettersOf(lab);
-  const hasCommands = !unwritten.includes("A") && !unwritten.includes("B");
-  const hasSnapshots = build.kind === "built" && build.hasSnapshots;
-  const hasFitted = shared.check.replays.length > 0;
-  const [misfit, ofSnapshots] = await Promise.all([
-    build.kind === "unfit"
-      ? build.why
-      : hasCommands && !hasFitted
-        ? mismatchOf("commands", runner)
-        : "",
-    hasSnapshots && unwritten.length === 0 ? mismatchOf("snapshots", runner) : "",
-  ]);
-  if (signal.aborted) return false;
-  const lacking = [...unwritten, ...(hasSnapshots && ofSnapshots === "" ? [] : ["D"])];
-  const notes =
-    misfit === "" && ofSnapshots !== ""
-      ? [`The short tests leave out snapshots. With them, ${ofSnapshots}.`]
-      : [];
-  shared.change((check) => {
-    if (check.short?.misfit === "") return check;
-    return { ...withNotes(check, notes), short: emptyShortRecord({ lacking, misfit }) };
-  });
-  return misfit === "";
-}
-
 /** What Go says if it cannot build the tests; undefined if it can. */
-async function buildErrorsOf(options: RecordOptions): Promise<string | undefined> {
+async function buildErrorsOf(
+  build: VirtualBuild | undefined,
+  options: RecordOptions,
+): Promise<string | undefined> {
+  if (build?.kind === "failed") return build.output;
   let output = "";
   const onOutput = (text: string) => void (output += text);
   const { exitCode, missing } = await recordTests({ ...options, run: "^$", onOutput });

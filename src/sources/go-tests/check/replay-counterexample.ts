@@ -7,7 +7,7 @@ import {
   type FailureRate,
   type ShortRun,
 } from "../../../rules/lab-check/index.ts";
-import { scriptText } from "../request/script.ts";
+import { scriptText, type FaultScript } from "../request/script.ts";
 import type { PlayedRound, Round } from "../short/play-rounds.ts";
 import { provenRunOf, roundOfSeed, shortRunOf, type ShortRunner } from "./short-runner.ts";
 
@@ -115,7 +115,7 @@ export async function measureBaseline(
 }
 
 /** Few enough that a verdict never waits long for a process. */
-const roundsPerProcess = 12;
+const roundsPerProcess = 24;
 
 /**
  * Changed code has another schedule, so the counterexample's own seed proves little. This plays its two scripts in
@@ -131,7 +131,7 @@ async function* runsOfScripts(
   if (shrunk === undefined || original === undefined) return;
   let next = skipped;
   const nextRound = (): Round => ({
-    script: (next % 2 === 0 ? shrunk : original).script,
+    script: next % 2 === 0 ? shrunk.script : withMovedPauses(original.script, next),
     number: shrunk.number + next++,
   });
   const playBatch = () => runner.play(Array.from({ length: roundsPerProcess }, nextRound));
@@ -148,4 +148,13 @@ async function* runsOfScripts(
       yield { round, brokenRule: read.symptom };
     }
   }
+}
+
+/** A pause counts the locks up to its own. An edit may add or remove one, so the neighbours get their turns, too. */
+function withMovedPauses(script: FaultScript, turn: number): FaultScript {
+  const offset = (turn % 5) - 2;
+  return script.map((step) => {
+    const countsLocks = step.kind === "pauseAtLine" || step.kind === "pauseInStart";
+    return countsLocks ? { ...step, value: Math.max(1, step.value + offset) } : step;
+  });
 }

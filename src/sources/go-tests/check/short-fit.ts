@@ -1,7 +1,48 @@
+import { emptyShortRecord, withNotes, type ShortFit } from "../../../rules/lab-check/index.ts";
 import { scriptStep as step, type FaultScript } from "../request/script.ts";
 import type { PlayedRound } from "../short/play-rounds.ts";
 import { sentencesOf } from "../short/story.ts";
-import type { ShortRunner } from "./short-runner.ts";
+import type { CheckBench } from "./check-lane.ts";
+import type { SharedCheck } from "./shared-check.ts";
+import { shortRunner, type ShortRunner } from "./short-runner.ts";
+import { unwrittenLettersOf } from "./unwritten-parts.ts";
+
+/** Whether the short tests fit the lab. Gives the check their record. No later run takes a fit back. */
+export async function decideFit(
+  shared: SharedCheck,
+  bench: CheckBench,
+  signal: AbortSignal,
+): Promise<boolean> {
+  const { lab, program } = bench;
+  if (!program?.short) return false;
+  const decide = (fit: ShortFit): boolean => {
+    shared.change((check) => ({
+      ...check,
+      short: { ...emptyShortRecord(fit), ...check.short, ...fit },
+    }));
+    return fit.misfit === "";
+  };
+  if (program.short.kind === "unfit") return decide({ lacking: [], misfit: program.short.why });
+  if (shared.check.short?.misfit === "") return true;
+  const runner = shortRunner({ ...bench, program }, signal);
+  const lacking = [
+    ...(await unwrittenLettersOf(lab)),
+    ...(program.short.hasSnapshots ? [] : ["D"]),
+  ];
+  const takesCommands = !lacking.includes("A") && !lacking.includes("B");
+  // If the tests have fitted before an edit, a failure in their plainest run is the edit's.
+  const hasFitted = shared.check.replays.length > 0;
+  const [misfit, ofSnapshots] = await Promise.all([
+    takesCommands && !hasFitted ? mismatchOf("commands", runner) : "",
+    lacking.length === 0 ? mismatchOf("snapshots", runner) : "",
+  ]);
+  if (signal.aborted) return false;
+  if (misfit !== "" || ofSnapshots === "") return decide({ lacking, misfit });
+  shared.change((check) =>
+    withNotes(check, [`The short tests leave out snapshots: with them, ${ofSnapshots}.`]),
+  );
+  return decide({ lacking: ["D"], misfit });
+}
 
 const oneCommand = [step("submit", 1), step("untilAllApplied")];
 

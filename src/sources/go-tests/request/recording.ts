@@ -10,8 +10,6 @@ export interface RecordOptions {
   /** Which tests to run, as for `go test -run`. */
   readonly run: string;
   readonly isRace?: boolean;
-  /** Builds for virtual time sooner, without probes and the course's tests. The short tests play the same rounds. */
-  readonly isOnlyForRounds?: boolean;
   /** Runs `go test -v`, which marks in the output where each test begins and ends. A seed ignores it. */
   readonly isVerbose?: boolean;
   /** Runs the seed's test in virtual time, in place of `run`, and records its prints and variables, too. */

@@ -42,8 +42,7 @@ export class Builds {
    * that a search has found fails only in the program of that search.
    */
   virtualFor(lab: GoLab, options: RecordOptions): Promise<VirtualBuild> {
-    const { go, isRace = false, isOnlyForRounds = false } = options;
-    const key = JSON.stringify([lab.folder, go, isRace, isOnlyForRounds]);
+    const key = JSON.stringify([lab.folder, options.go, options.isRace === true]);
     return getOrInsert(this.#virtual, key, () => this.#buildVirtual(lab, options));
   }
 

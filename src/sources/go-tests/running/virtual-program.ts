@@ -17,7 +17,6 @@ import { sharesLocks } from "../short/shared-locks.ts";
 import { shortOverlayFor } from "../short/short-overlay.ts";
 import { storyName } from "../short/story.ts";
 import { contractText, testerContractOf } from "../short/tester-contract.ts";
-import { withoutCourseTests } from "./without-course-tests.ts";
 import { runProgram, type TestProgram } from "./test-program.ts";
 import {
   clientPaceFor,
@@ -116,17 +115,14 @@ export async function buildVirtual(
   const overlay = await joined(lab, { ...recorded, ...edition.replaced }, found.replaced, folder);
   const wantsShort = lab.folder === lab.raftFolder && isRace !== true;
   let ofShort = wantsShort ? await shortOverlayFor(lab, overlay.replaced, folder) : {};
-  const ofTests =
-    options.isOnlyForRounds === true ? await withoutCourseTests(lab, overlay.replaced, folder) : {};
   const compileWith = async ({ replaced }: ProbedCode) => {
     const file = join(folder, "virtual.json");
-    const all = { ...overlay.replaced, ...ofShort, ...ofTests, ...replaced, ...added.replaced };
+    const all = { ...overlay.replaced, ...ofShort, ...replaced, ...added.replaced };
     await writeFile(file, JSON.stringify({ Replace: all }));
     const { isBuilt, output } = await compile(file, found.environment);
     return { isBuilt, output: withLabPaths(output, all, lab) };
   };
-  const wantsProbes = overlay.hasInsight && options.isOnlyForRounds !== true;
-  let probed = wantsProbes ? await probedCode(lab, overlay.replaced, folder) : noProbes;
+  let probed = overlay.hasInsight ? await probedCode(lab, overlay.replaced, folder) : noProbes;
   let built = await compileWith(probed);
   if (!hasOtherTypes && /^# \S*tester1\/sockrpc\b/m.test(built.output)) {
     return await buildVirtual(lab, folder, options, added, true);

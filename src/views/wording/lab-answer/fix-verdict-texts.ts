@@ -13,7 +13,12 @@ export interface FormattedFixVerdict {
 }
 
 export function formatFixVerdict(verdict: FixVerdict, say: Say): FormattedFixVerdict {
-  return { kind: verdict.kind, text: verdictText(verdict, say), fact: bugTitle(verdict, say) };
+  const { harm, cause, earlier } = verdict.failure.diagnosis;
+  const title = bugTitle(verdict, say);
+  // Several counterexamples may have one title. The number of their line has changed with the edit.
+  const name = harm && (verdict.isEarlier ? earlier : cause)?.places[0]?.function;
+  const fact = name ? say("{0} (in {1})", title, name) : title;
+  return { kind: verdict.kind, text: verdictText(verdict, say), fact };
 }
 
 function verdictText({ kind, passed, before: { failed, runs } }: FixVerdict, say: Say): string {

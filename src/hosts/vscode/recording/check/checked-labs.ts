@@ -1,5 +1,4 @@
 import { EventEmitter, l10n, type Disposable, type ExtensionContext } from "vscode";
-import { runInThread } from "../../../../platform/node/index.ts";
 import {
   failuresToReplay,
   withRun,
@@ -8,6 +7,7 @@ import {
 } from "../../../../rules/lab-check/index.ts";
 import {
   changeKeptCheck,
+  CheckWorker,
   digestOfLab,
   keptCheck,
   type CheckEnd,
@@ -21,9 +21,6 @@ import { resultOfCheck, type CheckedLab, type LabResult } from "./checked-lab.ts
 
 export type CheckRequest = Pick<CheckTask, "go" | "isReplayOnly" | "millis" | "only" | "way">;
 
-/** How long a stopped check may take to end. After that, its thread is terminated. */
-const patienceMillis = 5000;
-
 /** After a save, the course's tests that failed before get this long. */
 const replayMillis = 20_000;
 
@@ -34,6 +31,7 @@ export class CheckedLabs implements Disposable {
   readonly #extension: ExtensionContext;
   readonly #labs = new Map<string, CheckedLab>();
   readonly #running = new Map<string, { stop: AbortController; end: Promise<unknown> }>();
+  readonly #workers = new Map<string, CheckWorker>();
   /** The Go of each lab that the user has checked in this window. */
   readonly #goPaths = new Map<string, string>();
   /** The labs whose whole check has not built the tests yet. Such a check takes up a saved file by itself. */
@@ -119,10 +117,12 @@ export class CheckedLabs implements Disposable {
 
   async close(): Promise<void> {
     await Promise.all([...this.#labs.values()].map(({ lab }) => this.stop(lab)));
+    for (const worker of this.#workers.values()) worker.close();
   }
 
   dispose(): void {
     this.#changed.dispose();
+    void this.close();
   }
 
   async #run(lab: StudentLab, request: CheckRequest, signal: AbortSignal): Promise<CheckEnd> {
@@ -131,7 +131,7 @@ export class CheckedLabs implements Disposable {
       ? l10n.t("Replaying the failures with your edit")
       : l10n.t("Go is building the tests");
     this.#change(lab, { progress: first, output: "", isReplay, ...(isReplay && { isOld: true }) });
-    const hear = (news: CheckNews): void => {
+    const onNews = (news: CheckNews): void => {
       if (news.kind === "building") {
         if (news.step !== "tests") this.#change(lab, { progress: buildingText(news) });
         return;
@@ -147,21 +147,21 @@ export class CheckedLabs implements Disposable {
     };
     const thread = threadFor("checkLane", this.#extension);
     const task: CheckTask = { ...request, folder: lab.folder, thread };
-    const options = { signal, hear, patienceMillis };
-    const end = await runInThread<CheckNews, CheckEnd>(
-      threadFor("check", this.#extension),
-      task,
-      options,
-    ).catch((error: unknown) => {
-      if (!signal.aborted) throw error;
-      return { kind: "stopped" } as const;
-    });
+    const end = await this.#workerFor(lab).check(task, signal, onNews);
     if (end.kind === "notBuilt") this.#change(lab, { output: end.output });
     if (end.kind === "checked") {
       const isOld = end.check.digest !== (await digestOfLab(lab));
       this.#change(lab, { result: resultOfCheck(end.check), isOld });
     }
     return end;
+  }
+
+  #workerFor(lab: StudentLab): CheckWorker {
+    const known = this.#workers.get(keyOf(lab));
+    const worker =
+      known?.isClosed === false ? known : new CheckWorker(threadFor("check", this.#extension));
+    this.#workers.set(keyOf(lab), worker);
+    return worker;
   }
 
   #endStart(lab: StudentLab, request: CheckRequest): void {

@@ -212,3 +212,13 @@ test("the rules read the replays of a broken rule", async () => {
     "unsure 0",
   );
 });
+
+test("an edit that adds a lock before the paused one does not hide a race", async () => {
+  const seed = "7-k3f9-RaftLabShort-N3wF2";
+  const old = {
+    ...failedShortRun(unsaved),
+    counterexample: { ...counterexampleWith(unsaved), seed, originalSeed: seed },
+  };
+  const runner = runnerOf(({ script }) => (script.at(-1)?.value === 3 ? "twoLeaders" : "passed"));
+  assert.match(await verdictWith(runner, old), /^stillFails/);
+});

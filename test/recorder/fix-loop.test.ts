@@ -1,0 +1,123 @@
+/** A student's loop on the stand-in lab: check, edit, and replay. */
+import assert from "node:assert/strict";
+import { readFile, rm, writeFile } from "node:fs/promises";
+import { join } from "node:path";
+import { test, type TestContext } from "node:test";
+import {
+  labAnswerOf,
+  shortTest,
+  type LabAnswer,
+  type LabBug,
+} from "../../src/rules/lab-check/index.ts";
+import { checkLab, findGo, type CheckTask } from "../../src/sources/go-tests/index.ts";
+import { changedLab, inRaft } from "./changed-lab.ts";
+
+type Edit = readonly [piece: string, changed: string];
+
+async function studentLab(context: TestContext) {
+  const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
+  const timings = inRaft([
+    ["heartbeat = 20", "heartbeat = 60"],
+    ["rand.Intn(80)", "rand.Intn(300)"],
+  ]);
+  const root = await changedLab(timings, []);
+  context.after(() => rm(root, { recursive: true, force: true }));
+  const folder = join(root, "raft");
+  const right = await readFile(join(folder, "raft.go"), "utf8");
+  /** Checks the right code with these edits, until the result is enough. */
+  return async (
+    edits: readonly Edit[],
+    isEnough: (result: LabAnswer) => boolean,
+    more: Partial<CheckTask> = { only: [shortTest] },
+  ) => {
+    for (const [piece] of edits) assert(right.includes(piece), piece);
+    await writeFile(
+      join(folder, "raft.go"),
+      edits.reduce((code, edit) => code.replace(...edit), right),
+    );
+    const stop = new AbortController();
+    const end = await checkLab(
+      { folder, go, way: "own", millis: 120_000, ...more },
+      {
+        signal: stop.signal,
+        say(news) {
+          if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stop.abort();
+        },
+      },
+    );
+    assert(end.kind === "checked", JSON.stringify(end));
+    return labAnswerOf(end.check);
+  };
+}
+
+const unsavedVote: Edit = ['broken == "vote-is-saved"', "true"];
+
+function violationsOf({ bugs }: LabAnswer): readonly string[] {
+  return bugs.flatMap(({ failure }) => failure.diagnosis.harm?.kind ?? []).toSorted();
+}
+
+function isMeasured(bug: LabBug): boolean {
+  return bug.kind === "short" && bug.failure.stage === "measured" && bug.cause !== null;
+}
+
+test("the short tests come first, and a race without a fault leaves each kind of failure its one row", async (context) => {
+  const check = await studentLab(context);
+  const race: Edit = [
+    "applyCh <- message\n\t\trf.mu.Lock()",
+    "go func() { applyCh <- message }()\nrf.mu.Lock()",
+  ];
+  const first = await check([unsavedVote, race], ({ bugs }) => bugs.length > 0, {});
+  assert(first.parts.flatMap(({ tests }) => tests).every(({ own }) => own.runs === 0));
+  const both = ["outOfOrder", "twoLeaders"];
+  const result = await check([unsavedVote, race], (each) =>
+    both.every((kind) => violationsOf(each).includes(kind)),
+  );
+  assert.deepEqual(
+    violationsOf(result).filter((kind) => both.includes(kind)),
+    both,
+  );
+  const rows = result.bugs.filter(({ failure }) => failure.diagnosis.harm !== undefined);
+  assert.deepEqual(
+    [result.short?.misfit, result.short?.failed],
+    ["", rows.reduce((sum, { shown }) => sum + shown, 0)],
+  );
+});
+
+test("a replay tells other timing, another cause in the same line, and a fix apart", async (context) => {
+  const check = await studentLab(context);
+  const replay = async (...edits: readonly Edit[]) => {
+    const isDecided = ({ verdicts }: LabAnswer) => verdicts.every(({ kind }) => kind !== "unsure");
+    const { verdicts, bugs } = await check(edits, isDecided, { isReplayOnly: true });
+    return { kinds: [...new Set(verdicts.map(({ kind }) => kind))], bugs };
+  };
+  const countsTwice: Edit = ["count := 1", "count := 2"];
+  await check([countsTwice], ({ bugs }) => bugs.some(isMeasured));
+  assert(
+    (await replay(countsTwice, ["heartbeat = 60", "heartbeat = 70"])).kinds.includes("stillFails"),
+  );
+  assert.deepEqual(await replay(), { kinds: ["noLongerFails"], bugs: [] });
+  const other = await replay(["prev+len(args.Entries))", "rf.last())"]);
+  assert(
+    !other.kinds.includes("stillFails") && other.bugs.every(({ isNew }) => isNew),
+    other.kinds.join(),
+  );
+});
+
+test("a Raft that relies on its tester's commands gets no bug from the short tests", async (context) => {
+  const check = await studentLab(context);
+  const { bugs, short } = await check(
+    [["rf.currentTerm, command}", "rf.currentTerm, command.(int)}"]],
+    () => false,
+  );
+  assert.deepEqual([bugs, short?.runs, short?.misfit === ""], [[], 0, false]);
+});
+
+test("a process that is killed once runs again", async (context) => {
+  const check = await studentLab(context);
+  const killsOnce: Edit = [
+    "d.Decode(&rf.start)",
+    '$&\nif os.Mkdir("killed", 0700) == nil { own, _ := os.FindProcess(os.Getpid()); own.Kill() }',
+  ];
+  const { bugs, short } = await check([killsOnce], (each) => (each.short?.runs ?? 0) > 150);
+  assert.deepEqual([bugs, short?.misfit, short?.inconclusive], [[], "", null]);
+});

@@ -3,6 +3,8 @@ import { basename } from "node:path";
 import { bytesLookedAt } from "../../sources/text/index.ts";
 import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
+  inputDoubtsIn,
+  withInputDoubts,
   mayHoldLogs,
   mostBytes,
   fewestStatements,
@@ -88,7 +90,9 @@ export async function readClosedLog(
       const notice = isRemark || !readsOn ? null : log.notice;
       return { kind: "notUnderstood", bytes, notice };
     }
-    return { kind: "log", ...log, bytes };
+    const { document, notice } = log;
+    const doubts = notice ? inputDoubtsIn({ below: "", notices: [{ name: path, notice }] }) : [];
+    return { kind: "log", document: withInputDoubts(document, doubts), notice, bytes };
   });
   return read ?? { kind: "missing" };
 }

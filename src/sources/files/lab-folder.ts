@@ -220,7 +220,7 @@ export class LabFolder {
 
   outline(file: string): readonly OutlineItem[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : outlineOf(document);
+    return document === undefined ? [] : outlineOf(document, () => this.#judged().labLogs);
   }
 
   folds(file: string): readonly Fold[] {

@@ -19,7 +19,7 @@ export {
   witnessText,
   type LogAnswer,
 } from "./answer/answer.ts";
-export type { Ending, TimeWithoutLeader } from "./answer/endings.ts";
+export { leadsAtEnd, type Ending, type TimeWithoutLeader } from "./answer/endings.ts";
 export { historyGapText } from "./answer/gap-text.ts";
 export { lineKey, logPlaceText } from "./lines/place-text.ts";
 export { signText, type ChangeSign } from "./answer/signs.ts";
@@ -45,7 +45,13 @@ export { KeptStatements } from "./lines/kept-statements.ts";
 export { countLine, isOfNode, noLineCounts } from "./lines/line-counts.ts";
 export { charactersAround, linesInSpan, spanAround, type LineSpan } from "./lines/line-span.ts";
 export { Effort, fit, readTemplate } from "./lines/line-template.ts";
-export { boundsText, lengthText, logTimeText, periodText } from "./lines/shown-time.ts";
+export {
+  boundsText,
+  elapsedText,
+  lengthText,
+  logTimeText,
+  periodText,
+} from "./lines/shown-time.ts";
 export { statementText } from "./lines/statement-text.ts";
 export type { PlacedStatement, Statement } from "./lines/statement.ts";
 export { withoutColours } from "./lines/unwrapped.ts";
@@ -60,7 +66,14 @@ export { readStatement, tellingWords, unreadProgram } from "./programs/read-line
 export { readWording } from "./programs/student-words.ts";
 export { judgeLabLogs } from "./rules/judge.ts";
 export { clustersIn, clustersInSteps } from "./runs/clusters.ts";
-export { isLogOfRaft, statementsIn, tellsOfRaft, type LabLog, unreadIn } from "./runs/document.ts";
+export {
+  isLogOfRaft,
+  statementsIn,
+  tellsOfRaft,
+  type InputDoubt,
+  type LabLog,
+  unreadIn,
+} from "./runs/document.ts";
 export { mayBeOfEarlierRun, ofEarlierRuns } from "./runs/whole-logs.ts";
 export { hasTwinAmong, mayHoldOneNode, sideBySide } from "./runs/side-by-side.ts";
 export { traceOf, type LoggedTrace } from "./trace.ts";

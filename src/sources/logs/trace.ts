@@ -96,7 +96,7 @@ class Writer implements OpenTrace {
     const { statements, leaderships } = this.#isGuessed
       ? guessedLinesOf(whole, told, proofs)
       : { statements: whole.statements, leaderships: told };
-    const cluster = { ...whole, statements };
+    const cluster = this.#isGuessed ? { ...whole, statements } : whole;
     this.#statement = undefined;
     this.#cluster({
       kind: "testBegan",

@@ -7,7 +7,7 @@ import { unreadFormIn } from "./leaders/leader-history.ts";
 import { successionOf } from "./leaders/leaderships.ts";
 import { commonestForm, type UnreadForm } from "./lines/unread-forms.ts";
 import type { LoggedCluster } from "./runs/clusters.ts";
-import { lineCountsOf, type LabLog } from "./runs/document.ts";
+import { inputDoubtsOf, lineCountsOf, type LabLog } from "./runs/document.ts";
 import { linesOfNobody } from "./runs/mixed-lines.ts";
 import { isAboutProcess } from "./lines/statement.ts";
 import { isOfNode, type LineCounts } from "./lines/line-counts.ts";
@@ -26,7 +26,11 @@ export interface WhatWasRead extends Readonly<LineCounts> {
   /** The regions, ranges, streams or queues, if the program has a cluster for each. */
   readonly groups: number;
   readonly leaderships: number;
-  /** The places where leaderships may be missing. If there is one, `leaderships` is only the least number. */
+  /** True if the history has a gap, or the input is incomplete. Then `leaderships` is only the minimum. */
+  readonly mayLackLeaders: boolean;
+  /** True if the user has described lines of a log already. */
+  readonly isTaught: boolean;
+  /** The places where leaderships may be missing. */
   readonly gaps: number;
   readonly firstGap: GapEvidence | null;
   /** The commonest form of line that was not understood in a log with a gap. */
@@ -55,6 +59,8 @@ export const noLinesRead: WhatWasRead = {
   runs: 0,
   groups: 0,
   leaderships: 0,
+  mayLackLeaders: false,
+  isTaught: false,
   gaps: 0,
   firstGap: null,
   unreadForm: null,
@@ -116,6 +122,8 @@ export function bothRead(one: WhatWasRead, other: WhatWasRead): WhatWasRead {
     runs: one.runs + other.runs,
     groups: one.groups + other.groups,
     leaderships: one.leaderships + other.leaderships,
+    mayLackLeaders: one.mayLackLeaders || other.mayLackLeaders,
+    isTaught: one.isTaught || other.isTaught,
     gaps: one.gaps + other.gaps,
     firstGap: one.firstGap ?? other.firstGap,
     unreadForm: commonestForm([one.unreadForm, other.unreadForm]),
@@ -186,6 +194,8 @@ function readOfCluster(cluster: LoggedCluster): WhatWasRead {
     nodes: nodes.size,
     leaderships: leaderships.length,
     isGuessed,
+    mayLackLeaders: gaps.length > 0 || inputDoubtsOf(cluster.statements).length > 0,
+    isTaught: !isGuessed && cluster.statements.some(({ log }) => log.forms.length > 0),
     ...(!isGuessed && { gaps: gaps.length, firstGap: gaps[0]?.evidence ?? null }),
     unreadForm: gaps.length === 0 ? null : unreadFormIn(cluster.statements),
   };

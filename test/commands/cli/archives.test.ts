@@ -17,6 +17,7 @@ const asFiles = (files: readonly Tarred[]) =>
 const tgzOf = (files: readonly Tarred[]) => gzipSync(tarOf(files));
 const packers = { "b.tar.gz": tgzOf, "b.tgz": tgzOf, "b.tar": tarOf, "b.zip": zipOf };
 const wholeCluster = /Read 3 logs: 1 run with lines of 3 nodes, 2 leaderships/;
+const withUnreadFile = /Read 3 logs: 1 run with lines of 3 nodes, at least 2 leaderships/;
 
 for (const [name, pack] of Object.entries(packers)) {
   test(`${name} gives the answer of a folder, with the lines of each file, and nothing is unpacked`, async (t) => {
@@ -60,7 +61,7 @@ for (const [name, pack] of Object.entries(packers)) {
       { name: "odd\n\u001B[31m.log.1.gz", content: "no gzip" },
     ];
     const { printed } = await commandOn(t, { [name]: pack([...others, ...logs]) }, "leaders", name);
-    assert.match(printed, wholeCluster);
+    assert.match(printed, withUnreadFile);
     assert.match(printed, /old\.zip .*lies in another one/);
     assert.match(printed, /\.\.\/n4\.log was not read, because its path leads out of the archive/);
     assert.match(printed, /were not read: __MACOSX\/n1\.log and raft\.db\./);
@@ -100,7 +101,7 @@ test("long names are read in each form of tar, and a link is not followed", asyn
     { name: `${folder}/n4.log`, type: "2", content: "" },
   ]);
   const { printed } = await commandOn(t, { "b.tar": tar }, "leaders", "b.tar");
-  assert.match(printed, wholeCluster);
+  assert.match(printed, withUnreadFile);
   assert.ok(printed.includes(`b.tar/${folder}/n2.log:3`));
   assert.match(printed, /n4\.log .*is a link/);
 });
@@ -209,7 +210,7 @@ test("a file that says it is too large is named, and not unpacked", async (t) =>
     const { printed } = await commandOn(t, files, "leaders", name);
     assert.match(printed, /huge\.log .*This file has more than 1 GB/);
   }
-  assert.match((await commandOn(t, files, "leaders", "b.tgz")).printed, wholeCluster);
+  assert.match((await commandOn(t, files, "leaders", "b.tgz")).printed, withUnreadFile);
 });
 
 test("an input that is refused at a limit is not said to lack elections, and the exit code is 2", async (t) => {

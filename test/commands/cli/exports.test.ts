@@ -332,7 +332,10 @@ test("a row that lacks the label of the others is no further node", async (t) =>
     line.text.includes("won: term=3") ? { ...line, node: "" } : line,
   );
   const answer = await answerOn(t, { "e.csv": inspector(lines) });
-  assert.match(answer, /does not say which one printed[\s\S]*lines of 3 nodes, 2 leaderships/);
+  assert.match(
+    answer,
+    /does not say which one printed[\s\S]*lines of 3 nodes, at least 2 leaderships/,
+  );
 });
 
 const fillerOf = (length: number): VaultLine => ({

@@ -372,15 +372,15 @@ test("the runs of a follower that prints no election are not taken for pieces of
   assert.equal(code, 0);
 });
 
-test("at a gap, check advises teach only if a line was not understood", async (t) => {
+test("at a gap, check advises to describe lines only if one was not understood", async (t) => {
   const log = `S1 sends heartbeat to S0 in T5\nS1 sends heartbeat to S2 in T5\n${wins(2, 9)}`;
   const { out } = await ranDescribed(t, { "out.log": log }, "check @");
   assert.match(out, /may be missing in 1 place, near .*\. Check whether a node's log/);
-  assert.doesNotMatch(out, /teach/);
+  assert.doesNotMatch(out, /teach|raft-lines/);
   const unread = await ranDescribed(
     t,
     { "out.log": `${log}S0 bows before the leader\n` },
     "check @",
   );
-  assert.match(unread.out, /If the logs show them, run "raft-lab teach/);
+  assert.match(unread.out, /If the logs show them, add their lines to raft-lines\.json/);
 });

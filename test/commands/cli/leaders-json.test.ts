@@ -48,7 +48,7 @@ test("a guessed format has only nodes, terms and lines", async () => {
 test("a reading that fails its test has lines instead of leaders", async () => {
   const { json, file } = await leadersIn("log-cases/three-leaders-told-as-one/run.log");
   const [{ doubt, leaders, linesLikeWins }] = json.runs;
-  assert.match(doubt, /^no node was recognised/);
+  assert.match(doubt, /^The log cannot be read with certainty: no node was recognised/);
   assert.deepEqual(leaders, []);
   assert.deepEqual(linesLikeWins[0], {
     file,

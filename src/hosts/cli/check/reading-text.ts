@@ -77,9 +77,11 @@ function gapText(read: WhatWasRead): string | false {
   const { gaps, firstGap, unreadForm: form, guesses, missed } = read;
   if (firstGap === null) return false;
   const where = `Leaderships may be missing in ${counted(gaps, "place")}${gaps === 1 ? "," : ", first"} near ${logPlaceText(firstGap.file, firstGap.line)}.`;
+  // A second run of `teach` has nothing to add.
+  const describing = read.isTaught ? "add their lines to raft-lines.json." : `run ${teaching}`;
   const advice =
     form !== null || (guesses > 0 && missed > 0)
-      ? `If the logs show them, run ${teaching}`
+      ? `If the logs show them, ${describing}`
       : "Check whether a node's log, or a part of one, is missing.";
   return `${where} ${advice}`;
 }
@@ -104,11 +106,11 @@ function namesOf(files: readonly SkippedFile[], most: number): string {
 }
 
 function countsText(read: WhatWasRead): string {
-  const { logs, nodes, runs, groups, leaderships, gaps, guesses, missed } = read;
+  const { logs, nodes, runs, groups, leaderships, mayLackLeaders, guesses, missed } = read;
   if (read.isGuessed) return `Read ${counted(logs, "log")}.`;
   // A student's node may print only lines that are not understood. Then it is not counted.
   const lines = guesses > 0 && missed > 0 ? "understood lines" : "lines";
-  const least = gaps > 0 && leaderships > 0 ? "at least " : "";
+  const least = mayLackLeaders && leaderships > 0 ? "at least " : "";
   const ofGroups = groups > 1 ? ` of ${groups} Raft groups` : "";
   const size = `${(runs > 1 || groups > 1) && nodes > 1 ? "up to " : ""}${counted(nodes, "node")}`;
   return `Read ${counted(logs, "log")}: ${counted(runs, "run")}${ofGroups} with ${lines} of ${size}, ${least}${counted(leaderships, "leadership")}.`;

@@ -2,6 +2,7 @@ import { counted } from "../../../cluster/index.ts";
 import { addToGroup, grouped } from "../../../platform/index.ts";
 import {
   boundsText,
+  elapsedText,
   endingTexts,
   historyGapText,
   lengthText,
@@ -232,7 +233,7 @@ function afterwardsText(kind: AfterReplacement["kind"], pause: string | null): s
 /** The time from one line to another; null if one has no time, or if the clock goes back. */
 function between(from: number | null, to: number | null): string | null {
   if (from === null || to === null || to < from) return null;
-  // A clock of whole seconds shows no time between two lines of one second.
-  if (to === from && from % 1000 === 0) return "less than 1 s";
-  return to - from < 10 ? "less than 0.01 s" : lengthText(to - from);
+  // In etcd 3.4, the library prints whole seconds, and the program fractions.
+  const isCoarse = from % 1000 === 0 && to - from >= 1000 && to - from < 10_000;
+  return elapsedText(from, isCoarse ? to - (to % 1000) : to);
 }

@@ -1,6 +1,7 @@
 import {
   answerLines,
   answerOf,
+  leadsAtEnd,
   type ClusterAccount,
   type Leadership,
 } from "../../../sources/logs/index.ts";
@@ -19,23 +20,26 @@ function runOf(account: ClusterAccount) {
   return {
     name,
     format: "guessed",
-    doubt: guess.doubt,
+    doubt: doubtOf(account),
     mayLackLeaders: true,
     leaders: history.leaderships.map(leaderOf),
     linesLikeWins: wins.map(({ file, line, text }) => ({ file, line: line + 1, text })),
   };
 }
 
-function knownRunOf({ title: name, history, endings, spells, standsOut }: ClusterAccount) {
+function knownRunOf(account: ClusterAccount) {
+  const { title: name, history, endings, spells } = account;
   return {
     name,
     format: "known",
-    doubt: (history.isUncertain ? standsOut?.text : history.runDoubt) ?? null,
+    doubt: doubtOf(account),
     mayLackLeaders: history.isAtLeast.leaderships,
     leaders: history.leaderships.map((leadership, row) => ({
       ...leaderOf(leadership),
       wonAt: leadership.basis === "win" ? timeOf(leadership.from) : null,
       end: endings[row]?.kind ?? "unknown",
+      leadsAtEnd: leadsAtEnd(leadership, endings[row] ?? null),
+      guessed: leadership.isGuess,
     })),
     withoutLeader: spells.map(({ from, millis, most, nodes, mayHaveHadLeader }) => ({
       from: timeOf(from),
@@ -44,6 +48,10 @@ function knownRunOf({ title: name, history, endings, spells, standsOut }: Cluste
       onlyFor: mayHaveHadLeader ? nodes : null,
     })),
   };
+}
+
+function doubtOf({ doubts }: ClusterAccount): string | null {
+  return doubts.length === 0 ? null : doubts.map(({ detail }) => detail).join(" ");
 }
 
 function leaderOf({ leader, term, file, line }: Leadership) {

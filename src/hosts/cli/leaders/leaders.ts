@@ -8,6 +8,7 @@ import {
   clustersIn,
   noLinesRead,
   whatWasRead,
+  type InputDoubt,
   type LabLog,
 } from "../../../sources/logs/index.ts";
 import {
@@ -15,6 +16,8 @@ import {
   findInFolders,
   findNamed,
   isPastLimit,
+  inputDoubtsIn,
+  withInputDoubts,
   LineBudget,
   standardInput,
   oneLine,
@@ -76,6 +79,7 @@ async function leaders(
     remarks: new Set(),
     notices: [],
     skipped: [],
+    unread: [],
     documents: [],
     archives: new Set(),
     options: { onlyLogs: true, budget: new LineBudget() },
@@ -95,7 +99,8 @@ async function leaders(
     terminal.err([...gathered.remarks].join(""));
     return fail(terminal, tooManyLinesText);
   }
-  const groups = [named, ...gathered.groups].filter((logs) => logs.length > 0);
+  const together = named.map((log) => withInputDoubts(log, gathered.unread));
+  const groups = [together, ...gathered.groups].filter((logs) => logs.length > 0);
   let read: LogsRead = { read: noLinesRead, skipped: gathered.skipped };
   const told = groups.flatMap((logs): readonly AccountsOfLogs[] => {
     const clusters = clustersIn(logs);
@@ -141,6 +146,8 @@ interface Gathered {
   readonly remarks: Set<string>;
   readonly notices: FileNotice[];
   readonly skipped: SkippedFile[];
+  /** The doubts about the named files. They hold for all named logs. */
+  readonly unread: InputDoubt[];
   readonly documents: string[];
   /** The named archives are read together, because each may hold one node. */
   readonly archives: Set<string>;
@@ -154,8 +161,11 @@ const mostFolders = 10_000;
 async function gather(path: string, gathered: Gathered): Promise<readonly LabLog[]> {
   const { options } = gathered;
   if (path === standardInput || !(await stat(path)).isDirectory()) {
-    if (!isArchive(path))
-      return taken(await findNamed([path], options), "", dirname(path), gathered);
+    if (!isArchive(path)) {
+      const found = await findNamed([path], options);
+      gathered.unread.push(...inputDoubtsIn(found));
+      return taken(found, "", dirname(path), gathered);
+    }
     gathered.archives.add(path);
     return [];
   }

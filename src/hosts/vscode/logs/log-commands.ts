@@ -74,7 +74,8 @@ async function archivesSentence(folder: Uri): Promise<readonly string[]> {
 function mayTeachingHelp(read: WhatWasRead, skippedFiles: number): boolean {
   if (read.isGuessed) return true;
   const hasUnread = read.missed + skippedFiles > 0;
-  return read.leaderships === 0 ? hasUnread || read.guesses > 0 : hasUnread && read.gaps > 0;
+  if (read.leaderships === 0) return hasUnread || read.guesses > 0;
+  return hasUnread && read.gaps > 0 && !read.isTaught;
 }
 
 function readingSentences(read: WhatWasRead): readonly string[] {
@@ -83,7 +84,7 @@ function readingSentences(read: WhatWasRead): readonly string[] {
   const sentences = [
     logs > 0 &&
       !read.isGuessed &&
-      (read.gaps > 0 && leaderships > 0
+      (read.mayLackLeaders && leaderships > 0
         ? l10n.t("Runs: {0}, nodes: {1}, leaderships: at least {2}.", runs, nodes, leaderships)
         : l10n.t("Runs: {0}, nodes: {1}, leaderships: {2}.", runs, nodes, leaderships)),
     logs > 0 &&

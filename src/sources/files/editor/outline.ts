@@ -2,7 +2,7 @@ import { outputLineRange } from "../rules/node-output-rule.ts";
 import { valueText } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { type OutlineItem, boundsOf, type TextRange, shownText } from "../../text/index.ts";
-import { outlineOfLabLog } from "../../logs/index.ts";
+import { outlineOfLabLog, type LabLogs } from "../../logs/index.ts";
 import type {
   NodeOutputDocument,
   Document,
@@ -17,7 +17,7 @@ import { nodeOutputRuns, termRuns, type LineBlock } from "./runs.ts";
 const itemLimit = 5_000;
 
 /** Lists a log by term, a node's output by term and role, and a state by name. */
-export function outlineOf(document: Document): readonly OutlineItem[] {
+export function outlineOf(document: Document, labLogs: () => LabLogs): readonly OutlineItem[] {
   switch (document.kind) {
     case "log":
       return logOutline(document);
@@ -26,7 +26,7 @@ export function outlineOf(document: Document): readonly OutlineItem[] {
     case "stateMachine":
       return stateOutline(document);
     case "labLog":
-      return outlineOfLabLog(document);
+      return outlineOfLabLog(document, labLogs());
     case "storage":
     case "members":
     case "other":

@@ -7,6 +7,7 @@ import { runFoldersIn, listFolder, retryRead } from "../../../platform/node/inde
 import {
   hasTwinAmong,
   isLogOfRaft,
+  type InputDoubt,
   type LabLog,
   isOfNode,
   type LineForm,
@@ -25,6 +26,7 @@ import {
 import { archiveLogs } from "./archive-logs.ts";
 import { readAtOneMoment } from "./at-one-moment.ts";
 import { mayHoldLogs } from "./exports/export-form.ts";
+import { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
 import { LabFolder } from "../lab-folder.ts";
 import { isMembersFile, membersFileName } from "../documents/members-file.ts";
 import {
@@ -120,12 +122,19 @@ export async function findInFolder(folder: string, given: FindOptions = {}): Pro
   if (found.logs.length === 0) await addNodeFolders(found, folder, options);
   if (found.logs.length === 0) await addArchives(found, folder, found.archives, options);
   else tellOf(found, found.archives, "beside");
-  return withinBudget(found, options);
+  return finished(found, options);
 }
 
-/** A part of a cluster's logs would give false ends and gaps. So past the limit, none of them is judged. */
-function withinBudget(found: FoundFiles, { budget }: Search): FoundFiles {
+/** Gives the logs their doubts. `above` has those about the archive that holds them. */
+function finished(
+  found: FoundFiles,
+  { budget }: Search,
+  above: readonly InputDoubt[] = [],
+): FoundFiles {
+  // A part of a cluster's logs would give false ends and gaps. So past the limit, none of them is checked.
   if (budget.isExceeded) found.logs = [];
+  const doubts = [...above, ...inputDoubtsIn(found)];
+  found.logs = found.logs.map((log) => withInputDoubts(log, doubts));
   return found;
 }
 
@@ -294,7 +303,8 @@ async function* foldersOfArchive(
     if (instead === undefined) take(found, file, read, false);
     else found.notices.push({ name: file, notice: { kind: "copy", instead } });
   }
-  for (const found of folders.values()) yield withoutEarlierRuns(withinBudget(found, options));
+  const doubts = inputDoubtsIn(top);
+  for (const found of folders.values()) yield withoutEarlierRuns(finished(found, options, doubts));
 }
 
 /** The same for a log and its copy. */
@@ -307,7 +317,10 @@ async function* withNodesTogether(
   { budget }: Search,
 ): AsyncGenerator<FoundFiles> {
   const held: { path: string; logs: readonly LabLog[] }[] = [];
+  /** A folder of which no log could be read may be that of another node. */
+  const unread: InputDoubt[] = [];
   for await (const found of folders) {
+    if (found.logs.length === 0) unread.push(...inputDoubtsIn(found));
     // On Windows, the user may have named the archive with backslashes.
     const below = found.below.replaceAll(sep, "/");
     // An archive of one node usually holds a folder of its own name: `n1.tar.gz/n1`.
@@ -321,7 +334,7 @@ async function* withNodesTogether(
   if (budget.isExceeded) return;
   for (const group of sideBySide(held)) {
     const found = new FoundFiles("", null);
-    found.logs = group.flatMap(({ logs }) => logs);
+    found.logs = group.flatMap(({ logs }) => logs).map((log) => withInputDoubts(log, unread));
     yield found;
   }
 }
@@ -368,7 +381,7 @@ export async function findNamed(
   }
   await addArchives(found, "", found.archives, options);
   await readMembersBeside(found);
-  return withinBudget(found, options);
+  return finished(found, options);
 }
 
 /** Reads the `cluster.json` that names the nodes of the named files, if they all lie in one folder. */
@@ -410,7 +423,7 @@ async function readFolder(root: string, below: string, options: Search): Promise
     else if (isArchive(name) && entry.isFile() && !isPassedOver(name)) found.archives.push(name);
     else if (/\.(?:md|markdown)$/i.test(name)) found.documents.push(name);
   }
-  return withoutEarlierRuns(withinBudget(found, options));
+  return withoutEarlierRuns(finished(found, options));
 }
 
 function withoutEarlierRuns(found: FoundFiles): FoundFiles {

@@ -40,7 +40,7 @@ const pieceBytes = 256 * 1024;
 /** A slice of a line keeps the whole line in memory. So the statement of a longer line is copied. */
 const maxSlicedLength = 500;
 
-/** A hint quotes the line that it has guessed. The text of this many guesses is kept, unless it is too long. */
+/** A hint quotes the line that it has guessed. The text of this many guesses is kept, up to this length. */
 const [mostQuotes, longestQuote] = [20_000, 500];
 
 /** A log about Raft has at least this many statements. A single one may be there by chance. */
@@ -410,11 +410,18 @@ class Reading implements ReadSoFar {
       // The answer quotes the wins, also those that come late in a long log.
       const room = statement.said.kind === "leads" ? 2 * mostQuotes : mostQuotes;
       const isQuoted = statement.isGuess && this.#quotes.size < room;
-      if (isQuoted && length <= longestQuote) this.#quotes.set(this.#line, decoded);
+      if (isQuoted) this.#quotes.set(this.#line, quoteOf(decoded));
     } else if (this.unread === null && this.statements.length === 0) {
       this.unread = unreadProgram(decoded);
     }
   }
+}
+
+/** The start of a long line is copied, because a slice would keep the whole line in memory. */
+function quoteOf(line: string): string {
+  return line.length <= longestQuote
+    ? line
+    : Buffer.from(`${line.slice(0, longestQuote)}…`).toString();
 }
 
 /** This makes a copy of the line. A slice of the text would keep the whole piece in memory. */

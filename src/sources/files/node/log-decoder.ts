@@ -28,7 +28,8 @@ export class LogDecoder {
       this.#decoder === null
         ? Buffer.from(piece.buffer, piece.byteOffset, piece.length)
         : Buffer.from(this.#decoder.decode(piece, { stream: true }));
-    const text = bytes.toString("latin1", isMarked ? 3 : 0);
+    // A no-break space would hide a phrase such as "newer term" from the search for words.
+    const text = bytes.toString("latin1", isMarked ? 3 : 0).replaceAll("\u00C2\u00A0", " ");
     this.#lineEnd ??= text.includes("\n") ? "\n" : /\r[^\r]/.test(text) ? "\r" : null;
     return this.#lineEnd === "\r" ? text.replaceAll(/\r\n?/g, "\n") : text;
   }

@@ -10,6 +10,7 @@ import { logPlaceText } from "../lines/place-text.ts";
 import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { placedAt } from "../runs/document.ts";
+import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { hasOnlyWarnings, isStart, type NodeStatement } from "../runs/node-statement.ts";
 import { lastFirstTerm } from "../runs/terms-across.ts";
 import { leadershipEndingOf, type Ending } from "./endings.ts";
@@ -22,16 +23,21 @@ import {
   type LeaderlessSpell,
 } from "./leaderless.ts";
 import { quotedLinesOf, type QuotedLine } from "./quoted-lines.ts";
+import { misreadingText, runDoubtsOf, uncertainText, type RunDoubt } from "./run-doubts.ts";
 import { ChangeSigns, signText, type ChangeSign, type LineFact } from "./signs.ts";
 import { Spans } from "./spans.ts";
 import { stormPaceText, stormsIn } from "./storms.ts";
 
-/** The leaders of one run or Raft group, with what a reader wants to know about them. It is plain data. */
+/**
+ * The leaders of one run or Raft group, with what a reader wants to know about them. It is plain data.
+ * The text, the JSON, the editor and the picture all show this result.
+ */
 export interface ClusterAccount {
   readonly history: LeaderHistory;
   /** The name of the history, or else that of its first log. A test that is run again also has its line. */
   readonly title: string;
   readonly raftGroup: string | null;
+  readonly doubts: readonly RunDoubt[];
   /** For each leadership, what the logs say at its end. */
   readonly signs: readonly (readonly ChangeSign[])[];
   /** For each leadership, how and when it ended; null if the lines do not show it. */
@@ -42,7 +48,7 @@ export interface ClusterAccount {
   readonly mayHideSpells: boolean;
   /** The most important thing to say about the leaders; null if nothing stands out. */
   readonly standsOut: StandingOut | null;
-  /** Set if the wording is guessed. Then the account has only leaders and terms, and the tester's verdict. */
+  /** Set if the wording is guessed. Then the account has only leaders and terms, a storm, and the tester's verdict. */
   readonly guess?: AccountGuess;
 }
 
@@ -108,7 +114,8 @@ export function* accountsInSteps(
       leaderships.length + elections + refusals.size + gaps.length > 0 ||
       account.spells.some(({ isListed }) => isListed) ||
       statements.some(({ said, isGuess }) => said.kind === "asks" && !isGuess);
-    if (isTelling) accounts.set(cluster, account);
+    if (isTelling)
+      accounts.set(cluster, { ...account, doubts: runDoubtsOf(cluster, guessed, pathOf) });
   }
   return accounts;
 }
@@ -118,7 +125,7 @@ function* guessedAccountOf(
   history: LeaderHistory,
   title: string,
   guessed: GuessedLeaders,
-): Generator<void, ClusterAccount> {
+): Generator<void, Omit<ClusterAccount, "doubts">> {
   return {
     history: {
       ...history,
@@ -136,7 +143,7 @@ function* guessedAccountOf(
     endings: [],
     spells: [],
     mayHideSpells: true,
-    standsOut: failureOf(cluster),
+    standsOut: failureOf(cluster) ?? (guessed.doubt === null ? guessedStorm(cluster) : null),
     guess: { doubt: guessed.doubt, quotes: yield* quotedLinesOf(cluster, guessed) },
   };
 }
@@ -149,7 +156,7 @@ function* accountOf(
   history: LeaderHistory,
   title: string,
   pathOf: (file: string) => string,
-): Generator<void, ClusterAccount> {
+): Generator<void, Omit<ClusterAccount, "doubts">> {
   const { statements, raftGroup = null } = cluster;
   const succession = successionOf(cluster);
   const { leaderships, gaps } = history;
@@ -204,19 +211,22 @@ function* accountOf(
   const spans = periodSpans(
     changes.map(({ from, millis }) => ({ from, millis: millis + lines.grain })),
   );
-  const searches = leaderless.ofCluster.filter((spell) => !spans.overlap(spell));
+  const isShutDown = endsWithShutdown(statements, leaderships.at(-1));
+  const searches = leaderless.ofCluster.filter(
+    (spell) => !spans.overlap(spell) && !(isShutDown && spell.endsWith === "log"),
+  );
   const seen = searchSpells(searches, cluster, history, finder.nodeCount);
   const spells = [...changes, ...seen]
     // Beside the time in which the only node was down, a short spell says nothing.
     .filter(({ millis }) => restart === undefined || millis >= notableSpell)
     .toSorted((one, other) => one.from - other.from);
   const mayHideSpells =
-    gaps.length > 0 ||
+    history.isAtLeast.leaderships ||
     beginsInChange(statements, succession.claims[0]) ||
     restart !== undefined ||
     seen.length < searches.length ||
     changes.length < leaderships.length - 1 ||
-    (spells.at(-1)?.endsWith !== "log" && !isLedToEnd(leaderships.at(-1)));
+    (spells.at(-1)?.endsWith !== "log" && !isShutDown && !isLedToEnd(leaderships.at(-1)));
   yield;
   const told = { history, title, raftGroup, signs, endings, spells, mayHideSpells };
   const { ofNodes } = leaderless;
@@ -260,6 +270,22 @@ function beginsInChange(
   const before = statements.slice(0, first.first.place);
   if (before.some(isStart)) return false;
   return first.basis === "win" || before.some(({ said }) => said.kind !== "starts");
+}
+
+/** True if all nodes of a cluster are stopped together with its last leader. Then no leader is missed. */
+function endsWithShutdown(
+  statements: readonly NodeStatement[],
+  last: Leadership | undefined,
+): boolean {
+  if (last?.end.kind !== "stopped" || last.end.time === null) return false;
+  const end = last.end.time;
+  const isStopped = new Map<string, boolean>();
+  for (const { node, said, time } of statements) {
+    const stopsNow = said.kind === "stops" && Math.abs((time ?? NaN) - end) < notableSpell;
+    if (stopsNow && said.isAbrupt !== true) isStopped.set(node, true);
+    else if (said.kind === "starts" || !isStopped.has(node)) isStopped.set(node, false);
+  }
+  return isStopped.size >= 3 && [...isStopped.values()].every(Boolean);
 }
 
 const noSigns: readonly ChangeSign[] = [];
@@ -315,11 +341,9 @@ function standingOut(facts: Facts): StandingOut | null {
   return failure;
 }
 
-function uncertainReading({ cluster: { contradiction }, pathOf }: Facts): Remarkable {
-  if (contradiction === undefined) return null;
-  const place = logPlaceText(pathOf(contradiction.at.log.file), contradiction.at.line);
-  const text = `the logs cannot be read with certainty: ${contradiction.text} (${place})`;
-  return { text, size: 0, row: null };
+function uncertainReading({ cluster, pathOf }: Facts): Remarkable {
+  const why = misreadingText(cluster, pathOf);
+  return why === null ? null : { text: `${uncertainText}: ${why}`, size: 0, row: null };
 }
 
 function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remarkable {
@@ -332,7 +356,9 @@ function twoLeaders({ cluster, history: { leaderships }, pathOf }: Facts): Remar
   });
   const [one, other] = [leaderships[row - 1], leaderships[row]];
   if (one === undefined || other === undefined) return null;
-  const lead = one.isGuess || other.isGuess ? "both seem to lead" : "both lead";
+  const unidentified = resultOf(unidentifiedNodesIn(cluster.statements));
+  const isUnsure = [one, other].some(({ isGuess, leader }) => isGuess || unidentified.has(leader));
+  const lead = isUnsure ? "both seem to lead" : "both lead";
   const text = `${shownText(one.leader)} and ${shownText(other.leader)} ${lead} in term ${other.term} (${logPlaceText(pathOf(other.file), other.line)})`;
   return { text, size: 0, row };
 }
@@ -388,6 +414,20 @@ function evidenceText({ signs, endings }: Facts, row: number): string {
     sign?.kind === "slowDisk" || sign?.kind === "lateHeartbeat" || sign?.kind === "slowLoop";
   const fact = isDelay && endings[row]?.kind === "silent" ? sign : (endings[row]?.evidence ?? sign);
   return fact === undefined ? "" : `; ${signText(fact)}`;
+}
+
+/** `check` reports this storm, so the short result must not hide it. */
+function guessedStorm(cluster: LoggedCluster): StandingOut | null {
+  const storms = resultOf(stormsIn(cluster));
+  const found = longestOf(storms.filter(({ isFault }) => isFault || cluster.test === null));
+  if (found === undefined) return null;
+  const text = `a leader seems to be elected ${stormPaceText(found)}, ${found.claims.length} times in a row`;
+  return {
+    rank: remarks.length - remarks.indexOf(storm),
+    size: found.claims.length,
+    text,
+    row: null,
+  };
 }
 
 function storm(facts: Facts): Remarkable {

@@ -1,9 +1,10 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { shownText } from "../../text/index.ts";
-import { boundsText, lengthText, logTimeText, periodText } from "../lines/shown-time.ts";
+import { listed, shownText } from "../../text/index.ts";
+import { boundsText, elapsedText, logTimeText, periodText } from "../lines/shown-time.ts";
 import { afterEndingText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
 import { nodeNamesText } from "./leaderless.ts";
+import { uncertainText, type RunDoubt } from "./run-doubts.ts";
 
 /** What a reader of logs wants to know first. Each is one line, in which outside text is escaped. */
 export interface LogAnswer {
@@ -11,7 +12,7 @@ export interface LogAnswer {
   readonly leaders: string;
   /** The longest time without a leader, or that the logs cannot show it. Empty if all wording is guessed. */
   readonly leaderless: string;
-  /** Empty if all wording is guessed, and no test has failed. */
+  /** Empty if all wording is guessed, and nothing stands out. */
   readonly standsOut: string;
 }
 
@@ -21,17 +22,19 @@ export function answerOf(accounts: readonly ClusterAccount[]): LogAnswer {
   const guessed = accounts.filter(({ guess }) => guess !== undefined);
   const standsOut = `Stands out: ${standsOutText(accounts)}.`;
   if (guessed.length === 0) return { ...knownAnswerOf(known), standsOut };
+  const ofInput = guessed.flatMap(({ doubts }) => doubts).filter(({ kind }) => kind === "input");
+  const guesses = `${guessedLeadersText(guessed)}${ofInput.length > 0 ? ` Also, ${summaryOf(ofInput)}.` : ""}`;
   if (known.length === 0) {
-    const hasFailed = guessed.some((each) => each.standsOut !== null);
+    const isRemarkable = guessed.some((each) => each.standsOut !== null);
     return {
-      leaders: `Leaders: ${guessedLeadersText(guessed)}`,
+      leaders: `Leaders: ${guesses}`,
       leaderless: "",
-      standsOut: hasFailed ? standsOut : "",
+      standsOut: isRemarkable ? standsOut : "",
     };
   }
   const { leaders, leaderless } = knownAnswerOf(known);
   return {
-    leaders: `${leaders} In the other runs: ${guessedLeadersText(guessed)}`,
+    leaders: `${leaders} In the other runs: ${guesses}`,
     leaderless: `${leaderless} Runs whose wording is guessed are left out.`,
     standsOut,
   };
@@ -53,15 +56,18 @@ function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
 }
 
 function knownAnswerOf(accounts: readonly ClusterAccount[]): Omit<LogAnswer, "standsOut"> {
-  const isInDoubt = accounts.some(({ history }) => history.runDoubt !== undefined);
-  const uncertain = accounts.filter(({ history }) => history.isUncertain === true).length;
-  const border = isInDoubt ? ", but the borders of a run are unsure" : "";
-  const why = "the logs cannot be read with certainty";
+  const doubts = accounts.flatMap((account) => account.doubts);
+  const uncertain = doubts.filter(({ kind }) => kind === "reading").length;
   const isUnknown = uncertain > 0 && uncertain === accounts.length;
   return {
-    leaders: `Leaders: ${leadersText(accounts)}${uncertain > 0 ? `, but ${why}` : border}.`,
-    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${why}` : leaderlessText(accounts)}.`,
+    leaders: `Leaders: ${leadersText(accounts)}${doubts.length > 0 ? `, but ${summaryOf(doubts)}` : ""}.`,
+    leaderless: `Longest time without a leader: ${isUnknown ? `unknown, because ${uncertainText}` : leaderlessText(accounts)}.`,
   };
+}
+
+/** Names each kind of doubt once, however many runs have it. */
+function summaryOf(doubts: readonly RunDoubt[]): string {
+  return listed([...new Map(doubts.map(({ kind, summary }) => [kind, summary])).values()]);
 }
 
 /** The lines of the answer, in their order. */
@@ -124,7 +130,7 @@ function leadersText(accounts: readonly ClusterAccount[]): string {
   }
   // The clock may begin again with each run.
   const sum = spans.reduce((all, span) => all + Math.max(0, span.to - span.from), 0);
-  const together = isTimed ? `, whose Raft lines cover ${lengthText(sum)} in all` : "";
+  const together = isTimed ? `, whose Raft lines cover ${elapsedText(0, sum)} in all` : "";
   return `${count} in ${clustersText(accounts)}${together}${which}`;
 }
 
@@ -132,7 +138,7 @@ function spanText(from: Millis, to: Millis, offset: number): string {
   const start = logTimeText(from, offset);
   return start === logTimeText(to, offset)
     ? ` in less than 1 s of Raft lines, at ${start}`
-    : ` in ${lengthText(to - from)} of Raft lines, ${periodText(from, to, offset)}`;
+    : ` in ${elapsedText(from, to)} of Raft lines, ${periodText(from, to, offset)}`;
 }
 
 function leaderlessText(accounts: readonly ClusterAccount[]): string {

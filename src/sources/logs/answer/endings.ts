@@ -2,7 +2,12 @@ import { grouped } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { shownText } from "../../text/index.ts";
 import type { LeaderClaim } from "../leaders/leader-claim.ts";
-import { clearEndOf, type LeaderSuccession } from "../leaders/leaderships.ts";
+import {
+  clearEndOf,
+  transferOf,
+  type Leadership,
+  type LeaderSuccession,
+} from "../leaders/leaderships.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { LabLogLine } from "../runs/document.ts";
 import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
@@ -96,7 +101,7 @@ export function leadershipEndingOf(
   if (Math.min(gaveUp, deposed) === Infinity) return null;
   const winner = hasGapAfter || next?.basis !== "win" ? undefined : next;
   const change = { claim, winner, own, gaveUp, left, needed, deposed, won };
-  const isTransferred = claim.handsOverTo !== undefined && claim.handsOverTo === next?.leader;
+  const isTransferred = transferOf(claim, next) !== undefined;
   const announced = announcedEnd(change, isTransferred, lines);
   const found = announced ?? unannouncedEnd(change, lines);
   // The last leader leads on, though a minority has left it.
@@ -130,6 +135,14 @@ export function leadershipEndingOf(
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
   const isHandover = isTransferred || isPrompt;
   return { kind, isHandover, earliest, latest, noticed, evidence, leaderless };
+}
+
+/** Whether the node still leads at the end of the logs; null if the lines leave it open. */
+export function leadsAtEnd({ end }: Leadership, ending: Ending | null): boolean | null {
+  if (ending !== null) return false;
+  if (end.kind === "leadsOn") return true;
+  const isOpen = end.kind === "hidden" ? end.time === null : !("time" in end);
+  return isOpen ? null : false;
 }
 
 /** True if a known program names a new leader, on a node that has seen the end of the last one. */

@@ -1,9 +1,8 @@
-import { resultOf } from "../../../cluster/index.ts";
 import { type Hover, type HoverPart, shownText } from "../../text/index.ts";
 import type { LabLog, LabLogLine } from "../runs/document.ts";
 import { placeIn, sendOf, type LabLogs } from "./messages.ts";
-import { guessedLeadersIn } from "../leaders/guessed-leaders.ts";
-import { successionOf } from "../leaders/leaderships.ts";
+import { isGuessedRun } from "../leaders/guessed-leaders.ts";
+import { cachedAccountsOf } from "./accounts.ts";
 import { lineReference } from "../rules/places.ts";
 import { statementText } from "../lines/statement-text.ts";
 
@@ -22,13 +21,10 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
   const isHere = (each: LabLogLine) => each.line === line && each.log.file === log.file;
   const cluster = logs.clusters.find((each) => each.statements.some(isHere));
   const writer = cluster?.statements.find(isHere)?.node ?? node ?? "A node";
-  const guessed =
-    cluster && isGuess ? resultOf(guessedLeadersIn(logs.clusters)).get(cluster) : undefined;
+  const account = cluster && cachedAccountsOf(logs.clusters).get(cluster);
   const leadership =
-    cluster && said.kind === "leads"
-      ? (guessed ?? successionOf(cluster)).leaderships.find(
-          (each) => each.line === line && each.file === log.file,
-        )
+    said.kind === "leads"
+      ? account?.history.leaderships.find((each) => each.line === line && each.file === log.file)
       : undefined;
   const text = statementText(said, shownText(writer), ownTerm ?? leadership?.term ?? null);
   if (text === "") return [];
@@ -36,12 +32,13 @@ function meaningOf(log: LabLog, line: number, logs: LabLogs): readonly (readonly
     ...(leadership?.term != null && !leadership.isTermPrinted
       ? ["The term is taken from other lines."]
       : []),
-    ...(guessed?.doubt == null ? [] : [`The log cannot be read with certainty: ${guessed.doubt}.`]),
+    ...(account?.doubts ?? []).map(({ detail }) => detail),
     ...(isGuess
       ? ["This is a guess from the wording. You can correct it in raft-lines.json."]
       : []),
   ];
-  const isUntold = guessed !== undefined && leadership === undefined;
+  const isUntold =
+    isGuess && cluster !== undefined && isGuessedRun(cluster) && leadership === undefined;
   const meaning = isUntold ? `This line may mean: ${text}` : text;
   return [meaning, ...notes].map((each) => [{ kind: "text", text: each }]);
 }

@@ -1,39 +1,67 @@
 import { grouped } from "../../../platform/index.ts";
-import { resultOf } from "../../../cluster/index.ts";
+import { counted } from "../../../cluster/index.ts";
 import { type OutlineItem, listed, shownText } from "../../text/index.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { follow } from "../runs/nodes.ts";
-import { guessedLeadersIn } from "../leaders/guessed-leaders.ts";
-import { leadershipsOf, type Leadership } from "../leaders/leaderships.ts";
+import type { ClusterAccount } from "../answer/account.ts";
+import { historyGapText } from "../answer/gap-text.ts";
+import { isGuessedRun } from "../leaders/guessed-leaders.ts";
+import type { Leadership } from "../leaders/leaderships.ts";
+import { cachedAccountsOf } from "./accounts.ts";
+import type { LabLogs } from "./messages.ts";
 
 const itemLimit = 5_000;
 
-/** The outline of a log: its tests, and in each test the terms with their leaders. */
-export function outlineOfLabLog(document: LabLog): readonly OutlineItem[] {
-  const clusters = clustersIn([document]);
-  const guesses = resultOf(guessedLeadersIn(clusters));
+/** The outline of a log: its tests, and in each test the doubts, and the terms with their leaders. */
+export function outlineOfLabLog(document: LabLog, folder: LabLogs): readonly OutlineItem[] {
+  const isHere = ({ file }: { readonly file: string }) => file === document.file;
+  const clusters = folder.logs.some(isHere) ? folder.clusters : clustersIn([document]);
+  const accounts = cachedAccountsOf(clusters);
   return clusters
     .flatMap((cluster) => {
       // If a file has the logs of its nodes one after the other, a cluster's statements are in another order.
-      const statements = cluster.statements.toSorted((one, other) => one.line - other.line);
-      const sorted = { ...cluster, statements };
-      const guessed = guesses.get(cluster)?.leaderships.map((row) => guessedItemOf(document, row));
-      return itemsOf(document, sorted, guessed ?? termsOf(document, sorted));
+      const statements = cluster.statements
+        .filter(({ log }) => isHere(log))
+        .toSorted((one, other) => one.line - other.line);
+      const test = cluster.test !== null && isHere(cluster.test.log) ? cluster.test : null;
+      const first = statements[0] ?? test;
+      if (first === null) return [];
+      const own = { ...cluster, test, statements };
+      const account = accounts.get(cluster);
+      const leaderships = account?.history.leaderships ?? [];
+      const terms = isGuessedRun(cluster)
+        ? leaderships.filter(isHere).map((row) => guessedItemOf(document, row))
+        : termsOf(document, own, leaderships);
+      const doubts = account === undefined ? [] : doubtItemsOf(document, account, first.line);
+      return itemsOf(document, own, [...doubts, ...terms]);
     })
     .slice(-itemLimit);
 }
 
+/** The doubts are listed at the first line of their run. One item stands for all gaps. */
+function doubtItemsOf(
+  document: LabLog,
+  { doubts, history }: ClusterAccount,
+  line: number,
+): readonly OutlineItem[] {
+  const items = doubts.map(({ summary, detail }) =>
+    lineItemOf(document, line, `? ${summary}`, detail),
+  );
+  const [gap] = history.gaps;
+  if (gap === undefined) return items;
+  const name = `? ${counted(history.gaps.length, "gap")}`;
+  return [...items, lineItemOf(document, line, name, historyGapText(gap))];
+}
+
 /** The item covers only its line, because guessed lines do not show where a term begins and ends. */
-function guessedItemOf(document: LabLog, { leader, term, line }: Leadership): OutlineItem {
-  return {
-    name: `term ${term ?? "unknown"}`,
-    detail: `${shownText(leader)} leads (guessed)`,
-    kind: "term",
-    range: lineRange(document, line),
-    children: [],
-  };
+function guessedItemOf(document: LabLog, row: Leadership): OutlineItem {
+  return lineItemOf(document, row.line, `term ${row.term ?? "unknown"}`, leadersText([row]));
+}
+
+function lineItemOf(document: LabLog, line: number, name: string, detail: string): OutlineItem {
+  return { name, detail, kind: "term", range: lineRange(document, line), children: [] };
 }
 
 function itemsOf(
@@ -62,7 +90,11 @@ function itemsOf(
  * Lists the terms of a cluster. Each begins at the first line that names it. Lines of older terms may follow.
  * A leader whose term is unknown has an item of its own.
  */
-function termsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem[] {
+function termsOf(
+  document: LabLog,
+  cluster: LoggedCluster,
+  all: readonly Leadership[],
+): readonly OutlineItem[] {
   const terms = new Map<number, { readonly first: NodeStatement; last: NodeStatement }>();
   let newest = 0;
   follow(cluster, (statement, term) => {
@@ -83,20 +115,20 @@ function termsOf(document: LabLog, cluster: LoggedCluster): readonly OutlineItem
     range: { start: lineRange(document, from).start, end: lineRange(document, to).end },
     children: [],
   });
-  const leaderships = leadershipsOf(cluster.statements);
-  const byTerm = grouped(leaderships, ({ term }) => term);
+  const byTerm = grouped(all, ({ term }) => term);
   return [
     ...[...terms].map(([term, { first, last }]) => {
       return itemOf(term, byTerm.get(term) ?? [], first.line, last.line);
     }),
-    ...leaderships
-      .filter(({ term }) => term === null || !terms.has(term))
+    ...all
+      .filter(({ file, term }) => file === document.file && (term === null || !terms.has(term)))
       .map((leadership) => itemOf(leadership.term, [leadership], leadership.line, leadership.line)),
   ].toSorted((one, other) => one.range.start.line - other.range.start.line);
 }
 
 function leadersText(leaderships: readonly Leadership[]): string {
   const leaders = [...new Set(leaderships.map(({ leader }) => shownText(leader)))];
-  if (leaders.length === 0) return "no leader";
-  return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}`;
+  if (leaders.length === 0) return "no leader seen";
+  const guessed = leaderships.some(({ isGuess }) => isGuess) ? " (guessed)" : "";
+  return `${listed(leaders)} ${leaders.length === 1 ? "leads" : "lead"}${guessed}`;
 }

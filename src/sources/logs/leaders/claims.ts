@@ -9,7 +9,7 @@ import {
   type NodeStatement,
 } from "../runs/node-statement.ts";
 import { twinsIn } from "../runs/twins.ts";
-import type { FormerLeader } from "../lines/statement.ts";
+import type { FormerLeader, Takeover } from "../lines/statement.ts";
 import type { GapSign, LeaderClaim, NumberedStatement, OwnEnd } from "./leader-claim.ts";
 
 export interface WeighedClaims {
@@ -139,6 +139,7 @@ interface NodeState {
   /** The last vote for the node that has no term. */
   vote?: NumberedStatement;
   previous?: NumberedStatement;
+  takeover?: { readonly why: Takeover; readonly step: NumberedStatement };
 }
 
 type OwnBasis = "win" | "leaderWork";
@@ -161,6 +162,7 @@ class Claims {
       node.claim = node.byTerm.get(null) ?? null;
       if (node.claim === null) this.#lead(node, step, "leaderWork");
     }
+    if (said.kind === "takesOver") node.takeover = { why: said.why, step };
     let claim: LeaderClaim | undefined;
     if (said.kind === "leads") claim = this.#lead(node, step, "win");
     else if (said.kind === "actsAsLeader") {
@@ -209,7 +211,7 @@ class Claims {
 
   /** Takes a line in which the node wins or acts as leader, and returns its leadership. */
   #lead(node: NodeState, step: NumberedStatement, basis: OwnBasis): LeaderClaim | undefined {
-    const { election, claim: before } = node;
+    const { election, takeover, claim: before } = node;
     const printed = termOf(step.at);
     // A leader's term never goes back. Such a line shows the term of an entry or of a message.
     const isOlder = before?.end === null && (printed ?? Infinity) < (before.term ?? 0);
@@ -235,6 +237,7 @@ class Claims {
     if (printed !== null) this.#setTerm(Object.assign(claim, { isTermPrinted: true }), printed);
     if (basisRanks[basis] > basisRanks[claim.basis]) Object.assign(claim, { basis, first: step });
     if (basis === "win" || wasElected) node.election = undefined;
+    if (takeover && millisBetween(takeover.step, step) < timeToWin) claim.takeover = takeover.why;
     claim.wasElected ||= wasElected;
     if (claim.end === null) claim.last = step;
     else claim.actsAfterEnd = true;

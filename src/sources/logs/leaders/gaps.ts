@@ -1,7 +1,7 @@
 import { addToGroup, countWhile, grouped } from "../../../platform/index.ts";
 import type { Millis, Term } from "../../../raft/index.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
-import { termOf, type NodeStatement } from "../runs/node-statement.ts";
+import { isOfOwnRaft, termOf, type NodeStatement } from "../runs/node-statement.ts";
 import type { GapSign, LeaderClaim } from "./leader-claim.ts";
 import { TermSurvey } from "./term-lines.ts";
 
@@ -42,6 +42,7 @@ export function gapsIn(
   statements: readonly NodeStatement[],
   claims: readonly LeaderClaim[],
   doubts: readonly GapSign[],
+  isWholeTest: boolean,
 ): readonly PlacedGap[] {
   const survey = new TermSurvey(statements, claims);
   const rowAfter = ({ step }: GapSign) =>
@@ -55,7 +56,9 @@ export function gapsIn(
     const precedesStart = later === undefined || startsUpTo(later.first.place) > starts;
     return survey.starts.length === 0 || (followsStart && precedesStart);
   });
-  const signs = [...doubts, ...survey.signs(), ...unread, ...winsOfNobodyIn(statements)];
+  const maySkipTerms = isWholeTest && showsOnlyTaughtWins(statements, claims);
+  const ofSurvey = [...survey.signs()].filter(({ kind }) => kind !== "terms" || !maySkipTerms);
+  const signs = [...doubts, ...ofSurvey, ...unread, ...winsOfNobodyIn(statements)];
   const ofLines = grouped(signs, (sign) => (sign.terms === null ? rowAfter(sign) : null));
   const ofTerms = (ofLines.get(null) ?? []).toSorted((a, b) => firstTermOf(a) - firstTermOf(b));
   const below = (term: Term) => countWhile(ofTerms, (sign) => firstTermOf(sign) < term);
@@ -83,6 +86,23 @@ export function gapsIn(
       const terms = all[0]?.terms ? { from: all[0].terms.from, to } : null;
       return { before, terms, ...gapSpanOf(statements, claims, before), evidence, place };
     });
+}
+
+/**
+ * True if the wins are taught, and no line has the term of an election. All nodes of a test print into its output,
+ * so each win is there. A term without a line then only shows an election that nobody has won.
+ */
+function showsOnlyTaughtWins(
+  statements: readonly NodeStatement[],
+  claims: readonly LeaderClaim[],
+): boolean {
+  const isTaughtWin = ({ basis, first: { at } }: LeaderClaim) =>
+    basis === "win" && !at.isGuess && isOfOwnRaft(at);
+  return (
+    claims.length > 0 &&
+    claims.every(isTaughtWin) &&
+    statements.every((at) => at.said.kind !== "stands" || termOf(at) === null)
+  );
 }
 
 /** Where a gap lies that comes before the claim with the index `before`. */

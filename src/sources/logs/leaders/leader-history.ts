@@ -1,7 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { clockText } from "../runs/clocks.ts";
 import { clustersIn, type LoggedCluster } from "../runs/clusters.ts";
-import { lineCountsOf, type LabLog } from "../runs/document.ts";
+import { inputDoubtsOf, lineCountsOf, type LabLog } from "../runs/document.ts";
 import { termOf, type NodeStatement } from "../runs/node-statement.ts";
 import { retoldRefusal } from "../programs/refusals.ts";
 import { commonestForm, type UnreadForm } from "../lines/unread-forms.ts";
@@ -32,8 +32,6 @@ export interface LeaderHistory {
   readonly clocks: readonly string[];
   /** What the lines leave open about where the run begins or ends. Not set if they leave no doubt. */
   readonly runDoubt?: string;
-  /** Set if the reading contradicts itself. What stands out says why. */
-  readonly isUncertain?: true;
 }
 
 export function leaderHistoriesIn(logs: readonly LabLog[]): readonly LeaderHistory[] {
@@ -57,20 +55,30 @@ export function leaderHistoryOf(cluster: LoggedCluster): LeaderHistory {
   const [from, to] = [first?.time, statements.findLast(({ time }) => time !== null)?.time];
   const elections = electionsIn(statements, leaderships);
   const hidesElections = gaps.some(({ evidence }) => evidence.kind !== "outcome");
+  const isIncomplete = inputDoubtsOf(statements).length > 0;
   return {
     gaps,
-    isAtLeast: { leaderships: gaps.length > 0, elections: hidesElections || !elections.isAll },
+    isAtLeast: {
+      leaderships: isIncomplete || gaps.length > 0,
+      elections: isIncomplete || hidesElections || !elections.isAll,
+    },
     unreadForm: gaps.length === 0 ? null : unreadFormIn(statements),
     name: test?.name ?? group,
-    leaderships,
+    leaderships: isIncomplete ? leaderships.map(withoutOpenEnd) : leaderships,
     elections: elections.count,
     refusals,
     span: from == null || to == null ? null : { from, to },
     offset: first?.offset ?? 0,
     clocks: wrongClocks.map(clockText),
     ...(doubt !== undefined && { runDoubt: doubt }),
-    ...(cluster.contradiction !== undefined && { isUncertain: true }),
   };
+}
+
+/** The end of the last leadership may be in the lines that are missing. */
+function withoutOpenEnd(leadership: Leadership): Leadership {
+  return leadership.end.kind === "leadsOn"
+    ? { ...leadership, end: { kind: "unclear" } }
+    : leadership;
 }
 
 /** A known program has many lines that are left unread on purpose. Only those about a win are worth teaching. */

@@ -1,11 +1,18 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { resultOf } from "../../../cluster/index.ts";
-import { weighedClaimsIn } from "./claims.ts";
+import { millisBetween, weighedClaimsIn } from "./claims.ts";
 import type { LeaderClaim, OwnEnd, NumberedStatement } from "./leader-claim.ts";
 import { gapsIn, type HistoryGap, type PlacedGap } from "./gaps.ts";
+import { moment } from "../lines/times.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineCountsOf, type LabLog } from "../runs/document.ts";
-import { leaderNamedIn, termNamedIn, termOf, type NodeStatement } from "../runs/node-statement.ts";
+import {
+  isOfOwnRaft,
+  leaderNamedIn,
+  termNamedIn,
+  termOf,
+  type NodeStatement,
+} from "../runs/node-statement.ts";
 
 /** The time in which one node led. */
 export interface Leadership {
@@ -68,11 +75,7 @@ export interface LeaderSuccession {
   readonly gaps: readonly HistoryGap[];
 }
 
-export function leadershipsOf(statements: readonly NodeStatement[]): readonly Leadership[] {
-  return successionOf({ statements }).leaderships;
-}
-
-type Lines = Pick<LoggedCluster, "statements">;
+type Lines = Pick<LoggedCluster, "statements"> & Partial<Pick<LoggedCluster, "test">>;
 
 /** The rules, the summary and the rows all ask for it. */
 const knownSuccessions = new WeakMap<Lines, LeaderSuccession>();
@@ -88,7 +91,7 @@ export function* successionInSteps(cluster: Lines): Generator<void, LeaderSucces
   return known;
 }
 
-function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccession> {
+function* findSuccession({ statements, test }: Lines): Generator<void, LeaderSuccession> {
   const { confirmed: found, doubts } = yield* weighedClaimsIn(statements);
   yield;
   const course = courseOf(statements);
@@ -100,7 +103,8 @@ function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccessio
   const successors = successorsOf(claims, course);
   yield;
   const lastTerm = claims.at(-1)?.term ?? null;
-  const gaps = gapsIn(statements, claims, doubts);
+  const isWholeTest = test?.hasPassed != null && test.log.inputDoubts === undefined;
+  const gaps = gapsIn(statements, claims, doubts, isWholeTest);
   yield;
   const gapsBefore = new Map(gaps.map((gap) => [claims[gap.before] ?? null, gap]));
   let nextGap = 0;
@@ -120,9 +124,7 @@ function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccessio
     const isOfNext = gap?.evidence.kind === "terms" && gap.terms?.from === (claim.term ?? NaN) + 1;
     const term = isOfNext && claim.isLateWin === true && !isTermPrinted ? null : claim.term;
     const { file } = log;
-    const isHandedOver =
-      claim.handsOverTo !== undefined && claim.handsOverTo === successors[row]?.leader;
-    const why = isHandedOver ? `it handed over to ${claim.handsOverTo}` : claim.why;
+    const why = transferOf(claim, successor ?? undefined) ?? claim.why;
     const leadership = {
       file,
       line,
@@ -138,6 +140,17 @@ function* findSuccession({ statements }: Lines): Generator<void, LeaderSuccessio
     return why === undefined ? leadership : { ...leadership, why };
   });
   return { leaderships, claims, gaps };
+}
+
+/** How the leadership has passed to the next leader on purpose; undefined if no line shows that. */
+export function transferOf(claim: LeaderClaim, next: LeaderClaim | undefined): string | undefined {
+  if (next === undefined) return undefined;
+  const { end, handsOverTo } = claim;
+  const givesWay = end?.how === "steppedDown" && Math.abs(millisBetween(end, next.first)) < moment;
+  const takeover = givesWay && next.leader !== claim.leader ? next.takeover : undefined;
+  if (takeover === "priority") return `${next.leader} took over, because it has a higher priority`;
+  const isHandedOver = takeover === "request" || handsOverTo === next.leader;
+  return isHandedOver ? `it handed over to ${next.leader}` : undefined;
 }
 
 /** What remains sure of an end, if other leaders may have come before the next known one. */
@@ -279,6 +292,8 @@ function successorsOf(
 /** A guessed line counts as the end only if it says so itself, and if the node leads no more after it. */
 export function clearEndOf({ end, actsAfterEnd }: LeaderClaim): LeaderClaim["end"] {
   if (end?.how === "steppedDown" && end.at.log.hidesStarts === true) return null;
+  // The user may have described a line that a leader prints, too.
+  if (end?.how === "steppedDown" && actsAfterEnd === true && isOfOwnRaft(end.at)) return null;
   if (end?.at.isGuess !== true) return end;
   return end.how === "movedOn" || actsAfterEnd === true ? null : end;
 }

@@ -1,6 +1,7 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import { withoutWrongCounter } from "./counter-unit.ts";
 import type { NodeTrouble, PlacedStatement, Statement } from "./statement.ts";
+import { withSteadySources } from "./steady-sources.ts";
 import { moment } from "./times.ts";
 
 /** Lines of one node that say the same. The first one is kept at once, and the last one when the series ends. */
@@ -27,7 +28,7 @@ export class KeptStatements {
   readonly #candidacies = new Map<string | null, Term | null>();
 
   /** The complaints and settings of processes, in the order of their lines. They are not among the statements. */
-  readonly troubles: PlacedStatement[] = [];
+  troubles: PlacedStatement[] = [];
   /** The time at which each complaint was kept last. */
   readonly #complained = new Map<string, Millis>();
   #time: Millis = -Infinity;
@@ -63,10 +64,13 @@ export class KeptStatements {
     this.#kept.push(placed);
   }
 
-  /** All kept statements, in the order of their lines. */
+  /** All kept statements, in the order of their lines. It also corrects the sources of the troubles. */
   all(): readonly PlacedStatement[] {
     this.#endSeries();
-    return withoutWrongCounter(this.#kept.toSorted((one, other) => one.line - other.line));
+    const lines = withSteadySources([...this.troubles, ...this.#kept]);
+    const { length } = this.troubles;
+    this.troubles = lines.slice(0, length);
+    return withoutWrongCounter(lines.slice(length).toSorted((one, other) => one.line - other.line));
   }
 
   #addTrouble(placed: PlacedStatement, { trouble, peer, isClosed }: NodeTrouble): void {

@@ -32,6 +32,15 @@ export function lengthText(millis: Millis): string {
   return minutes < 600 ? `${minutes} min` : `${Math.round(minutes / 60)} h`;
 }
 
+/** The time from one line to another. A clock of whole seconds gives no fractions: `about 3 s`. */
+export function elapsedText(from: Millis, to: Millis): string {
+  const millis = to - from;
+  const areWholeSeconds = from % 1000 === 0 && to % 1000 === 0;
+  if (areWholeSeconds && millis < 10_000)
+    return millis === 0 ? "less than 1 s" : `about ${millis / 1000} s`;
+  return millis < 10 ? "less than 0.01 s" : lengthText(millis);
+}
+
 /**
  * A length between two bounds, rounded outwards: `5 to 13 s`, `1.3 to 2.2 s`, `at most 0.6 s`. If `most` is unknown,
  * or too high to be of use, it is `at least 5 s`.

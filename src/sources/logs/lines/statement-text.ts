@@ -53,6 +53,8 @@ export function statementText(
       return `${node} does not hear from a majority any more.`;
     case "asks":
       return `${node} asks the others if they would vote for it${inTerm}.`;
+    case "takesOver":
+      return `${node} starts an election, because ${said.why === "priority" ? "it has a higher priority than the leader" : "it was asked to"}.`;
     case "lacks":
       return `${node} has lost entries: its log ends at ${said.last}, and ${said.committed} entries are committed.`;
     case "isSlow":

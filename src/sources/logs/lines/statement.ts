@@ -92,10 +92,11 @@ interface SideRemarks {
    * Set if the node's other lines decide what this line means.
    *
    * - `announcesWin`: the program says once that the node leads. Its library may have printed the win before.
+   * - `precedesWin`: the node has a majority. The line is its win, unless the next line shows that win.
    * - `mayOnlyAsk`: the line is the same for an election and for a pre-vote.
    * - `endsLeader`: the node has lost the leader that it knew, which may be the node itself.
    */
-  readonly context?: "announcesWin" | "mayOnlyAsk" | "endsLeader";
+  readonly context?: "announcesWin" | "precedesWin" | "mayOnlyAsk" | "endsLeader";
   readonly state?: PrintedState;
   /** Set if the line prints the node's election timeout. */
   readonly timeout?: FollowerTimeout;
@@ -142,6 +143,9 @@ export interface NodeTrouble {
   readonly isClosed?: true;
 }
 
+/** Why a node replaces a healthy leader: it has a higher priority, or it was asked to. */
+export type Takeover = "priority" | "request";
+
 type Event =
   /** `term` is null if the line does not name a term. Then the node's own term is meant. */
   | { readonly kind: "stands"; readonly term: Term | null }
@@ -174,6 +178,8 @@ type Event =
    * term stays the same.
    */
   | { readonly kind: "asks"; readonly term: Term | null }
+  /** The node is about to start an election, although it has not timed out. */
+  | { readonly kind: "takesOver"; readonly why: Takeover }
   /** The leader says that this entry is committed, but the node's log ends before it. */
   | { readonly kind: "lacks"; readonly committed: LogIndex; readonly last: LogIndex }
   /** The node writes or sends too slowly. */

@@ -19,7 +19,9 @@ export function unwrapped(text: string, from: number, to: number): string {
   const printed = line.startsWith("{")
     ? wrappedIn(text.slice(from, Math.min(to, from + entryLimit)))
     : null;
-  return withDenseJson(withoutColours(printed?.slice(0, lineLimit) ?? line));
+  // A copy from a web page has no-break spaces.
+  const spaced = (printed?.slice(0, lineLimit) ?? line).replaceAll("\u00A0", " ");
+  return withDenseJson(withoutColours(spaced));
 }
 
 function wrappedIn(entry: string): string | null {

@@ -1,8 +1,10 @@
 import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { UnknownSpan, UnsureEnd } from "../../../trace/index.ts";
 import type { ClusterAccount } from "../answer/account.ts";
+import { leadsAtEnd } from "../answer/endings.ts";
 import { historyGapText } from "../answer/gap-text.ts";
 import { ChangeSigns } from "../answer/signs.ts";
+import { successionOf } from "../leaders/leaderships.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import type { LinesAhead } from "./lines-ahead.ts";
 
@@ -40,6 +42,14 @@ export function unknownSpansOf(
     // Without a sign of life after its win, the leader would never be seen on the ring.
     if (earliest - from >= shortestSeen) doubts.push({ time: since, node, that: "leads" });
     doubts.push({ time: to, node, that: "leads" });
+  }
+  const last = account?.guess === undefined ? leaderships.at(-1) : undefined;
+  if (last !== undefined && leadsAtEnd(last, account?.endings.at(-1) ?? null) === null) {
+    const from = times[successionOf(cluster).claims.at(-1)?.last.place ?? 0] ?? 0;
+    const to = times.at(-1) ?? from;
+    // A gap is drawn already.
+    if (from < to && last.end.kind !== "hidden")
+      ends.push({ node: last.leader, term: last.term ?? 0, from, to });
   }
   const signs = new ChangeSigns(cluster);
   // A healthy follower prints nothing for days. Only a lost connection or a new start shows that it ended.

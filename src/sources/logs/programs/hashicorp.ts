@@ -205,7 +205,8 @@ function saidByLibrary(text: string): StatementContent | null {
     return { kind: "counts", voter: /\bfrom[= ]([\w.:[\]-]{1,100})/.exec(text)?.[1] ?? null, term };
   }
   // The next line says that the node leads, but not in which term.
-  if (/^election won\b/i.test(text) && term !== null) return { kind: "counts", voter: null, term };
+  if (/^election won\b/i.test(text))
+    return { kind: "counts", voter: null, term, context: "precedesWin" };
   if (/^failed to contact quorum/i.test(text)) return { kind: "losesQuorum" };
   if (/^rejecting (?:pre-)?vote\b/i.test(text)) return refusalIn(text);
   return endIn(text) ?? membersNamedIn(text);

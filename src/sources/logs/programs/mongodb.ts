@@ -108,8 +108,16 @@ function saidIn(id: string, text: string): Statement["said"] | null {
     default:
       return text.includes('"Stepping down from primary, because a new term has begun"')
         ? seesNewerTerm
-        : null;
+        : takeoverIn(text);
   }
+}
+
+function takeoverIn(text: string): StatementContent | null {
+  if (text.includes("Starting an election for a priority takeover"))
+    return { kind: "takesOver", why: "priority" };
+  if (text.includes("Starting an election due to step up request"))
+    return { kind: "takesOver", why: "request" };
+  return null;
 }
 
 function saidInText(text: string): Statement["said"] | null {
@@ -138,7 +146,7 @@ function saidInText(text: string): Statement["said"] | null {
   if (self !== null) return { kind: "names", nodes: [self] };
   const [, member = null, state] =
     /^Member (\S{1,255}) is now in state (\w{1,20})/.exec(text) ?? [];
-  return memberIn(member, state === "PRIMARY");
+  return memberIn(member, state === "PRIMARY") ?? takeoverIn(text);
 }
 
 function selfIn(text: string): string | null {

@@ -74,6 +74,7 @@ export function* judgeLeaders(
 /** A win without a term takes that of the node's last election. A gap beside it may hide a later one. */
 function hasTermFromGap({ claim, statement }: Leader, cluster: LoggedCluster): boolean {
   if (claim.isTermPrinted) return false;
+  if (statement.log.inputDoubts !== undefined) return true;
   const { leaderships, gaps } = successionOf(cluster);
   return gaps.some(({ before }) =>
     [leaderships[before - 1], leaderships[before]].some((row) => {
@@ -144,6 +145,7 @@ function breachByOldVotes(leader: Leader, term: Term, candidacies: Candidacies):
     {
       at,
       others: [stood.at, since],
+      isInGap: at.log.inputDoubts !== undefined,
       claim: `${at.node} leads in term ${term} with the votes of term ${stood.term}`,
       doubt: isConfirmed ? null : `no line confirms its vote for ${candidate} in term ${term}`,
       details: () => ({

@@ -4,6 +4,7 @@ import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineQuote, type LabLog } from "../runs/document.ts";
 import type { NodeStatement } from "../runs/node-statement.ts";
 import { possibleBordersIn } from "../runs/possible-borders.ts";
+import { unidentifiedNodesIn } from "../runs/unidentified-nodes.ts";
 import { statementText } from "../lines/statement-text.ts";
 import { placeOfLine, related } from "./places.ts";
 
@@ -37,7 +38,8 @@ interface Hint {
 
 /**
  * Weighs the evidence of all rules in the same way. A finding needs certain lines, or guesses that other lines
- * confirm. Weaker evidence gives a hint, once for each file and rule.
+ * confirm. An error also needs nodes whose identity is certain. Weaker evidence gives a hint,
+ * once for each file and rule.
  */
 export class LogVerdicts {
   readonly #found: Findings;
@@ -59,8 +61,10 @@ export class LogVerdicts {
     breaches: readonly Breach[],
     chances: number,
   ): Generator<void, void> {
+    const mayBeError = kind.severity === "error" && breaches.length > 0;
+    const unidentified = yield* unidentifiedNodesIn(mayBeError ? cluster.statements : []);
     // The tester's lines are certain borders.
-    const needsBorders = kind.severity === "error" && breaches.length > 0 && cluster.test === null;
+    const needsBorders = mayBeError && cluster.test === null;
     const mayBeApart = yield* possibleBordersIn(needsBorders ? cluster.statements : []);
     const guessed = breaches.filter(restsOnGuess).length;
     const isMisread = guessed >= fewestRepeats && 3 * guessed >= chances;
@@ -72,7 +76,7 @@ export class LogVerdicts {
         (cluster.test === null && this.#mixed.has(breach.at.log));
       const doubt = mayBeMixed
         ? (cluster.contradiction?.text ?? "these lines may be of different runs")
-        : doubtAbout(breach, kind, cluster, isMisread);
+        : (doubtAbout(breach, kind, cluster, isMisread) ?? doubtAboutNodes(breach, unidentified));
       const { file, range } = placeOfLine(breach.at);
       if (doubt === null) {
         this.#found.add(file, kind, () => ({ range, ...breach.details() }));
@@ -116,6 +120,11 @@ function doubtAbout(
   if (isMisread) return "this happens so often that the lines are more likely misread";
   if (breach.doubt !== null) return breach.doubt;
   return severity === "error" && test?.hasPassed === true ? "the test has passed" : null;
+}
+
+function doubtAboutNodes({ at, others }: Breach, unidentified: ReadonlySet<string>): string | null {
+  const line = [at, ...others].find(({ node }) => unidentified.has(node));
+  return line === undefined ? null : `no line shows which node ${shownText(line.node)} is`;
 }
 
 function hintText({ breach, doubt, more }: Hint): string {

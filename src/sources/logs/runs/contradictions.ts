@@ -4,7 +4,14 @@ import { shownText } from "../../text/index.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import { moment } from "../lines/times.ts";
 import { lineCountsOf, type LabLogLine } from "./document.ts";
-import { leaderNamedIn, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
+import { withoutIdleTimers } from "./idle-timers.ts";
+import {
+  isOfOwnRaft,
+  leaderNamedIn,
+  statementsInStep,
+  termOf,
+  type NodeStatement,
+} from "./node-statement.ts";
 import type { NewNames } from "./renamed.ts";
 import { nodeIdentityOf } from "./spellings.ts";
 
@@ -25,12 +32,13 @@ type Doubt = Contradiction & { readonly reread?: ((line: NodeStatement) => State
 
 const ofFields: readonly Check[] = [winBelowCandidacy, termReadAsNode, jumpingIndexes];
 
-/** Reads a guessed field in another way, if the guess contradicts itself and the other reading fits. */
+/** Reads a guessed field or a taught win in another way, if the log contradicts it and the other reading fits. */
 export function* withFieldsReread(printed: readonly Statements[]) {
-  let logs = printed;
+  let logs = printed.map(withoutIdleTimers);
+  const mayChange = ({ isGuess, said }: NodeStatement) => isGuess || said.kind === "leads";
   for (const check of ofFields) {
     const { reread = false } = check(logs) ?? {};
-    if (reread) logs = logs.map((log) => log.flatMap((at) => (at.isGuess ? reread(at) : at)));
+    if (reread) logs = logs.map((log) => log.flatMap((at) => (mayChange(at) ? reread(at) : at)));
     yield;
   }
   return logs;
@@ -38,9 +46,7 @@ export function* withFieldsReread(printed: readonly Statements[]) {
 
 /** The first sign that a run is still misread, after the other readings were tried. */
 export function* misreadingIn(run: Statements): Generator<void, Contradiction | undefined> {
-  const ofGuesses = run.some(({ isGuess }) => isGuess)
-    ? [secondWin, ...ofFields, unseenLeader]
-    : [];
+  const ofGuesses = run.some(isOfOwnRaft) ? [secondWin, ...ofFields, unseenLeader] : [];
   for (const check of [fallingTerm, refusalWithoutTry, newsWithoutWin, unreadDate, ...ofGuesses]) {
     const found = check([run]);
     if (found !== undefined) return found;
@@ -56,7 +62,7 @@ export function oldestFirst(log: Statements): Statements {
     secondOf(0) > secondOf(-1) && log.every((_, at) => at < 1 || secondOf(at) <= secondOf(at - 1));
   // A student's terms also fall from one run to the next. Only an export, which has dates, is turned round.
   const mayBeExport = (at?: NodeStatement) =>
-    at?.time === null && (!at.isGuess || lineCountsOf(at.log).unreadDate !== undefined);
+    at?.time === null && (!isOfOwnRaft(at) || lineCountsOf(at.log).unreadDate !== undefined);
   const isTurned = timesFall || (mayBeExport(log[0]) && steadyRises(log.toReversed()) > 1);
   return isTurned ? log.toReversed() : log;
 }
@@ -284,12 +290,12 @@ function winBelowCandidacy(logs: readonly Statements[]): Doubt | undefined {
   for (const log of logs) {
     const stood = new Map<string, readonly Term[]>();
     for (const at of log) {
-      const { node, said, isGuess } = at;
+      const { node, said } = at;
       const terms = stood.get(node) ?? [];
       if (said.kind === "stands") stood.set(node, [termOf(at) ?? 0, ...terms.slice(0, 9)]);
       if (said.kind === "starts" || said.kind === "leads") stood.delete(node);
       const [last = 0] = terms;
-      if (said.kind !== "leads" || said.term === null || !isGuess || last === 0) continue;
+      if (said.kind !== "leads" || said.term === null || !isOfOwnRaft(at) || last === 0) continue;
       printed.push(said.term);
       // A program with a bug may count the late votes of an earlier candidacy.
       if (said.term >= last || terms.includes(said.term)) continue;

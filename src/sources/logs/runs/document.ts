@@ -41,6 +41,24 @@ export interface LabLog {
   readonly winsOfNobody?: readonly PlacedStatement[];
   /** The rotated parts of this log that have only troubles. */
   readonly quietParts?: readonly LabLog[];
+  /** Set if this log, or a file that was found with it, was not read whole. */
+  readonly inputDoubts?: readonly InputDoubt[];
+}
+
+/** A reason why lines may be missing from the input. */
+export interface InputDoubt {
+  /** The file's name, without its folder. */
+  readonly file: string;
+  /** Whole sentences. */
+  readonly text: string;
+}
+
+/** The doubts about the logs of these lines, one for each file. */
+export function inputDoubtsOf(lines: readonly LabLogLine[]): readonly InputDoubt[] {
+  const logs = new Set<LabLog>();
+  for (const { log } of lines) if (log.inputDoubts !== undefined) logs.add(log);
+  const doubts = [...logs].flatMap(({ inputDoubts = [] }) => inputDoubts);
+  return [...new Map(doubts.map((doubt) => [doubt.file, doubt])).values()];
 }
 
 const knownCounts = new WeakMap<LabLog, CountedLines>();

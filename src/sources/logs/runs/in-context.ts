@@ -1,6 +1,12 @@
 import { getOrInsert } from "../../../platform/index.ts";
 import type { StatementContent } from "../lines/statement.ts";
-import { leaderNamedIn, statementsInStep, termOf, type NodeStatement } from "./node-statement.ts";
+import {
+  leaderNamedIn,
+  statementsInStep,
+  termNamedIn,
+  termOf,
+  type NodeStatement,
+} from "./node-statement.ts";
 
 /** What the lines so far say about one node. */
 interface Past {
@@ -20,7 +26,7 @@ export function* inContext(
   const askers = nodesThatAsk(statements);
   const nodes = new Map<string, Past>();
   const read: NodeStatement[] = [];
-  for (const printed of statements) {
+  for (const printed of withMissingWins(statements)) {
     const past = getOrInsert(nodes, printed.node, () => ({
       leader: null,
       hasWon: false,
@@ -41,6 +47,22 @@ export function* inContext(
       yield;
   }
   return read;
+}
+
+/** A filter or the end of an excerpt may have removed the line of a win. Then the line before it shows the win. */
+function withMissingWins(statements: readonly NodeStatement[]): readonly NodeStatement[] {
+  const nextKinds = new Map<string, StatementContent["kind"]>();
+  return statements
+    .toReversed()
+    .map((at): NodeStatement => {
+      const { node, said } = at;
+      const isWin = said.context === "precedesWin" && nextKinds.get(node) !== "leads";
+      // A late vote may be counted between the two lines.
+      const isVote = said.kind === "counts" && said.context === undefined;
+      if (ofRoles.has(said.kind) && !isVote) nextKinds.set(node, said.kind);
+      return isWin ? { ...at, said: { kind: "leads", term: termNamedIn(at) } } : at;
+    })
+    .toReversed();
 }
 
 const ofRoles: ReadonlySet<string> = new Set([
@@ -64,6 +86,7 @@ function meaningOf(statement: NodeStatement, past: Past, asksFirst: boolean): St
       if (past.leader === node) return { ...said, former: { leader: null, term: null } };
       if (past.leader === null || leaderNamedIn(statement) !== null) return said;
       return { ...said, former: { leader: past.leader, term: null } };
+    case "precedesWin":
     case undefined:
       return said;
     default:

@@ -96,12 +96,15 @@ class Label {
   #wins = 0;
   /** The wins in whose moment a line names another node as leader. Most often, a follower has printed that. */
   #echoes = 0;
+  /** The last term that was won, and whether a line has missed another leader since. */
+  #lastWin = { term: NaN, isMissed: false };
 
   take(statement: Statement): void {
     const { node, program, said } = statement;
     this.#hasStarted ||= isStart(statement) || said.kind === "isCalled";
     if (node === null) {
       this.#countWin(statement);
+      this.#followTerms(statement);
       if (said.kind === "refuses") this.#others.add(said.candidate);
       if (said.kind === "names") this.#others.add(said.former?.leader);
       if (said.kind === "hasTrouble") this.#others.add(said.peer);
@@ -127,6 +130,14 @@ class Label {
       return;
     if (Math.abs((time ?? NaN) - this.#wonAt) < moment) this.#echoes++;
     this.#wonAt = NaN;
+  }
+
+  /** A node that wins two terms in a row has had no other leader in between. */
+  #followTerms({ said }: Statement): void {
+    if (said.kind === "names" && said.former !== undefined) this.#lastWin.isMissed = true;
+    if (said.kind !== "counts" || said.context !== "precedesWin" || this.#writers.size > 0) return;
+    this.#takeTurns ||= this.#lastWin.isMissed && said.term === this.#lastWin.term + 1;
+    this.#lastWin = { term: said.term ?? NaN, isMissed: false };
   }
 
   isMixed(): boolean {

@@ -33,7 +33,7 @@ const beforeObject = new Set(
 const farthestWriter = 14;
 
 export function studentSentenceOf(line: string): Sentence {
-  const tokens = tokensOf(withoutCommand(line));
+  const tokens = withoutRivalWriters(tokensOf(withoutCommand(line)), line);
   const at = writerAt(tokens);
   const end = frontEnd(tokens, at, line);
   const front = tokens.slice(0, end);
@@ -70,6 +70,19 @@ function withoutCommand(line: string): string {
   if (verb === null) return line;
   const mark = line.slice(verb.index).search(/\b(?:cmd|command)\b|\d: /i);
   return mark === -1 ? line : line.slice(0, verb.index + mark + 1);
+}
+
+/** In `[7] peer 1, becomes leader`, either number may be the writer, and the 7 may be a term. So neither is a node. */
+function withoutRivalWriters(
+  tokens: readonly WordingToken[],
+  line: string,
+): readonly WordingToken[] {
+  const at = writerAt(tokens);
+  const [first, second, next] = [tokens[at], tokens[at + 1], tokens[at + 2]];
+  if (first === undefined || second?.word !== "NODE" || second.text === first.text) return tokens;
+  const isBareNumber = first.isTag && /^\d{1,3}$/.test(line.slice(first.start, first.end));
+  const isLabel = second.role === null && (second.isTag || next?.word === ",");
+  return isBareNumber && isLabel ? tokens.toSpliced(at, 2) : tokens;
 }
 
 function isWriterField(

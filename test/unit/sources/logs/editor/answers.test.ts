@@ -54,6 +54,10 @@ test("with described wins, the outline also has the terms without a leader", () 
   const items = lab({ "out.log": log }, formsOfWins).outline("out.log");
   assert.deepEqual(
     items.map(({ name, detail }) => `${name}: ${detail}`),
-    ["term 1: no leader", "term 2: S1 leads"],
+    [
+      "? 1 gap: no line shows how the election in term 1 ended (out.log:1)",
+      "term 1: no leader seen",
+      "term 2: S1 leads",
+    ],
   );
 });

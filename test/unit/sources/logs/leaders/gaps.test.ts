@@ -149,7 +149,7 @@ test("an unread line about a win is a gap if it has an election of its own", () 
   assert.equal(told(...first, unreadWin, ...last), "S0 null replaced, S1 null unread");
 });
 
-test("with a gap the summary says at least, quotes the commonest unread form, and offers teach", () => {
+test("with a gap the summary says at least, quotes the commonest unread form, and says where to describe it", () => {
   const unread = [2, 3].map((term) => `S1 glorps as candidate ${term}`);
   const text = summary(...wins("S0", 1), "S2 glorps its vote", ...unread, ...wins("S1", 4));
   assert.match(text, /, at least 2 leaderships\. Understood 4 of 7 lines/);
@@ -157,7 +157,10 @@ test("with a gap the summary says at least, quotes the commonest unread form, an
     text,
     /Not understood: ".*S1 glorps as candidate 2" at out\.log:4, and 1 more like it/,
   );
-  assert.match(text, /may be missing in 1 place, near out\.log:6\. .*raft-lab teach/);
+  assert.match(
+    text,
+    /may be missing in 1 place, near out\.log:6\. .*add their lines to raft-lines\.json/,
+  );
   assert.doesNotMatch(summary(...wins("S0", 1), ...unread), /at least|Not understood/);
 });
 

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { leaderHistoryText } from "../../../../../src/hosts/cli/leaders/leader-history-text.ts";
 import type { LabLog } from "../../../../../src/sources/logs/runs/document.ts";
 import type { NodeStatement } from "../../../../../src/sources/logs/runs/node-statement.ts";
-import { leadershipsOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
+import { successionOf } from "../../../../../src/sources/logs/leaders/leaderships.ts";
 import type { StatementContent } from "../../../../../src/sources/logs/lines/statement.ts";
 import { lab } from "../../files/lab.ts";
 import { longTest } from "../../../../support/long-test.ts";
@@ -22,6 +22,10 @@ const knows = (leader: string, term: number | null): StatementContent => ({
   term,
 });
 const starts: StatementContent = { kind: "starts", term: null };
+
+function leadershipsOf(statements: readonly NodeStatement[]) {
+  return successionOf({ statements }).leaderships;
+}
 
 function logOf(file: string): LabLog {
   const [log] = lab({ [file]: "S0 becomes leader of T1\nS1 becomes leader of T2\n" }).view()
@@ -159,9 +163,13 @@ test("each end of a leadership is told as it happened", () => {
     [4, "S1", leads(3)],
   ];
   const cases: readonly (readonly [string, ...Line[]])[] = [
-    ["stepped down after 2.00 s", [3, "S0", follows(3)], ...next],
-    ["was stopped after 2.00 s", [3, "S0", { kind: "stops" }], ...next],
-    ["lost the majority after 2.00 s", [3, "S0", { kind: "losesQuorum" }], [3, "S0", follows(2)]],
+    ["stepped down after about 2 s", [3, "S0", follows(3)], ...next],
+    ["was stopped after about 2 s", [3, "S0", { kind: "stops" }], ...next],
+    [
+      "lost the majority after about 2 s",
+      [3, "S0", { kind: "losesQuorum" }],
+      [3, "S0", follows(2)],
+    ],
     [
       "was started again at 9.000 s, and no line shows its stop",
       [9, "S0", starts],
@@ -172,12 +180,20 @@ test("each end of a leadership is told as it happened", () => {
       [9, "S0", follows(2)],
       [9, "S0", starts],
     ],
-    ["was replaced after 3.00 s", ...next],
-    ["was replaced after 3.00 s", [4, "S1", leads(3)]],
-    ["was replaced after 3.00 s, and restarted 5.00 s later", ...next, [9, "S0", starts]],
-    ["was replaced after 3.00 s, and stepped down 5.00 s later", ...next, [9, "S0", follows(3)]],
-    ["was replaced after 3.00 s, but acted as leader 5.00 s longer", ...next, [9, "S0", acts(2)]],
-    ["was in a later term after 2.00 s", [3, "S0", stands(3)]],
+    ["was replaced after about 3 s", ...next],
+    ["was replaced after about 3 s", [4, "S1", leads(3)]],
+    ["was replaced after about 3 s, and restarted about 5 s later", ...next, [9, "S0", starts]],
+    [
+      "was replaced after about 3 s, and stepped down about 5 s later",
+      ...next,
+      [9, "S0", follows(3)],
+    ],
+    [
+      "was replaced after about 3 s, but acted as leader about 5 s longer",
+      ...next,
+      [9, "S0", acts(2)],
+    ],
+    ["was in a later term after about 2 s", [3, "S0", stands(3)]],
     ["no line shows its end, but elections followed", [3, "S1", stands(3)]],
     ["leads at the end of the log", [3, "S0", follows(1)]],
     ["no line shows its end, but elections followed", [3, "S1", leads(1)]],
@@ -233,14 +249,14 @@ test("a coarse or wrong clock does not change the order of terms, but a new begi
 test("a guessed line ends a leadership only if it says so, and no later line contradicts it", () => {
   const next: Line = [4, "S1", leads(3)];
   const cases: readonly (readonly [string, ...Line[]])[] = [
-    ["stepped down after 1.00 s", [2, "S0", follows(null)], next],
-    ["was replaced after 3.00 s", [2, "S0", follows(null)], [3, "S0", acts(null)], next],
-    ["was replaced after 3.00 s", [2, "S0", stands(null)], next],
-    ["was replaced after 3.00 s", [4, "S2", follows(3)], next],
-    ["was replaced after 3.00 s", next, [9, "S0", acts(null)]],
+    ["stepped down after about 1 s", [2, "S0", follows(null)], next],
+    ["was replaced after about 3 s", [2, "S0", follows(null)], [3, "S0", acts(null)], next],
+    ["was replaced after about 3 s", [2, "S0", stands(null)], next],
+    ["was replaced after about 3 s", [4, "S2", follows(3)], next],
+    ["was replaced after about 3 s", next, [9, "S0", acts(null)]],
     ["may have ended, but no line says when", [2, "S0", stands(13)]],
     ["leads at the end of the log", [2, "S0", acts(1)]],
-    ["was elected again after 3.00 s", [3, "S0", stands(3)], [4, "S0", leads(3)]],
+    ["was elected again after about 3 s", [3, "S0", stands(3)], [4, "S0", leads(3)]],
   ];
   for (const [end, ...lines] of cases) {
     assert.equal(guessed([1, "S0", leads(2)], ...lines)[0], `1.000 s S0 leads term 2 ${end}`);

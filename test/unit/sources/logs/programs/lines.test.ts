@@ -111,6 +111,7 @@ const expected: Readonly<Record<string, readonly string[]>> = {
   "op-4-hashicorp-old.log": [
     'names ["10.0.0.2:8300"] (after 10.0.0.2:8300)',
     "10.0.0.1:8300 stands in 5",
+    "counts",
     "10.0.0.1:8300 leads",
     "10.0.0.1:8300 follows",
   ],

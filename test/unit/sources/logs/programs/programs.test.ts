@@ -150,8 +150,8 @@ test("a leader that steps down and starts again at once has stepped down", () =>
 // was killed and started again 7 s later. The second was paused for 8 s. The third was ended with SIGTERM.
 const realRuns = {
   text: [
-    "13:46:44, m1 leads, term 2, was replaced after 9.00 s, and restarted 6.23 s later",
-    "13:46:53, m2 leads, term 3, was replaced after 13 s, and stepped down 7.00 s later",
+    "13:46:44, m1 leads, term 2, was replaced after about 9 s, and restarted about 6 s later",
+    "13:46:53, m2 leads, term 3, was replaced after 13 s, and stepped down about 7 s later",
     "13:47:06, m3 leads, term 4, was stopped after 14 s (it handed over to m1)",
     "13:47:19, m1 leads, term 5, leads at the end of the log",
   ],

@@ -1,0 +1,25 @@
+import { placedAt } from "./document.ts";
+import { statementsInStep, type NodeStatement } from "./node-statement.ts";
+import { isUnnamed } from "./writers.ts";
+
+/**
+ * The nodes that no line of their own names. Such a node is called by its file, or by the text in front of its
+ * lines. So it may be another node under a second name, or several nodes under one.
+ */
+export function* unidentifiedNodesIn(
+  statements: readonly NodeStatement[],
+): Generator<void, ReadonlySet<string>> {
+  const isIdentified = new Map<string, boolean>();
+  for (const [place, at] of statements.entries()) {
+    if (place % statementsInStep === statementsInStep - 1) yield;
+    if (isIdentified.get(at.node) !== true) isIdentified.set(at.node, identifiesNode(at));
+  }
+  return new Set([...isIdentified].flatMap(([node, isKnown]) => (isKnown ? [] : node)));
+}
+
+function identifiesNode({ node, log, line }: NodeStatement): boolean {
+  const printed = placedAt(log, line)?.statement;
+  // A student's file or container gives its name only to a node that prints there alone.
+  if (printed?.isOfStudent === true) return !isUnnamed(node);
+  return printed?.node != null;
+}

@@ -46,6 +46,10 @@ const ties: readonly Tie[] = [
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
+    row: "published logs for which no leader",
+    phrase: (_, [silent]) => `named no leader for ${silent}`,
+  },
+  {
     row: "students' logs with a silently wrong",
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },

@@ -32,3 +32,4 @@ export type {
 } from "./diagnosis.ts";
 export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";
 export type { Harm, HarmKind, LastLog, LastLogs } from "./harm.ts";
+export type { OwnNodesSummary, SeenProgress, SummaryRow } from "./own-nodes-summary.ts";

@@ -1,6 +1,6 @@
 import type { Action, Cluster, Member } from "../cluster/index.ts";
 import type { Millis } from "../raft/index.ts";
-import type { Diagnosis, Finding } from "../rules/index.ts";
+import type { Diagnosis, Finding, OwnNodesSummary } from "../rules/index.ts";
 import type { Recorded } from "../rules/checks/index.ts";
 import type { About, LogStory, TraceEvent } from "../trace/index.ts";
 import type { Beat } from "./beat.ts";
@@ -41,8 +41,8 @@ export interface Description {
   readonly offered?: readonly Action["kind"][];
   /** Sentences about what could not be read or judged. Without them, no finding would look like no fault. */
   readonly missing?: readonly string[];
-  /** The lines that sum up an ended run of a student's own nodes. They include `missing`, and are not saved. */
-  readonly summary?: readonly string[];
+  /** The result of an ended run of a student's own nodes. It includes `missing`, and is not saved. */
+  readonly summary?: OwnNodesSummary;
   /** Only of a played log: its summary and its gaps. */
   readonly story?: LogStory;
   /** The logs whose lines `goToCode` opens. They are not saved. */

@@ -68,18 +68,22 @@ const cases: readonly Case[] = [
     verify(text, ended) {
       assert.ok(isBroken(ended));
       assert.match(text, /^error .* dies with exit code 1\.\n +\| the leader gives up at/m);
-      assert.match(text, /^\n\d of 3 nodes died .*\nExercised: .*\n\nThe first mistake:\nerror /);
+      assert.match(
+        text,
+        /^\n(?:.+\n){5}\n\d of 3 nodes died .*\nExercised: .*\nLeaders: .*\n\nThe first mistake:\nerror /,
+      );
       assert.match(text, /twelfth entry, in <n\d's copy>$/m);
     },
   },
   {
-    name: "without a write, the result says that only elections were tested, and points to the client",
+    name: "without a write, the result says that elections work, and points to the client",
     setup: http(),
     seconds: 60,
     until: hasLeader,
     verify(text, ended) {
       assert.ok(!isBroken(ended));
-      assert.match(text, /^Only elections were tested, .* "client" in .*\nExercised: /m);
+      assert.match(text, /^Elects a leader +yes .*\nReplicates +not tested .* "client" in /m);
+      assert.doesNotMatch(text, /Not judged|save and apply/);
     },
   },
   {
@@ -87,10 +91,11 @@ const cases: readonly Case[] = [
     setup: maelstrom("sounds-out"),
     seconds: 60,
     until: hasLeader,
-    verify(text, { findings, result }) {
+    verify(_, ended) {
+      const { findings, result } = ended;
       assert.deepEqual(findings, []);
       assert.equal(result.guesses.find(({ name }) => name === "canvass")?.kind, "PreVote");
-      assert.doesNotMatch(text, /What the messages seem to be/);
+      assert.doesNotMatch(ownNodesText(ended, true), /What the messages seem to be/);
     },
   },
   {

@@ -14,7 +14,12 @@ interface Sender {
   /** A write that it has confirmed alone, while it seemed to lead that term. */
   suspicion?: Finding | undefined;
   isReported?: true;
+  /** The first write that it has confirmed, and how many AppendEntries it has sent since. */
+  firstWrite?: { readonly hint: Finding; readonly isGuessed: boolean; laterRequests: number };
 }
+
+/** A few requests may have been built before the write, but not so many. */
+const minLaterRequests = 12;
 
 /**
  * Finds a leader that confirms a write although no other node can hold it (§5.3). This needs no read, so it
@@ -24,6 +29,8 @@ export class LoneWrites {
   readonly #nameOf: (node: number) => string;
   readonly #onFinding: (finding: Finding) => void;
   readonly #senders = new Map<number, Sender>();
+  /** A suspicion that lacks only an entry in the run to be proved. */
+  #unproved: Finding | undefined;
   #hasSeenEntries = false;
   #isStopped = false;
 
@@ -42,17 +49,28 @@ export class LoneWrites {
     const { carried } = sender;
     return ({ kind, guess }, at) => {
       const isConfirmedWrite = question.kind === "write" && kind === "ok";
-      if (!isConfirmedWrite || sender.carried > carried) return;
+      if (!isConfirmedWrite) return;
       const name = this.#nameOf(node);
-      const text = `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although no message of ${name} had reached another node since the client asked. A leader may confirm a write only when a majority holds its entry`;
-      sender.suspicion ??= {
-        ...cite("clients", "acknowledged-is-committed"),
-        certainty: guess === undefined ? "proved" : "likely",
-        text: guess === undefined ? text : withGuesses(text, [guess]),
-        at,
-        because: [],
-        node,
+      const finding = (although: string): Finding => {
+        const text = `${name} confirmed the write of "${shortText(question.value)}" at ${(at.time / 1000).toFixed(3)} s, although ${although}. A leader may confirm a write only when a majority holds its entry`;
+        return {
+          ...cite("clients", "acknowledged-is-committed"),
+          certainty: guess === undefined ? "proved" : "likely",
+          text: guess === undefined ? text : withGuesses(text, [guess]),
+          at,
+          because: [],
+          node,
+        };
       };
+      sender.firstWrite ??= {
+        hint: finding("no AppendEntries of this run had an entry"),
+        isGuessed: guess !== undefined,
+        laterRequests: 0,
+      };
+      if (sender.carried > carried) return;
+      sender.suspicion ??= finding(
+        `no message of ${name} had reached another node since the client asked`,
+      );
     };
   }
 
@@ -70,10 +88,26 @@ export class LoneWrites {
     const { suspicion, led } = sender;
     this.#hasSeenEntries ||= hasEntries;
     [sender.suspicion, sender.led] = [undefined, term];
-    const isProved = suspicion !== undefined && led === term && this.#hasSeenEntries;
-    if (!isProved || sender.isReported || this.#isStopped) return;
+    if (sender.firstWrite !== undefined) sender.firstWrite.laterRequests++;
+    if (suspicion === undefined || led !== term || sender.isReported || this.#isStopped) return;
+    this.#unproved ??= suspicion;
+    if (!this.#hasSeenEntries) return;
     sender.isReported = true;
     this.#onFinding(suspicion);
+  }
+
+  /**
+   * Gives a hint if writes were confirmed in a run without entries. It is no error, because the entries may have
+   * travelled past us. `areLogsEmpty` is true if all messages were read, and each showed an empty log. Returns
+   * whether a leader has gone on showing an empty log long after it had surely confirmed a write.
+   */
+  end(areLogsEmpty: boolean): boolean {
+    if (this.#hasSeenEntries || this.#isStopped) return false;
+    const senders = areLogsEmpty ? [...this.#senders.values()] : [];
+    const unsent = senders.flatMap(({ firstWrite }) => firstWrite ?? []);
+    const hint = unsent.find((write) => write.laterRequests > 0)?.hint ?? this.#unproved;
+    if (hint !== undefined) this.#onFinding({ ...hint, certainty: "likely" });
+    return unsent.some((write) => !write.isGuessed && write.laterRequests >= minLaterRequests);
   }
 
   /** Messages are left out from now on. */

@@ -1,5 +1,6 @@
 import type { Action, Member } from "../../cluster/index.ts";
 import type { NodeId } from "../../raft/index.ts";
+import type { SeenProgress } from "../../rules/index.ts";
 import type { ClientsSummary } from "../../rules/linearizability/index.ts";
 import type { Coverage } from "../../rules/observed/index.ts";
 import type { Control, ActionOutcome, RunSource } from "../../run/index.ts";
@@ -25,7 +26,7 @@ export interface OwnNodesControl extends Control {
   readonly isLearningClient?: boolean;
   /** True if the student's program writes the entries, and no client can. */
   readonly isScripted?: boolean;
-  /** True once a node has printed that its library cannot start. Waiting is then of no use. */
+  /** True if no message can come, such as from plain sockets. Waiting is then of no use. */
   readonly cannotStart?: boolean;
   /** The running node that has led the newest term, as its messages show. */
   leader(): NodeId | null;
@@ -104,6 +105,15 @@ export interface OwnNodesResult {
   /** Missing if the wire's own protocol says how a client asks, and every reply was understood. */
   readonly clientReading?: ClientReading | undefined;
   readonly coverage: Coverage;
+  readonly progress: SeenProgress;
+  /** The nodes that have never sent a message. */
+  readonly silent: readonly NodeId[];
+  /** Why no message could come, in whole sentences. `isOfProgram` is false if the limit is Raft Lab's. */
+  readonly obstacle?: { readonly text: string; readonly isOfProgram: boolean } | undefined;
+  /** Whether a leader has confirmed writes, and has then kept sending heartbeats with an empty log. */
+  readonly hasUnsentWrites: boolean;
+  /** Whether a node has restarted without its term. */
+  readonly hasLostTerm: boolean;
   /** Missing if the nodes wrote no file that is kept. */
   readonly kept?: KeptFiles | undefined;
   /** How many files of an earlier run were left out of the nodes' copies. */

@@ -82,6 +82,9 @@ export interface Switchboard {
   print(node: number, line: string): void;
 }
 
+/** The topic of the warning about a node that sends in a protocol which the wire cannot carry. */
+export const otherProtocolTopic = "other protocol";
+
 export interface WireMessage {
   readonly from: number;
   readonly to: number;

@@ -61,7 +61,7 @@ export {
 } from "./harm-words.ts";
 export type { WordedLogs } from "./worded-logs.ts";
 export type { WordedBug } from "./lab-answer/worded-bugs.ts";
-export { ownNodesSummary } from "./own-nodes-summary.ts";
+export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";
 export { recordingSummary } from "./recording-summary.ts";
 export { hasGaps, verdictBrief, verdictLines, type VerdictSummary } from "./summary.ts";

@@ -1,94 +1,62 @@
-import type { NodeId } from "../../raft/index.ts";
-import type { Finding } from "../../rules/index.ts";
-import type { ClientsSummary } from "../../rules/linearizability/index.ts";
-import type { Coverage } from "../../rules/observed/index.ts";
+import type { OwnNodesSummary, SummaryRow } from "../../rules/index.ts";
+import { ownNodesRows } from "./own-nodes-rows.ts";
 import type { Say } from "./say.ts";
 import {
   exercisedIn,
   findingCounts,
+  limitLines,
   verdictGapsIn,
   type VerdictGap,
-  type VerdictSummary,
 } from "./summary.ts";
-
-/** An ended run of a student's own nodes, as far as its summary needs it. */
-export interface SummedNodes {
-  readonly wire: string;
-  readonly members: readonly { readonly id: NodeId; readonly name: string }[];
-  readonly findings: readonly Pick<Finding, "certainty">[];
-  readonly hasLed: boolean;
-  readonly result: {
-    readonly messages: number;
-    readonly coverage: Coverage;
-    readonly clients: ClientsSummary;
-    readonly clientReading?:
-      | {
-          readonly problem?: string | undefined;
-          readonly example?: string | undefined;
-          readonly lines?: readonly string[] | undefined;
-        }
-      | undefined;
-    readonly missing: readonly string[];
-    readonly idle: readonly string[];
-    readonly oldFiles?: number | undefined;
-    readonly leaderlessSeconds?: number | undefined;
-    readonly warnings: readonly {
-      readonly kind: string;
-      readonly node: NodeId | null;
-      readonly text: string;
-      readonly hasDied?: true;
-      readonly isPlanned?: true;
-    }[];
-    readonly kept?:
-      | {
-          readonly folder: string | null;
-          readonly files: number;
-          readonly problems: readonly string[];
-        }
-      | undefined;
-  };
-  /** Missing if the user has only acted by hand. */
-  readonly series?:
-    | {
-        readonly ending: string;
-        readonly remarks: readonly string[];
-        readonly aims?: readonly { readonly text: string; readonly isReached: boolean }[];
-      }
-    | undefined;
-}
+import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
+import { unseenText } from "./unseen-text.ts";
 
 /** The summary of a run of a student's own nodes. It never says that they are correct. */
-export function ownNodesSummary(nodes: SummedNodes, say: Say): VerdictSummary {
+export function ownNodesSummary(nodes: SummedNodes, say: Say): OwnNodesSummary {
   const { result, series } = nodes;
-  const remarks = [
+  const rows = ownNodesRows(nodes, say);
+  const hasMessages = result.messages > 0;
+  const notes = [
     ...endTexts(nodes, say),
-    ...(series?.remarks ?? []),
+    ...(hasMessages ? (series?.remarks ?? []) : []),
+    ...clientTexts(nodes),
     ...oldFilesTexts(nodes, say),
     ...keptTexts(nodes, say),
-  ];
-  if (result.messages === 0) {
-    const sentence = say("The nodes sent no message to each other, so nothing was checked.");
-    return { result: sentence, exercised: [], gaps: [], notes: remarks };
+  ].filter((note) => rows.every(({ text }) => text !== note));
+  if (!hasMessages) {
+    const sentence = say("Raft Lab read no message between the nodes, so nothing was checked.");
+    return { rows, result: [sentence], notes, details: [] };
   }
-  const aims = (isReached: boolean) =>
-    (series?.aims ?? []).filter((aim) => aim.isReached === isReached).map(({ text }) => text);
-  const missed = aims(false).join(", ");
   return {
-    result: resultText(nodes, say),
-    exercised: exercisedBy(nodes, say),
-    reached: aims(true),
-    gaps: [...clientGaps(nodes, say), ...verdictGapsIn(result.coverage, say)],
-    notes: [
-      ...new Set([
-        ...(missed === "" ? [] : [say("Not reached: {0}.", missed)]),
-        ...remarks,
-        ...otherMissing(nodes),
-      ]),
+    rows,
+    result: [
+      resultText(nodes, rows, say),
+      say("Exercised: {0}.", exercisedBy(nodes, say).join(", ")),
     ],
+    notes: limitLines({ gaps: nodes.hasLed ? clientGaps(nodes, say) : [], notes }, say),
+    details: detailLines(nodes, say),
   };
 }
 
-function resultText(nodes: SummedNodes, say: Say): string {
+export function rowStatusText({ status }: SummaryRow, say: Say): string {
+  return { yes: say("yes"), no: say("no"), notTested: say("not tested") }[status];
+}
+
+function detailLines(nodes: SummedNodes, say: Say): readonly string[] {
+  const { result, series } = nodes;
+  const aims = (isReached: boolean) =>
+    (series?.aims ?? []).flatMap((aim) => (aim.isReached === isReached ? aim.text : [])).join(", ");
+  const [reached, missed] = [aims(true), aims(false)];
+  const gaps = verdictGapsIn(result.coverage, say);
+  return [
+    ...(reached === "" ? [] : [say("Reached: {0}.", reached)]),
+    ...(missed === "" ? [] : [say("Not reached: {0}.", missed)]),
+    ...limitLines({ gaps, notes: otherMissing(nodes) }, say),
+    unseenText(say),
+  ];
+}
+
+function resultText(nodes: SummedNodes, rows: readonly SummaryRow[], say: Say): string {
   const { findings, hasLed, result } = nodes;
   const errors = findings.filter(({ certainty }) => certainty === "proved").length;
   const counts = findingCounts(errors, findings.length - errors, say);
@@ -102,37 +70,15 @@ function resultText(nodes: SummedNodes, say: Say): string {
   if (errors > 0 && nodes.wire === "raftos")
     return say("raftos itself broke a rule of Raft: {0}.", counts);
   if (errors > 0) return say("Your nodes broke a rule of Raft: {0}.", counts);
-  if (!hasLed) return say("No node was seen to lead, so little could be judged: {0}.", counts);
-  if (!lacksEntries(nodes)) return say("No rule was seen to be broken in this run: {0}.", counts);
-  const sentence =
-    result.clients.verdict === "linearizable"
-      ? say("Only elections and answers were tested, because no entry was seen: {0}.", counts)
-      : say("Only elections were tested, because no entry of a client was seen: {0}.", counts);
-  return [sentence, ...howToGetEntries(nodes, say)].join(" ");
-}
-
-/** Many leaders begin their term with an empty entry, which tests next to nothing. Those of raftos do not. */
-function lacksEntries({ wire, result }: SummedNodes): boolean {
-  const { entries, leaderships } = result.coverage.exercised;
-  const mayBeEmpty = wire !== "raftos" && result.clients.writes === 0 && entries <= leaderships;
-  return entries === 0 || mayBeEmpty;
-}
-
-function questionsOf({ result: { clients } }: SummedNodes): number {
-  return clients.writes + clients.reads + clients.refused + clients.unanswered;
-}
-
-function howToGetEntries(nodes: SummedNodes, say: Say): readonly string[] {
-  const { wire, result, series } = nodes;
-  const hasCalls = wire === "grpc" || wire === "http";
-  if (wire === "raftos") return [say("To test more, let your leader set a replicated value.")];
-  if (series === undefined && questionsOf(nodes) === 0)
-    return [say("To test more, submit an entry.")];
-  if (hasCalls && result.clients.writes === 0)
-    return [say('To test more, describe a write under "client" in raft-nodes.jsonc.')];
-  // Without a lasting leader, nothing shows that a leader keeps writes to itself.
-  if (questionsOf(nodes) === 0 || series?.ending === "noLeader") return [];
-  return [say("To test more, let your leader send each write to its followers.")];
+  if (!hasLed) return say("No node was seen to lead, so little could be checked: {0}.", counts);
+  if (result.clients.writes > 0 && result.coverage.exercised.entries === 0)
+    return say("Writes were confirmed, but no entry was seen to reach another node: {0}.", counts);
+  if (findings.length > 0) return say("Your nodes may have broken a rule of Raft: {0}.", counts);
+  if (rows.some(({ status }) => status === "no"))
+    return say("Not everything works yet: {0}.", counts);
+  if (rows.some(({ status }) => status === "notTested"))
+    return say("No rule was seen to be broken, but not everything was tested: {0}.", counts);
+  return say("No rule was seen to be broken in this run: {0}.", counts);
 }
 
 function exercisedBy(nodes: SummedNodes, say: Say): readonly string[] {
@@ -146,7 +92,7 @@ function exercisedBy(nodes: SummedNodes, say: Say): readonly string[] {
   return [
     messages === 1 ? say("1 message") : say("{0} messages", messages),
     ...exercisedIn(coverage, say),
-    ...(questionsOf(nodes) === 0 ? [] : answers),
+    ...(clientRequestsOf(nodes) === 0 ? [] : answers),
   ];
 }
 
@@ -161,6 +107,13 @@ function clientGaps({ result }: SummedNodes, say: Say): readonly VerdictGap[] {
       ...(lines.length > 0 && { advice, lines }),
     },
   ];
+}
+
+/** Why the replies to clients were not checked, unless a row or the gap about the client's calls says so. */
+function clientTexts(nodes: SummedNodes): readonly string[] {
+  const { clients, clientReading } = nodes.result;
+  const isExplained = clientReading?.problem !== undefined && clients.reads === 0;
+  return !nodes.hasLed || clientRequestsOf(nodes) === 0 || isExplained ? [] : clients.missing;
 }
 
 /** What has happened to the run and its processes, apart from the findings. */
@@ -203,10 +156,8 @@ function keptTexts({ result: { kept } }: SummedNodes, say: Say): readonly string
 
 /** The sentences of the run that neither the result nor a gap has said. */
 function otherMissing(nodes: SummedNodes): readonly string[] {
-  const { missing, idle, coverage, clients, clientReading } = nodes.result;
-  const isClientTold =
-    clientReading?.problem !== undefined || (questionsOf(nodes) === 0 && lacksEntries(nodes));
-  const said = [...idle, ...(isClientTold && clients.reads === 0 ? clients.missing : [])];
+  const { missing, idle, coverage, clients } = nodes.result;
+  const said = [...idle, ...clients.missing];
   const isAboutUnread = (sentence: string) =>
     coverage.unread.some(({ text }) => sentence.includes(text));
   return missing.filter((sentence) => !said.includes(sentence) && !isAboutUnread(sentence));

@@ -7,8 +7,6 @@ export interface VerdictSummary {
   readonly result: string;
   /** What has happened, such as `3 elections` or `no restart`. Empty if nothing was read. */
   readonly exercised: readonly string[];
-  /** The situations that faults were meant to bring about, and did. */
-  readonly reached?: readonly string[];
   readonly gaps: readonly VerdictGap[];
   /** Other sentences that limit the result. */
   readonly notes: readonly string[];
@@ -32,7 +30,14 @@ const mostGaps = 4;
 
 /** The summary for a terminal. The lines may quote outside text. */
 export function verdictLines(summary: VerdictSummary, say: Say): readonly string[] {
-  const { result, reached = [], gaps, notes } = summary;
+  return [summary.result, ...exercisedLine(summary, say), ...limitLines(summary, say)];
+}
+
+/** The gaps, and then the notes that say something else. */
+export function limitLines(
+  { gaps, notes }: Pick<VerdictSummary, "gaps" | "notes">,
+  say: Say,
+): readonly string[] {
   const shown = gaps.slice(0, mostGaps);
   const more = gaps.slice(mostGaps).map(({ head }) => head);
   const limits = [
@@ -45,8 +50,7 @@ export function verdictLines(summary: VerdictSummary, say: Say): readonly string
     ...(more.length === 0 ? [] : [[...new Set(more)].join(" ")]),
   ];
   const isNew = (note: string) => !shown.some(({ text }) => text && note.startsWith(text));
-  const aims = reached.length === 0 ? [] : [say("Reached: {0}.", reached.join(", "))];
-  return [result, ...exercisedLine(summary, say), ...aims, ...limits, ...notes.filter(isNew)];
+  return [...limits, ...notes.filter(isNew)];
 }
 
 /** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */

@@ -48,14 +48,18 @@ test("the nodes of raft-nodes.jsonc run, and their saved run becomes a report", 
   await writeFile(join(folder, "raft-nodes.jsonc"), JSON.stringify(setup));
   const { code, out, err } = await raftLab(
     folder,
-    "run --seconds 0.5 --out a.rafttrace".split(" "),
+    "run --seconds 0.5 --verbose --out a.rafttrace".split(" "),
   );
   assert.deepEqual([code, err], [0, ""], out);
   assert.match(out, /^Starting 3 nodes on the wire maelstrom, with the seed \d+:\n.*fixed-leader/);
   assert.doesNotMatch(out, /What the messages seem to be/);
   assert.match(out, /^Leaders: \S+ in term 1\.$/m);
-  assert.match(out, /^Only elections .*: 0 errors, .*\nExercised: .* \d+ writes? confirmed/m);
-  assert.match(out, /^What the nodes save and apply is not seen.*\n.* only with --faults\.\n$/m);
+  assert.match(
+    out,
+    /^Writes were confirmed, but no entry .*: 0 errors, .*\nExercised: .* \d+ writes? confirmed/m,
+  );
+  assert.match(out, /^What the nodes save and apply is not seen.*\n$/m);
+  assert.match(out, /^Elects a leader +yes .*\n.*\nSurvives faults +not tested .* --faults\.$/m);
   assert.equal((await raftLab(folder, ["report", "a.rafttrace", "--out", "a.md"])).code, 0);
   assert.match(await readFile(join(folder, "a.md"), "utf8"), /on the wire maelstrom/);
 });
@@ -71,6 +75,8 @@ test("a broken rule ends with 1, and stdout has only JSON", async (t) => {
     Object.keys(found ?? {}).join(),
     "check,text,isHint,section,method,test,seconds,places",
   );
+  const { rows } = v.parse(v.object({ rows: v.array(v.looseObject({})) }), JSON.parse(out));
+  assert.deepEqual([rows.length, rows[1]?.["id"], rows[1]?.["status"]], [5, "elects", "no"]);
   assert.match(err, /^Starting 3 nodes/);
 });
 
@@ -142,6 +148,28 @@ test("a run in which no node has led is no all-clear", async (t) => {
     out,
     /^The run ended [^]*^What the messages seem to be.*\n {2}request_vote +RequestVote +\d+ messages?$/m,
   );
+});
+
+test("a single node and plain sockets end the run at once, with the reason in the first row", async (t) => {
+  const folder = await emptyFolder(t);
+  const program = `setInterval(() => {
+    const port = Number(process.argv[2].split(":").at(-1));
+    require("node:net").connect(port, "127.0.0.1").on("error", () => {}).end("vote for me");
+  }, 100);`;
+  await writeFile(join(folder, "node.cjs"), program);
+  for (const [flags, command, reason] of [
+    ["--wire maelstrom --nodes 1", node, /^Starts +not tested +A single node cannot be tested/m],
+    [
+      "--wire http",
+      [process.execPath, "node.cjs", "{peers}"],
+      /^Starts +not tested .* nor plain HTTP/m,
+    ],
+  ] as const) {
+    const { code, out } = await raftLab(folder, ["run", ...flags.split(" "), "--", ...command]);
+    assert.equal(code, 3);
+    assert.match(out, reason);
+    assert.doesNotMatch(out, /sent a message|sent no message|must answer init|proxy/);
+  }
 });
 
 test("without the file, a proposal is printed, and nothing is written", async (t) => {

@@ -19,7 +19,6 @@ import type { OwnNodesAsked } from "./run-arguments.ts";
 export interface EndedNodes {
   readonly setup: Setup;
   readonly seed: number;
-  readonly hasFaults: boolean;
   readonly run: Run;
   readonly result: OwnNodesResult;
   readonly series: SeriesResult;
@@ -105,7 +104,7 @@ export async function feedOwnNodes(
   };
   const fed = run.start(ending.signal, { onEvent, onFinding });
   const [result, series] = await Promise.all([fed, drive()]);
-  return { setup, seed, hasFaults, run, result, series, steps, findings, leaders };
+  return { setup, seed, run, result, series, steps, findings, leaders };
 }
 
 function secondsText(time: Millis): string {

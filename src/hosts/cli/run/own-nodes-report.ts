@@ -1,4 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
+import type { OwnNodesSummary } from "../../../rules/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 import { commandLinesOf, setupName } from "../../../sources/own-nodes/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
@@ -13,8 +14,7 @@ import {
   aligned,
   causeHeading,
   ownNodesSummary,
-  unseenText,
-  verdictLines,
+  rowStatusText,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
@@ -27,17 +27,20 @@ export function isUnjudged({ leaders }: EndedNodes): boolean {
   return leaders.length === 0;
 }
 
-/** The text that follows the steps. It begins with the result and the finding. */
-export function ownNodesText(ended: EndedNodes): string {
-  const summary = summaryLines(ended);
-  // The result never stands without what was exercised. Without a message, nothing was.
-  const headLength = ended.result.messages === 0 ? 1 : 2;
+/** The text that follows the steps. It begins with what works. */
+export function ownNodesText(ended: EndedNodes, isVerbose = false): string {
+  const { rows, result, notes, details } = summaryOf(ended);
+  const table = rows.map((row) => [row.title, rowStatusText(row, inEnglish), oneLine(row.text)]);
+  const pointer = details.length === 0 ? [] : ["Add --verbose to see what was not checked."];
   const parts = [
-    summary.slice(0, headLength),
+    aligned(table),
+    [...printable(result), ...leaderLines(ended)],
     ...findingParts(ended),
-    [...leaderLines(ended), ...summary.slice(headLength)],
+    printable(notes),
     learnedLines(ended),
-    guessLines(ended),
+    // A wrong guess may be why no leader was seen.
+    isVerbose || isUnjudged(ended) ? guessLines(ended) : [],
+    isVerbose ? printable(details) : pointer,
   ];
   const texts = parts.filter(({ length }) => length > 0).map((part) => part.join("\n"));
   return `\n${texts.join("\n\n")}\n`;
@@ -48,6 +51,7 @@ export function ownNodesJson(ended: EndedNodes): string {
   const { setup, seed, run, result, series, steps, leaders, findings } = ended;
   const { messages, guesses, warnings, clients, clientReading, coverage } = result;
   const { missing: _, ...told } = clients;
+  const summary = summaryOf(ended);
   return shownJson({
     wire: setup.wire,
     commands: commandLinesOf(setup),
@@ -63,7 +67,8 @@ export function ownNodesJson(ended: EndedNodes): string {
     missing: missingIn(ended),
     findings: findings.map((finding) => findingJson(finding, [])),
     diagnoses: run.description.diagnoses ?? [],
-    summary: summaryLines(ended),
+    rows: summary.rows,
+    summary: printable([...summary.result, ...summary.notes, ...summary.details]),
     coverage,
     aims: series.aims ?? [],
     clientReading: clientReading ?? null,
@@ -135,14 +140,12 @@ function findingParts({ run, findings }: EndedNodes): readonly (readonly string[
   ];
 }
 
-function summaryLines(ended: EndedNodes): readonly string[] {
-  const { setup, run, hasFaults } = ended;
+function summaryOf(ended: EndedNodes): OwnNodesSummary {
+  const { setup, run } = ended;
   const hasLed = !isUnjudged(ended);
-  const nodes = { ...ended, wire: setup.wire, members: run.members, hasLed };
-  const lines = verdictLines(ownNodesSummary(nodes, inEnglish), inEnglish);
-  const limits = [
-    unseenText(inEnglish),
-    ...(hasFaults ? [] : ["No fault was tried. Most bugs show only with --faults."]),
-  ];
-  return [...lines, ...(hasLed && !isBroken(ended) ? limits : [])].map((line) => oneLine(line));
+  return ownNodesSummary({ ...ended, wire: setup.wire, members: run.members, hasLed }, inEnglish);
+}
+
+function printable(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => oneLine(line));
 }

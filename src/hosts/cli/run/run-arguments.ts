@@ -9,6 +9,7 @@ export interface OwnNodesAsked {
   readonly seed: number | undefined;
   readonly out: string | undefined;
   readonly isJson: boolean;
+  readonly isVerbose: boolean;
 }
 
 /** The least and the greatest value of each option that takes a whole number. */
@@ -24,6 +25,7 @@ export const runOptions = {
   faults: { type: "boolean", default: false },
   seed: { type: "string" },
   out: { type: "string" },
+  verbose: { type: "boolean", default: false },
   format: { type: "string" },
 } as const;
 
@@ -57,6 +59,7 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
     hasFaults: values.faults,
     seed: numberIn(values.seed),
     isJson: isJsonFormat(values.format),
+    isVerbose: values.verbose,
     out: runFileIn(values.out),
   };
 }

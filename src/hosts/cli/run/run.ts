@@ -27,10 +27,12 @@ import { saveOut } from "../save-out.ts";
 import type { Terminal } from "../terminal.ts";
 
 const help = `Usage: raft-lab run [--wire W] [--nodes N] [--seconds S] [--faults] [--seed N]
-                    [--task N] [--out FILE.rafttrace] [--format text|json] [-- COMMAND…]
+                    [--task N] [--out FILE.rafttrace] [--format text|json] [--verbose]
+                    [-- COMMAND…]
 
 run starts your own Raft nodes, in any language, reads the messages between them, and
-reports which rules of Raft they break. Clients write and read, if their protocol is known.
+reports what works and which rules of Raft they break.
+Clients write and read, if their protocol is known.
 ${setupName} in the current folder says how to start a node. Without this file and
 without a COMMAND, run starts nothing and prints a proposal for the file.
 What the nodes write in their copies of the project is kept in raft-lab-runs.
@@ -49,6 +51,7 @@ What the nodes write in their copies of the project is kept in raft-lab-runs.
   --out FILE     save the run as a .rafttrace file, for VS Code, raft-lab report and
                  raft-lab mark. If FILE exists, it is kept under another name
   --format FORM  text or json; with json, the progress goes to stderr
+  --verbose      also list what was not read, checked or reached
   -- COMMAND…    the program that is one node, and its arguments. No shell reads them.
                  {id}, {port} and {peers} are replaced for each node
 
@@ -56,7 +59,7 @@ What the nodes write in their copies of the project is kept in raft-lab-runs.
 
 The exit code is 0 if no rule is seen to be broken, and 1 if one is, or if a node
 dies of an error. It is 2 if the command or the file is wrong, if the nodes cannot start,
-or if FILE cannot be written. It is 3 if there was too little to judge, because no node was
+or if FILE cannot be written. It is 3 if there was too little to check, because no node was
 seen to lead. It is 130 if you stop the command; it then ends all nodes, and still reports
 and saves.
 `;
@@ -91,7 +94,7 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
     terminal.err(`raft-lab: ${lines.join("")}`);
     return exitCodes.wrong;
   }
-  terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended));
+  terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended, asked.isVerbose));
   const { all = [], chosen = 0 } = setup.tasks ?? {};
   const next = all.find((task) => task > chosen);
   if (next !== undefined) say(`This was task ${chosen}. Go on with: raft-lab run --task ${next}\n`);

@@ -2,7 +2,7 @@ import type { Action, Listener, Member, Unsubscribe } from "../../../cluster/ind
 import type { HostedCluster } from "../../../commands/index.ts";
 import type { Thread } from "../../../platform/node/index.ts";
 import { unreachable, type Millis } from "../../../raft/index.ts";
-import type { Finding } from "../../../rules/index.ts";
+import type { Finding, OwnNodesSummary } from "../../../rules/index.ts";
 import type { Description, RunInput, RunSource } from "../../../run/index.ts";
 import { inThread } from "../../../run/node/index.ts";
 import type {
@@ -12,11 +12,7 @@ import type {
   SeriesStep,
 } from "../../../sources/own-nodes/index.ts";
 import type { ActionId } from "../../../trace/index.ts";
-import {
-  ownNodesSummary,
-  verdictLines,
-  type VerdictSummary,
-} from "../../../views/wording/index.ts";
+import { ownNodesSummary } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
 import type { OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
 
@@ -58,10 +54,9 @@ export class NodesInThread implements RunSource, HostedCluster {
   #ended: Promise<string | null> = Promise.resolve(null);
   #series: { onStep(step: SeriesStep): void; end(result: SeriesResult): void } | undefined;
   #lastSeries: SeriesResult | undefined;
-  readonly #findings: Pick<Finding, "certainty">[] = [];
+  readonly #findings: Pick<Finding<{ readonly seq: number }>, "certainty" | "rule" | "at">[] = [];
   #hasLed = false;
   #result: OwnNodesResult | undefined;
-  #summary: VerdictSummary | undefined;
 
   private constructor(listener: NodesListener) {
     this.#listener = listener;
@@ -104,8 +99,8 @@ export class NodesInThread implements RunSource, HostedCluster {
   }
 
   /** Undefined until the run has ended, and if the nodes could not start. */
-  get summary(): VerdictSummary | undefined {
-    return this.#summary;
+  get summary(): OwnNodesSummary | undefined {
+    return this.#description.summary;
   }
 
   get hasSeries(): boolean {
@@ -170,7 +165,8 @@ export class NodesInThread implements RunSource, HostedCluster {
       begin: ({ members }) => void (this.#members = members),
       describe: (change) => this.#describe(change),
       note: (finding) => {
-        this.#findings.push({ certainty: finding.certainty });
+        const { certainty, rule, at } = finding;
+        this.#findings.push({ certainty, rule, at: { seq: typeof at === "number" ? at : at.seq } });
         this.#pass((into) => into.note(finding));
       },
       take: (event) => {
@@ -227,12 +223,11 @@ export class NodesInThread implements RunSource, HostedCluster {
       result,
       series: this.#lastSeries,
     };
-    this.#summary = ownNodesSummary(nodes, say);
     // The summary explains a known error of the library.
     const told = result.warnings.filter(({ kind, node }) => kind === "traceback" && node === null);
     const isTold = (text: string) => told.some((each) => each.text === text);
     const warnings = (this.#description.warnings ?? []).filter(({ text }) => !isTold(text));
-    this.#describe({ summary: verdictLines(this.#summary, say), warnings });
+    this.#describe({ summary: ownNodesSummary(nodes, say), warnings });
   }
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {

@@ -1,7 +1,7 @@
 import { l10n } from "vscode";
 import { returnToLive } from "../../../commands/index.ts";
 import { seriesStepText } from "../../../sources/own-nodes/index.ts";
-import { causeHeading, headlineOf, verdictBrief } from "../../../views/wording/index.ts";
+import { causeHeading, headlineOf, rowStatusText } from "../../../views/wording/index.ts";
 import type { SeriesRun } from "../ui/api.ts";
 import { notify, refuse, sayDone, type Refused } from "../ui/notifications.ts";
 import { withProgress } from "../ui/progress.ts";
@@ -41,12 +41,12 @@ export async function runFaultSeries(
   if (summary !== undefined && !isInSight) {
     const cause = diagnosis?.cause;
     const text = [
-      verdictBrief(summary, l10n.t("The panel says what was not tested."), say),
+      ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, say)}.`),
+      l10n.t("The panel says why."),
       ...(cause ? [causeHeading(diagnosis, say), headlineOf(diagnosis, say)] : []),
       l10n.t("Your nodes are stopped."),
     ];
-    const isQuiet =
-      findings.length === 0 && result.ending === "done" && result.remarks.length === 0;
+    const isQuiet = summary.rows.every(({ status }) => status === "yes");
     const save = { label: l10n.t("Save Run…"), command: "raftLab.saveRun" } as const;
     notify(isQuiet ? "information" : "warning", text.join(" "), [save]);
   }

@@ -78,7 +78,9 @@ function newWays(root: Uri, proposal: SetupProposal, extension: ExtensionContext
     ...(program === undefined
       ? {
           label: l10n.t("Write {0} myself", setupName),
-          detail: l10n.t("No Raft node was found in this folder, so you get a form to fill in."),
+          detail: l10n.t(
+            "Raft Lab could not tell how to start a node here, so you get a form to fill in.",
+          ),
         }
       : {
           label: l10n.t("Write {0} for {1}", setupName, program),

@@ -94,7 +94,10 @@ function examplesIn(
       const afterUsage = joined.split(/usage: ?/i)[1] ?? "";
       const [, usage] =
         /^(?:python\S{0,5} |node |go run )?\S{1,80} ([^"'\\]{1,300})/.exec(afterUsage) ?? [];
-      if (usage !== undefined && text === main.text) examples.push(wordsOfCommand(usage) ?? []);
+      if (usage !== undefined && text === main.text) {
+        examples.push(wordsOfUsage(usage, text));
+        continue;
+      }
       const words =
         wordsOfCommand(joined) ??
         joined
@@ -111,6 +114,22 @@ function examplesIn(
     }
   }
   return examples.slice(0, 50);
+}
+
+/**
+ * In a line of usage, a plain word such as `port` names what belongs there. It is meant as it stands only if the
+ * line is an example with real ports, or if the code compares something with it, as with a subcommand.
+ */
+function wordsOfUsage(usage: string, code: string): readonly string[] {
+  const words = wordsOfCommand(usage) ?? [];
+  if (/\d{4}/.test(usage)) return words;
+  const isCompared = (word: string) =>
+    ["== ", "!= ", "case "].some(
+      (test) => code.includes(`${test}"${word}"`) || code.includes(`${test}'${word}'`),
+    );
+  return words.map((word) =>
+    /^[a-z][\w:,-]{0,60}$/.test(word) && !isCompared(word) ? `<${word}>` : word,
+  );
 }
 
 function bare(flag: string): string {

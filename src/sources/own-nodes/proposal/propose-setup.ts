@@ -14,7 +14,7 @@ import { sharedFormOf } from "./shared-form.ts";
 export interface SetupProposal {
   /** The main file, from the project's folder. Undefined if no node was found: then `text` is a form. */
   readonly program: string | undefined;
-  readonly wire: WireName;
+  readonly wire: WireName | "?";
   /** The command as one line, with its placeholders. If each node has its own, that of the first. */
   readonly command: string;
   /** What the student must do or check before the first start, in whole sentences. */
@@ -48,14 +48,16 @@ export async function proposeSetup(
 }
 
 function blankProposal(): SetupProposal {
-  const advice = ["No Raft node was found in this folder. Fill in the wire and the command."];
-  const command = "python3 node.py --id {index} --port {port} --peers {peers}";
+  const advice = [
+    "Raft Lab could not tell how to start a node in this folder. Fill in the wire and the command.",
+  ];
+  const example = "python3 node.py --id {index} --port {port} --peers {peers}";
   const text = setupTextOf(advice, [
-    ["wire", "grpc", "How your nodes talk: maelstrom, udp, grpc, http or raftos."],
-    ["command", command, "Starts one node."],
+    ["wire", "?", "How your nodes talk: maelstrom, udp, grpc, http or raftos."],
+    ["command", "?", `Starts one node. For example: ${example}`],
     ["nodes", 3],
   ]);
-  return { program: undefined, wire: "grpc", command, advice, text };
+  return { program: undefined, wire: "?", command: "?", advice, text };
 }
 
 const wireReasons: Readonly<Record<WireName, string>> = {

@@ -27,8 +27,8 @@ const cuts = {
   manyTerms: () => "The nodes have used more than 10,000 terms. Later messages were not judged.",
   unelected: (name: string) =>
     `A node that has never asked for votes sends ${name} in another leader's term. Raft Lab has probably misread a message, so later messages were not judged. Check the guesses, and correct them ${correct}.`,
-  savesNothing: (node: string) =>
-    `${node} has restarted without its term and its log, so the program seems to save nothing. Many courses do not ask for that. Raft promises nothing after such a restart, so later messages and answers were not judged.`,
+  lostTerm: (node: string) =>
+    `${node} has restarted without its term. Many courses do not ask you to save it. Raft promises nothing after such a restart, so later messages and answers were not judged.`,
   forgetful: (node: string) =>
     `At a restart, ${node} has forgotten its state. Raft promises nothing after that, so later messages were not judged.`,
 };
@@ -153,7 +153,7 @@ export class Gaps {
 
   cut(why: keyof typeof cuts, name = ""): void {
     const text = cuts[why](name);
-    const isAtRestart = why === "savesNothing" || why === "forgetful";
+    const isAtRestart = why === "lostTerm" || why === "forgetful";
     this.#tell(why, text, {
       kind: "cut",
       why: isAtRestart ? { text, since: "restart" } : { text, about: name },

@@ -85,6 +85,7 @@ export class MessageReader {
   #namesTrials = false;
   /** Whether a message with a term was not read. A reply that names no subject may then be for it. */
   #hasUnread = false;
+  #mayHaveEntries = false;
   /** The rules allow for a program that counts its commits from 1, so at first they count one fewer than this. */
   #shownCommit: LogIndex = 0;
 
@@ -122,14 +123,19 @@ export class MessageReader {
     return { ...coverage, exercised: { ...exercised, commits } };
   }
 
-  /** Whether a node has restarted without its term and its log. */
-  get savesNothing(): boolean {
-    return this.#gaps.has("savesNothing");
+  /** Whether every message was read, and no AppendEntries had an entry or named an earlier one. */
+  get hasOnlyEmptyLogs(): boolean {
+    return !this.#mayHaveEntries && this.guesses.every(({ kind }) => kind !== "other");
+  }
+
+  /** Whether a node has restarted without its term, and has shown no log either. */
+  get hasLostTerm(): boolean {
+    return this.#gaps.has("lostTerm");
   }
 
   /** Whether a node has restarted without its term or its log. */
   get hasForgotten(): boolean {
-    return this.savesNothing || this.#gaps.has("forgetful");
+    return this.hasLostTerm || this.#gaps.has("forgetful");
   }
 
   /** Takes an event that the router has recorded itself. */
@@ -302,6 +308,7 @@ export class MessageReader {
     this.#guesses.count(method, kind, isCorrected);
     if (shown.kind === "AppendEntries") {
       this.#led.set(from, Math.max(shown.term, this.#led.get(from) ?? 0));
+      this.#mayHaveEntries ||= fields.entries?.length !== 0 || (shown.prevLogIndex ?? 0) > 0;
       this.#shownCommit = Math.max(this.#shownCommit, shown.leaderCommit ?? 0);
     }
     if ("lastLogIndex" in shown && !this.#voteNames.has(kind)) this.#voteNames.set(kind, method);

@@ -157,7 +157,7 @@ export class MessageVerdicts {
     if (this.#isStopped || at === undefined) return;
     this.#at = at;
     this.#followRestarts(happened);
-    if (this.#gaps.has("savesNothing")) return;
+    if (this.#gaps.has("lostTerm")) return;
     this.#follow(happened);
     const time = this.#run.now();
     // Most facts are about calls, and a spread takes much longer.
@@ -280,7 +280,7 @@ export class MessageVerdicts {
     if (happened.kind !== "called") return;
     const kept = restarts.send(happened.call);
     if (kept === "term") happened.call.hasKeptTerm = true;
-    if (kept === "nothing") this.#gaps.cut("savesNothing", this.#run.nodes[happened.call.from]);
+    if (kept === "nothing") this.#gaps.cut("lostTerm", this.#run.nodes[happened.call.from]);
   }
 
   #follow(happened: UntimedFact): void {

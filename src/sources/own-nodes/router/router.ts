@@ -14,9 +14,11 @@ import type { OwnNodesControl, OwnNodesResult } from "../own-nodes-run.ts";
 import type { MessageGuess, MessageReader, ReadingContext } from "../reading/index.ts";
 import {
   nameOfId,
+  otherProtocolTopic,
   type ClientOperation,
   type ClientOutcome,
   type LearningView,
+  type LibraryError,
   type OperationName,
   type StartFailure,
   type Switchboard,
@@ -65,6 +67,11 @@ const addressWait = { mostMillis: 10_000, restMillis: 20 };
 /** A run may be saved while it goes on, so its description is renewed this often. */
 const describeMillis = 1000;
 
+const singleNode = {
+  text: "A single node cannot be tested, because Raft Lab checks the messages between nodes. Start 3 nodes or more.",
+  prevents: "there is only one node",
+};
+
 /** Stands between the nodes of a wire. It carries out the user's actions, and feeds what happens to a run. */
 export class Router implements Switchboard, OwnNodesControl {
   members: readonly Member[];
@@ -79,6 +86,9 @@ export class Router implements Switchboard, OwnNodesControl {
   readonly #leaderless = new LeaderlessTime();
   readonly #outcomes = new Outcomes();
   readonly #listeners = new Set<(event: TraceEvent) => void>();
+  readonly #senders = new Set<number>();
+  /** The warning about each node that sends in a protocol which the wire cannot carry. */
+  readonly #otherProtocols = new Map<number | null, string>();
   #onFailure: ((failure: StartFailure) => void) | undefined;
   #into: RunInput | undefined;
   /** The start of the run on the clock of `performance.now`. */
@@ -135,7 +145,18 @@ export class Router implements Switchboard, OwnNodesControl {
   }
 
   get cannotStart(): boolean {
-    return this.#lives.obstacle !== undefined;
+    return this.#obstacle !== undefined;
+  }
+
+  /** Why no message can come, however long we wait. */
+  get #obstacle(): LibraryError | undefined {
+    if (this.#network.count > 0) return undefined;
+    if (this.#lives.obstacle !== undefined) return this.#lives.obstacle;
+    if (this.#ids.length === 1) return singleNode;
+    const [text] = this.#otherProtocols.values();
+    const isMajority = this.#otherProtocols.size > this.#ids.length / 2;
+    if (text === undefined || !isMajority) return undefined;
+    return { text, prevents: "Raft Lab cannot carry the protocol of the nodes" };
   }
 
   get offered(): readonly Action["kind"][] {
@@ -169,10 +190,13 @@ export class Router implements Switchboard, OwnNodesControl {
       await this.#stop(reading);
     }
     if (failure !== undefined) throw failure;
-    const { clients, diagnoses } = this.#writer.end(this.#backlog.readTime);
+    const { clients, diagnoses, progress, hasUnsentWrites } = this.#writer.end(
+      this.#backlog.readTime,
+    );
     if (diagnoses.length > 0)
       into.describe({ diagnoses: this.#blame?.diagnoses(diagnoses) ?? diagnoses });
     const missing = this.#describe(this.isScripted ? [] : clients.missing);
+    const obstacle = this.#obstacle;
     const { kept: warnings } = this.#options.warnings;
     return {
       messages: this.#network.count,
@@ -182,17 +206,24 @@ export class Router implements Switchboard, OwnNodesControl {
       clients,
       clientReading: this.#options.wire.client?.learning?.reading,
       coverage: this.#writer.reader.coverage,
+      progress,
+      silent: this.#ids.filter((_, node) => !this.#senders.has(node)),
+      obstacle: obstacle && { text: obstacle.text, isOfProgram: obstacle === this.#lives.obstacle },
+      hasUnsentWrites,
+      hasLostTerm: this.#writer.reader.hasLostTerm,
       idle: this.#writer.reader.idle,
       leaderlessSeconds: this.#leaderless.seconds,
     };
   }
 
   pass(message: WireMessage): MessageId {
+    this.#senders.add(message.from);
     this.#lives.noteSender(message.from);
     return this.#network.pass(message);
   }
 
   warn(node: number | null, topic: string, text: string): void {
+    if (topic === otherProtocolTopic) this.#otherProtocols.set(node, text);
     this.#options.warnings.tellOnce(topic, { kind: "wire", node: this.#idOf(node), text });
   }
 
@@ -411,7 +442,7 @@ export class Router implements Switchboard, OwnNodesControl {
     const gap = this.#backlog.gapText;
     if (gap !== undefined)
       this.#options.warnings.tellOnce("backlog", { kind: "limit", node: null, text: gap });
-    const silence = this.#lives.obstacle?.prevents ?? "no node has sent a message to another";
+    const silence = this.#obstacle?.prevents ?? "no node has sent a message to another";
     const aboutMessages =
       this.#network.count === 0
         ? [`No rule can be judged, because ${silence}.`]

@@ -10,6 +10,7 @@ import type {
 import type { MessageReader, ReadingContext } from "../reading/index.ts";
 import { askedHappening, toldHappening } from "./client-events.ts";
 import { deathFinding } from "./death-finding.ts";
+import { ProgressWatch } from "./progress-watch.ts";
 import type { SightedQuestion, Sighting } from "./sighting.ts";
 
 export interface RunOutput {
@@ -24,6 +25,7 @@ export class RunWriter {
   readonly #output: RunOutput;
   readonly #judge: ClientJudge;
   readonly #loneWrites: LoneWrites;
+  readonly #progress = new ProgressWatch();
   readonly #clientFindings: Finding[] = [];
   readonly #deaths: Finding[] = [];
   readonly #answers = new Map<SightedQuestion, readonly ReturnType<ClientJudge["asked"]>[]>();
@@ -103,7 +105,7 @@ export class RunWriter {
       case "sent":
         if (reader.sent(sighting.message)) this.#shown.add(sighting.message.id);
         if (sighting.message.arrival !== null) this.#loneWrites.carries(sighting.message.from);
-        if (reader.savesNothing) this.#judge.stop();
+        if (reader.hasLostTerm) this.#judge.stop();
         return;
       case "arrived":
         this.#shown.delete(sighting.id);
@@ -118,6 +120,7 @@ export class RunWriter {
         return reader.note(this.#atCluster(sighting.happening));
       case "asked": {
         const { question } = sighting;
+        if (question.operation.kind === "write") this.#progress.noteWrite(question.operation.value);
         const judges = [this.#judge, this.#loneWrites];
         const answers = judges.map((judge) => judge.asked(question.node, question.operation));
         this.#answers.set(question, answers);
@@ -129,6 +132,8 @@ export class RunWriter {
         const at = this.#atNode(this.#idOf(question.node), toldHappening(sighting, this.#nodes));
         for (const told of this.#answers.get(question) ?? []) told(outcome, at);
         this.#answers.delete(question);
+        if (question.operation.kind === "write" && outcome.kind === "ok")
+          this.#progress.noteSuccess();
         return;
       }
       case "overflowed":
@@ -143,7 +148,9 @@ export class RunWriter {
   end(time: Millis) {
     this.#time = time;
     const clients = this.#judge.end();
-    return { clients, diagnoses: this.reader.end([...this.#clientFindings, ...this.#deaths]) };
+    const hasUnsentWrites = this.#loneWrites.end(this.reader.hasOnlyEmptyLogs);
+    const diagnoses = this.reader.end([...this.#clientFindings, ...this.#deaths]);
+    return { clients, diagnoses, hasUnsentWrites, progress: this.#progress.seen };
   }
 
   #noteDeath(finding: Finding): void {
@@ -171,6 +178,7 @@ export class RunWriter {
   }
 
   #record(event: TraceEvent): TraceEvent {
+    this.#progress.take(event);
     this.#output.take(event);
     return event;
   }

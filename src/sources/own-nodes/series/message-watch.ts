@@ -16,6 +16,8 @@ export class MessageWatch {
   readonly #leaders = new Map<NodeId, Progress>();
   /** The votes that have reached each candidate in its newest election. */
   readonly #votes = new Map<NodeId, { readonly term: Term; readonly voters: Set<NodeId> }>();
+  /** The newest term that each node has named. */
+  readonly #terms = new Map<NodeId, Term>();
   #count = 0;
 
   /** How many messages were sent. */
@@ -31,6 +33,12 @@ export class MessageWatch {
   /** The last index that any follower has accepted from that leader. */
   acceptedFrom(leader: NodeId): LogIndex {
     return this.#leaders.get(leader)?.accepted ?? 0;
+  }
+
+  /** Whether the node has led, and has named no later term since. */
+  mayLead(node: NodeId): boolean {
+    const led = this.#leaders.get(node)?.term;
+    return led !== undefined && led === this.#terms.get(node);
   }
 
   /** A node that has the votes of a majority of `size` nodes in its newest election, if it counts its own. */
@@ -58,6 +66,7 @@ export class MessageWatch {
     if (event.kind !== "sent") return;
     this.#count++;
     const { message } = event;
+    this.#terms.set(message.from, Math.max(message.term, this.#terms.get(message.from) ?? 0));
     if (message.kind === "AppendEntries") {
       const { from, term, prevLogIndex, entries } = message;
       const known = this.#leaders.get(from);

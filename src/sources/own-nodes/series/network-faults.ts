@@ -78,8 +78,13 @@ export async function askWithShortLog(stage: SeriesStage): Promise<void> {
   const { messages } = stage;
   if (!stage.canSpareNode) return;
   const leader = await stage.workingLeader(", so no follower was cut off");
-  const node = stage.chance.pick(stage.running.filter((id) => id !== leader));
-  if (leader === undefined || node === undefined) return;
+  if (leader === undefined) return;
+  // An old leader that has not heard of the new term would never ask for votes.
+  const others = stage.running.filter((id) => id !== leader);
+  const follows = (id: NodeId) => !messages.mayLead(id);
+  await stage.until(() => others.every(follows), entryPatience);
+  const node = stage.chance.pick(others.filter(follows));
+  if (node === undefined || stage.isOver) return;
   await stage.begin({ kind: "cutFollower", node }, stage.apart(node));
   // A program may count its entries in its own way, so one entry more would prove nothing.
   const ahead = messages.sentBy(leader) + 3;

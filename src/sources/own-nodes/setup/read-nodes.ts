@@ -102,7 +102,9 @@ function commandIn(command: Setting): readonly string[] | undefined {
 
 /** A proposal writes `?` for an argument whose value it has not found. */
 function blankIn(words: readonly string[]): string | undefined {
-  const at = words.indexOf("?", 1);
+  if (words[0] === "?")
+    return "The command is still a ?. Replace it with the command that starts one node.";
+  const at = words.indexOf("?");
   if (at === -1) return undefined;
   return `The command still has a ? after ${words[at - 1]}. Replace it with the argument that your program expects there: a value, or a placeholder such as {id}, {port} or {peers}.`;
 }

@@ -1,5 +1,5 @@
 import type { Millis, NodeId, Timing } from "../../../raft/index.ts";
-import type { Diagnosis } from "../../../rules/index.ts";
+import type { Diagnosis, OwnNodesSummary } from "../../../rules/index.ts";
 import { lostShownMillis, type About, type LogStory } from "../../../trace/index.ts";
 import type { CitedSentence } from "../../wording/index.ts";
 import { hostHas, type HostLimits } from "./commands.ts";
@@ -34,7 +34,7 @@ export interface Source extends HostLimits {
   /** What could not be read or judged, in whole sentences. */
   readonly missing?: readonly string[];
   /** The result of an ended run, what was exercised and what was not judged. It takes the place of `missing`. */
-  readonly summary?: readonly string[];
+  readonly summary?: OwnNodesSummary;
   /** The summary and the gaps of a played log. */
   readonly story?: LogStory;
   /** The logs whose lines `goToCode` opens. A saved run has none. */

@@ -2,7 +2,12 @@ import { sleep } from "../../../../platform/index.ts";
 import type { ClientLearning, ClientOperation, ClientReading, LearningView } from "../../wire.ts";
 import { messageNameOf, type ClientCall, type ClientCalls } from "./client-calls.ts";
 import { clientReadingOf, noLikelyCall } from "./client-reading.ts";
-import { ClientTrials, type FoundCalls, type TrialWorld } from "./client-trials.ts";
+import {
+  ClientTrials,
+  type FoundCalls,
+  type TrialsResult,
+  type TrialWorld,
+} from "./client-trials.ts";
 
 type Means = Omit<TrialWorld, keyof LearningView>;
 
@@ -73,8 +78,8 @@ export class CallsLearning implements ClientLearning {
     if (!signal.aborted) {
       const isAllowed = (call: ClientCall) => areGiven || !view.isRaftCall(messageNameOf(call));
       const means = areGiven ? this.#means : { ...this.#means, ask: this.#guess.bind(this) };
-      const trials = new ClientTrials({ ...view, ...means }, signal);
-      const result = await trials.run(writes.filter(isAllowed), reads.filter(isAllowed));
+      const allowed = { writes: writes.filter(isAllowed), reads: reads.filter(isAllowed) };
+      const result = await tryCalls({ ...view, ...means }, allowed, signal);
       this.#means.watch.forget();
       if (result.kind === "found") this.found = result;
       this.reading = clientReadingOf(result, areGiven ? reads[0] : undefined);
@@ -90,4 +95,19 @@ export class CallsLearning implements ClientLearning {
     if (result.kind === "unanswered") this.#tried.set(node, performance.now());
     return result;
   }
+}
+
+/** On a busy machine, a timeout or an election can make a right call fail. The trials then run once more. */
+async function tryCalls(
+  world: TrialWorld,
+  { writes, reads }: Pick<ClientCalls, "writes" | "reads">,
+  signal: AbortSignal,
+): Promise<TrialsResult> {
+  const trials = new ClientTrials(world, signal);
+  const first = await trials.run(writes, reads);
+  const isComplete = first.kind === "found" && (first.read !== undefined || reads.length === 0);
+  if (isComplete || !trials.wasDisturbed) return first;
+  const second = await new ClientTrials(world, signal).run(writes, reads);
+  if (second.kind === "found") return second;
+  return first.kind === "found" ? first : { ...first, calls: first.calls + second.calls };
 }

@@ -4,7 +4,7 @@ import type { ClientReading } from "../../wire.ts";
 import { quotedAnswer, successIn, type WireAnswer } from "./client-answer.ts";
 import type { ClientCall } from "./client-calls.ts";
 import type { FoundCalls, TrialReply, TrialsResult } from "./client-trials.ts";
-import { likelyOkOf } from "./reply-forms.ts";
+import { likelyOkOf, saysPending } from "./reply-forms.ts";
 
 /** What the user is told about the trial calls. `givenRead` is the read that their file names. */
 export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): ClientReading {
@@ -12,7 +12,7 @@ export function clientReadingOf(result: TrialsResult, givenRead?: ClientCall): C
     const { calls, example } = result;
     const tried = calls === 1 ? "1 trial call" : `${calls} trial calls`;
     return {
-      problem: `Raft Lab made ${tried}, but the leader sent none of their values to another node.`,
+      problem: `Raft Lab made ${tried}, but did not see the leader send one of their values to another node.`,
       example: example && exampleText(example),
       lines:
         example && linesOf(setupOf(example.call, okOf(example)), givenRead && setupOf(givenRead)),
@@ -78,7 +78,8 @@ function guessText({ write, answer, isInAppends }: FoundCalls): string {
 
 function okOf({ call, answer }: TrialReply): string | undefined {
   const isUnclear = answer.status === "ok" && successIn(answer, call) === undefined;
-  return call.ok ?? (isUnclear ? likelyOkOf(answer) : undefined);
+  // "ok" must mean "committed".
+  return call.ok ?? (isUnclear && !saysPending(answer) ? likelyOkOf(answer) : undefined);
 }
 
 function exampleText({ call, answer }: TrialReply): string {

@@ -15,6 +15,8 @@ export const trialLimits = {
   retryMillis: 12_000,
   /** Some programs send and commit entries only with a heartbeat, once in a second or two. */
   stepMillis: 4000,
+  /** How much longer a write waits if no heartbeat has come. Time must be left for the reads. */
+  heartbeatMillis: 8000,
   /** A command in a wrong form stays in the log, so only a few forms are stored. */
   storedForms: 3,
   /** One reply may come after a majority by chance. */
@@ -87,14 +89,22 @@ interface TrialWrite {
 export class ClientTrials {
   readonly #world: TrialWorld;
   readonly #signal: AbortSignal;
+  readonly #firstLeader: number | undefined;
   readonly #began = performance.now();
   readonly #replies: TrialReply[] = [];
   readonly #readReplies = new Map<ClientCall, WireAnswer>();
   #calls = 0;
+  #wasDisturbed = false;
 
   constructor(world: TrialWorld, signal: AbortSignal) {
     this.#world = world;
+    this.#firstLeader = world.leader();
     this.#signal = AbortSignal.any([signal, AbortSignal.timeout(trialLimits.millis)]);
+  }
+
+  /** Whether a call has timed out or the leader has changed, so that a right call may have failed. */
+  get wasDisturbed(): boolean {
+    return this.#wasDisturbed;
   }
 
   async run(writes: readonly ClientCall[], reads: readonly ClientCall[]): Promise<TrialsResult> {
@@ -124,7 +134,7 @@ export class ClientTrials {
         if (leader === undefined) return;
         const write = await this.#write(call, newKey(), leader);
         const { answer, spread } = write;
-        if (isWelcome(write)) await this.#until(() => spread.appends.size > 0);
+        if (isWelcome(write)) await this.#awaitSpread(spread, leader);
         if (spread.appends.size > 0 || isWelcome(write)) {
           isTaken = true;
           yield write;
@@ -135,6 +145,19 @@ export class ClientTrials {
       calls = isTaken || this.#millis > trialLimits.retryMillis ? [] : again.slice(0, 4);
       if (calls.length > 0) await sleep(400, this.#signal);
     }
+  }
+
+  /** A leader may send a new entry only with its next heartbeat, which can take longer than a step. */
+  async #awaitSpread({ appends }: ValueSpread, leader: number): Promise<void> {
+    const { watch, ids } = this.#world;
+    // The requests of one heartbeat may have been built before the write.
+    const nextHeartbeat = watch.requestsBy(leader) + ids.length;
+    const isSent = () => appends.size > 0;
+    const isDue = () =>
+      watch.requestsBy(leader) >= nextHeartbeat || this.#world.leader() !== leader;
+    await this.#until(isSent);
+    const hasHeartbeats = watch.requestsBy(leader) > 0;
+    if (hasHeartbeats) await this.#until(() => isSent() || isDue(), trialLimits.heartbeatMillis);
   }
 
   /** The first call that returns the value, which the node may apply only some time after its reply. */
@@ -168,8 +191,10 @@ export class ClientTrials {
       leader === undefined ? undefined : this.#write(call, newKey(), leader, follower),
       leader === undefined ? [first] : this.#repeated(first, leader),
     ]);
-    const learnedRead =
-      read && (await this.#checked(read, writes.findLast(isWelcome) ?? writes.at(-1) ?? first));
+    const newest = writes.findLast(isWelcome) ?? writes.at(-1) ?? first;
+    if (read !== undefined && leader !== undefined && first.spread.appends.size > 0)
+      await this.#awaitSpread(newest.spread, leader);
+    const learnedRead = read && (await this.#checked(read, newest));
     const receipt = this.#receiptOf(writes, aside);
     const asideForm = aside && this.#formOf(aside);
     const isRefusal =
@@ -201,7 +226,7 @@ export class ClientTrials {
   /** A read must follow a newer write. A call that shows the log, for example, goes on showing the first. */
   async #checked(call: ClientCall, newer: TrialWrite): Promise<LearnedRead | undefined> {
     const again = await this.#readOf(newer.words, [call], trialLimits.stepMillis);
-    const leader = this.#world.leader();
+    const leader = await this.#leader();
     if (again?.value !== call.value || leader === undefined) return undefined;
     const words = { key: newKey(), value: "" };
     const answer = await this.#ask(leader, call, words);
@@ -244,6 +269,7 @@ export class ClientTrials {
     const signal = AbortSignal.any([this.#signal, patience.signal]);
     const result = await this.#world.ask(node, call, words, signal);
     clearTimeout(timer);
+    this.#wasDisturbed ||= patience.signal.aborted || this.#world.leader() !== this.#firstLeader;
     return result.kind === "answered" ? result.answer : undefined;
   }
 

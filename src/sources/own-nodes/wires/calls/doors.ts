@@ -2,7 +2,7 @@ import { createServer as createHttpServer, type IncomingMessage, type Server } f
 import { createServer as createHttp2Server, type Http2Server } from "node:http2";
 import { createServer, Socket, type Server as NetServer } from "node:net";
 import { sleep } from "../../../../platform/index.ts";
-import type { Switchboard } from "../../wire.ts";
+import { otherProtocolTopic, type Switchboard } from "../../wire.ts";
 import type { Callees } from "./callees.ts";
 import { carryGrpcCall } from "./grpc-call.ts";
 import type { GrpcMethods } from "./grpc-methods.ts";
@@ -200,7 +200,7 @@ export class Doors {
     if (from === undefined) return;
     this.#switchboard.warn(
       from,
-      "other protocol",
+      otherProtocolTopic,
       `${this.#callees.ids[from]} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot carry TLS, WebSockets or a protocol of your own.`,
     );
   }

@@ -15,6 +15,7 @@ export interface ValueSpread {
 export class ValueWatch implements Switchboard {
   readonly #next: Switchboard;
   readonly #watched = new Map<string, ValueSpread & { readonly leader: number }>();
+  readonly #requests = new Map<number, number>();
 
   constructor(next: Switchboard) {
     this.#next = next;
@@ -32,14 +33,20 @@ export class ValueWatch implements Switchboard {
     return spread;
   }
 
+  /** How many requests the node has sent to other nodes. */
+  requestsBy(node: number): number {
+    return this.#requests.get(node) ?? 0;
+  }
+
   forget(): void {
     this.#watched.clear();
   }
 
   pass(message: WireMessage): MessageId {
     const id = this.#next.pass(message);
-    if (this.#watched.size === 0) return id;
     const { from, to, replyTo } = message;
+    if (replyTo === undefined) this.#requests.set(from, this.requestsBy(from) + 1);
+    if (this.#watched.size === 0) return id;
     const text = replyTo === undefined ? textOf(message.values) : "";
     for (const [value, { leader, appends, receivers, holders }] of this.#watched) {
       // On a stream, nothing ties a reply to its request.

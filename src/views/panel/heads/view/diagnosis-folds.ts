@@ -23,7 +23,7 @@ import {
   relatedLines,
   type DiagnosisScene,
 } from "./diagnosis-parts.ts";
-import { guessList, nodesFileLink, summaryParagraphs, warningLines } from "./own-nodes-head.ts";
+import { guessList, nodesFileLink, summaryPart, warningLines } from "./own-nodes-head.ts";
 import { savedText, seedPart, unrecordedText } from "./run-head.ts";
 
 /** A part of a diagnosis that is out of sight until the user opens it. */
@@ -149,8 +149,8 @@ const warnings: FoldOf = (_, { picture, say }) => {
 
 const notJudged: FoldOf = (_, { picture: { source }, say }) => {
   if (source.summary !== undefined) {
-    const content = summaryParagraphs(source.summary, say);
-    return { name: "missing", title: say("What was tested"), content };
+    const content = summaryPart(source.summary, say);
+    return { name: "missing", title: say("What works"), content };
   }
   const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(say)] : [])];
   if (all.length === 0) return undefined;

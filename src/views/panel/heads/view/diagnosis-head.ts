@@ -26,8 +26,9 @@ export function diagnosisHead(
   const { cause } = diagnosis;
   const icon = cause === null ? "question" : cause.isHint ? "warning" : "error";
   const [place] = cause?.places ?? [];
+  const summaryFold = source.summary === undefined ? null : "missing";
   // The calls are the diagnosis of a service, so they are in sight at first.
-  const { name = diagnosis.service?.requests.length ? "calls" : null } = fold;
+  const { name = diagnosis.service?.requests.length ? "calls" : summaryFold } = fold;
   const close = source.file === undefined ? say("Close the Test") : say("Close the Run");
   return html`<section class="scenario diagnosis" aria-label=${say("Diagnosis")}>
     <div class="diagnosis-title">

@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from "lit";
-import { unseenText, type Say } from "../../../wording/index.ts";
+import type { OwnNodesSummary } from "../../../../rules/index.ts";
+import { rowStatusText, unseenText, type Say } from "../../../wording/index.ts";
 import {
   hostHas,
   type GuessPicture,
@@ -20,8 +21,8 @@ export function ownNodesHead(
     summary === undefined
       ? missingPart([...missing, unseenText(say)], say)
       : html`<details class="head-fold missing" open>
-          <summary>${say("What was tested")}</summary>
-          ${summaryParagraphs(summary, say)}
+          <summary>${say("What works")}</summary>
+          ${summaryPart(summary, say)}
         </details>`;
   return html`<section class="scenario" aria-label=${say("Your Own Nodes")}>
     <div class="scenario-words">
@@ -35,9 +36,35 @@ export function ownNodesHead(
   </section>`;
 }
 
+const statusIcons = { yes: "pass", no: "error", notTested: "circle-large" };
+
+export function summaryPart(
+  { rows, result, notes, details }: OwnNodesSummary,
+  say: Say,
+): TemplateResult {
+  const unchecked = html`<details class="summary-details">
+    <summary>${say("What was not checked")}</summary>
+    ${summaryParagraphs(details)}
+  </details>`;
+  return html`<table class="summary-rows">
+      ${rows.map(
+        (row) =>
+          html`<tr>
+            <th scope="row">${row.title}</th>
+            <td class="summary-status">
+              <i class=${`codicon codicon-${statusIcons[row.status]}`} aria-hidden="true"></i>
+              ${rowStatusText(row, say)}
+            </td>
+            <td>${row.text}</td>
+          </tr>`,
+      )}
+    </table>
+    ${summaryParagraphs([result.join(" "), ...notes])} ${details.length === 0 ? nothing : unchecked}`;
+}
+
 /** An indented line of a summary belongs to the line above it, and may be meant for the user's file. */
-export function summaryParagraphs(summary: readonly string[], say: Say): readonly TemplateResult[] {
-  return [...summary, unseenText(say)]
+function summaryParagraphs(lines: readonly string[]): readonly TemplateResult[] {
+  return lines
     .join("\n")
     .split(/\n(?! )/)
     .map((part) => {

@@ -32,6 +32,7 @@ test("all words after -- are the command, also those that look like our options"
       seed: 0,
       out: undefined,
       isJson: false,
+      isVerbose: false,
     },
   );
   assert.equal(await read("--help"), "0\nthe help");

@@ -229,7 +229,7 @@ longTest(
     const second = run("raftLab.runFaultSeries");
     await lab.stop();
     assert.equal(await second, undefined);
-    assert.match(lab.run?.description.summary?.[1] ?? "", /^Exercised: \d+ messages?, /);
+    assert.match(lab.run?.description.summary?.result[1] ?? "", /^Exercised: \d+ messages?, /);
     assert.match(JSON.stringify(await run("raftLab.runFaultSeries")), /Start them first/);
   },
 );

@@ -18,7 +18,7 @@ async function proposed(files: Files, findPythons?: Parameters<typeof proposeSet
       await writeFile(join(project, path), text);
     }
     const proposal = await proposeSetup(project, findPythons);
-    const filled = proposal.text.replaceAll(/ \?(?=[ "])/g, " 1");
+    const filled = proposal.text.replaceAll('"?"', '"http"').replaceAll(/ \?(?=[ "])/g, " 1");
     assert.equal(readSetup(filled, project).kind, "read", proposal.text);
     const keys: Record<string, unknown> = { ...parse(proposal.text) };
     return { ...proposal, keys };
@@ -352,7 +352,28 @@ test("a Raft on plain sockets is told that its messages cannot be seen", async (
 test("a project without a Raft gets a form, and is told so", async () => {
   const { program, text } = await proposed({ "app.py": "app = Flask()\napp.run()" });
   assert.equal(program, undefined);
-  assert.match(text, /No Raft node was found/);
+  assert.match(text, /could not tell how to start a node/);
+});
+
+test("the form for a module that another program starts guesses nothing, and starts nothing", async () => {
+  const { keys, text } = await proposed({
+    "peer.py": `${raft}api = FastAPI()`,
+    Dockerfile: "CMD uvicorn peer:api",
+  });
+  assert.deepEqual([keys["wire"], keys["command"]], ["?", "?"]);
+  assert.match(JSON.stringify(readSetup(text.replace('"?"', '"http"'), ".")), /still a \?/);
+});
+
+test("a plain word in a line of usage is no value, unless it is a subcommand", async () => {
+  for (const [usage, words] of [
+    ["peer.py host port", "{host} {port}"],
+    ["python3 peer.py serve port colour", "serve {port} ?"],
+  ]) {
+    const { command } = await proposed({
+      "peer.py": `${grpc}  if mode != "serve": exit("usage: ${usage}")`,
+    });
+    assert.equal(command, `${python} peer.py ${words}`);
+  }
 });
 
 test("what a script's variables hold is not taken for a value", async () => {

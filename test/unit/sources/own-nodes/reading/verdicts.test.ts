@@ -169,13 +169,21 @@ test("a node that restarts with nothing is named, and no other rule is blamed", 
   candidate.restart(1);
   candidate.elect(1, 2, 1);
   candidate.copy(1, 2, appendOf(1, [0, 0], ["other"]));
-  assert.deepEqual([candidate.broken, candidate.reader.savesNothing], [[], true]);
-  assert.match(candidate.missing, /bob has restarted without its term and its log/);
+  assert.deepEqual([candidate.broken, candidate.reader.hasLostTerm], [[], true]);
+  assert.match(candidate.missing, /bob has restarted without its term\./);
   const gap = verdictGapsIn(candidate.reader.coverage, inEnglish).find(({ text }) =>
-    text?.includes("save nothing"),
+    text?.includes("without its term"),
   );
   assert.match(gap?.head ?? "", /^Not judged from the restart on: \d+ rules\.$/);
   assert.deepEqual(candidate.logOf("bob"), ["1 other"]);
+});
+
+test("a request for votes that names no last entry shows a lost term, and nothing about the log", () => {
+  const talk = withEntries(3);
+  talk.restart(1);
+  talk.lose(1, 2, "request_vote", { term: 1 });
+  assert.match(talk.missing, /bob has restarted without its term\./);
+  assert.doesNotMatch(talk.missing, /its log|save nothing/);
 });
 
 test("a node that keeps its log and loses its term gets an error", () => {
@@ -194,7 +202,7 @@ test("a node that keeps its term and loses its log gets an error, unless it may 
     if (hasHeard) talk.say(0, 1, "put", { key: "1", value: "2" });
     talk.lose(1, 0, "request_vote", { term: 3, last_log_index: 0, last_log_term: 0 });
     assert.deepEqual(talk.broken, [`log-survives-restart${hasHeard ? "?" : ""}`]);
-    assert.deepEqual([talk.reader.hasForgotten, talk.reader.savesNothing], [true, false]);
+    assert.deepEqual([talk.reader.hasForgotten, talk.reader.hasLostTerm], [true, false]);
   }
 });
 

@@ -42,6 +42,8 @@ class Nodes implements SeriesControl {
   readonly operations: SeriesControl["operations"];
   readonly asked: { node: string; operation: ClientOperation; isCutOff: boolean }[] = [];
   readonly actions: Action["kind"][] = [];
+  /** For each cut: whether the node believed that it leads. */
+  readonly cutLeaders: boolean[] = [];
   open = 0;
   repeats = 0;
   readonly #program: Program;
@@ -109,6 +111,7 @@ class Nodes implements SeriesControl {
     this.actions.push(action.kind);
     this.#isHeard = action.kind === "healLink";
     if (action.kind === "partition") this.#cutOff = action.groups[0]?.[0];
+    if (action.kind === "partition") this.cutLeaders.push(this.#leaders.has(this.#cutOff ?? ""));
     if (action.kind === "healAll") this.#cutOff = undefined;
     if (action.kind === "restart") this.#down.delete(action.node);
     if (action.kind === "crash") this.#leaders.delete(action.node);
@@ -271,6 +274,13 @@ test("the same seed gives the same steps, and other seeds give others", async (t
   const first = await stepsOf(1);
   assert.equal(await stepsOf(1), first);
   assert.notEqual(await stepsOf(2), first);
+});
+
+test("an old leader that has not stepped down is not cut off as a follower", async (t) => {
+  for (const seed of [1, 2, 3, 4]) {
+    const { nodes } = await series(t, { hasClient: false }, { seed, cancelAt: "cutFollower" });
+    assert.deepEqual(nodes.cutLeaders, [true, false]);
+  }
 });
 
 test("slow elections are waited for", async (t) => {

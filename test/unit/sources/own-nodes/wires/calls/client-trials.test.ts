@@ -3,12 +3,19 @@ import { once } from "node:events";
 import { createServer, request } from "node:http";
 import { text } from "node:stream/consumers";
 import { test, type TestContext } from "node:test";
+import { trialLimits } from "../../../../../../src/sources/own-nodes/wires/calls/client-trials.ts";
+import { longTest } from "../../../../../support/long-test.ts";
 import { wiredNodes } from "./wired-nodes.ts";
 
 const readme = "POST /shutdown\nPOST /put/{key}/{value}\nGET /get/{key}";
 
 /** The first node leads. It answers a write with `receipt`, before or after it has sent the entry. */
-async function learned(context: TestContext, receipt: object, sends: "first" | "later" | "never") {
+async function learned(
+  context: TestContext,
+  receipt: object,
+  sends: "first" | "later" | "never",
+  { heartbeatMillis = 20, hangsAtFirstKey = false } = {},
+) {
   const lab = await wiredNodes(context, { files: { "README.md": readme } });
   const data = new Map<string, string>();
   const verbs = new Set<string>();
@@ -21,6 +28,8 @@ async function learned(context: TestContext, receipt: object, sends: "first" | "
   const answer = async (url: string) => {
     const [, verb = "", key = "", value = ""] = url.split("/");
     verbs.add(verb);
+    const [firstKey] = data.keys();
+    if (verb === "get" && hangsAtFirstKey && key === firstKey) await once(context.signal, "abort");
     if (verb === "get") return { text: `In term 3, ${key} is ${data.get(key)}.` };
     if (sends === "never") return receipt;
     const commit = () => append(value).then(() => data.set(key, value));
@@ -30,7 +39,7 @@ async function learned(context: TestContext, receipt: object, sends: "first" | "
   };
   const pass = setInterval(
     () => void Promise.allSettled(unsent.splice(0).map((commit) => commit())),
-    20,
+    heartbeatMillis,
   );
   context.after(() => clearInterval(pass));
   await lab.run(
@@ -47,6 +56,7 @@ async function learned(context: TestContext, receipt: object, sends: "first" | "
       void text(incoming).then(() => response.end('{"note":"ask elsewhere"}'));
     }),
   );
+  await append("first heartbeat");
   const learning = lab.wire.client?.learning ?? assert.fail("no learning");
   await learning.run({ leader: () => 0, isRaftCall: () => false }, new AbortController().signal);
   return { ...lab, verbs, reading: learning.reading };
@@ -80,10 +90,32 @@ test("a reply that says queued confirms nothing, and is quoted", async (context)
   const lab = await learned(context, { state: "queued" }, "later");
   assert.equal((await lab.perform(0, write)).kind, "unknown");
   assert.equal(lab.reading?.example, 'POST /put/{key}/{value} answered {"state":"queued"}');
+  assert.doesNotMatch(lab.reading?.lines?.join() ?? "", /"ok"/);
 });
 
 test("if no call writes, there is no client, and one real reply is quoted", async (context) => {
   const lab = await learned(context, { why: "no token" }, "never");
   assert.deepEqual(lab.wire.client?.operations, []);
   assert.match(lab.reading?.example ?? "", /answered status 400, \{"why":"no token"\}/);
+});
+
+function shortenSteps(context: TestContext): void {
+  const { stepMillis } = trialLimits;
+  trialLimits.stepMillis = 1500;
+  context.after(() => void (trialLimits.stepMillis = stepMillis));
+}
+
+longTest(
+  "a write that travels only with a late heartbeat is found, with its read",
+  async (context) => {
+    shortenSteps(context);
+    const lab = await learned(context, { state: "queued" }, "later", { heartbeatMillis: 2500 });
+    assert.deepEqual(lab.wire.client?.operations, ["write", "read"]);
+  },
+);
+
+longTest("the trials run again if a read has timed out", async (context) => {
+  shortenSteps(context);
+  const lab = await learned(context, { note: "kept" }, "first", { hangsAtFirstKey: true });
+  assert.deepEqual(lab.wire.client?.operations, ["write", "read"]);
 });

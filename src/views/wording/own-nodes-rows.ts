@@ -1,0 +1,218 @@
+// A "yes" and a "no" each need something that was seen. A timeout decides no row, because a busy machine can
+// cause one in a correct program.
+import type { NodeId } from "../../raft/index.ts";
+import { book, type BookRuleId, type SummaryRow } from "../../rules/index.ts";
+import type { Say } from "./say.ts";
+import { clientRequestsOf, type SummedNodes } from "./summed-nodes.ts";
+
+type RowId = SummaryRow["id"];
+type RowResult = Pick<SummaryRow, "status" | "text">;
+type RowFinding = SummedNodes["findings"][number];
+
+const yes = (text: string): RowResult => ({ status: "yes", text });
+const no = (text: string): RowResult => ({ status: "no", text });
+const notTested = (text: string): RowResult => ({ status: "notTested", text });
+
+const electionRules: ReadonlySet<BookRuleId | null> = new Set([
+  "election-safety",
+  "one-vote-per-term",
+  "leader-elected-by-quorum",
+  "candidate-votes-for-itself",
+  "vote-for-up-to-date-log",
+  "old-terms-are-refused",
+  "majority-makes-leader",
+  "timeout-starts-election",
+  "elections-are-apart",
+]);
+
+const restartRules: ReadonlySet<BookRuleId | null> = new Set([
+  "terms-never-go-back",
+  "log-survives-restart",
+]);
+
+/** Says what works, in the order in which a student builds a Raft. */
+export function ownNodesRows(nodes: SummedNodes, say: Say): readonly SummaryRow[] {
+  const row = (id: RowId, title: string, seen: RowResult): SummaryRow => {
+    return { id, title, ...withFindings(id, seen, nodes, say) };
+  };
+  return [
+    row("starts", say("Starts"), starts(nodes, say)),
+    row("elects", say("Elects a leader"), elects(nodes, say)),
+    row("replicates", say("Replicates"), replicates(nodes, say)),
+    row("survivesFaults", say("Survives faults"), survivesFaults(nodes, say)),
+    row("survivesRestarts", say("Survives restarts"), survivesRestarts(nodes, say)),
+  ];
+}
+
+/** An error makes its row a "no". A hint proves nothing, so it only takes a "yes" away. */
+function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, say: Say): RowResult {
+  const own = nodes.findings.filter((finding) => rowOf(finding, nodes) === id);
+  const claimOf = ({ rule }: RowFinding) => (rule === null ? "" : book[rule].claim);
+  const error = own.find(isError);
+  if (error !== undefined) return no(say("This rule was broken: {0}", claimOf(error)));
+  if (seen.status === "no") return seen;
+  if (own[0] !== undefined)
+    return notTested(say("This rule may be broken, so check its hint: {0}", claimOf(own[0])));
+  // A mistake is often reported only once, so the silence after it means nothing.
+  const isEarlier = (finding: RowFinding) => rowOf(finding, nodes) !== "survivesRestarts";
+  const isLateRow = id === "survivesFaults" || id === "survivesRestarts";
+  if (isLateRow && seen.status === "yes" && nodes.findings.some(isEarlier))
+    return notTested(say("Look at the rule above first. One mistake can hide another."));
+  return seen;
+}
+
+function isError({ certainty }: RowFinding): boolean {
+  return certainty === "proved";
+}
+
+/** The first three rows are about the time before the first fault. */
+function rowOf({ rule, at: { seq } }: RowFinding, { findings, result }: SummedNodes): RowId {
+  const { elected, firstFaultSeq = Infinity, firstRestartSeq = Infinity } = result.progress;
+  if (restartRules.has(rule)) return "survivesRestarts";
+  // An earlier mistake can do its damage after a restart, which is then not to blame.
+  const isAfterCleanRun = findings.every(({ at }) => at.seq > firstRestartSeq);
+  if (isAfterCleanRun) return "survivesRestarts";
+  if (seq > firstFaultSeq) return "survivesFaults";
+  if (rule === "node-keeps-running" && seq < (elected?.seq ?? Infinity)) return "starts";
+  return electionRules.has(rule) ? "elects" : "replicates";
+}
+
+function starts(nodes: SummedNodes, say: Say): RowResult {
+  const { obstacle, silent, warnings } = nodes.result;
+  if (obstacle !== undefined)
+    return obstacle.isOfProgram ? no(obstacle.text) : notTested(obstacle.text);
+  if (silent.length === 0)
+    return yes(say("All {0} nodes ran and sent messages.", nodes.members.length));
+  const exit = warnings.find(({ kind, node, isPlanned }) => {
+    return kind === "exited" && !isPlanned && silent.some((id) => id === node);
+  });
+  if (exit !== undefined) return no(exit.text);
+  const silence = warnings.find(({ kind }) => kind === "silent");
+  if (silence !== undefined && nodes.result.messages === 0) return notTested(silence.text);
+  const names = silent.map((id) => nameOf(id, nodes)).join(", ");
+  return notTested(say("No message came from {0}. Check the nodes' output and addresses.", names));
+}
+
+function elects(nodes: SummedNodes, say: Say): RowResult {
+  const { result, series, hasLed } = nodes;
+  const { elected } = result.progress;
+  if (result.messages === 0) return notTested(say("This needs messages between the nodes."));
+  const remark = series?.ending === "noLeader" ? series.remarks[0] : undefined;
+  if (remark !== undefined) return notTested(remark);
+  if (!hasLed) return notTested(say("No leader was seen before the run ended."));
+  if (elected === undefined)
+    return notTested(say("A node led, but was not seen to ask for votes."));
+  return yes(say("{0} was elected in term {1}.", nameOf(elected.node, nodes), elected.term));
+}
+
+function replicates(nodes: SummedNodes, say: Say): RowResult {
+  const { progress, coverage, clients, hasUnsentWrites } = nodes.result;
+  if (lacksLeader(nodes)) return notTested(say("This needs a leader."));
+  if (hasUnsentWrites)
+    return no(
+      say(
+        "The leader confirmed writes, but sent only empty heartbeats. Send each entry to the followers.",
+      ),
+    );
+  if (lacksEntries(nodes)) return notTested(howToGetEntries(nodes, say));
+  if (!progress.hasCopied)
+    return notTested(say("The leader sent entries, but no follower was seen to accept one."));
+  if (coverage.exercised.commits > 0)
+    return yes(say("Followers accepted entries, and the leader committed them."));
+  if (clients.writes > 0) return yes(say("Followers accepted entries, and writes were confirmed."));
+  return notTested(say("Followers accepted entries, but no commit was seen."));
+}
+
+function survivesFaults(nodes: SummedNodes, say: Say): RowResult {
+  const { progress, clients } = nodes.result;
+  const missing = missingForFaults(nodes, say);
+  if (missing !== undefined) return notTested(missing);
+  if (!hasReached("leader-replaced", nodes))
+    return notTested(say("No new leader was seen to replace a cut-off one."));
+  if (replicates(nodes, say).status !== "yes")
+    return notTested(
+      say("A new leader replaced a cut-off one. The other faults need replication."),
+    );
+  if (!hasReached("lossy-network", nodes))
+    return notTested(say("The run did not reach all faults."));
+  if (!progress.worksAfterKill) return notTested(say("No commit was seen after the last fault."));
+  if (!areLogsChecked(nodes))
+    return notTested(
+      say("The nodes went on after the faults, but their logs could not be checked."),
+    );
+  const evidence = say("The nodes went on after cuts, lost messages and a killed leader.");
+  if (clients.verdict === "linearizable") return yes(evidence);
+  return yes(`${evidence} ${say("Their reads may still be wrong.")}`);
+}
+
+function survivesRestarts(nodes: SummedNodes, say: Say): RowResult {
+  const { progress, hasLostTerm } = nodes.result;
+  if (hasLostTerm)
+    return no(say("A node restarted without its term. Many courses do not ask you to save it."));
+  const missing = missingForFaults(nodes, say);
+  if (missing !== undefined) return notTested(missing);
+  if (progress.firstRestartSeq === undefined)
+    return notTested(say("The run ended before the restarts."));
+  if (!hasReached("restart-all", nodes))
+    return notTested(say("The run did not get through a restart of all nodes."));
+  if (replicates(nodes, say).status !== "yes")
+    return notTested(
+      say("The restarted nodes elected a leader. Testing their logs needs replication."),
+    );
+  if (!progress.hasKeptLog || !progress.worksAfterRestart || !areLogsChecked(nodes))
+    return notTested(
+      say("The restarted nodes elected a leader, but were not seen to continue their log."),
+    );
+  return yes(say("All nodes were killed and restarted, and continued their log."));
+}
+
+function missingForFaults(nodes: SummedNodes, say: Say): string | undefined {
+  if (lacksLeader(nodes)) return say("This needs a leader.");
+  // Only the editor runs nodes without a series, and only the terminal runs a series without faults.
+  if (nodes.series === undefined) return say("Choose Test with Faults while your nodes run.");
+  return nodes.series.aims === undefined ? say("Run again with --faults.") : undefined;
+}
+
+function lacksLeader({ hasLed, series }: SummedNodes): boolean {
+  return !hasLed || series?.ending === "noLeader";
+}
+
+/** Many leaders begin their term with an empty entry, which tests next to nothing. Those of raftos do not. */
+function lacksEntries({ wire, result }: SummedNodes): boolean {
+  const { entries, leaderships } = result.coverage.exercised;
+  return !result.progress.hasSentWrite && entries <= (wire === "raftos" ? 0 : leaderships);
+}
+
+function howToGetEntries(nodes: SummedNodes, say: Say): string {
+  const { wire, result, series } = nodes;
+  const wasAsked = clientRequestsOf(nodes) > 0;
+  if (wire === "raftos") return say("Let your leader set a replicated value.");
+  if (result.clients.writes > 0)
+    return say(
+      'No confirmed write was seen in an entry. If your leader sends entries, name their field under "messages" in raft-nodes.jsonc.',
+    );
+  if (series === undefined && !wasAsked) return say("Submit an entry.");
+  if (wasAsked)
+    return say(
+      "No write was confirmed, or seen in an entry. Check how your leader handles a write.",
+    );
+  return wire === "grpc" || wire === "http"
+    ? say('If your nodes take writes, describe one under "client" in raft-nodes.jsonc.')
+    : say("The run ended before the first write.");
+}
+
+/** Whether a lost entry would have shown, in the messages or in a read. */
+function areLogsChecked({ result: { coverage, clients } }: SummedNodes): boolean {
+  const isUnchecked = coverage.unjudged.some(
+    ({ rules, since }) => since !== "restart" && rules.includes("committed-stays"),
+  );
+  return !isUnchecked || clients.verdict === "linearizable";
+}
+
+function hasReached(aim: string, { series }: SummedNodes): boolean {
+  return series?.aims?.some(({ id, isReached }) => id === aim && isReached) ?? false;
+}
+
+function nameOf(node: NodeId, { members }: SummedNodes): string {
+  return members.find(({ id }) => id === node)?.name ?? node;
+}

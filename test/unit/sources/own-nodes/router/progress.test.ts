@@ -1,0 +1,91 @@
+import assert from "node:assert/strict";
+import { test, type TestContext } from "node:test";
+import { otherProtocolTopic } from "../../../../../src/sources/own-nodes/wire.ts";
+import { elect, memoryNodes, type MemoryNodes } from "./memory-nodes.ts";
+
+/** a leads, and confirms a write of 1001. `meanwhile` runs before its reply. */
+async function afterWrite(context: TestContext, meanwhile?: (nodes: MemoryNodes) => unknown) {
+  const nodes: MemoryNodes = await memoryNodes(context, {
+    perform() {
+      meanwhile?.(nodes);
+      return Promise.resolve({ kind: "ok" });
+    },
+  });
+  await elect(nodes);
+  await nodes.control.ask("a", { kind: "write", key: "x", value: "1001" }, context.signal);
+  return nodes;
+}
+
+/** b accepts the entry at this index from a, which has committed all earlier ones. */
+function copy(nodes: MemoryNodes, index: number): void {
+  const previous = { prev_log_index: index - 1, prev_log_term: Math.min(index - 1, 1) };
+  const entries = [{ term: 1, command: `x=${1000 + index}` }];
+  const { id } = nodes.send("a", "b", "append_entries", {
+    term: 1,
+    ...previous,
+    entries,
+    leader_commit: index - 1,
+  });
+  nodes.send("b", "a", "append_entries_ok", { term: 1, success: true }, { replyTo: id });
+}
+
+async function afterHeartbeats(nodes: MemoryNodes, count: number) {
+  for (let sent = 0; sent < count; sent++) nodes.heartbeat("a", "b");
+  await nodes.settled();
+  const { hasUnsentWrites } = await nodes.stop();
+  return [
+    hasUnsentWrites,
+    ...nodes.run.history.findings.map((each) => `${each.certainty} ${each.rule}`),
+  ];
+}
+
+const hint = "likely acknowledged-is-committed";
+
+test("a leader that confirms a write and never sends an entry gets a hint", async (context) => {
+  assert.deepEqual(await afterHeartbeats(await afterWrite(context), 20), [true, hint]);
+  assert.deepEqual(await afterHeartbeats(await afterWrite(context), 1), [false, hint]);
+  const beating = await afterWrite(context, (nodes) => nodes.heartbeat("a", "b"));
+  assert.deepEqual(await afterHeartbeats(beating, 20), [true, hint]);
+});
+
+test("an unread message may carry the write, but excuses only a reply that comes after it", async (context) => {
+  const inTime = await afterWrite(context, (nodes) => nodes.send("a", "b", "blob", { data: "…" }));
+  assert.deepEqual(await afterHeartbeats(inTime, 20), [false]);
+  const late = await afterWrite(context);
+  late.send("a", "b", "blob", { data: "…" });
+  assert.deepEqual(await afterHeartbeats(late, 20), [false, hint]);
+});
+
+test("only what follows a kill and a restart shows that the nodes survive them", async (context) => {
+  for (const goesOn of [true, false]) {
+    const nodes = await afterWrite(context, (each) => copy(each, 1));
+    copy(nodes, 2);
+    await nodes.perform({ kind: "crash", node: "c" });
+    await nodes.perform({ kind: "restart", node: "c" });
+    if (goesOn) copy(nodes, 3);
+    else nodes.heartbeat("a", "b");
+    await nodes.settled();
+    const { progress, silent } = await nodes.stop();
+    const { elected, ...seen } = progress;
+    assert.deepEqual([elected?.node, silent], ["a", ["c"]]);
+    assert.deepEqual(seen, {
+      hasCopied: true,
+      hasSentWrite: true,
+      firstFaultSeq: nodes.eventsOf("crashed")[0]?.seq,
+      firstRestartSeq: nodes.eventsOf("appeared").at(-1)?.seq,
+      worksAfterKill: goesOn,
+      worksAfterRestart: goesOn,
+      hasKeptLog: goesOn,
+    });
+  }
+});
+
+test("another protocol ends the wait only if a majority uses it, and no message has come", async (context) => {
+  const { control, switchboard, heartbeat } = await memoryNodes(context);
+  switchboard.warn(0, otherProtocolTopic, "a uses TLS.");
+  assert.equal(control.cannotStart, false);
+  switchboard.warn(1, otherProtocolTopic, "b uses TLS.");
+  assert.equal(control.cannotStart, true);
+  heartbeat("a", "b");
+  assert.equal(control.cannotStart, false);
+});

@@ -192,12 +192,10 @@ function howToGetEntries(nodes: SummedNodes, say: Say): string {
       'No confirmed write was seen in an entry. If your leader sends entries, name their field under "messages" in raft-nodes.jsonc.',
     );
   if (series === undefined && !wasAsked) return say("Submit an entry.");
-  if (wasAsked)
-    return say(
-      "No write was confirmed, or seen in an entry. Check how your leader handles a write.",
-    );
-  return wire === "grpc" || wire === "http"
-    ? say('If your nodes take writes, describe one under "client" in raft-nodes.jsonc.')
+  if (wire === "grpc" || wire === "http")
+    return say('If your nodes take writes, describe one under "client" in raft-nodes.jsonc.');
+  return wasAsked
+    ? say("No write was confirmed, or seen in an entry. Check how your leader handles a write.")
     : say("The run ended before the first write.");
 }
 

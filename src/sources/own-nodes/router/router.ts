@@ -431,7 +431,7 @@ export class Router implements Switchboard, OwnNodesControl {
     if (this.#network.count > 0 || this.cannotStart) return;
     const { wire, launcher, warnings } = this.#options;
     const seconds = Math.max(1, Math.round(this.#now() / 1000));
-    const text = `No node has sent a message to another in ${seconds} s. ${wire.silenceAdvice}`;
+    const text = `Raft Lab has seen no message between the nodes in ${seconds} s. ${wire.silenceAdvice}`;
     const printed = this.#ids.map((_, node) => this.#lives.processOf(node)?.lastLines ?? []);
     const lastLines = printed.find(({ length }) => length > 0)?.map(launcher.named) ?? [];
     warnings.tellOnce("", { kind: "silent", node: null, text }, lastLines);

@@ -89,7 +89,9 @@ async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
   const knocking = clients.knock(elected.signal);
   const hasBegun = await stage.until(() => control.guesses().length > 0, startPatience);
   if (!hasBegun && !stage.isOver)
-    stage.remarks.add(`No node sent a message to another within ${startPatience / 1000} s.`);
+    stage.remarks.add(
+      `Raft Lab saw no message between the nodes within ${startPatience / 1000} s.`,
+    );
   const leader = hasBegun && (await stage.awaitLeader(""));
   elected.abort();
   await knocking;

@@ -188,6 +188,7 @@ test("a leader's handling of writes is doubted only if one has lasted", () => {
   const textAt = (ending: string) =>
     replicationOf(result, { wire: "maelstrom", series: { ending, remarks: [] } });
   assert.match(textAt("done"), /how your leader handles a write\.$/);
+  assert.match(replicationOf(result, { wire: "http" }), /under "client"/);
   assert.equal(textAt("noLeader"), "This needs a leader.");
 });
 

@@ -275,7 +275,7 @@ test("silence is no all-clear: the user gets the wire's advice", async (context)
     warnings.map(({ kind, lastLines }) => [kind, lastLines]),
     [["silent", ["waiting for peers"]]],
   );
-  assert.match(warnings[0]?.text ?? "", /^No node has sent a message.*Say hello first\.$/);
+  assert.match(warnings[0]?.text ?? "", /^Raft Lab has seen no message.*Say hello first\.$/);
   assert.match(missing[0] ?? "", /^No rule can be judged/);
 });
 

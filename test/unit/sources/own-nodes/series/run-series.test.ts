@@ -323,7 +323,7 @@ test("a slow start is not taken for a failed election, and silent nodes are not 
   const slow = await series(t, { startsAt: 20_000, elections: [25_000, 300] });
   assert.deepEqual([slow.ending, slow.remarks], ["done", []]);
   const silent = await series(t, { startsAt: Infinity, elections: [Infinity] });
-  assert.deepEqual(silent.remarks, ["No node sent a message to another within 30 s."]);
+  assert.deepEqual(silent.remarks, ["Raft Lab saw no message between the nodes within 30 s."]);
 });
 
 test("the leader of two nodes is not cut off, because the other could not take over", async (t) => {

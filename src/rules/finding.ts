@@ -89,7 +89,19 @@ export interface SourcePlace {
   /** What the line or function was seen to do, if it is from no stack. The mistake may be elsewhere. */
   readonly did?:
     | { readonly kind: "wrote"; readonly name: string; readonly value: string }
-    | { readonly kind: "returned" | "applied" };
+    | { readonly kind: "leftUnset"; readonly name: string }
+    | {
+        readonly kind:
+          | "returned"
+          | "applied"
+          | "sent"
+          | "saved"
+          | "builtRequest"
+          | "readReply"
+          | "readState"
+          | "setLog"
+          | "reached";
+      };
   /** The lines that explain how it came to that. */
   readonly related?: readonly SupportingLine[];
 }
@@ -97,9 +109,10 @@ export interface SourcePlace {
 export interface SupportingLine extends Pick<SourcePlace, "file" | "line" | "function" | "code"> {
   /**
    * `condition`: the `if` or `case` around the place. `else`: the `if` in whose other branch it is. `write`: the
-   * assignment in a function that the place calls. `caller`: the call of the place's function.
+   * assignment in a function that the place calls. `caller`: the call of the place's function. `unreached`: a line
+   * after the place that has never run.
    */
-  readonly role: "condition" | "else" | "write" | "caller";
+  readonly role: "condition" | "else" | "write" | "caller" | "unreached";
 }
 
 /** A place in the source of an observed program. A rule knows no source, so it describes the place. */
@@ -117,11 +130,13 @@ export type Clue =
   | {
       readonly kind: "handler" | "caller" | "reply";
       readonly method: string;
+      /** The statement of the handler that has shortened the log, or that has set it last. */
+      readonly log?: "cut" | "set";
       readonly variables?: readonly IndexVariable[];
     }
-  /** The code that has this job in every Raft. */
+  /** The code that has this job in every Raft. `trim` replaces entries by a snapshot. */
   | {
-      readonly kind: "start" | "save" | "restart" | "apply" | "commit";
+      readonly kind: "start" | "save" | "restart" | "apply" | "commit" | "trim";
       readonly variables?: readonly IndexVariable[];
     };
 

@@ -7,7 +7,7 @@ import { countSchema } from "./schema-values.ts";
 const list = <Item extends v.GenericSchema>(item: Item) => v.pipe(v.array(item), v.readonly());
 
 const sourceLine = { file: v.string(), line: countSchema, function: v.string(), code: v.string() };
-const roleSchema = v.picklist(["condition", "else", "write", "caller"]);
+const roleSchema = v.picklist(["condition", "else", "write", "caller", "unreached"]);
 
 const sourcePlaceSchema = v.object({
   ...sourceLine,
@@ -15,8 +15,20 @@ const sourcePlaceSchema = v.object({
   did: v.exactOptional(
     v.variant("kind", [
       v.object({ kind: v.literal("wrote"), name: v.string(), value: v.string() }),
-      v.object({ kind: v.literal("returned") }),
-      v.object({ kind: v.literal("applied") }),
+      v.object({ kind: v.literal("leftUnset"), name: v.string() }),
+      v.object({
+        kind: v.picklist([
+          "returned",
+          "applied",
+          "sent",
+          "saved",
+          "builtRequest",
+          "readReply",
+          "readState",
+          "setLog",
+          "reached",
+        ]),
+      }),
     ]),
   ),
   related: v.exactOptional(list(v.object({ ...sourceLine, role: roleSchema }))),

@@ -60,7 +60,7 @@ test("a guessed function is counted apart from one that was seen to answer", () 
     "within 3 lines": 0,
     "in the function": 1,
   });
-  assert.equal(table["function seen to answer"]?.["in the function"], 0);
+  assert.equal(table["function seen to run"]?.["in the function"], 0);
 });
 
 test("a mistake is named if one of its places is in the function, and has misled if none is", () => {

@@ -20,9 +20,10 @@ import {
   seedIn,
   virtualSource,
 } from "../../src/sources/go-tests/index.ts";
+import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { checkOf } from "../unit/rules/lab-check/checks.ts";
 
-/** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`, if it has any. */
+/** For each wrong variant: its test, what the cause says, and one of its first two places as `function: code`. */
 const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place: RegExp]>> = {
   "wrong-counts-one-follower-for-all": [
     "TestManyCommands2C",
@@ -42,7 +43,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   "wrong-prev-term-and-a-template-request": [
     "TestBasicAgree2B",
     /PrevLogTerm -1, but that entry is of term 1$/,
-    /^$/,
+    /^send: args := AppendEntriesArgs/,
   ],
   "wrong-forgets-the-snapshot-at-start": [
     "TestAllRestart2D",
@@ -52,7 +53,7 @@ const wrong: Readonly<Record<string, readonly [test: string, text: RegExp, place
   "wrong-applies-the-snapshot-it-had-before": [
     "TestSnapshot2D",
     /receives the snapshot up to entry \d+ .* SnapshotIndex 0 and no data/,
-    /^$/,
+    /applyCh <- /,
   ],
   "wrong-leader-keeps-the-lock-and-the-test-ends-soon": [
     "TestInitialElection2A",
@@ -104,6 +105,40 @@ const replayed: Readonly<Record<string, Replay>> = {
     "TestManyCommands2C",
     /^node \d applies entry \d+ /,
     /^matched: rf\.applyCh <- .*$/,
+  ],
+  "wrong-winner-locks-twice-and-the-test-fails-at-once": [
+    "TestSameTerm2A",
+    /^node \d hangs: greet .* takes the lock again$/,
+    /^greet: if rf\.leads\(\) \{\nleads: rf\.mu\.Lock\(\)$/,
+  ],
+  "wrong-late-request-cuts-a-log-that-is-not-saved": [
+    "TestBurst2B",
+    /: it has cut its log, although no entry conflicts$/,
+    /^AppendEntries: rf\.log = rf\.log\[:prev.*$/,
+  ],
+};
+
+/** For each variant that needs a short test: its script, the cause, and its first place. */
+const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, place: string]>> = {
+  "wrong-tail-behind-a-snapshot-begins-too-early": [
+    "N3E4wS2aP4S9cS2cHS1a",
+    /^(?!.*on its way).* Perhaps its log keeps the wrong entries behind the snapshot/,
+    "InstallSnapshot: rf.log = append(rf.log[:1], tail...)",
+  ],
+  "wrong-entry-overtakes-a-snapshot": [
+    "N3E4wS2aP4S9cS2cHS1a",
+    /applies entry \d+ before the snapshot/,
+    "apply: applyCh <- message",
+  ],
+  "wrong-leader-that-refuses-entries-stays-leader": [
+    "N3wS1aP1wS1cp50R1wHp500",
+    /stay(?:s|ed) leader.* must become a follower$/,
+    "AppendEntries: rf.currentTerm, rf.votedFor = args.Term, -1",
+  ],
+  "wrong-deposed-leader-sends-again": [
+    "N3wS1aP1wS1cHp500",
+    /it does not check that it still leads/,
+    "send: args := AppendEntriesArgs{rf.currentTerm, rf.me, prev, rf.termAt(prev), entries, rf.commitIndex}",
   ],
 };
 
@@ -170,6 +205,29 @@ function bugsOf(
   });
 }
 
+function firstCauseOf(variant: string, script: string) {
+  return inVariant(variant, async (lab) => {
+    const builds = new Builds();
+    try {
+      for (let number = 1; number <= 40; number++) {
+        const { diagnoses } = await recordTests(
+          { ...lab, run: "", seed: shortSeed(number, script) },
+          builds,
+        );
+        if (diagnoses[0] !== undefined) return diagnoses[0].cause;
+      }
+      return assert.fail("the seeds do not show the case");
+    } finally {
+      await builds.close();
+    }
+  });
+}
+
+function firstSeedOf(variant: string, name: string) {
+  const seed = { number: 1, faults: "own", test: name } as const;
+  return inVariant(variant, (lab) => recordTests({ ...lab, run: "", seed }));
+}
+
 describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
   for (const [variant, [name, text, place]] of Object.entries(wrong)) {
     test(`the diagnosis of ${variant} names the mistake`, async () => {
@@ -214,6 +272,30 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       tests.every((name) => runs.some((run) => run.test === name && run.failure !== null)),
     );
     assert.deepEqual(bugs, ["fails no-deadlock in Start"]);
+  });
+
+  for (const [variant, [script, text, place]] of Object.entries(scripted)) {
+    test(`a short test of ${variant} shows the line that did it first`, async () => {
+      const cause = (await firstCauseOf(variant, script)) ?? assert.fail("no cause is known");
+      assert.match(cause.text, text);
+      assert.equal(`${cause.places[0]?.function}: ${cause.places[0]?.code}`, place);
+    });
+  }
+
+  test("a flood of heartbeats gets a hint with its rate and its line, although the test passes", async () => {
+    const variant = "wrong-heartbeats-come-a-hundred-times-too-often";
+    const { exitCode, findings } = await firstSeedOf(variant, "TestInitialElection2A");
+    const { text, certainty, places } = findings[0] ?? assert.fail("there is no finding");
+    assert.match(text, /sends about \d{4} heartbeats a second/);
+    assert.deepEqual([exitCode, certainty, places?.[0]?.did], [0, "likely", { kind: "sent" }]);
+  });
+
+  test("the empty states that the tester saves leave no rule unchecked", async () => {
+    const { exitCode, coverage } = await firstSeedOf(
+      "right-nothing-is-saved-yet",
+      "TestShutdown2A",
+    );
+    assert.deepEqual([exitCode, coverage.unjudged, coverage.exercised.saves], [0, [], 0]);
   });
 
   for (const [variant, name] of Object.entries(right)) {

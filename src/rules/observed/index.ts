@@ -63,3 +63,4 @@ export { harshFaults, isAboutSafety } from "./safety.ts";
 export { twoAnswers } from "./two-answers.ts";
 export { isSameCommand } from "./model/log-mistakes.ts";
 export { answersForHarm } from "./harm-causes.ts";
+export { isHeartbeatExcess } from "./progress/traffic.ts";

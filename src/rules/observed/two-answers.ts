@@ -28,6 +28,11 @@ const waitingEntries: readonly Finding["rule"][] = [
   "command-is-agreed-on",
 ];
 
+const losingEntries: readonly Finding["rule"][] = [
+  "late-request-keeps-log",
+  "log-is-what-was-accepted",
+];
+
 /** Chooses among the findings of a failed test. `restarts` has the time of each node's last restart. */
 export function twoAnswers(
   findings: readonly Finding[],
@@ -54,12 +59,16 @@ function isBehind(mistake: Finding, stall: Finding): boolean {
   // A leader does not send again what its matchIndex says that the follower holds.
   const keepsFollowerBehind =
     mistake.rule === "match-index-is-acknowledged" && stall.rule === "next-index-finds-match";
+  // A follower that has lost an entry is right to refuse what follows it.
+  const lacksRefusedEntry =
+    losingEntries.includes(mistake.rule) && stall.rule === "next-index-finds-match" && isRefused;
   const holdsCommitBack =
     mistake.rule === "commit-never-goes-back" && waitingEntries.includes(stall.rule);
   return (
     losesFields ||
     isOfStart ||
     keepsFollowerBehind ||
+    lacksRefusedEntry ||
     holdsCommitBack ||
     (isWrongRequest && isRefused)
   );

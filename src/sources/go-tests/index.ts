@@ -9,7 +9,8 @@
 // 3. The detectors in `rules/observed` judge the facts. They know no source code, so a finding has clues, such
 //    as "the handler of RequestVote". Those in `rules/observed/variables` also get the variables of
 //    Figure 2, if the run has recorded them. Their clue is the write itself.
-// 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it. Without one, `diagnosis/source-places.ts`
+// 4. `diagnosis/witnessed-places.ts` finds the line that was seen to do it (`witnesses.ts`), or else the lines that
+//    did the jobs which the clues name (`clue-witnesses.ts`). Without lines, `diagnosis/source-places.ts`
 //    may guess a function, or `diagnosis/answering-places.ts` names the one that has answered.
 //    `diagnosis/mistakes.ts` adds guesses from the source alone. They read statements in one form, whatever
 //    their layout (`lab/student-function.ts`).

@@ -1,4 +1,5 @@
 import { shortTest } from "../../rules/lab-check/index.ts";
+import { isHeartbeatExcess } from "../../rules/observed/index.ts";
 import type { RunInput, RunSource } from "../../run/index.ts";
 import { Builds } from "./running/builds.ts";
 import { goEnvironment } from "./running/go-environment.ts";
@@ -234,7 +235,8 @@ class VirtualRun {
     else if (seed.faults === "harsh") this.#say(harshNotice(hasGivenUp));
     if (now.hasFailed && recorded.exitCode === 0) this.#say(brokenRuleNotice);
     const counted = countedNotice(recorded.diagnoses[0]?.complaint ?? "");
-    if (counted !== undefined) this.#say(counted);
+    if (counted !== undefined && !isHeartbeatExcess(recorded.diagnoses[0]?.cause ?? null))
+      this.#say(counted);
     if (found !== undefined && !now.hasFailed) this.#say(lostFailureNotice);
     else if (found !== undefined || isAskedFor) this.#say(replayNotice(before, now));
     if (found === undefined && !now.hasFailed)

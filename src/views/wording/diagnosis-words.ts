@@ -144,14 +144,9 @@ export function repeatsText(repeats: number, say: Say): string {
 export function placeText(place: SourcePlace, say: Say): string {
   const { file, line, precision, did, function: name } = place;
   const at = `${file}:${line}`;
-  if (did?.kind === "returned") {
-    return precision === "function"
-      ? say("answered in {0}, which begins at {1}", name, at)
-      : say("returned at {0}, in {1}", at, name);
-  }
-  if (did?.kind === "applied") return say("sent to the service at {0}, in {1}", at, name);
-  if (did?.kind === "wrote")
-    return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
+  if (did?.kind === "returned" && precision === "function")
+    return say("answered in {0}, which begins at {1}", name, at);
+  if (did !== undefined) return actText(did, at, name, say);
   switch (precision) {
     case "exact":
       return name === "" ? say("at {0}", at) : say("at {0}, in {1}", at, name);
@@ -161,6 +156,35 @@ export function placeText(place: SourcePlace, say: Say): string {
       return say("look in {0}, which begins at {1}", name, at);
     default:
       return unreachable(precision);
+  }
+}
+
+function actText(did: NonNullable<SourcePlace["did"]>, at: string, name: string, say: Say): string {
+  switch (did.kind) {
+    case "wrote":
+      return say("set {0} to {1} at {2}, in {3}", did.name, did.value, at, name);
+    case "leftUnset":
+      return say("{0} was not set in {1}, which begins at {2}", did.name, name, at);
+    case "returned":
+      return say("returned at {0}, in {1}", at, name);
+    case "applied":
+      return say("sent to the service at {0}, in {1}", at, name);
+    case "sent":
+      return say("sent the request at {0}, in {1}", at, name);
+    case "saved":
+      return say("saved at {0}, in {1}", at, name);
+    case "builtRequest":
+      return say("built the request at {0}, in {1}", at, name);
+    case "readReply":
+      return say("read the reply at {0}, in {1}", at, name);
+    case "readState":
+      return say("read the saved state at {0}, in {1}", at, name);
+    case "setLog":
+      return say("set the log at {0}, in {1}", at, name);
+    case "reached":
+      return say("came as far as {0}, in {1}", at, name);
+    default:
+      return unreachable(did);
   }
 }
 
@@ -179,6 +203,8 @@ export function relatedText(
       return say("through {0}, in {1}", at, name);
     case "caller":
       return say("called from {0}, in {1}", at, name);
+    case "unreached":
+      return say("but never reached {0}", at);
     default:
       return unreachable(role);
   }

@@ -53,7 +53,7 @@ function pointersOf({ check, isHint, places }: Cause): readonly Pointer[] {
 
 function kindOf({ precision, did }: SourcePlace): string {
   if (did !== undefined)
-    return precision === "function" ? "function seen to answer" : "line seen to run";
+    return precision === "function" ? "function seen to run" : "line seen to run";
   return { exact: "line of a stack", probable: "guessed line", function: "guessed function" }[
     precision
   ];

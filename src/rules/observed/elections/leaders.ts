@@ -8,8 +8,9 @@ import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { ofMessages } from "../model/needs.ts";
-import { writeClue } from "../model/node-variables.ts";
+import { writeClue, type KeptLead } from "../model/node-variables.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
+import { isFailedTest } from "../model/test-end.ts";
 
 /** A node that sends AppendEntries in a term counts as its leader. */
 export const observedElectionSafety: ObservedDetector = {
@@ -39,6 +40,8 @@ interface Election {
   /** Votes that it had asked for in earlier terms. */
   lateVotes: number;
 }
+
+const mustStepDown = "A leader whose term changes must become a follower";
 
 export const observedLeaderElectedByQuorum = electedByQuorum(
   "it does not check that it still leads, under the same lock with which it reads its term",
@@ -76,7 +79,19 @@ function electedByQuorum(unchecked: string): ObservedDetector {
         if (elections.isWon(election)) return undefined;
         const before = elections.of(node, request.term - 1);
         if (election === undefined) {
-          return { about, call, node, ...withoutElection(call, received, before, unchecked) };
+          const reason = withoutElection(call, received, before, unchecked);
+          const kept = cluster.variables.keptLeads.get(node);
+          if (kept?.term !== request.term) return { about, call, node, ...reason };
+          const cause = reason.cause ?? "it has taken over this term, and has stayed leader";
+          return {
+            about,
+            call,
+            node,
+            text: reason.text,
+            cause,
+            advice: mustStepDown,
+            clues: [kept.clue],
+          };
         }
         const hasLedBefore = leaderships.has(`${node} ${request.term - 1}`);
         const lateVotes = Math.max(election.lateVotes, hasLedBefore ? 0 : waitingVotesOf(before));
@@ -114,6 +129,8 @@ export const roleFollowsVotes: ObservedDetector = {
     const elections = new Elections(cluster);
     return (fact, found, at) => {
       elections.take(fact);
+      if (isFailedTest(fact))
+        for (const each of cluster.variables.keptLeads) found(stayedLeader(...each));
       const step = cluster.variables.stepIn(fact);
       if (step?.now.role?.value !== "leader" || step.before.role?.value !== "candidate") return;
       const [{ node }, term] = [step, cluster.variables.termIn(step.now)];
@@ -127,6 +144,13 @@ export const roleFollowsVotes: ObservedDetector = {
     };
   },
 };
+
+/** It is a hint, because the test may have ended just before the role would have changed. */
+function stayedLeader(node: NodeNumber, { term, at, clue }: KeptLead): ObservedFinding {
+  const text = `node ${node} takes over term ${term} and stays leader, although it was not elected in this term`;
+  const blame = { about: `${node} ${term}`, call: null, node, at, clues: [clue] };
+  return { ...blame, text, advice: mustStepDown, certainty: "likely" };
+}
 
 /** The elections of all candidates. */
 class Elections {

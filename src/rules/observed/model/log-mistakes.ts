@@ -338,7 +338,8 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
     const { call } = short;
     const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
     const cause = "it has cut its log, although no entry conflicts";
-    return wrongStore(call, { text, cause });
+    const clues = [{ kind: "handler", method: call.method, log: "cut" }] as const;
+    return { ...wrongStore(call, { text, cause }), clues };
   }
   if (extended === undefined) return undefined;
   const { call, first, index: last } = extended;

@@ -1,7 +1,8 @@
-import type { LogIndex } from "../../../raft/index.ts";
+import type { LogIndex, Term } from "../../../raft/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Clue } from "../../finding.ts";
 import type { ClusterFact, NodeNumber, ReadVariables } from "./facts.ts";
+import { remembered } from "./remembered.ts";
 
 export type JudgedVariable = "role" | "currentTerm" | "votedFor" | "commitIndex" | "matchIndex";
 
@@ -26,6 +27,13 @@ interface AppliedJump extends Omit<CommitStep, "name"> {
   readonly clue: Clue;
 }
 
+/** A leader's term has risen, and its role has not changed. */
+export interface KeptLead {
+  readonly term: Term;
+  readonly at: TraceEvent;
+  readonly clue: Clue;
+}
+
 /** A node applies its next entry within so many jumps. */
 const keptJumps = 8;
 
@@ -38,6 +46,8 @@ export class NodeVariables {
   committed: LogIndex = 0;
   readonly #nodes = new Map<NodeNumber, ReadVariables>();
   readonly #jumps = new Map<NodeNumber, readonly AppliedJump[]>();
+  readonly #keptLeads = new Map<NodeNumber, KeptLead>();
+  readonly #leads = remembered<string, true>();
   /** The variable whose value a node has sent as its term. */
   #termName: string | undefined;
   /** The value of commitIndex while nothing was committed. */
@@ -69,6 +79,22 @@ export class NodeVariables {
     return { name, from, to, text: `${name} to ${indexText(value, to)}` };
   }
 
+  /** Undefined unless we are sure how the program counts. */
+  lastAppliedOf(node: NodeNumber): LogIndex | undefined {
+    const { lastApplied, indexShift } = this.#nodes.get(node) ?? {};
+    return lastApplied && indexShift !== undefined ? lastApplied.value + indexShift : undefined;
+  }
+
+  /** Whether the node's role was seen to be leader in this term. */
+  hasLed(node: NodeNumber, term: Term): boolean {
+    return this.#leads.get(`${node} ${term}`) === true;
+  }
+
+  /** The nodes that have taken over a newer term as leaders, and still have that role. */
+  get keptLeads(): ReadonlyMap<NodeNumber, KeptLead> {
+    return this.#keptLeads;
+  }
+
   /** The newest ones since the node has started, oldest first. */
   jumpsOf(node: NodeNumber): readonly AppliedJump[] {
     return this.#jumps.get(node) ?? [];
@@ -77,7 +103,7 @@ export class NodeVariables {
   /** Called after every rule has seen the fact. */
   settle(fact: ClusterFact): void {
     if (fact.kind === "appeared")
-      for (const each of [this.#nodes, this.#jumps]) each.delete(fact.node);
+      for (const each of [this.#nodes, this.#jumps, this.#keptLeads]) each.delete(fact.node);
     if (fact.kind !== "called" || this.#nodes.size === 0) return;
     const { from, request } = fact.call;
     const term = this.#nodes.get(from)?.currentTerm;
@@ -89,6 +115,7 @@ export class NodeVariables {
   /** The same for a reading. `at` is the event that shows it. */
   read(node: NodeNumber, variables: ReadVariables, at: TraceEvent): void {
     this.#noteJump(node, variables, at);
+    this.#noteLead(node, variables, at);
     this.#nodes.set(node, variables);
     this.#firstCommit ??= variables.commitIndex?.value;
     this.#indexShift = variables.indexShift;
@@ -99,6 +126,16 @@ export class NodeVariables {
     if (variables.role !== undefined) this.#sure.add("role");
     if (variables.votedFor !== undefined) this.#sure.add("votedFor");
     if (variables.matchIndex !== undefined) this.#sure.add("matchIndex");
+  }
+
+  #noteLead(node: NodeNumber, now: ReadVariables, at: TraceEvent): void {
+    const before = this.#nodes.get(node) ?? {};
+    const term = this.termIn(now) ?? 0;
+    if (now.role?.value === "leader") this.#leads.set(`${node} ${term}`, true);
+    const staysLeader = before.role?.value === "leader" && now.role?.value === "leader";
+    if (!staysLeader) return void this.#keptLeads.delete(node);
+    if (now.currentTerm === undefined || term <= (this.termIn(before) ?? term)) return;
+    this.#keptLeads.set(node, { term, at, clue: writeClue(now.currentTerm.name, at) });
   }
 
   #noteJump(node: NodeNumber, { lastApplied, indexShift }: ReadVariables, at: TraceEvent): void {

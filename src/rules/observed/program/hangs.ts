@@ -23,9 +23,11 @@ export const noDeadlock: ObservedDetector = {
       for (const { node, blockage, isCertain } of faultsIn(fact, "hang")) {
         if (!isCertain && !isFailedTest(fact)) continue;
         const { text, details, lines } = explained(blockage, past.lastAnswerOf(node));
+        const suspicion =
+          blockage.kind === "twice" ? "seems to hang" : "does not answer for seconds";
         found({
           about: "hang",
-          text: `${faultyNodeText(node)} ${isCertain ? "hangs" : "does not answer for seconds"}: ${text}`,
+          text: `${faultyNodeText(node)} ${isCertain ? "hangs" : suspicion}: ${text}`,
           details,
           certainty: isCertain ? "proved" : "likely",
           because: past.eventsOf(node),

@@ -48,7 +48,7 @@ export const majorityMakesLeader = stallDetector(
       !complaints.some(({ kind }) => kind === "noLeader") &&
       cluster.services.lastStarts.some((start) => start.node === node && start.time >= calm.from);
     const blame = { call, node, at: call.replyEvent };
-    if (isLeader) {
+    if (isLeader || cluster.variables.hasLed(node, term)) {
       const text = `${has}, but sends no AppendEntries for ${durationText(idle)}`;
       const advice = "A new leader must send heartbeats at once";
       return { ...blame, text, advice, clues: [callerClue(call)] };

@@ -119,7 +119,7 @@ export const majorityCommits = stallDetector(
     if (cluster.services.of(node).lastApplied >= index) {
       const text = `node ${node} has committed and applied entry ${index}, but ${stays}`;
       const advice = `Each ${method} must carry the leader's commitIndex`;
-      return { ...blame, text, advice };
+      return { ...blame, text, advice, clues: [callerClue(call)] };
     }
     const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
     return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };

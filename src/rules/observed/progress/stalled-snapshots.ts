@@ -54,7 +54,7 @@ function repeated(
   if (sign !== undefined) {
     const text = `${again}, but still ${sign}`;
     const advice = `${method} must make the log continue after entry ${index}, with the index and the term of the snapshot`;
-    return { ...blame, text, advice, node: follower };
+    return { ...blame, text, advice, node: follower, clues: [{ kind: "handler", method }] };
   }
   const text = `${again}, but never the entries after it`;
   const advice = `After the reply, node ${from} must go on with entry ${index + 1}`;

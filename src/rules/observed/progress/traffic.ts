@@ -1,8 +1,10 @@
 import { counted } from "../../../cluster/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
 import type { Millis } from "../../../raft/index.ts";
+import type { Cause } from "../../diagnosis.ts";
 import { isHeartbeat, placedAppendIn } from "../model/calls.ts";
 import type { ObservedDetector } from "../model/detector.ts";
-import type { Call, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import { Highest } from "../model/highest.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
 import { endOf } from "../model/rebuilt-log.ts";
@@ -18,7 +20,12 @@ interface Traffic {
   heartbeats: number;
 }
 
-/** If the tester complains about too many RPCs or bytes, says which node sent the most, and which calls. */
+const waitLonger = "The lab allows ten, so the leader must wait longer between them";
+
+/**
+ * If the tester complains about too many RPCs or bytes, says which node sent the most, and which calls. A flood of
+ * heartbeats is also named in a test that passes.
+ */
 export const messagesAreFew: ObservedDetector = {
   id: "messages-are-few",
   needs: withoutMessages({
@@ -31,7 +38,22 @@ export const messagesAreFew: ObservedDetector = {
     /** For each leader, follower and term: the last index for which the leader has got a success. */
     const matched = new Highest<string>();
     const entries = { sent: 0, needless: 0 };
+    const idle = new IdleHeartbeats();
     return (fact, found) => {
+      idle.take(fact);
+      if (fact.kind === "testEnded" && !fact.hasFailed && idle.flood !== undefined) {
+        const { call, rate } = idle.flood;
+        const text = `node ${call.from} sends about ${rate} heartbeats a second to node ${call.to}, while it has nothing to replicate`;
+        found({
+          about: "",
+          call,
+          at: call.requestEvent,
+          certainty: "likely",
+          node: call.from,
+          text,
+          advice: waitLonger,
+        });
+      }
       if (fact.kind === "called") note(sent, fact.call, fact.time);
       const append = placedAppendIn(fact, "called") ?? placedAppendIn(fact, "returned");
       if (append !== undefined) {
@@ -61,7 +83,7 @@ export const messagesAreFew: ObservedDetector = {
         ...blame,
         text,
         details: [`each follower gets about ${rate} heartbeats a second`],
-        advice: "The lab allows ten, so the leader must wait longer between them",
+        advice: waitLonger,
       });
     };
   },
@@ -90,4 +112,38 @@ const highestRate = 40;
 function excessiveRateOf({ receivers, from, until, heartbeats }: Traffic): number | undefined {
   const rate = Math.round((1000 * heartbeats) / receivers.size / Math.max(until - from, 1));
   return heartbeats < leastHeartbeats || rate <= highestRate ? undefined : rate;
+}
+
+/** No test that counts messages passes at this many heartbeats a second. */
+const floodRate = 400;
+
+/** A shorter flood may come from goroutines that were held up, and now all send at once. */
+const minFloodMillis: Millis = 100;
+
+/** Measures the heartbeats while no client, entry or refusal gives the leader a reason to send. */
+class IdleHeartbeats {
+  flood: { readonly call: Call; readonly rate: number } | undefined;
+  readonly #links = new Map<string, { readonly since: Millis; count: number }>();
+
+  take(fact: ClusterFact): void {
+    const isRefusal = fact.kind === "answered" && fact.call.reply?.isGranted === false;
+    const isWork = fact.kind === "called" && !isHeartbeat(fact.call);
+    const isAsked = fact.kind === "started" || fact.kind === "clientCalled";
+    if (isRefusal || isWork || isAsked) return this.#links.clear();
+    if (fact.kind !== "returned" || fact.call.returned?.isOk !== true) return;
+    const { call, time } = fact;
+    const link = getOrInsert(this.#links, `${call.from} ${call.to}`, () => ({
+      since: time,
+      count: 0,
+    }));
+    const [count, millis] = [link.count++, time - link.since];
+    if (count < leastHeartbeats || millis < minFloodMillis) return;
+    const rate = Math.round((1000 * count) / millis);
+    if (rate >= floodRate) this.flood ??= { call, rate };
+  }
+}
+
+/** Whether a cause has measured too many heartbeats, which the delays of a seed cannot bring about. */
+export function isHeartbeatExcess(cause: Cause | null): boolean {
+  return cause?.check === "messages-are-few" && cause.parts?.advice !== undefined;
 }

@@ -15,10 +15,14 @@ import { remembered } from "../model/remembered.ts";
 interface SinceStart {
   /** What it applied last. */
   last: "nothing" | "entry" | "snapshot";
+  /** The last entry that it has applied as a command; 0 if it has applied none. */
+  lastEntry: LogIndex;
   /** The index of its newest snapshot before it crashed; 0 if it has never crashed. */
   readonly oldSnapshot: LogIndex;
   /** The last snapshot that InstallSnapshot has brought. */
   received?: { readonly index: LogIndex; readonly method: string };
+  /** It has applied an entry from inside its snapshot, which ends at `end`, and has not got past that since. */
+  fallback?: { readonly end: LogIndex; readonly finding: ObservedFinding } | undefined;
 }
 
 type Applied = Extract<ClusterFact, { readonly kind: "applied" }>;
@@ -71,9 +75,16 @@ export const observedAppliedInOrder: ObservedDetector = {
           skipped ??= { ...finding, certainty: "likely" };
         }
         const isInSnapshot = sinceStart.last !== "entry" && index <= lastApplied;
-        breaks.set(about, { finding, isInSnapshot });
+        // A tester that lets old entries pass complains only about the gap that follows them.
+        const first = sinceStart.fallback?.finding;
+        const details = [`it later applies entry ${index}`];
+        breaks.set(about, { finding: first ? { ...first, details } : finding, isInSnapshot });
+        if (isInSnapshot && sinceStart.last === "snapshot")
+          sinceStart.fallback = { end: lastApplied, finding };
       }
+      if (index > (sinceStart.fallback?.end ?? index)) sinceStart.fallback = undefined;
       sinceStart.last = "entry";
+      sinceStart.lastEntry = index;
       commands.take(fact);
     }
 
@@ -87,7 +98,7 @@ export const observedAppliedInOrder: ObservedDetector = {
     return (fact, found, at) => {
       if (fact.kind === "appeared") {
         const oldSnapshot = cluster.services.of(fact.node).snapshotIndex;
-        nodes.set(fact.node, { last: "nothing", oldSnapshot });
+        nodes.set(fact.node, { last: "nothing", lastEntry: 0, oldSnapshot });
       }
       const call = callIn(fact, "arrived", "InstallSnapshot");
       const receiver = call && nodes.get(call.to);
@@ -96,7 +107,7 @@ export const observedAppliedInOrder: ObservedDetector = {
       }
       if (fact.kind === "applied") noteApplied(fact, found, at);
       const restored = fact.kind === "restored" ? nodes.get(fact.node) : undefined;
-      if (restored !== undefined) restored.last = "snapshot";
+      if (restored !== undefined) [restored.last, restored.fallback] = ["snapshot", undefined];
       if (fact.kind !== "testEnded") return;
       if (fact.hasFailed && skipped !== undefined) found(skipped);
       for (const cause of fact.complaints.flatMap((each) => causeOf(each) ?? [])) found(cause);
@@ -202,22 +213,11 @@ function breakOf(
     return {
       text,
       advice,
-      clues: [{ kind: "handler", method: received.method }, applies],
+      clues: [applies, { kind: "handler", method: received.method }],
     };
   }
   if (last === "nothing") return firstBreakOf(node, index, lastApplied, sinceStart);
-  if (last === "snapshot") {
-    const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${lastApplied}`;
-    const method = received?.method ?? "InstallSnapshot";
-    const handles = { kind: "handler", method, variables: ["lastApplied"] } as const;
-    const stays = maybe("the snapshot does not set lastApplied to its index", handles);
-    // Only an entry that the snapshot holds can be from before it.
-    if (index > lastApplied) return { text, possibleCauses: [stays, skips] };
-    return {
-      text,
-      possibleCauses: [maybe("the entry was already on its way to applyCh", applies), stays],
-    };
-  }
+  if (last === "snapshot") return breakAfterSnapshot(node, index, sinceStart, cluster);
   const after = `node ${node} applies entry ${index} right after entry ${lastApplied}`;
   if (index <= lastApplied) {
     return {
@@ -232,6 +232,35 @@ function breakOf(
   return { text: `${after}, without entry ${lastApplied + 1}`, possibleCauses: [overtakes, skips] };
 }
 
+function breakAfterSnapshot(
+  node: NodeNumber,
+  index: LogIndex,
+  { lastEntry, received }: SinceStart,
+  { services, variables }: ObservedCluster,
+): Allegation {
+  const { lastApplied: end } = services.of(node);
+  const text = `node ${node} applies entry ${index} right after the snapshot up to entry ${end}`;
+  const handler = { kind: "handler", method: received?.method ?? "InstallSnapshot" } as const;
+  const stays = maybe("the snapshot does not set lastApplied to its index", {
+    ...handler,
+    variables: ["lastApplied"],
+  });
+  const wrongTail = maybe("its log keeps the wrong entries behind the snapshot", {
+    ...handler,
+    log: "set",
+  });
+  const lastApplied = variables.lastAppliedOf(node) ?? 0;
+  // The node has counted on from the snapshot, and has found an entry with another index there.
+  const hasCountedOn = lastApplied > end && lastApplied !== index;
+  const inHandler = hasCountedOn ? wrongTail : stays;
+  // Only an entry that the snapshot holds can be from before it.
+  if (index > end) return { text, possibleCauses: [inHandler, skips] };
+  const wasWaiting = maybe("the entry was already on its way to applyCh", applies);
+  if (!hasCountedOn) return { text, possibleCauses: [wasWaiting, stays] };
+  const isRepeated = index <= lastEntry;
+  return { text, possibleCauses: isRepeated ? [wrongTail] : [wrongTail, wasWaiting] };
+}
+
 /** `saved` is the last index of the snapshot with which the node has started. */
 function firstBreakOf(
   node: NodeNumber,
@@ -244,7 +273,7 @@ function firstBreakOf(
     const disk = saved === 0 ? "no snapshot" : `only the snapshot up to entry ${saved}`;
     const text = `after its restart, node ${node} applies entry ${index} first, but its disk has ${disk}`;
     const advice = `The snapshot up to entry ${sinceStart.oldSnapshot} must be saved together with the trimmed log`;
-    return { text, advice };
+    return { text, advice, clues: [{ kind: "trim" }] };
   }
   if (saved > 0) {
     const text = `node ${node} restarts from a snapshot up to entry ${saved}, but applies entry ${index} first`;

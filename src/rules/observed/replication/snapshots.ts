@@ -1,7 +1,7 @@
 import type { LogIndex, Millis } from "../../../raft/index.ts";
 import { Recent } from "../../checks/index.ts";
 import { callIn, type CallOf } from "../model/calls.ts";
-import { maybe } from "../model/clues.ts";
+import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { ObservedDetector, ObservedFinding } from "../model/detector.ts";
 import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
@@ -82,7 +82,7 @@ function mismatch(
   const call = rightSize === undefined ? undefined : lastInstall(node, index, cluster);
   if (call === undefined) {
     const text = `node ${node} applies a snapshot with SnapshotIndex ${index}, but with ${data}`;
-    return { about: "", text, call: null, node };
+    return { about: "", text, call: null, node, clues: [{ kind: "apply" }] };
   }
   const { from, method, request, requestEvent } = call;
   const blame = { about: "", call, because: [requestEvent] };
@@ -90,13 +90,13 @@ function mismatch(
   if (wasSentWrong) {
     const text = `node ${from} sends ${method} with ${sentFieldText(call, "lastIncludedIndex")}, but with ${data}, and node ${node} applies it`;
     const advice = "The index and the data must be of the same snapshot, also after a restart";
-    return { ...blame, text, advice, node: from };
+    return { ...blame, text, advice, node: from, clues: [callerClue(call), { kind: "trim" }] };
   }
   const isOwn = own !== undefined && own <= cluster.services.of(node).snapshotIndex;
   const applied = isOwn ? `its own snapshot, which ends with entry ${own}` : data;
   const text = `node ${node} receives the snapshot up to entry ${index} from node ${from}, but under this index it applies ${applied}`;
   const advice = "It must apply the data of the request";
-  return { ...blame, text, advice, node };
+  return { ...blame, text, advice, node, clues: [{ kind: "apply" }, handlerClue(call)] };
 }
 
 /** The call that has brought this snapshot to the node. Its index may count in another way than the tester. */

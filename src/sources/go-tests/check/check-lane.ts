@@ -33,7 +33,7 @@ export type LaneNews =
 export type LaneOutcome = { readonly test: string; readonly millis: Millis } & OrderEnd;
 
 type OrderEnd =
-  | { readonly kind: "ended"; readonly run: EndedRun }
+  | { readonly kind: "ended"; readonly run: EndedRun; readonly hint?: string | undefined }
   /** This loop has stopped virtual time. */
   | { readonly kind: "stuck"; readonly loop: string; readonly seed: string }
   /** The check has ended before this seed. */
@@ -110,7 +110,7 @@ async function obeyerOf(bench: CheckBench, link: LaneLink) {
     const unjudged = unjudgedRulesIn(tried.coverage);
     const ended = (failure: EndedRun["failure"]) =>
       ({ kind: "ended", run: { test, way, isJudged, unjudged, failure } }) as const;
-    if (!hasFailed) return ended(null);
+    if (!hasFailed) return { ...ended(null), hint: tried.trafficHint };
     const seen = { seed: seedText(seed), isRefused, symptom, isDoubtful: false, seconds: 0 };
     if (!isRefused && known.includes(symptom)) return ended({ ...seen, diagnosis: null });
     sayFailed(seed, way);

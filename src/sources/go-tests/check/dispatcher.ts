@@ -109,7 +109,9 @@ export class Dispatcher {
       this.#shared.change((check) => ({ ...check, unread: unreadBesides(failed, check) }));
     }
     if (outcome.kind === "ended")
-      return this.#shared.change((check) => withRun(check, outcome.run));
+      return this.#shared.change((check) =>
+        withRun(withHintNote(check, outcome.hint), outcome.run),
+      );
     this.#plan.leaveVirtualTime(outcome.test);
     this.#shared.change((check) => withStuckNote(check, outcome.loop, outcome.seed));
   }
@@ -144,4 +146,12 @@ function withStuckNote(check: LabCheck, loop: string, seed: string): LabCheck {
   return withNotes(check, [
     `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that meets this loop runs once in real time. Even if that passes, the loop may be endless in rare runs.`,
   ]);
+}
+
+const hintLabel = "A hint: ";
+
+/** Each run measures another rate, and one is enough. */
+function withHintNote(check: LabCheck, hint: string | undefined): LabCheck {
+  if (hint === undefined || check.notes.some((note) => note.startsWith(hintLabel))) return check;
+  return withNotes(check, [`${hintLabel}${hint}.`]);
 }

@@ -1,6 +1,6 @@
 import type { Diagnosis } from "../../../rules/index.ts";
 import type { EndedRun, RunWay, UnjudgedRules } from "../../../rules/lab-check/index.ts";
-import { harshFaults, type Coverage } from "../../../rules/observed/index.ts";
+import { harshFaults, isHeartbeatExcess, type Coverage } from "../../../rules/observed/index.ts";
 import type { RecordedTest, RecordedTests } from "../request/recording.ts";
 import { countedNotice } from "../search/virtual-notices.ts";
 
@@ -51,6 +51,7 @@ export function unjudgedRulesIn({ unjudged, guesses }: Coverage): readonly Unjud
  */
 function mayBeInnocent({ complaint, cause, earlier }: Diagnosis, coverage: Coverage): boolean {
   if (cause?.isHint === false || earlier?.isHint === false) return false;
+  if (isHeartbeatExcess(cause)) return false;
   const isOrderRight = coverage.judged.includes("applied-in-order") && cause === null;
   const isLateApplier =
     complaint.includes("apply out of order") && isOrderRight && coverage.exercised.restarts > 0;

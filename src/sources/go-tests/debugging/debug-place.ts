@@ -136,7 +136,7 @@ function stepOfDiagnosis(past: Past, { cause, seq }: Diagnosis): DebugPlace {
  * often the work of a later step: a node counts a wrong vote, and another goroutine sends its first heartbeat.
  */
 function writeOf(past: Past, { node, places }: Cause, moment: number) {
-  const place = places.find(({ did }) => did !== undefined);
+  const place = places.find(({ did, precision }) => did !== undefined || precision === "exact");
   if (node === null || place?.did?.kind !== "wrote") return undefined;
   const { name, value } = place.did;
   const quoted = place.related?.find(({ role }) => role === "write") ?? place;

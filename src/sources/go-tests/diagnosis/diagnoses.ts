@@ -5,6 +5,7 @@ import {
   type Diagnosis,
   type Finding,
   type Harm,
+  type SourcePlace,
 } from "../../../rules/index.ts";
 import {
   answersForHarm,
@@ -23,7 +24,7 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { answeringPlaces } from "./answering-places.ts";
 import { LastEvents, nodeNumberOf } from "./last-events.ts";
 import { LinesThatRan } from "./lines-that-ran.ts";
-import { witnessedPlaces } from "./witnessed-places.ts";
+import { cluePlaces, witnessedPlaces } from "./witnessed-places.ts";
 import { sceneOf } from "./witnesses.ts";
 import { QuotedVariables } from "./quoted-variables.ts";
 import type { Symptom } from "./mistake.ts";
@@ -99,9 +100,7 @@ export class Diagnoses {
     });
     const test = this.#tests.findLast(({ began }) => began.seq <= found.at.seq);
     const seen = witnessedPlaces(found, this.#lines, this.#code);
-    const named = seen.length > 0 ? seen : sourcePlacesOf(found, this.#code, this.#withService);
-    const places = named.length > 0 ? named : answeringPlaces(found, this.#code);
-    const placed = { ...found, places };
+    const placed = { ...found, places: seen.length > 0 ? seen : this.#placesByClues(found) };
     // A guess from the source must not stand beside a cause or a write that the run itself has shown.
     const isShown =
       found.parts?.cause !== reported.parts?.cause ||
@@ -170,6 +169,15 @@ export class Diagnoses {
     });
   }
 
+  /** The lines of a stack come first, then other lines that ran, and then whole functions. */
+  #placesByClues(finding: Finding): readonly SourcePlace[] {
+    const named = sourcePlacesOf(finding, this.#code, this.#withService);
+    const known = named.length > 0 ? named : answeringPlaces(finding, this.#code);
+    const isOfStack = known.some(({ precision }) => precision === "exact");
+    const seen = cluePlaces(finding, this.#lines, this.#code);
+    return distinctPlaces(isOfStack ? [...known, ...seen] : [...seen, ...known]);
+  }
+
   /** No finding explains the failure. A mistake in the source may, if it fits the tester's complaint. */
   #guessed(unknown: Diagnosis, test: FollowedTest): Diagnosis {
     // The test of a service may as well fail because of the service.
@@ -221,7 +229,6 @@ function circumstancesOf({ events, hasSuccess }: FollowedTest): Circumstances {
   return new Set([
     ...(events.restarts.size > 0 ? (["restart"] as const) : []),
     ...(events.hasSnapshot ? (["snapshot"] as const) : []),
-    ...(events.hasAbsence ? (["absence"] as const) : []),
     ...(hasSuccess ? (["success"] as const) : []),
   ]);
 }

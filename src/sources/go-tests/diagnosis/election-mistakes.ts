@@ -3,7 +3,6 @@ import { nameLineOf, ofNoLeader, ofStuckEntry, ofWrongEntry, type Mistake } from
 import {
   anyMatches,
   isInBlockOf,
-  isInGoroutine,
   restOfBlock,
   statementsAfter,
   statementsBefore,
@@ -34,36 +33,6 @@ export const electionMistakes: readonly Mistake[] = [
         })
         .filter(({ name }) => goStatementsIn(code).some((each) => namesMethod(each, name)))
         .map(nameLineOf),
-  },
-  {
-    rule: "newer-term-is-adopted",
-    symptoms: ["noLeader", "elections-are-apart"],
-    text: "can refuse a request and return before it has taken over the newer term",
-    find: (code) =>
-      goStatementsIn(code).filter((each) => {
-        if (!/^if.{0,200}\.lastlog(?:index|term)/.test(each.words)) return false;
-        const adopts = ({ words }: GoStatement) =>
-          /^if (?:\w+\.term>rf\.|rf\.\w+<\w+\.term\b)/.test(words);
-        const inside = statementsInside(each);
-        const earlier = withCalled([...statementsBefore(each), each, ...inside], code);
-        return (
-          anyMatches(inside, /^return\b/) &&
-          !earlier.some((other) => isOwnTerm.test(other.target)) &&
-          statementsAfter(each).some(adopts)
-        );
-      }),
-  },
-  {
-    rule: "majority-makes-leader",
-    symptoms: ofNoLeader,
-    text: "waits for all replies before it counts the votes, but the call to a node that is cut off returns only after seconds",
-    find: (code) => waitsAfter(/requestvote/i, code).filter(countsOnlyAfterwards),
-  },
-  {
-    rule: "timeout-starts-election",
-    symptoms: ["noLeader"],
-    text: "waits for more replies than there are other nodes, so it waits for ever after an election that it has lost",
-    find: (code) => goStatementsIn(code).filter(awaitsTooMany),
   },
   {
     rule: "majority-commits",
@@ -157,40 +126,11 @@ function waitsAfter(method: RegExp, code: StudentCode): readonly GoStatement[] {
 function holdsUpNobody(wait: GoStatement, code: StudentCode): boolean {
   const [head] = wait.heads;
   if (head?.node.type === "go_statement") {
-    return (
-      !anyMatches(withCalled(restOfBlock(wait), code), /commit/) && !countsOnlyAfterwards(wait)
-    );
+    return !anyMatches(withCalled(restOfBlock(wait), code), /commit/);
   }
   const calls = code.callsOf(wait.owner);
   const isLast = head === undefined && statementsAfter(wait).length === 0;
   return isLast && calls.length > 0 && calls.every(({ node }) => node.type === "go_statement");
-}
-
-/** Whether the line begins a loop that receives a vote in each round, and has more rounds than senders. */
-function awaitsTooMany(head: GoStatement): boolean {
-  const bound = /^for \w{1,20}:=0;\w{1,20}(<=?)len\(rf\.peers\);/.exec(head.words)?.[1];
-  if (bound === undefined) return false;
-  const inside = statementsInside(head);
-  const channel = /=<-(\w{1,40})$/.exec(inside[0]?.words ?? "")?.[1];
-  // A loop with a way out for a lost election need not reach its last round.
-  const exits = inside.filter(({ words }) => /^(?:return|break|goto)\b/.test(words));
-  if (channel === undefined || exits.length > 1 || !/vote/i.test(head.owner.code)) return false;
-  const all = head.owner.statements;
-  const sends = all.filter(({ words }) => words.startsWith(`${channel}<-`));
-  if (sends.length === 0 || anyMatches(all, /\bclose\(/)) return false;
-  return bound === "<=" || sends.every((send) => anyMatches(send.heads, /^if \w{1,20}!=rf\.me\{/));
-}
-
-const asksForMajority = /\/2\b|\*2\b|\b2\*|majority|quorum/;
-
-/** A candidate that also counts with each reply wins in time. Its wait only notices a lost election. */
-function countsOnlyAfterwards(wait: GoStatement): boolean {
-  const withEachReply = statementsBefore(wait).filter((each) => {
-    return isInGoroutine(each) && each.heads[0] !== wait.heads[0] && each.words.startsWith("if");
-  });
-  return (
-    anyMatches(restOfBlock(wait), asksForMajority) && !anyMatches(withEachReply, asksForMajority)
-  );
 }
 
 /** The lines that take over a newer term, unless the code that runs with them matches the pattern. */

@@ -23,8 +23,6 @@ export class LastEvents {
   readonly restarts = new Map<NodeNumber, Millis>();
   /** Whether any node has replaced entries by a snapshot. */
   hasSnapshot = false;
-  /** Whether any node has crashed or was cut off. */
-  hasAbsence = false;
   readonly #began: Millis;
   readonly #nodes = new Map<NodeId, NodeState>();
   readonly #cut = new Set<string>();
@@ -107,7 +105,6 @@ export class LastEvents {
       if (event.kind !== "crashed") continue;
       const state = this.#nodes.get(event.node);
       if (state !== undefined) state.role = "down";
-      this.hasAbsence = true;
       this.#say(event.time, `node ${nodeNumberOf(event.node)} crashes`);
     }
     const hasLinks = this.#pending.some(({ kind }) => kind !== "crashed");
@@ -115,7 +112,6 @@ export class LastEvents {
     if (!hasLinks) return;
     const network = this.#networkText();
     if (network !== this.#network) this.#say(time, network);
-    this.hasAbsence ||= network !== wholeNetwork;
     this.#network = network;
   }
 

@@ -6,14 +6,19 @@ import {
   recogniseVariables,
   variablesAfter,
   type EventOf,
-  type MessageId,
   type RecognisedVariables,
   type TraceEvent,
   type Variables,
 } from "../../../trace/index.ts";
 import { idOf } from "../../translation/index.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
-import type { RawHandling, RawInsight, RawValue, RawWrite } from "../records/insight-records.ts";
+import type {
+  RawAct,
+  RawHandling,
+  RawInsight,
+  RawValue,
+  RawWrite,
+} from "../records/insight-records.ts";
 
 /** A statement has changed a variable of a node. */
 export interface NodeWrite extends RawWrite {
@@ -26,25 +31,45 @@ export interface NodeWrite extends RawWrite {
   readonly variables: Variables;
 }
 
-/** What can have handed an entry to the service. */
-export interface Applying {
-  /** The sends on applyCh that had run by then, on any node. */
-  readonly sites: readonly number[];
-  /** The handlers that have not run on the node since it has applied the entry before. */
-  readonly idleMethods: readonly string[];
+export interface NodeAct extends RawAct {
+  /** The next event after it. */
+  readonly seq: number;
+}
+
+interface NodeHandling extends RawHandling {
+  /** The next event after it. */
+  readonly seq: number;
+}
+
+/** The newest writes, acts and handlings of a node between its start and its crash, oldest first. */
+export interface NodePast {
+  /** The event with which it has started. */
+  readonly since: number;
+  readonly writes: readonly NodeWrite[];
+  readonly acts: readonly NodeAct[];
+  readonly handlings: readonly NodeHandling[];
 }
 
 /** A rule may notice a mistake some time after it was made. At least so many replies and writes are kept. */
 const kept = 2000;
 
+const maxLives = 8;
+
 /** What is known about one life of a node. */
-class FollowedNode {
+class FollowedNode implements NodePast {
+  readonly since: number;
+  acts: NodeAct[] = [];
+  handlings: NodeHandling[] = [];
   variables: Variables = new Map();
   writes: NodeWrite[] = [];
   /** The handlers that have ended, but whose replies were not sent yet, by their method. */
   readonly unanswered = new Map<string, Unanswered>();
-  /** For each method, how many requests have arrived and have no reply yet. */
-  readonly openRequests = new Map<string, number>();
+  /** The sends on applyCh that overlap, and how many of them the service has received. */
+  sending = { sends: [] as NodeAct[], received: 0 };
+
+  constructor(since: number) {
+    this.since = since;
+  }
 }
 
 interface Unanswered {
@@ -60,19 +85,26 @@ export class LinesThatRan {
   readonly #nodes = new Map<NodeId, FollowedNode>();
   /** By the `seq` of the reply. */
   readonly #handlings = new Recent<number, RawHandling>(kept);
-  /** The methods whose calls the trace shows. */
-  readonly #methods = new Set<string>();
-  /** The method of each request that is on its way. */
-  readonly #requests = new Map<MessageId, string>();
-  /** By the `seq` of the event `applied`. */
-  readonly #applyings = new Recent<number, Applying>(kept);
-  readonly #sends: readonly number[];
+  readonly #lives = new Map<NodeId, readonly NodePast[]>();
+  /** By the `seq` of the event `applied` or `restored`. */
+  readonly #sends = new Recent<number, readonly NodeAct[]>(kept);
+  #nextSeq = 0;
+  #panicked: NodeId | undefined;
   /** The values of the next event `variablesChanged`. */
   #values: readonly RawValue[] = [];
 
   constructor(statements: readonly ProbedStatement[]) {
     this.statements = statements;
-    this.#sends = statements.flatMap(({ kind }, site) => (kind === "apply" ? [site] : []));
+  }
+
+  /** Whether the run shows its lines. Only virtual time does. */
+  get areKnown(): boolean {
+    return this.#haveRun.size > 0;
+  }
+
+  /** The stack of a function literal does not show its node, but the probes know it. */
+  get panickedNode(): NodeId | undefined {
+    return this.#panicked;
   }
 
   /** Gets each record of insight just before its event, if it has one. */
@@ -80,21 +112,43 @@ export class LinesThatRan {
     if (record.kind === "position") for (const site of record.firstRuns) this.#haveRun.add(site);
     if (record.kind === "changed") this.#values = record.values;
     if (record.kind === "handled") this.#takeHandling(record);
+    if (record.kind === "acted") this.#takeAct({ ...record, seq: this.#nextSeq });
+    if (record.kind === "limit" && record.of === "acts") {
+      for (const node of this.#nodes.values()) node.acts = [];
+    }
     if (record.kind === "limit" && record.of === "handlings") {
       for (const { unanswered } of this.#nodes.values()) unanswered.clear();
     }
   }
 
   take(event: TraceEvent): void {
-    if (event.kind === "appeared") this.#nodes.set(event.node, new FollowedNode());
+    this.#nextSeq = event.seq + 1;
+    if (event.kind === "appeared") this.#takeStart(event);
     if (event.kind === "variablesChanged") this.#takeChanges(event);
     if (event.kind === "sent" && event.message.kind.endsWith("Reply")) this.#takeReply(event);
-    if (this.#sends.length > 0) this.#followRequests(event);
-    if (event.kind === "applied") this.#takeApplied(event);
+    if (event.kind === "applied" || event.kind === "restored") this.#takeApplied(event);
   }
 
-  applyingOf(applied: TraceEvent): Applying | undefined {
-    return this.#applyings.get(applied.seq);
+  /** The send on applyCh whose turn it was, and then those that may have changed places with it. */
+  sendsOf(applied: TraceEvent): readonly NodeAct[] {
+    return this.#sends.get(applied.seq) ?? [];
+  }
+
+  /** The node's last lives up to this event, oldest first. */
+  livesOf(node: NodeId, seq: number): readonly NodePast[] {
+    return (this.#lives.get(node) ?? []).filter(({ since }) => since <= seq);
+  }
+
+  /** Whether the statement has run so far, on any node. */
+  hasRun(site: number): boolean {
+    return this.#haveRun.has(site);
+  }
+
+  /** The statements that have a part in this line. */
+  sitesAt({ file, line }: Pick<SourcePlace, "file" | "line">): readonly number[] {
+    return this.statements.flatMap((each, site) => {
+      return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
+    });
   }
 
   /** What the handler did that has sent this reply; undefined if it is not known. */
@@ -102,9 +156,9 @@ export class LinesThatRan {
     return this.#handlings.get(reply.seq);
   }
 
-  /** The newest writes in the node's life of now, oldest first. */
-  writesOf(node: NodeId): readonly NodeWrite[] {
-    return this.#nodes.get(node)?.writes ?? [];
+  /** The newest writes in the life that the node had at this event, oldest first. */
+  writesOf(node: NodeId, seq: number): readonly NodeWrite[] {
+    return this.livesOf(node, seq).at(-1)?.writes ?? [];
   }
 
   variablesOf(node: NodeId): Variables {
@@ -112,47 +166,44 @@ export class LinesThatRan {
   }
 
   /** Whether a line has statements, and none of them has run so far, on any node. */
-  isSkipped({ file, line }: Pick<SourcePlace, "file" | "line">): boolean {
-    const own = this.statements.flatMap((each, site) => {
-      return each.file === file && each.line <= line && line <= each.lastLine ? [site] : [];
-    });
-    const areProbesAwake = this.#haveRun.size > 0;
-    return areProbesAwake && own.length > 0 && !own.some((site) => this.#haveRun.has(site));
+  isSkipped(place: Pick<SourcePlace, "file" | "line">): boolean {
+    const own = this.sitesAt(place);
+    return this.areKnown && own.length > 0 && !own.some((site) => this.hasRun(site));
   }
 
-  #followRequests(event: TraceEvent): void {
-    if (event.kind === "sent" && event.original !== undefined) {
-      const { node, id, message, original } = event;
-      this.#methods.add(original.method);
-      if (message.kind.endsWith("Reply")) this.#countRequest(node, original.method, -1);
-      else this.#requests.set(id, original.method);
-    }
-    if (event.kind !== "received" && event.kind !== "dropped") return;
-    const method = this.#requests.get(event.id);
-    this.#requests.delete(event.id);
-    if (event.kind === "received" && method !== undefined)
-      this.#countRequest(event.node, method, 1);
+  #takeStart({ node: id, seq }: EventOf<"appeared">): void {
+    const node = new FollowedNode(seq);
+    this.#nodes.set(id, node);
+    this.#lives.set(id, [...this.livesOf(id, seq), node].slice(-maxLives));
   }
 
-  #countRequest(node: NodeId, method: string, change: 1 | -1): void {
-    const open = this.#nodes.get(node)?.openRequests;
-    open?.set(method, Math.max((open.get(method) ?? 0) + change, 0));
+  #takeAct(act: NodeAct): void {
+    const node = this.#nodes.get(idOf(act.node));
+    if (node === undefined) return;
+    if (act.act === "panicked") this.#panicked = idOf(act.node);
+    if (act.act === "applied") node.sending.sends.push(act);
+    node.acts.push(act);
+    if (node.acts.length > 2 * kept) node.acts = node.acts.slice(-kept);
   }
 
-  /** The tester may note an entry after its handler has replied. So a method is forgotten only here. */
-  #takeApplied({ node, seq }: EventOf<"applied">): void {
-    const open = this.#nodes.get(node)?.openRequests;
-    if (open === undefined) return;
-    const sites = this.#sends.filter((site) => this.#haveRun.has(site));
-    const idleMethods = [...this.#methods].filter((method) => !open.has(method));
-    this.#applyings.set(seq, { sites, idleMethods });
-    for (const [method, count] of open) if (count === 0) open.delete(method);
+  #takeApplied({ node: id, seq }: EventOf<"applied" | "restored">): void {
+    const node = this.#nodes.get(id);
+    if (node === undefined) return;
+    const { sends, received } = node.sending;
+    const [previous, own, next] = [sends[received - 1], sends[received], sends[received + 1]];
+    if (own === undefined) return;
+    // The sends of one step keep their order.
+    const rivals = [previous ?? own, next ?? own].filter(({ step }) => step !== own.step);
+    this.#sends.set(seq, [own, ...rivals]);
+    node.sending = next ? { sends, received: received + 1 } : { sends: [], received: 0 };
   }
 
   #takeHandling(handling: RawHandling): void {
     const method = this.statements[handling.lastSite]?.function;
     const node = this.#nodes.get(idOf(handling.node));
     if (method === undefined || node === undefined) return;
+    node.handlings.push({ ...handling, seq: this.#nextSeq });
+    if (node.handlings.length > 2 * kept) node.handlings = node.handlings.slice(-kept);
     const waiting = getOrInsert(node.unanswered, method, () => ({ handlings: [], open: 0 }));
     // The replies of some methods make no event.
     waiting.handlings = [...waiting.handlings.slice(-8), handling];
@@ -190,4 +241,23 @@ export class LinesThatRan {
 /** Whether a write has changed this variable of the paper. */
 export function isWriteOf(meaning: keyof RecognisedVariables, write: NodeWrite): boolean {
   return recogniseVariables(write.variables)[meaning]?.name === write.name;
+}
+
+/** Whether a variable with this name and text may be the log. */
+export function isLogVariable(name: string, text: string): boolean {
+  return /log|entr/i.test(name) && / items?$/.test(text);
+}
+
+/** How many entries a write has added; NaN unless it has changed a log. */
+export function growthOfLog({ name, before = "", text }: NodeWrite): number {
+  return isLogVariable(name, text) ? Number.parseInt(text) - Number.parseInt(before) : Number.NaN;
+}
+
+export function termAfter({ variables }: NodeWrite): number | undefined {
+  return recogniseVariables(variables).currentTerm?.value;
+}
+
+export function isOfLeader({ variables }: NodeWrite): boolean | undefined {
+  const { role } = recogniseVariables(variables);
+  return role && role.value === "leader";
 }

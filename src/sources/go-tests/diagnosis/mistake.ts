@@ -21,8 +21,8 @@ export interface Mistake {
   readonly rule: Extract<Symptom, BookRuleId>;
   /** Its other symptoms. */
   readonly symptoms: readonly Symptom[];
-  /** It does no harm until all of these have happened in the test. `success` is an accepted AppendEntries, `absence` a crash or a cut link. */
-  readonly needs?: readonly ("restart" | "snapshot" | "success" | "absence")[];
+  /** It does no harm until all of these have happened in the test. `success` is an accepted AppendEntries. */
+  readonly needs?: readonly ("restart" | "snapshot" | "success")[];
   /** What the function does wrong. Its name comes before these words. */
   readonly text: string;
   /** A statement is missing that several functions could have, so none is named. */

@@ -19,17 +19,6 @@ const checksPrevious = /[=!]=\w{1,20}\.prevlogterm|\.prevlogterm[=!]=|,\w{1,20}\
 /** Mistakes in sending, storing, committing and applying entries. */
 export const replicationMistakes: readonly Mistake[] = [
   {
-    rule: "log-is-what-was-accepted",
-    symptoms: [...ofStuckEntry, ...ofWrongEntry, "request-describes-own-log", "badIndex"],
-    text: "makes a slice with a length and then appends to it, so the slice begins with empty entries",
-    find: (code) =>
-      goStatementsIn(code).filter((each) => {
-        if (!/^make\(\[\]\w{0,20}(?:entry|log),(?![01]\))[^,]+$/.test(each.value)) return false;
-        const next = statementsAfter(each).find(({ words }) => words.includes(each.target));
-        return next?.target === each.target && next.value.startsWith(`append(${each.target},`);
-      }),
-  },
-  {
     rule: "started-entry-is-sent",
     symptoms: [...ofStuckEntry, "highIndex", "log-is-what-was-accepted"],
     text: "copies into a slice of length 0, which copies nothing",
@@ -118,14 +107,6 @@ export const replicationMistakes: readonly Mistake[] = [
       }),
   },
   {
-    rule: "majority-commits",
-    symptoms: ["noAgreement"],
-    // If all nodes answer, the followers alone are a majority.
-    needs: ["absence"],
-    text: "counts the nodes that hold an entry, but seems to leave out the leader itself",
-    find: (code) => goStatementsIn(code).filter((each) => omitsLeader(each, code)),
-  },
-  {
     rule: "applied-in-order",
     symptoms: ["applyOrder", "committed-is-applied", "noAgreement"],
     text: "reads commitIndex again after it has released the lock, so it skips the entries that were committed meanwhile",
@@ -207,29 +188,4 @@ function isOneAtATime(statement: GoStatement, code: StudentCode, depth = 2): boo
   if (loop !== undefined) return true;
   const calls = depth === 0 ? [] : code.callsOf(statement.owner);
   return calls.length > 0 && calls.every((call) => isOneAtATime(call, code, depth - 1));
-}
-
-/** Whether the line starts a count of matchIndex at 0, although the loop does not count the leader. */
-function omitsLeader(start: GoStatement, code: StudentCode): boolean {
-  const { target: count, value } = start;
-  if (value !== "0" || count.includes(".")) return false;
-  const later = statementsAfter(start);
-  const steps = later.filter(({ words }) => words === `${count}++` || words === `${count}+=1`);
-  const [step] = steps;
-  const needsMajority = later.some(({ words }) =>
-    [`${count}>len(rf.peers)/2`, `${count}*2>len(rf.peers)`].some((test) => {
-      return words.includes(test) && !words.includes(`${test}-`);
-    }),
-  );
-  if (step === undefined || steps.length > 1 || !needsMajority) return false;
-  const { heads } = step;
-  if (!anyMatches(heads, /matchindex/)) return false;
-  if (anyMatches(heads, /!=rf\.me\b/)) return true;
-  // The value that a new leader gives to its own matchIndex does not follow its log.
-  const isOwnSet = code.functions.some(({ statements: lines }) => {
-    return (
-      anyMatches(lines, /matchindex\[rf\.me\]/) && !anyMatches(lines, /matchindex\[\w{1,20}\]=0/)
-    );
-  });
-  return !isOwnSet && !anyMatches(later, /==rf\.me\|\||\|\|\w{1,20}==rf\.me/);
 }

@@ -1,4 +1,3 @@
-import type { RestartFlaw } from "../../../rules/observed/index.ts";
 import { restartFlawIn } from "../faults/restart-flaws.ts";
 import {
   nameLineOf,
@@ -32,7 +31,7 @@ const ofLostLog: readonly Symptom[] = [
 ];
 const ofOldEntry: readonly Symptom[] = ["lowIndex", "applyOrder", "applied-in-order"];
 
-/** The finding about a panic names these mistakes by itself. */
+/** The finding about a panic names this mistake by itself. */
 const ofLostOffset: readonly Symptom[] = [
   ...ofStuckEntry,
   ...ofLostLog,
@@ -62,13 +61,6 @@ export const stateMistakes: readonly Mistake[] = [
   },
   {
     rule: "log-survives-restart",
-    symptoms: [...ofLostVote, ...ofLostLog, "noAgreement", "noLeader", "badIndex"],
-    needs: ["restart"],
-    text: "decodes the values in another order than they were encoded",
-    find: misread,
-  },
-  {
-    rule: "log-survives-restart",
     symptoms: [...ofLostVote, ...ofLostLog, "noAgreement", "badIndex"],
     needs: ["restart"],
     text: "overwrites what readPersist has restored. First values must be set before the saved state is read",
@@ -94,15 +86,8 @@ export const stateMistakes: readonly Mistake[] = [
     rule: "applied-in-order",
     symptoms: ofLostOffset,
     needs: ["restart", "snapshot"],
-    text: "does not save the last index of the snapshot, so all indexes are wrong after a restart",
-    find: (code) => flawedLines("unsaved", code),
-  },
-  {
-    rule: "applied-in-order",
-    symptoms: ofLostOffset,
-    needs: ["restart", "snapshot"],
     text: "overwrites an index that readPersist has restored from the snapshot",
-    find: (code) => flawedLines("overwritten", code),
+    find: overwrittenIndexes,
   },
   {
     rule: "request-describes-own-log",
@@ -137,16 +122,6 @@ export const stateMistakes: readonly Mistake[] = [
       const inMake = starting.filter(({ owner }) => owner === code.make);
       const zero = inMake.filter(({ target }) => target.endsWith("lastapplied"));
       return [...zero, ...inMake.filter(({ words }) => words.includes("readpersist("))];
-    },
-  },
-  {
-    rule: "applied-in-order",
-    symptoms: [...ofOldEntry, "committed-is-applied"],
-    needs: ["snapshot"],
-    text: "installs a snapshot, but does not raise lastApplied to its last index",
-    find(code) {
-      const installing = withCalled(installers(code), code);
-      return installing.some(raisesLastApplied) || catchesUp(code) ? [] : installations(code);
     },
   },
   {
@@ -201,9 +176,9 @@ function unreadSnapshot(code: StudentCode): readonly OwnedLine[] {
   return isRestored ? [] : [readsState(code) ?? nameLineOf(code.make)];
 }
 
-function flawedLines(kind: RestartFlaw["kind"], code: StudentCode): readonly GoStatement[] {
+function overwrittenIndexes(code: StudentCode): readonly GoStatement[] {
   const flaw = restartFlawIn(code);
-  if (flaw?.kind !== kind) return [];
+  if (flaw?.kind !== "overwritten") return [];
   return goStatementsIn(code).filter(({ owner, line }) => {
     return owner.file === flaw.at.file && line.number === flaw.at.line;
   });
@@ -285,31 +260,6 @@ function unsaved(field: RegExp, code: StudentCode): readonly GoStatement[] {
     const deferred = owner.statements.some((other) => other.words.startsWith("defer func"));
     const own = owner.statements.filter((other) => deferred || other.words.startsWith("defer"));
     return !savesIn([...own, ...statementsAfter(each)]) && !isSavedAbove(owner, 1);
-  });
-}
-
-/** The first Decode that reads another field than the Encode in its place has written, and that Encode. */
-function misread(code: StudentCode): readonly GoStatement[] {
-  const argumentsOf = (call: RegExp) =>
-    goStatementsIn(code).flatMap((at) => {
-      return [...at.words.matchAll(call)].map(([, name = ""]) => ({ at, name }));
-    });
-  const writes = argumentsOf(/\.encode\(&?([\w.]{1,60})/g);
-  const reads = argumentsOf(/\.decode\(&?([\w.]{1,60})/g).map(({ at, name }) => {
-    const kept = at.owner.statements.find(({ value }) => value === name);
-    return { at, name: kept?.target ?? name };
-  });
-  const ofOne = <Each extends { at: GoStatement }>(all: readonly Each[], owner: StudentFunction) =>
-    all.filter(({ at }) => at.owner === owner);
-  const reader = reads.find(({ at }) => at.owner.name === "readPersist") ?? reads[0];
-  if (reader === undefined) return [];
-  const read = ofOne(reads, reader.at.owner);
-  return [...new Set(writes.map(({ at }) => at.owner))].flatMap((writer) => {
-    // Both branches of an `if` may write the same field.
-    const written = ofOne(writes, writer).filter(({ name }, at, all) => name !== all[at - 1]?.name);
-    if (!read.every(({ name }) => written.some((each) => each.name === name))) return [];
-    const place = read.findIndex(({ name }, at) => name !== written[at]?.name);
-    return [read[place], written[place]].flatMap((each) => each?.at ?? []);
   });
 }
 

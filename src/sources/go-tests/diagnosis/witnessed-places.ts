@@ -1,8 +1,9 @@
 import type { Finding, SupportingLine, SourcePlace } from "../../../rules/index.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import type { ProbedStatement } from "../lines/probed-statement.ts";
+import { clueWitnesses } from "./clue-witnesses.ts";
 import type { LinesThatRan } from "./lines-that-ran.ts";
-import { shortenedCode } from "./source-places.ts";
+import { distinctPlaces, functionPlace, shortenedCode } from "./source-places.ts";
 import { witnessesOf, type Witness } from "./witnesses.ts";
 
 /** The statements that were seen to do what a finding states. */
@@ -16,36 +17,76 @@ export function witnessedPlaces(
   );
 }
 
+/** A student reads every place, and each further one is less often right. */
+const maxCluePlaces = 2;
+
+/** The statements that were seen to do the jobs that a finding is about. */
+export function cluePlaces(
+  finding: Finding,
+  lines: LinesThatRan,
+  code: StudentCode,
+): readonly SourcePlace[] {
+  const { statements } = lines;
+  const places = clueWitnesses(finding, lines, code).flatMap((each) => {
+    return placeOf(each, statements, code) ?? wholeFunctionOf(each, statements, code) ?? [];
+  });
+  return distinctPlaces(places).slice(0, maxCluePlaces);
+}
+
+/** A handler that has run to its end has decided in no single line, and a missing statement has none. */
+function wholeFunctionOf(
+  witness: Witness,
+  statements: readonly ProbedStatement[],
+  code: StudentCode,
+): SourcePlace | undefined {
+  const inside = "site" in witness ? statements[witness.site] : undefined;
+  const owner = inside && code.functionAt(inside.file, inside.line);
+  return owner && { ...functionPlace(owner), did: actOf(witness) };
+}
+
+function actOf(witness: Witness): NonNullable<SourcePlace["did"]> {
+  if (witness.kind === "leftUnset") return { kind: "leftUnset", name: witness.name };
+  if (witness.kind !== "wrote") return { kind: witness.kind };
+  return { kind: "wrote", name: witness.name, value: witness.write.text };
+}
+
+function sitesOf(witness: Witness): readonly number[] {
+  if (witness.kind === "wrote") return witness.write.sites;
+  return "sites" in witness ? witness.sites : [witness.site];
+}
+
+/** A function such as `becomeLeader` only carries out the write that its caller has decided. */
+function decidingDepth(stack: readonly ProbedStatement[]): number {
+  const decides = stack.findIndex(({ guard, kind }) => guard !== undefined && kind !== "setter");
+  return decides === -1 ? stack.length - 1 : decides;
+}
+
 function placeOf(
   witness: Witness,
   statements: readonly ProbedStatement[],
   code: StudentCode,
 ): SourcePlace | undefined {
-  const sites = witness.kind === "wrote" ? witness.write.sites : [witness.site];
-  const stack = callChain(sites, statements, code);
-  // A function such as `becomeLeader` only carries out what its caller has decided.
-  const decides = stack.findIndex(({ guard, kind }) => guard !== undefined && kind !== "setter");
-  const at = decides === -1 ? stack.length - 1 : decides;
+  const stack = callChain(sitesOf(witness), statements, code);
+  const at = witness.kind === "wrote" ? decidingDepth(stack) : 0;
   const [innermost, statement, caller] = [stack[0], stack[at], stack[at + 1]];
   if (innermost === undefined || statement === undefined) return undefined;
   const { guard } = statement;
   const isEarlyReturn = statement.kind === "return" && guard !== undefined;
-  if (witness.kind === "returned" && !isEarlyReturn) return undefined;
+  if (witness.kind === "leftUnset" || (witness.kind === "returned" && !isEarlyReturn))
+    return undefined;
   const lineOf = ({ file, line, function: name }: ProbedStatement) => {
     return { file, line, function: name, code: shortenedCode(code.textAt(file, line)) };
   };
   const related: SupportingLine[] = [];
-  if (guard !== undefined) {
+  const unreached = witness.kind === "reached" ? statements[witness.unreached] : undefined;
+  if (unreached !== undefined) related.push({ role: "unreached", ...lineOf(unreached) });
+  else if (guard !== undefined) {
     const role = guard.isElse ? "else" : "condition";
     related.push({ role, ...lineOf({ ...statement, line: guard.line }) });
   }
   if (at > 0) related.push({ role: "write", ...lineOf(innermost) });
   if (caller !== undefined) related.push({ role: "caller", ...lineOf(caller) });
-  const did =
-    witness.kind === "wrote"
-      ? ({ kind: "wrote", name: witness.name, value: witness.write.text } as const)
-      : { kind: witness.kind };
-  return { ...lineOf(statement), precision: "exact", did, related };
+  return { ...lineOf(statement), precision: "exact", did: actOf(witness), related };
 }
 
 /**

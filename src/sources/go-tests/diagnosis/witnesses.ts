@@ -1,18 +1,46 @@
 import type { NodeId } from "../../../raft/index.ts";
 import type { BookRuleId, Finding } from "../../../rules/index.ts";
-import { recogniseVariables, type EventOf } from "../../../trace/index.ts";
+import type { EventOf } from "../../../trace/index.ts";
 import { idOf } from "../../translation/index.ts";
 import { changesVariable, goStatementsIn } from "../lab/statements.ts";
 import type { StudentCode } from "../lab/student-code.ts";
 import { plainCode } from "../lab/student-function.ts";
 import type { RawHandling, RawWrite } from "../records/insight-records.ts";
 import { nodeNumberOf } from "./last-events.ts";
-import { isWriteOf, type Applying, type LinesThatRan, type NodeWrite } from "./lines-that-ran.ts";
+import {
+  growthOfLog,
+  isLogVariable,
+  isOfLeader,
+  isWriteOf,
+  termAfter,
+  type LinesThatRan,
+  type NodeWrite,
+} from "./lines-that-ran.ts";
 
 /** A statement that has provably done what a finding states. The mistake may still be in another one. */
 export type Witness =
-  | { readonly kind: "wrote"; readonly name: string; readonly write: RawWrite }
-  | { readonly kind: "returned" | "applied"; readonly site: number };
+  | {
+      readonly kind: "wrote";
+      readonly name: string;
+      readonly write: Pick<RawWrite, "sites" | "text">;
+    }
+  | { readonly kind: "returned"; readonly site: number }
+  /** `sites` has the statement, and then those that have called its function. */
+  | {
+      readonly kind:
+        | "applied"
+        | "sent"
+        | "saved"
+        | "builtRequest"
+        | "readReply"
+        | "readState"
+        | "setLog";
+      readonly sites: readonly number[];
+    }
+  /** `site` is in Make. */
+  | { readonly kind: "leftUnset"; readonly name: string; readonly site: number }
+  /** The last statement that has run on the way to one that never has. */
+  | { readonly kind: "reached"; readonly site: number; readonly unreached: number };
 
 /** A finding about a message that its node has sent. */
 interface WitnessedScene {
@@ -53,8 +81,7 @@ export function witnessesOf(
   lines: LinesThatRan,
   code: StudentCode,
 ): readonly Witness[] {
-  const { rule, clues = [], at } = finding;
-  if (clues[0]?.kind === "apply") return applyingSend(lines.applyingOf(at), lines, code);
+  const { rule, clues = [] } = finding;
   if (rule === "leader-sends-heartbeats") return givenUpLead(finding, lines);
   const written = namedWrites(finding, lines);
   // After a restart, a node may act wrongly because it did not save or read something.
@@ -62,28 +89,6 @@ export function witnessesOf(
   if (written.length > 0 || isAboutDisk || rule === null) return written;
   const scene = sceneOf(finding, lines, code);
   return witnessRules[rule]?.flatMap((find) => (scene && find(scene)) ?? []) ?? [];
-}
-
-/** The send on applyCh, if only one can have handed the entry on. A handler sends nothing while it is idle. */
-function applyingSend(
-  applying: Applying | undefined,
-  lines: LinesThatRan,
-  code: StudentCode,
-): readonly Witness[] {
-  if (applying === undefined) return [];
-  const idle = goStatementsIn(code).filter((each) => {
-    const { owner, heads } = each;
-    const isIdle = applying.idleMethods.includes(owner.name) && code.callsOf(owner).length === 0;
-    const mayRunLater = [each, ...heads].some((head) => head.code.includes("func("));
-    return isIdle && !mayRunLater;
-  });
-  const [site, other] = applying.sites.filter((each) => {
-    const { file, line } = lines.statements[each] ?? {};
-    return !idle.some(
-      (statement) => statement.owner.file === file && statement.line.number === line,
-    );
-  });
-  return site === undefined || other !== undefined ? [] : [{ kind: "applied", site }];
 }
 
 /** Undefined if the finding is not about a message of the node that it blames. */
@@ -95,7 +100,7 @@ export function sceneOf(
   const { at: sent } = finding;
   if (sent.kind !== "sent" || finding.node === undefined) return undefined;
   if (sent.node !== idOf(finding.node)) return undefined;
-  const writes = lines.writesOf(sent.node).filter(({ seq }) => seq < sent.seq);
+  const writes = lines.writesOf(sent.node, sent.seq).filter(({ seq }) => seq < sent.seq);
   const handling = lines.handlingOf(sent);
   const isLogUntouched = handling !== undefined && leavesLog(handling, lines, code);
   return { finding, node: sent.node, sent, handling, isLogUntouched, writes };
@@ -104,7 +109,7 @@ export function sceneOf(
 /** The variables show only the length of a log, which a new entry in place of an old one does not change. */
 function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode): boolean {
   const logs = [...lines.variablesOf(idOf(handling.node))]
-    .filter(([name, text]) => /log|entr/i.test(name) && / items?$/.test(text))
+    .filter(([name, text]) => isLogVariable(name, text))
     .flatMap(([name]) => name.split(".").map(plainCode));
   const ran = handling.sites.flatMap((site) => lines.statements[site] ?? []);
   const mayWrite = goStatementsIn(code).some((each) => {
@@ -120,15 +125,15 @@ function leavesLog(handling: RawHandling, lines: LinesThatRan, code: StudentCode
 }
 
 /** The writes that the clues of a finding name. */
-function namedWrites({ clues = [], node }: Finding, lines: LinesThatRan): readonly Witness[] {
-  const writes = node === undefined ? [] : lines.writesOf(idOf(node));
+function namedWrites({ clues = [], node, at }: Finding, lines: LinesThatRan): readonly Witness[] {
+  const writes = node === undefined ? [] : lines.writesOf(idOf(node), at.seq);
   return clues.flatMap((clue) => {
     if (clue.kind !== "write") return [];
     const write = writes.findLast(({ seq, name, index }) => {
       const mayBeOfItem = clue.item === undefined || index === "" || index === `${clue.item}`;
       return seq === clue.seq && name === clue.name && mayBeOfItem;
     });
-    return wrote(write) ?? [];
+    return witnessOfWrite(write) ?? [];
   });
 }
 
@@ -167,7 +172,9 @@ const nameOfVote = /voted?_?for$/i;
 /** The write with which the handler has noted the vote that it grants. */
 function notedVote(scene: WitnessedScene): Witness | undefined {
   const write = writesOfHandler(scene).findLast(({ name }) => nameOfVote.test(name));
-  return write?.text === `${nodeNumberOf(scene.sent.message.to)}` ? wrote(write) : undefined;
+  return write?.text === `${nodeNumberOf(scene.sent.message.to)}`
+    ? witnessOfWrite(write)
+    : undefined;
 }
 
 /** The write that has taken back the first of two votes in one term. */
@@ -176,26 +183,20 @@ function clearedVote({ finding, node, writes }: WitnessedScene): Witness | undef
   const write = writes.find(({ seq, name, text }) => {
     return first !== undefined && seq > first.seq && nameOfVote.test(name) && text === "-1";
   });
-  return wrote(write);
+  return witnessOfWrite(write);
 }
 
 function shortenedLog(scene: WitnessedScene): Witness | undefined {
-  return wrote(writesOfHandler(scene).find((write) => growthOfLog(write) < 0));
+  return witnessOfWrite(writesOfHandler(scene).find((write) => growthOfLog(write) < 0));
 }
 
 function grownLog(scene: WitnessedScene): Witness | undefined {
-  return wrote(writesOfHandler(scene).findLast((write) => growthOfLog(write) > 0));
-}
-
-/** How many entries a write has added; NaN unless it has changed a log. */
-function growthOfLog({ name, before, text }: NodeWrite): number {
-  const lengthIn = (value = "") => Number(/^(\d{1,15}) items?$/.exec(value)?.[1]);
-  return /log|entr/i.test(name) ? lengthIn(text) - lengthIn(before) : Number.NaN;
+  return witnessOfWrite(writesOfHandler(scene).findLast((write) => growthOfLog(write) > 0));
 }
 
 function followersCommit(scene: WitnessedScene): Witness | undefined {
   const write = writesOfHandler(scene).findLast((each) => isWriteOf("commitIndex", each));
-  return wrote(write);
+  return witnessOfWrite(write);
 }
 
 /** The write that has given commitIndex the value which the request carries. */
@@ -203,19 +204,19 @@ function leadersCommit({ sent, writes }: WitnessedScene): Witness | undefined {
   const carried = sent.original?.fields.find(([name]) => /commit/i.test(name))?.[1];
   const write = writes.findLast((each) => each.text === carried && isWriteOf("commitIndex", each));
   // A new leader passes on the value that it has learnt as a follower.
-  return write !== undefined && isOfLeader(write) !== false ? wrote(write) : undefined;
+  return write !== undefined && isOfLeader(write) !== false ? witnessOfWrite(write) : undefined;
 }
 
 /** The write that has made the node the leader of the request's term. */
 function takenLead({ sent, writes }: WitnessedScene): Witness | undefined {
   const write = writes.findLast((each) => isWriteOf("role", each) && isOfLeader(each) === true);
   const term = write && termAfter(write);
-  return term === sent.message.term ? wrote(write) : undefined;
+  return term === sent.message.term ? witnessOfWrite(write) : undefined;
 }
 
 /** The write with which a silent leader has stepped down, although its term has stayed the same. */
 function givenUpLead({ node, at }: Finding, lines: LinesThatRan): readonly Witness[] {
-  const writes = node === undefined ? [] : lines.writesOf(idOf(node));
+  const writes = node === undefined ? [] : lines.writesOf(idOf(node), at.seq);
   const [won, lost] = writes
     .filter((each) => each.seq < at.seq && isWriteOf("role", each))
     .slice(-2);
@@ -225,19 +226,10 @@ function givenUpLead({ node, at }: Finding, lines: LinesThatRan): readonly Witne
   return hasSteppedDown && isSameTerm ? [{ kind: "wrote", name: lost.name, write: lost }] : [];
 }
 
-function termAfter({ variables }: NodeWrite): number | undefined {
-  return recogniseVariables(variables).currentTerm?.value;
-}
-
-function isOfLeader({ variables }: NodeWrite): boolean | undefined {
-  const { role } = recogniseVariables(variables);
-  return role && role.value === "leader";
-}
-
 function writesOfHandler({ handling, writes }: WitnessedScene): readonly NodeWrite[] {
   return writes.filter(({ step }) => step === handling?.first || step === handling?.step);
 }
 
-function wrote(write: NodeWrite | undefined): Witness | undefined {
+export function witnessOfWrite(write: NodeWrite | undefined): Witness | undefined {
   return write && { kind: "wrote", name: write.name, write };
 }

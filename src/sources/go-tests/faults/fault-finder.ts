@@ -112,7 +112,7 @@ export class FaultFinder {
     // The watchdog's last look shows the end only if the test has stood still since.
     const isLastLook = this.#hasFailed || this.isHopeless || standstill?.kind === "deadlock";
     const look = isLastLook && this.#look ? new LastLook(this.#look, this.#code) : undefined;
-    const hang = clearerOf(this.#watch?.hang, look?.leftLock);
+    const hang = clearerOf(this.#watch?.hang, look?.leftLock ?? look?.doubleLock);
     const exit = hasExited ? this.#exitOf(look?.fatal ?? []) : undefined;
     const requests = reports.flatMap((report) => {
       return (report.kind === "panic" && this.#requestIn(report.frames)) || [];

@@ -61,6 +61,20 @@ export class LastLook {
     return oldest.flatMap((lock) => this.#leftLock(lock)).at(0);
   }
 
+  /** A goroutine waits for the lock that it has taken itself. The watchdog would need seconds to be sure. */
+  get doubleLock(): Hang | undefined {
+    for (const lock of this.#locks.toSorted((one, other) => other.heldFor - one.heldFor)) {
+      const { blockage } = this.#stalls.find(({ life }) => life === lock.life) ?? {};
+      if (blockage?.kind !== "twice") continue;
+      // The source alone may miss an Unlock, so the recorded Lock must confirm it.
+      if (!isSameLine(this.#code.lineOf(lock.taker), blockage.taken)) continue;
+      const isOnlyTaker = blockage.call !== undefined && !this.#isBusyIn(lock.taker, lock.life);
+      const isCertain = isOnlyTaker || lock.heldFor >= longestHandOver;
+      return { kind: "hang", node: lock.life.node, blockage, isCertain };
+    }
+    return undefined;
+  }
+
   /** The loops that cannot go on before goroutines have returned from their calls. */
   get callWaits(): readonly CallWait[] {
     const calling = this.#workers.filter(({ wait }) => wait.kind === "reply");

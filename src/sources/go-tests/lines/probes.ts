@@ -30,7 +30,7 @@ interface ProbedFile {
 const alias = "raftlabLines";
 
 /** What a statement may do before the next probe. `probes.go` has the same numbers. */
-const does = { onlyReads: 0, mayWrite: 1, mayWriteMap: 2, mayWait: 3 } as const;
+const does = { onlyReads: 0, mayWrite: 1, mayWriteMap: 2, mayWait: 3, applies: 4 } as const;
 
 /** What is around a statement. */
 interface Surroundings {
@@ -166,7 +166,10 @@ class Probes {
       kind: statement.type === "return_statement" ? "return" : isGiven ? "setter" : otherKind,
       guard,
     });
-    return `${alias}.RaftLabRuns(${site}, ${does[effectOf(statement, head)]}); `;
+    // A `select` may take another case, so only a plain send is known to apply.
+    const isPlainSend = this.#isOfRaft && this.#applies(statement);
+    const effect = isPlainSend ? "applies" : effectOf(statement, head);
+    return `${alias}.RaftLabRuns(${site}, ${does[effect]}); `;
   }
 
   #applies(part: GoNode): boolean {

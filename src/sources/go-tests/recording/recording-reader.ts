@@ -146,8 +146,8 @@ export class RecordingReader {
   }
 
   takeRecord(record: RawRecord): void {
-    // These two must not move the time on: facts would be passed on before the next record completes them.
-    if (record.kind === "position" || record.kind === "handled") {
+    // These must not move the time on: facts would be passed on before the next record completes them.
+    if (record.kind === "position" || record.kind === "handled" || record.kind === "acted") {
       return this.#see(record, this.#waiting.at(-1)?.time ?? 0);
     }
     this.#isFull ||= record.kind === "full";

@@ -99,7 +99,7 @@ export class Groups {
         happened: { ...happened, node },
       }));
     }
-    if (record.kind === "changed" || record.kind === "handled")
+    if (record.kind === "changed" || record.kind === "handled" || record.kind === "acted")
       return this.#ofLife(record.node, (node) => ({ ...record, node }));
     if (record.kind === "printed") return this.#print(record);
     if (record.kind === "limit" || record.kind === "position")

@@ -38,6 +38,8 @@ const limitTexts = {
     `The run shows only the first ${count} changes of your variables, and no variables after them.`,
   handlings: (count: string) =>
     `The lines that your handlers ran are recorded only for the first ${count} requests.`,
+  acts: (count: string) =>
+    `The lines that sent, saved and applied are recorded only for the first ${count} times.`,
 };
 
 /** Puts the prints and the variables of a recording into the student's words. */
@@ -80,6 +82,7 @@ export class InsightReader {
       case "position":
         return { kind: "position", statement: record.statement, step: record.step };
       case "handled":
+      case "acted":
         return undefined;
       case "limit":
         this.#missing.push(limitTexts[record.of](record.count.toLocaleString("en-US")));

@@ -22,10 +22,23 @@ export type RawInsight =
       readonly firstRuns: readonly number[];
     }
   | RawHandling
+  | RawAct
   /** No more records of this kind follow the `count` that were written. */
   | { readonly kind: "limit"; readonly of: (typeof limited)[number]; readonly count: number };
 
-const limited = ["prints", "changes", "handlings"] as const;
+const limited = ["prints", "changes", "handlings", "acts"] as const;
+
+const acts = ["sent", "saved", "applied", "panicked"] as const;
+
+/** A goroutine of a node is about to send a request, to save or to send on applyCh, or it has panicked. */
+export interface RawAct {
+  readonly kind: "acted";
+  readonly act: (typeof acts)[number];
+  readonly node: number;
+  readonly step: number;
+  /** The statement itself, and then those that have called its function. A panic has only the outermost. */
+  readonly sites: readonly number[];
+}
 
 /** A handler has returned. A site is the place of a statement among those that have probes. */
 export interface RawHandling {
@@ -73,7 +86,7 @@ export function isRawInsight(record: { readonly kind: string }): record is RawIn
   return kinds.has(record.kind);
 }
 
-const kinds = new Set(["printed", "changed", "position", "handled", "limit"]);
+const kinds = new Set(["printed", "changed", "position", "handled", "acted", "limit"]);
 
 export interface InsightFields {
   readonly kind: string;
@@ -111,6 +124,11 @@ export function insightIn(fields: InsightFields): RawInsight | undefined {
       const reply = [];
       while (fields.hasMore) reply.push({ name: fields.text(), writes: writesIn(fields) });
       return { kind: "handled", node, first, step, lastSite, sites, reply };
+    }
+    case "a": {
+      const [name, node, step] = [fields.text(), fields.int(), fields.int()];
+      const act = acts.find((each) => each === name);
+      return act && { kind: "acted", act, node, step, sites: intsIn(fields) };
     }
     case "l": {
       const what = fields.text();

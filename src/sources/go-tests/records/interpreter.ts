@@ -48,6 +48,7 @@ export class Interpreter {
   #start: number | undefined;
   #time: Millis = 0;
   #messages = 0;
+  #hasSaved = false;
   #unsureSince: Millis | undefined;
 
   constructor(corrections = noCorrections) {
@@ -146,6 +147,9 @@ export class Interpreter {
       case "saved": {
         const { node, data } = record;
         if (this.#lifeOf(node) <= 0) return [];
+        // The tester saves each state again when it stops a node, even if the node has never saved one.
+        this.#hasSaved ||= data.bytes.length > 0;
+        if (!this.#hasSaved) return [];
         const values = this.#gob.values(data);
         const state = this.#conventions.state(node, values ?? [], data.stream);
         const saved = { kind: "saved", node, state } as const;
@@ -170,6 +174,7 @@ export class Interpreter {
       case "changed":
       case "position":
       case "handled":
+      case "acted":
       case "limit":
         return [];
       case "full":

@@ -40,6 +40,8 @@ export interface TriedSeed {
   readonly endlessLoop: string | null;
   /** Whether a rule has given a hint. That alone is no failure. */
   readonly hasHint: boolean;
+  /** The text of the hint about too many messages. */
+  readonly trafficHint?: string | undefined;
   /** False if the seed was not recorded, so that the tester alone has judged it. */
   readonly isRead: boolean;
   /** Whether the rules have got the whole recording. `coverage` says what they could judge in it. */
@@ -171,6 +173,7 @@ async function judged(
   signal: AbortSignal,
 ): Promise<TriedSeed | undefined> {
   const seen = { isBroken: false, rule: "", hasHint: false, hasVariables: false, from: 0, to: 0 };
+  let trafficHint: string | undefined;
   const reader = readerFor(lab, undefined, {
     faults,
     corrections,
@@ -183,6 +186,7 @@ async function judged(
     },
     onFinding(finding) {
       if (!isReported(finding, seed.faults)) return;
+      if (finding.rule === "messages-are-few") trafficHint = finding.text;
       if (finding.certainty !== "proved") seen.hasHint = true;
       else if (!seen.isBroken)
         [seen.isBroken, seen.rule] = [true, `${finding.code} ${finding.method ?? ""}`];
@@ -211,6 +215,7 @@ async function judged(
     symptom: hasFailed ? seen.rule || complaint.replaceAll(/\d+/g, "").slice(0, 80) : "",
     endlessLoop,
     hasHint: seen.hasHint,
+    trafficHint,
     isRead: recording !== null,
     isJudged: isWhole && messages > 0 && endlessLoop === null,
     hasVariables: seen.hasVariables,

@@ -38,6 +38,7 @@ export async function insightFor(
 }
 
 const insightFiles = [
+  "acts",
   "handlings",
   "lives",
   "positions",

@@ -23,3 +23,12 @@ test("heartbeats are not blamed for the bytes if they are rare, or if the leader
   const repeats = every(100, 0, 1000, (time) => exchange(time, [0, 1], append(1, 0, 3), yes));
   assert.equal(saidBy("messages-are-few", tooManyBytes, 1000, heartbeats(5, 1000), repeats), "");
 });
+
+test("a flood of heartbeats is named in a test that passes, unless there are entries to send", () => {
+  assert.match(
+    saidBy("messages-are-few", null, 400, heartbeats(1, 300)),
+    /about 1000 heartbeats a second to node 1/,
+  );
+  const entries = every(50, 0, 300, (time) => exchange(time, [0, 1], append(1, 0, 3), yes));
+  assert.equal(saidBy("messages-are-few", null, 400, heartbeats(1, 300), entries), "");
+});

@@ -182,6 +182,23 @@ judge("leader-elected-by-quorum", "proved", [
   ],
 ]);
 
+const ofElection = (finding: Finding) => finding.rule === "leader-elected-by-quorum";
+
+test("a leader that keeps its role in a newer term is a hint if the test fails, and wrong once it sends", () => {
+  const stays = [...leads(1), set(0, { currentTerm: 2 })];
+  const hint = findingsIn(stays, { waitsInVain: true }).find(ofElection);
+  assert.match(hint?.text ?? "", /^node 0 takes over term 2 and stays leader/);
+  const error = findingsIn([...stays, send(1, append(2))]).find(ofElection);
+  assert.deepEqual(
+    [hint, error].map((each) => `${each?.certainty} ${each?.clues?.[0]?.kind}`),
+    ["likely write", "proved write"],
+  );
+  assert(!findingsIn(stays).some(ofElection));
+  assert(
+    !findingsIn([...stays, set(0, { role: "follower" })], { waitsInVain: true }).some(ofElection),
+  );
+});
+
 judge("vote-is-kept", "likely", [
   [
     "a vote that is cleared within its term is a hint",

@@ -78,3 +78,12 @@ test("a seed that has run long without an end is named, but not one that has jus
   assert.equal(notesAfter(2000), "");
   assert.match(notesAfter(200_000), /^Seed 7-k3f9-B3B .* has no result/);
 });
+
+test("the hints of passing runs make one note", () => {
+  const { shared, lane } = running();
+  const run = { test: name, way: "own", isJudged: true, failure: null } as const;
+  for (const hint of [undefined, "900 a second", "910 a second"]) {
+    lane.report({ kind: "ended", run, hint, test: name, millis: 1 });
+  }
+  assert.deepEqual(shared.check.notes, ["A hint: 900 a second."]);
+});

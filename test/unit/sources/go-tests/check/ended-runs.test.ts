@@ -40,3 +40,14 @@ test("the rules have not judged a failure of which nothing was recorded", () => 
   const [tried] = withRun(checkOf([name], []), run ?? assert.fail("no run")).tests;
   assert.deepEqual([tried?.runs.real, tried?.judged.real], [1, 0]);
 });
+
+test("too many messages are not doubtful if the heartbeats were measured to come too often", () => {
+  const doubts = [{ fact: "" }, { fact: "", advice: "Wait longer" }].map((parts) => {
+    const cause = causeIn("tick", "messages-are-few", { isHint: true, parts });
+    const diagnoses = [{ test: name, cause, seq: 1, complaint: "too many RPCs", lastEvents: [] }];
+    const recorded = { coverage: noCoverage, diagnoses, missing: [] };
+    return endedRunIn({ name, outcome: "failed", millis: 1 }, recorded, "own", "7")?.failure
+      ?.isDoubtful;
+  });
+  assert.deepEqual(doubts, [true, false]);
+});

@@ -9,7 +9,7 @@ import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-cod
 import { parsedFiles, parsedGo } from "../../../../support/parsed-go.ts";
 import { layouts } from "./layouts.ts";
 
-const everything = new Set(["restart", "snapshot", "success", "absence"] as const);
+const everything = new Set(["restart", "snapshot", "success"] as const);
 
 function mistakesOf(source: string, layout = (text: string) => text): Mistakes {
   const text = layout(`package raft\n${source}`);
@@ -51,18 +51,6 @@ func (n *Raft) readPersist() {
 }`,
   ],
   [
-    "terms-never-go-back",
-    "in another order",
-    `func (n *Raft) persist() {
-	«e.Encode(n.vote); e.Encode(n.term)¦e.Encode(n.term); e.Encode(n.vote)»
-}
-func (n *Raft) readPersist() {
-	d.Decode(&term) // here
-	d.Decode(&n.vote)
-	n.term = term
-}`,
-  ],
-  [
     "one-vote-per-term",
     "overwrites what readPersist",
     `${saving}func Make() *Raft {
@@ -82,19 +70,6 @@ func Make() *Raft {
 	n.readPersist(disk.ReadRaftState()) // here
 	return n
 }`,
-  ],
-  [
-    "noAgreement",
-    "does not save the last index",
-    `func (n *Raft) persist() {
-	e.Encode(n.log)«¦; e.Encode(n.base)» // here
-}
-func (n *Raft) readPersist() { d.Decode(&n.log) }
-func (n *Raft) Snapshot(index int) {
-	n.base = index
-	n.persist()
-}
-func Make() *Raft { n.readPersist() }`,
   ],
   [
     "applyOrder",
@@ -126,15 +101,6 @@ func (n *Raft) lead() {
 	n.lastApplied = «0¦n.base»
 	go n.apply()
 	return n
-}`,
-  ],
-  [
-    "applyOrder",
-    "does not raise lastApplied",
-    `${applying}func (n *Raft) InstallSnapshot(in *Part, out *Ack) {
-	if in.LastIncludedIndex <= n.commitIndex { return }
-	n.base = in.LastIncludedIndex // here
-	«¦n.lastApplied = n.base»
 }`,
   ],
   [
@@ -171,31 +137,6 @@ func (n *Raft) Start() {
 	«// Your code¦out.Term = n.term»
 }
 func (n *Raft) ask() { n.peer.Call("Raft.RequestVote", in, out) }`,
-  ],
-  [
-    "newer-term-is-adopted",
-    "before it has taken over",
-    `func (n *Raft) Vote(in *Ballot, out *Answer) {
-	«¦n.currentTerm = max(n.currentTerm, in.Term)»
-	if n.isAhead(in.LastLogTerm, in.LastLogIndex) { // here
-		return
-	}
-	if in.Term > n.currentTerm {
-		n.follow(in.Term)
-	}
-}`,
-  ],
-  [
-    "noLeader",
-    "waits for all replies",
-    `func (n *Raft) stand() {
-	group.Add(1)
-	go n.peer.Call("Raft.RequestVote", in, out)
-	«¦go func() {»
-	group.Wait() // here
-	«¦}()»
-	if votes > len(n.peers)/2 { n.lead() }
-}`,
   ],
   [
     "majority-commits",
@@ -257,14 +198,6 @@ func (n *Raft) follow() {
 }`,
   ],
   [
-    "otherCommand",
-    "begins with empty entries",
-    `func (n *Raft) push() {
-	batch := make([]Entry, «¦0, »count) // here
-	batch = append(batch, n.log[from:]...)
-}`,
-  ],
-  [
     "noAgreement",
     "copies nothing",
     `func (n *Raft) push() {
@@ -303,19 +236,6 @@ func (n *Raft) follow() {
 }`,
   ],
   [
-    "majority-commits",
-    "leave out the leader",
-    `func (n *Raft) advance() {
-	holders := «0¦1» // here
-	for _, match := range n.matchIndex {
-		if match >= index {
-			holders++
-		}
-	}
-	if holders*2 > len(n.peers) { n.commit(index) }
-}`,
-  ],
-  [
     "applyOrder",
     "reads commitIndex again",
     `func (n *Raft) apply() {
@@ -337,20 +257,6 @@ func (n *Raft) follow() {
     `func (n *Raft) lead() {
 	for i := range n.peers {
 		n.nextIndex[i] = n.lastLogIndex()«¦ + 1» // here
-	}
-}`,
-  ],
-  [
-    "timeout-starts-election",
-    "more replies than there are other nodes",
-    `func (n *Raft) stand() {
-	for i := range n.peers {
-		if i != n.me {
-			votes <- n.ask(i)
-		}
-	}
-	for i := «0¦1»; i < len(n.peers); i++ { // here
-		isGranted := <-votes
 	}
 }`,
   ],
@@ -412,17 +318,6 @@ test("the stand-in lab has no mistake, however it is laid out", async () => {
 
 /** Right code that is close to a mistake. */
 const lookalikes: Readonly<Record<string, string>> = {
-  "a refusal that takes over the term itself": `func (n *Raft) Vote(in *Ballot, out *Answer) {
-	if n.isAhead(in.LastLogIndex) { n.follow(in.Term); return }
-	if in.Term > n.term { n.follow(in.Term) }
-}
-func (n *Raft) follow(term int) { n.term = max(n.term, term) }`,
-  "a wait after votes that are counted at once": `func (n *Raft) stand() {
-	group.Add(1)
-	go func() { n.peer.Call("Raft.RequestVote"); if votes > half/2 { n.lead() } }()
-	group.Wait()
-	if votes <= half/2 { n.lose() }
-}`,
   "a wait for calls with a time limit": `func (n *Raft) push() {
 	group.Add(1)
 	go n.peer.Call("Raft.AppendEntries")
@@ -510,14 +405,4 @@ func (n *Raft) apply() {
 	n.lastApplied = upTo
 }`);
   assert.equal(mistakes.behind(["lowIndex", "highIndex"], everything)?.text, undefined);
-});
-
-test("a count without the leader explains nothing while all nodes answer", () => {
-  const [, , program = ""] = cases.find(([, words]) => words === "leave out the leader") ?? [];
-  const wrong = program.split("«").map((part, at) => {
-    return at === 0 ? part : part.slice(0, part.indexOf("¦")) + part.slice(part.indexOf("»") + 1);
-  });
-  const mistakes = mistakesOf(wrong.join(""));
-  assert(mistakes.behind(["majority-commits"], everything) !== undefined);
-  assert.equal(mistakes.behind(["majority-commits"], new Set(["success"])), undefined);
 });

@@ -1,44 +1,72 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { cite } from "../../../../../src/rules/index.ts";
+import { cite, type Finding, type RuleFoundIn } from "../../../../../src/rules/index.ts";
 import { LinesThatRan } from "../../../../../src/sources/go-tests/diagnosis/lines-that-ran.ts";
-import { witnessedPlaces } from "../../../../../src/sources/go-tests/diagnosis/witnessed-places.ts";
+import { cluePlaces } from "../../../../../src/sources/go-tests/diagnosis/witnessed-places.ts";
 import { StudentCode } from "../../../../../src/sources/go-tests/lab/student-code.ts";
+import type { ProbedStatement } from "../../../../../src/sources/go-tests/lines/probed-statement.ts";
+import { withProbes } from "../../../../../src/sources/go-tests/lines/probes.ts";
+import type { RawAct } from "../../../../../src/sources/go-tests/records/insight-records.ts";
 import type { NodeHappening, TraceEvent } from "../../../../../src/trace/index.ts";
-import { parsedFiles } from "../../../../support/parsed-go.ts";
+import { placeText, relatedText } from "../../../../../src/views/wording/index.ts";
+import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
+import { parsedGo } from "../../../../support/parsed-go.ts";
 
-const sent = { kind: "sent", arrival: null, original: { method: "Push", fields: [] } } as const;
-const envelope = { from: "n1", to: "n0", term: 1 };
-
-const happenings = {
-  request: { ...sent, id: 1, message: { kind: "TimeoutNow", ...envelope } },
-  arrival: { kind: "received", id: 1 },
-  reply: { ...sent, id: 2, message: { kind: "RequestVoteReply", ...envelope, voteGranted: true } },
-  entry: { kind: "applied", first: 1, entries: [] },
-} satisfies Record<string, NodeHappening>;
-
-/** The functions that are named for an entry which a node applies after these steps. */
-function sendersAfter(
-  steps: readonly (keyof typeof happenings)[],
-  { firstRuns = [0, 1], inHandler = "applyCh <- message" } = {},
-): readonly string[] {
-  const source = `package raft
+/** A comment at the end of a line is the name by which the tests refer to it. */
+const text = `package raft
+type Node struct { nextIndex []int; disk *Persister; log []Entry }
 func (n *Node) Push(in *Batch, out *Ack) {
-	${inHandler}
+	applyCh <- message // handled
 }
-func (n *Node) count() { applyCh <- message }`;
-  const sendAt = (code: string, name: string) => {
-    const line = source.split("\n").findIndex((text) => text.includes(code)) + 1;
-    return {
-      file: "raft.go",
-      line,
-      lastLine: line,
-      function: name,
-      kind: "apply",
-      guard: undefined,
-    } as const;
-  };
-  const lines = new LinesThatRan([sendAt("applyCh", "Push"), sendAt("count", "count")]);
+func (n *Node) tick() {
+	if n.isLate() { // late
+		n.elect() // electing
+	}
+	n.send()
+}
+func (n *Node) elect() {
+	n.peer.Call("Node.Vote", in, out) // ask
+}
+func (n *Node) send() {
+	prev := n.nextIndex[to] - 1 // previous
+	in := Batch{PrevLogTerm: terms[prev]} // build
+	if !n.peer.Call("Node.Push", &in, &out) { return } // call
+	if out.Success { // read
+		n.nextIndex[to] += 2 // advance
+		n.count()
+	}
+}
+func (n *Node) count() {
+	if n.matchIndex[middle] > index { // majority
+		n.commit(index) // committing
+	}
+}
+func (n *Node) commit(index int) {
+	n.commitIndex = index
+	applyCh <- message // counted
+}
+func (n *Node) Snapshot() {
+	n.log = n.log[4:] // trim
+	n.disk.Save(state, nil) // save
+}
+func Make() *Node { // make
+	n := &Node{disk: disk}
+	go n.tick()
+	return n
+}`;
+
+const [file, syntax] = ["raft.go", parsedGo(text)];
+const code = new StudentCode(new Map([[file, syntax]]));
+const statements: ProbedStatement[] = [];
+withProbes(syntax.root, { text, file, module: "lab", isOfRaft: true }, statements);
+const labels = text.split("\n").map((line) => line.split("// ")[1] ?? "");
+const lineOf = (label: string) => labels.indexOf(label) + 1;
+const siteOf = (label: string) => statements.findIndex(({ line }) => line === lineOf(label));
+
+/** A run of node 0, in which all lines but these have run. */
+function runWithout(...skipped: readonly string[]) {
+  const lines = new LinesThatRan(statements);
+  const firstRuns = [...statements.keys()].filter((site) => !skipped.map(siteOf).includes(site));
   lines.takeRecord({ kind: "position", statement: 1, step: 1, firstRuns });
   let seq = 0;
   const take = (happening: NodeHappening): TraceEvent => {
@@ -46,38 +74,126 @@ func (n *Node) count() { applyCh <- message }`;
     lines.take(event);
     return event;
   };
-  take({ kind: "appeared", members: [] });
-  for (const step of steps) take(happenings[step]);
-  const seen = {
-    text: "",
-    at: take(happenings.entry),
-    because: [],
-    clues: [{ kind: "apply" }],
-  } as const;
-  const finding = {
-    ...cite("observed", "applied-in-order"),
-    ...seen,
-    certainty: "proved",
-  } as const;
-  const code = new StudentCode(parsedFiles([["raft.go", source]]));
-  return witnessedPlaces(finding, lines, code).map((place) => place.function);
+  const start = () => take({ kind: "appeared", members: [] });
+  start();
+  return {
+    start,
+    act: (act: RawAct["act"], label: string, step = 1) => {
+      lines.takeRecord({ kind: "acted", act, node: 0, step, sites: [siteOf(label)] });
+    },
+    write: (label: string, name: string, value: string) => {
+      const writes = [{ index: "", text: value, statement: seq, step: 1, sites: [siteOf(label)] }];
+      lines.takeRecord({
+        kind: "changed",
+        node: 0,
+        values: [{ name, type: "", text: value, writes }],
+      });
+      take({ kind: "variablesChanged", changes: [[name, value]] });
+    },
+    /** The node applies an entry. Returns the places of a finding at that event, as a user reads them. */
+    placesOf: (rule: RuleFoundIn<"observed">, more: Partial<Finding> = {}) => {
+      const at = take({ kind: "applied", first: 1, entries: [] });
+      const seen = { text: "", at, because: [], certainty: "proved" } as const;
+      const node = more.panic === undefined && { node: 0 };
+      return cluePlaces({ ...cite("observed", rule), ...seen, ...node, ...more }, lines, code)
+        .flatMap((place) => [
+          placeText(place, inEnglish),
+          ...(place.related ?? []).map((each) => relatedText(each, inEnglish)),
+        ])
+        .join("; ")
+        .replaceAll(/raft\.go:(\d+)/g, (_, line) => `<${labels[Number(line) - 1]}>`);
+    },
+  };
 }
 
+const applying = ["applied-in-order", { clues: [{ kind: "apply" }] }] as const;
+const [handled, counted] = ["<handled>, in Push", "<counted>, in commit"].map(
+  (place) => `sent to the service at ${place}`,
+);
+
 test("a send on applyCh that has never run has applied nothing", () => {
-  assert.deepEqual(sendersAfter(["request", "arrival"], { firstRuns: [0] }), ["Push"]);
+  assert.equal(runWithout("counted").placesOf(...applying), handled);
 });
 
-test("a handler has not applied an entry if it has not run since the entry before", () => {
-  assert.deepEqual(sendersAfter(["request", "arrival", "reply", "entry"]), ["count"]);
+test("no send is named while two are possible, and neither was seen", () => {
+  assert.equal(runWithout().placesOf(...applying), "");
 });
 
-test("no send is named while two are possible", () => {
-  assert.deepEqual(sendersAfter(["request", "arrival", "entry"]), []);
-  assert.deepEqual(sendersAfter(["request", "arrival", "reply"]), []);
-  for (const inHandler of [
-    "go func() {\napplyCh <- message\n}()",
-    "go func() { applyCh <- message }()",
-  ]) {
-    assert.deepEqual(sendersAfter(["request"], { inHandler }), [], inHandler);
-  }
+test("each entry has its own send, even if the sender is ahead of the service", () => {
+  const { act, placesOf } = runWithout();
+  act("applied", "handled");
+  act("applied", "counted");
+  assert.deepEqual([placesOf(...applying), placesOf(...applying)], [handled, counted]);
+});
+
+test("two goroutines that send at once are both named, but not after the service has caught up", () => {
+  const { act, placesOf } = runWithout();
+  act("applied", "handled", 1);
+  act("applied", "counted", 2);
+  assert.equal(placesOf(...applying), `${handled}; ${counted}`);
+  assert.equal(placesOf(...applying), `${counted}; ${handled}`);
+  act("applied", "handled", 3);
+  assert.equal(placesOf(...applying), handled);
+});
+
+test("an election that never starts has the condition before it, even in a caller", () => {
+  assert.equal(
+    runWithout("electing", "ask").placesOf("timeout-starts-election"),
+    "came as far as <late>, in tick; but never reached <electing>",
+  );
+  assert.equal(runWithout().placesOf("timeout-starts-election"), "");
+});
+
+test("a leader that never commits has the condition before its commit", () => {
+  assert.equal(
+    runWithout("committing").placesOf("majority-commits", { clues: [{ kind: "commit" }] }),
+    "came as far as <majority>, in count; but never reached <committing>",
+  );
+});
+
+test("a call has the lines that built its request and read its reply, if they have run", () => {
+  const clues = (["caller", "reply"] as const).map((kind) => ({ kind, method: "Push" }));
+  assert.equal(
+    runWithout().placesOf("next-index-finds-match", { clues }),
+    "built the request at <build>, in send; read the reply at <read>, in send",
+  );
+  assert.equal(
+    runWithout("read").placesOf("next-index-finds-match", { clues: clues.slice(1) }),
+    "came as far as <call>, in send; but never reached <read>",
+  );
+});
+
+test("a snapshot that is missing after a restart has the save and the cut from before the crash", () => {
+  const { write, act, start, placesOf } = runWithout();
+  write("handled", "log", "5 items");
+  act("saved", "save");
+  write("trim", "log", "1 item");
+  start();
+  assert.equal(
+    placesOf("applied-in-order", { clues: [{ kind: "trim" }] }),
+    "saved at <save>, in Snapshot; set log to 1 item at <trim>, in Snapshot",
+  );
+});
+
+function placesOfPanic(label: string, panic: string): string {
+  const { write, act, placesOf } = runWithout();
+  write("advance", "nextIndex", "[1, 9]");
+  write("trim", "log", "1 item");
+  act("panicked", label);
+  return placesOf("no-panic", { panic, clues: [{ kind: "line", file, line: lineOf(label) }] });
+}
+
+test("a panic on an index has the last write of the variable that the index comes from", () => {
+  assert.equal(
+    placesOfPanic("build", "index out of range [8] with length 2"),
+    "set nextIndex to [1, 9] at <advance>, in send; under the condition at <read>",
+  );
+});
+
+test("a panic on a field that nothing has set leads to Make", () => {
+  assert.equal(
+    placesOfPanic("previous", "index out of range [1] with length 0"),
+    "nextIndex was not set in Make, which begins at <make>",
+  );
+  assert.equal(placesOfPanic("save", "nil pointer dereference"), "");
 });

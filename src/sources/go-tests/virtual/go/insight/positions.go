@@ -30,6 +30,7 @@ type raftlabWay struct {
 func raftlabBeforeWay(end interface{}, method string) {
 	if raftlabHasInsight && runtime.RaftLabProcess() != 0 {
 		runtime.RaftLabAside(func() {
+			raftlabRecordAct("sent")
 			way := raftlabWay{end, method}
 			raftlabStepsOnWay[way] = append(raftlabStepsOnWay[way], raftlabOwnStep())
 		})
@@ -40,6 +41,7 @@ func raftlabBeforeWay(end interface{}, method string) {
 func raftlabMadeInStep(replies chan replyMsg) chan replyMsg {
 	if raftlabHasInsight {
 		runtime.RaftLabAside(func() {
+			raftlabRecordAct("sent")
 			if step := raftlabOwnStep(); step != 0 {
 				raftlabSteps[replies] = step
 			}
@@ -77,6 +79,9 @@ func raftlabBeforeRecord(kind byte) {
 		return
 	}
 	runtime.RaftLabAside(func() {
+		if kind == 'S' {
+			raftlabRecordAct("saved")
+		}
 		switch kind {
 		case 'C':
 			raftlabRecordPosition(raftlabStepOfCall)

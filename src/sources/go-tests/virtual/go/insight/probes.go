@@ -11,6 +11,7 @@ const (
 	raftlabMayWrite
 	raftlabMayWriteMap
 	raftlabMayWait
+	raftlabApplies
 )
 
 // A call of one of the student's functions, and the statement in which it is.
@@ -36,6 +37,16 @@ type raftlabRoutine struct {
 	outerTag int
 	// Only for the debugger: the site at which it began to work for its node, Go's own number for it, and its tag.
 	entry, goID, tag int
+}
+
+const raftlabMaxFrames = 5
+
+// The statement in which it is, and then those that have called its function.
+func (routine *raftlabRoutine) sites() (sites []int) {
+	for at := len(routine.frames) - 1; at >= 0 && len(sites) < raftlabMaxFrames; at-- {
+		sites = append(sites, routine.frames[at].site)
+	}
+	return sites
 }
 
 // Is nil unless the program has the files of the folder debugging.
@@ -103,6 +114,9 @@ func raftlabPushFrame() {
 
 func raftlabPopFrame() {
 	routine := raftlabCatchUp()
+	if len(routine.frames) == 1 && raftlabIsPanicking() {
+		raftlabRecordAct("panicked")
+	}
 	last := routine.frames[len(routine.frames)-1]
 	routine.frames = routine.frames[:len(routine.frames)-1]
 	if raftlabDebugger != nil {
@@ -140,6 +154,9 @@ func raftlabRuns(site int, does int) {
 		}
 		if routine.handling != nil {
 			routine.handling.note(site)
+		}
+		if does == raftlabApplies {
+			raftlabRecordAct("applied")
 		}
 		if raftlabDebugger != nil {
 			raftlabDebugger.begins(routine, before)

@@ -13,7 +13,6 @@ import (
 const (
 	// Of one variable, between two readings. A site that writes again replaces its own write.
 	raftlabMostWrites   = 16
-	raftlabDeepestWrite = 5    // frames
 	raftlabLargestPiece = 1024 // bytes
 )
 
@@ -109,9 +108,7 @@ func (watched *raftlabWatched) noteWrite(writer *raftlabRoutine, before string) 
 	frames := writer.frames
 	write := raftlabWrite{index: raftlabChangedIndex(before, watched.text), text: watched.text}
 	write.statement, write.step = frames[len(frames)-1].statement, writer.step
-	for at := len(frames) - 1; at >= 0 && len(write.sites) < raftlabDeepestWrite; at-- {
-		write.sites = append(write.sites, frames[at].site)
-	}
+	write.sites = writer.sites()
 	kept := watched.writes[:0]
 	for _, each := range watched.writes {
 		if each.sites[0] != write.sites[0] || each.index != write.index {

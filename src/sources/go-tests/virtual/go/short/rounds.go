@@ -87,7 +87,7 @@ func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 		}
 		raftlabPlaying.play(parts[1])
 		if harm := <-raftlabPlaying.ended; harm != "" {
-			t.Fatal("harm: " + harm)
+			t.Fatal("harm: " + harm + raftlabPlaying.complaint)
 		}
 	}
 }

@@ -36,6 +36,8 @@ type raftlabLedger struct {
 	started map[string]raftlabStarted
 	// Is 0 if the service takes no snapshots.
 	snapshotEvery int
+	// The failure in the words of the course's tester. Some rules look for a cause only after these.
+	complaint string
 }
 
 // The index that Start has returned on a node.
@@ -101,6 +103,12 @@ func (round *raftlabRound) applier(node *raftlabPeer, applyCh reflect.Value) {
 	}
 }
 
+func (round *raftlabRound) complain(format string, values ...interface{}) {
+	if !round.isOver {
+		round.complaint = " (" + fmt.Sprintf(format, values...) + ")"
+	}
+}
+
 // Nil if the message has no such field.
 func raftlabFieldOf(message reflect.Value, name string) interface{} {
 	if field := message.FieldByName(name); field.IsValid() {
@@ -117,6 +125,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 		if node.hasSentUnknown && index > node.applied {
 			round.giveUp("your Raft applies a message that is neither a command nor a snapshot")
 		}
+		round.complain("server %d apply out of order %d", node.number, index)
 		round.harm("outOfOrder", "Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
 		return
 	}
@@ -186,8 +195,10 @@ func (round *raftlabRound) install(node *raftlabPeer, message reflect.Value) {
 	}
 	switch taken, isKnown := round.indexIn(state); {
 	case !isKnown:
+		round.complain("snapshot doesn't match")
 		round.harm("wrongSnapshot", "Node %d applies a snapshot of %d bytes that no service has taken.", node.number, len(state))
 	case taken != index:
+		round.complain("snapshot doesn't match")
 		round.harm("wrongSnapshot", "Node %d applies the snapshot up to entry %d, but calls it entry %d.", node.number, taken, index)
 	default:
 		round.tellAct("step", node.number, "installs", index, "")

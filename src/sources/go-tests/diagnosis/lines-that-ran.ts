@@ -42,7 +42,7 @@ interface NodeHandling extends RawHandling {
 }
 
 /** The newest writes, acts and handlings of a node between its start and its crash, oldest first. */
-export interface NodePast {
+interface NodePast {
   /** The event with which it has started. */
   readonly since: number;
   readonly writes: readonly NodeWrite[];

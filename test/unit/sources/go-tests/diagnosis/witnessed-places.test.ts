@@ -175,6 +175,13 @@ test("a snapshot that is missing after a restart has the save and the cut from b
   );
 });
 
+test("a wrong saved log has the line that saved it, if that is in the blamed method", () => {
+  const { act, placesOf } = runWithout();
+  act("saved", "save");
+  const places = ["Snapshot", "Push"].map((method) => placesOf("conflict-is-removed", { method }));
+  assert.deepEqual(places, ["saved at <save>, in Snapshot", ""]);
+});
+
 function placesOfPanic(label: string, panic: string): string {
   const { write, act, placesOf } = runWithout();
   write("advance", "nextIndex", "[1, 9]");

@@ -1,7 +1,6 @@
 import { grouped } from "../../platform/index.ts";
 import { bugsIn, type LabBug } from "./bugs.ts";
-import { isSameCause } from "./causes.ts";
-import { fixVerdictsIn, type FixVerdict } from "./fix-verdicts.ts";
+import { fixVerdictsIn, isStillFailing, type FixVerdict } from "./fix-verdicts.ts";
 import {
   partOf,
   runsIn,
@@ -91,11 +90,6 @@ export function labAnswerOf(check: LabCheck): LabAnswer {
   });
   const lastSteps = isHolding ? left : [];
   return { parts, short, bugs, verdicts, lastSteps, isReplayOnly, notes, unjudged, unread };
-}
-
-function isStillFailing({ cause }: LabBug, { kind, failure, isEarlier }: FixVerdict): boolean {
-  const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
-  return kind === "stillFails" && isSameCause(cause, before ?? null);
 }
 
 function shortAnswer({ failures, ...record }: ShortRecord, check: LabCheck): ShortAnswer {

@@ -1,5 +1,5 @@
 import type { Diagnosis } from "../diagnosis.ts";
-import { bugsIn } from "./bugs.ts";
+import { bugsIn, type LabBug } from "./bugs.ts";
 import { firstCauseOf, isSameCause, isSameFailure, vaguenessOf } from "./causes.ts";
 import { runsIn, trueFailures, type BugExample, type LabCheck, type PastBug } from "./lab-check.ts";
 import type { CounterexampleReplay, FailureRate } from "./short-record.ts";
@@ -75,8 +75,7 @@ function courseVerdict(past: PastBug, check: LabCheck): FixVerdict {
         );
   if (isSame) return { ...known, kind: "stillFails" };
   const breaksSameRule = ofTests.some(({ diagnosis }) => diagnosis.cause?.check === cause?.check);
-  // A bug that has shown in 3 of 3 runs need not show in every run.
-  const isGone = !breaksSameRule && (1 - shown / (runs + 1)) ** passed < maxChanceOfMissing;
+  const isGone = !breaksSameRule && (1 - chanceOf(known.before)) ** passed < maxChanceOfMissing;
   if (isGone) return { ...known, kind: "noLongerFails" };
   const fails = breaksSameRule || ofTests.some(({ isRefused }) => isRefused);
   return { ...known, kind: fails ? "failsInAnotherWay" : "unsure" };
@@ -112,20 +111,28 @@ const maxReplays = 10;
  * one stays until a whole check has run, because the next save may undo its fix.
  */
 export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "replays"> {
+  const bugs = bugsIn(check);
+  const stays = (verdict: FixVerdict) =>
+    verdict.kind === "noLongerFails"
+      ? check.isReplayOnly
+      : !bugs.some((bug) => isStillFailing(bug, verdict));
   const before: PastBug[] = [];
   const counterexamples: CounterexampleReplay["counterexample"][] = [];
-  for (const bug of bugsIn(check)) {
-    const { key, isEarlier, tests, shown, runs } = bug;
-    if (bug.kind === "course")
-      before.push({ key, failure: bug.failure, isEarlier, tests, shown, runs });
+  for (const bug of bugs) {
+    const { key, isEarlier, tests } = bug;
+    const rate = lowestRateOf(bug, check);
+    if (bug.kind === "short")
+      counterexamples.push({ ...bug.failure, baseline: bug.failure.baseline ?? rate });
     else
-      counterexamples.push({
-        ...bug.failure,
-        baseline: bug.failure.baseline ?? { failed: shown, runs },
+      before.push({
+        key,
+        failure: bug.failure,
+        isEarlier,
+        tests,
+        shown: rate.failed,
+        runs: rate.runs,
       });
   }
-  const stays = ({ kind }: FixVerdict) =>
-    kind !== "stillFails" && (kind !== "noLongerFails" || check.isReplayOnly);
   before.push(...(check.before ?? []).filter((past) => stays(courseVerdict(past, check))));
   for (const replay of check.replays) {
     if (stays(replayVerdict(replay, check))) counterexamples.push(replay.counterexample);
@@ -134,4 +141,28 @@ export function failuresToReplay(check: LabCheck): Pick<LabCheck, "before" | "re
     .slice(0, maxReplays)
     .map((counterexample) => ({ counterexample, passed: 0, failure: null }));
   return { before, replays };
+}
+
+/** After a small edit, the old seed of a rare bug fails at once. "1 of 1" would make the next edit look like a fix. */
+function lowestRateOf(bug: LabBug, check: LabCheck): FailureRate {
+  return fixVerdictsIn(check)
+    .filter((verdict) => isStillFailing(bug, verdict))
+    .reduce((lowest, { before }) => (chanceOf(before) < chanceOf(lowest) ? before : lowest), {
+      failed: bug.shown,
+      runs: bug.runs,
+    });
+}
+
+/** A bug that has shown in 3 of 3 runs need not show in every run. */
+function chanceOf({ failed, runs }: FailureRate): number {
+  return failed / (runs + 1);
+}
+
+/** Whether this bug is the earlier failure of this verdict. */
+export function isStillFailing(
+  { cause }: LabBug,
+  { kind, failure, isEarlier }: FixVerdict,
+): boolean {
+  const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
+  return kind === "stillFails" && isSameCause(cause, before ?? null);
 }

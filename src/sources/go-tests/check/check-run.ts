@@ -115,9 +115,11 @@ export class CheckRun {
   }
 
   async #runLane(): Promise<void> {
-    const { dispatcher, plan } = this.#config;
+    const { dispatcher, plan, shortTests } = this.#config;
     await this.#runOrders(dispatcher.connect(), async (spent) => {
       this.#decideInRealTime();
+      // After a save, all verdicts come before any shrinking.
+      if (shortTests === "replay") return;
       this.#shortBudget +=
         spent * (plan.isInFirstRound ? shortShare.inFirstRound : shortShare.later);
       await this.#runShortTests(() => this.#shortBudget > 0);

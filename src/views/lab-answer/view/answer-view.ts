@@ -24,12 +24,13 @@ const icons = {
 export function labAnswerView(update: AnswerUpdate, send: Send): TemplateResult {
   const { name, answer, isOld, isRunning, status, output, buttons } = update;
   const sentences = (answer?.sentence ?? status).split(/(?<=\.) /);
+  const showsAdvice = answer?.last && answer.bugs.length === 0 && !isOld && !isRunning;
   return html`<header>
       <p class="lab">${name}</p>
       <h1 class=${isOld ? "is-old" : ""} aria-live="polite">
         ${sentences.map((each) => html`<span>${each}</span> `)}
       </h1>
-      ${answer?.last && !isOld && !isRunning ? html`<p class="last">${answer.last}</p>` : nothing}
+      ${showsAdvice ? html`<p class="last">${answer.last}</p>` : nothing}
       <div class="buttons">
         ${buttons.map(
           ({ action, label, isPrimary }) =>

@@ -295,3 +295,13 @@ test("a failure without a cause does not still fail because another test fails w
     labAnswerOf(checked([failing(name, null)], before)).verdicts[0]?.kind;
   assert.deepEqual([after(b), after(c)], ["stillFails", "noLongerFails"]);
 });
+
+test("a rare bug whose seed fails again at once still needs many runs after the next edit", () => {
+  const rare = checked([failing(c, unsaved), ...passing(c, 99)]);
+  const again = checked([failing(c, unsaved)], failuresToReplay(rare));
+  const { verdicts } = labAnswerOf(checked(passing(c, 20), failuresToReplay(again)));
+  assert.deepEqual(
+    verdicts.map(({ kind, before }) => [kind, before]),
+    [["unsure", { failed: 1, runs: 100 }]],
+  );
+});

@@ -134,7 +134,7 @@ function buttonsOf({ result, isOld, progress }: CheckedLab): AnswerUpdate["butto
   const more = { action: "own", label: l10n.t("Run More Seeds") } as const;
   if (openTestsOf(result.answer).length > 0) {
     return [
-      { ...more, isPrimary: true },
+      { ...more, isPrimary: result.answer.bugs.length === 0 },
       { action: "real", label: labels.real, isPrimary: false },
     ];
   }

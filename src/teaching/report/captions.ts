@@ -1,5 +1,13 @@
 import { clusterCommit, type Moment } from "../../run/history/index.ts";
-import { lastIndex, membersIn, sameEntry, slice, type Log, type NodeId } from "../../raft/index.ts";
+import {
+  lastIndex,
+  membersIn,
+  sameEntry,
+  slice,
+  type Log,
+  type NodeId,
+  type Millis,
+} from "../../raft/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
@@ -100,7 +108,6 @@ export function electionText({ term, candidates, votes, leader }: Election, word
   const { say } = words;
   const standing = candidates.map(({ node }) => node);
   if (leader === null) {
-    if (standing.length === 0) return say("Term {0} begins without a candidate.", term);
     return standing.length === 1
       ? say(
           "{0} starts an election in term {1} but does not win.",
@@ -146,12 +153,21 @@ function rivalsText(rivals: readonly NodeId[], term: number, words: Words): stri
     : say("{0} are also candidates in term {1}, and lose.", names, term);
 }
 
-/** Says how one leader replaced another, and what happened in the terms between them. */
-export function successionText(story: Story, told: Succession, words: Words): string {
+/** The election without the candidates that stood before a picture begins. */
+export function electionSince(from: Millis, election: Election): Election {
+  return { ...election, candidates: election.candidates.filter(({ time }) => time >= from) };
+}
+
+/** Says how one leader replaced another, as far as a picture that begins at `from` shows it. */
+export function successionText(story: Story, told: Succession, from: Millis, words: Words): string {
   const { before, next, fall } = told;
   const name = words.nameOf(before.leader.node);
-  const first =
-    fall === null
+  const all = story.elections.filter(({ term }) => term > before.term && term < next.term);
+  const start = fall ?? all[0]?.candidates[0];
+  const isCut = start !== undefined && start.time < from;
+  const first = isCut
+    ? words.say("The picture begins at {0}.", timeText(from, 10))
+    : fall === null
       ? words.say("{0} was the leader of term {1}.", name, before.term)
       : words.say(
           "{0}, the leader of term {1}, crashes at {2}.",
@@ -159,12 +175,14 @@ export function successionText(story: Story, told: Succession, words: Words): st
           before.term,
           timeText(fall.time, 10),
         );
-  const between = story.elections.filter(({ term }) => term > before.term && term < next.term);
+  const between = all
+    .map((election) => electionSince(from, election))
+    .filter(({ candidates }) => candidates.length > 0);
   const lost = between.length > 2 ? [between.at(-1)].filter((each) => each !== undefined) : between;
   const skipped = between.length - lost.length;
   const more = skipped === 0 ? [] : [words.say("No candidate wins the next {0} terms.", skipped)];
   const texts = lost.map((election) => electionText(election, words));
-  return [first, ...more, ...texts, electionText(next, words)].join(" ");
+  return [first, ...more, ...texts, electionText(electionSince(from, next), words)].join(" ");
 }
 
 /** Says how long the logs of the nodes are, and whether they agree. */

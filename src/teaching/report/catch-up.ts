@@ -1,4 +1,5 @@
-import { lastIndex, termAt, type LogIndex, type Message } from "../../raft/index.ts";
+import { isSubmitted } from "../../cluster/index.ts";
+import { entryAt, lastIndex, termAt, type LogIndex, type Message } from "../../raft/index.ts";
 import type { TraceEvent } from "../../trace/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText, type Say } from "../../views/wording/index.ts";
@@ -13,13 +14,13 @@ const patience = 20_000;
 const mostSteps = 14;
 
 /**
- * Shows how a node that was down got the entries that it had missed (§5.3). That is the crashed leader, if it
- * came back, or else the first other node that did.
+ * Shows how a node that was down got the entries that it had missed (§5.3). The lab asks about a submitted
+ * entry, so a node that missed one comes first. Then comes the crashed leader, and then any other node.
  */
 export function catchUpSection(telling: Telling): Section {
   const { story, words } = telling;
   const { say, nameOf } = words;
-  const found = story.history.isObserved ? undefined : returnToTell(story);
+  const found = story.history.isObserved ? undefined : returnToTell(telling);
   if (found === undefined) return stillDownSection(telling);
   const { restart, goal } = found;
   const { node, part } = restart;
@@ -87,12 +88,16 @@ interface Return {
 }
 
 /** A run may end before the node has caught up. Then it does so in a later run. */
-function returnToTell(story: Story): Return | undefined {
+function returnToTell({ story, words }: Telling): Return | undefined {
   const fall = successionToTell(story)?.fall;
   const ofLeader = fall ? restartAfter(fall, story) : undefined;
   const returns = [...(ofLeader ? [ofLeader] : []), ...story.starts]
     .filter((start) => !isNewcomer(start))
     .map((restart) => ({ restart, goal: commitAt({ ...restart, seq: restart.seq - 1 }) }));
+  const withSubmitted = returns.find(
+    (found) => lacksSubmitted(found, story) && stepsOf(found, story, words).end !== undefined,
+  );
+  if (withSubmitted !== undefined) return withSubmitted;
   let first: Return | undefined;
   for (const found of returns) {
     const { node, part } = found.restart;
@@ -102,6 +107,27 @@ function returnToTell(story: Story): Return | undefined {
     first ??= found;
   }
   return first;
+}
+
+/** Whether the node has missed more than the empty entries of new leaders. */
+function lacksSubmitted(found: Return, story: Story): boolean {
+  const { restart, goal } = found;
+  if (hasCaughtUp(found, restart)) return false;
+  const moment = { part: restart.part, seq: allStartedAt(restart, story) };
+  const { nodes } = restart.part.history.moment(moment.seq).view;
+  const own = nodes.get(restart.node);
+  const holder = [...nodes.values()].find(({ id }) =>
+    hasCaughtUp({ restart: { ...restart, node: id }, goal }, moment),
+  );
+  if (own === undefined || holder === undefined) return false;
+  for (let index = goal.index; index > own.log.start; index--) {
+    const entry = entryAt(holder.log, index);
+    // A snapshot has replaced the entry. Empty entries alone hardly lead to a snapshot.
+    if (entry === undefined) return true;
+    if (termAt(own.log, index) === entry.term) return false;
+    if (isSubmitted(entry)) return true;
+  }
+  return false;
 }
 
 /** A part, and those that go on from it in the same run. */

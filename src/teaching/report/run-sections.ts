@@ -6,7 +6,13 @@ import { eventText, type Words } from "../../views/wording/sentences/index.ts";
 import { stepTexts } from "../../views/wording/narrator/index.ts";
 import type { TraceAbout } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
-import { clusterCaption, electionText, logsCaption, successionText } from "./captions.ts";
+import {
+  clusterCaption,
+  electionSince,
+  electionText,
+  logsCaption,
+  successionText,
+} from "./captions.ts";
 import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
@@ -129,14 +135,14 @@ function electionFigures(
   telling: Telling,
   won: Won,
   start: Deed = won.candidates[0] ?? won.leader,
-  caption: string = electionText(won, telling.words),
+  captionOf = ({ from }: PictureSpan) => electionText(electionSince(from, won), telling.words),
 ): readonly Figure[] {
   if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
   const { part } = won.leader;
   const seq = settledAt(won);
   const span = reportSpanOf(part.history, start.part === part ? start : part.history.start, seq);
   return [
-    figureOf(telling, part, { kind: "time", seq, span, caption }),
+    figureOf(telling, part, { kind: "time", seq, span, caption: captionOf(span) }),
     clusterFigure(telling, { part, seq }),
   ];
 }
@@ -203,7 +209,9 @@ export function successionSection(telling: Telling): Section {
     blocks: [
       paragraph([first, ...(fall === null ? [] : [second]), lost].join(" ").trim()),
       ...(reasons.length === 0 ? [] : [{ kind: "list", items: reasons } as const]),
-      ...electionFigures(telling, next, start, successionText(story, told, words)),
+      ...electionFigures(telling, next, start, ({ from }) =>
+        successionText(story, told, from, words),
+      ),
     ],
   };
 }

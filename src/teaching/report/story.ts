@@ -41,7 +41,7 @@ export interface Election {
 export interface OtherElection {
   readonly term: Term;
   readonly candidates: readonly Deed[];
-  /** True if another election won this term. If false, a gap may hide a winner. */
+  /** True if these candidates surely lost. If false, a gap may hide a winner. */
   readonly isLost: boolean;
 }
 
@@ -148,6 +148,7 @@ class Reader {
   readonly #installed = new Map<NodeId, LogIndex>();
   readonly #applied = new Map<NodeId, LogIndex>();
   #part: ToldPart;
+  #newestWonTerm: Term = -1;
   /** True when the network was in several parts and is whole again. */
   #isWhole = false;
   #parted: PartMoment | null = null;
@@ -194,6 +195,7 @@ class Reader {
     // If another node is in a newer term, that term may have had a leader in a gap.
     const isNewest = nodes.every(({ currentTerm }) => currentTerm <= leader.currentTerm);
     const election = this.#election(leader.currentTerm);
+    this.#newestWonTerm = Math.max(this.#newestWonTerm, leader.currentTerm);
     if (election.leader === null) {
       election.candidates = [];
       election.leader = { node: leader.id, time, seq: part.from, part };
@@ -231,7 +233,7 @@ class Reader {
       const losers = others.filter(({ node }) => node !== winner);
       return [...new Set(losers.map(({ part }) => part.run))].map((run): OtherElection => {
         const candidates = losers.filter(({ part }) => part.run === run);
-        return { term, candidates, isLost: winner !== undefined };
+        return { term, candidates, isLost: winner !== undefined || gaps === 0 };
       });
     });
     return {
@@ -334,13 +336,12 @@ class Reader {
     this.#election(term).grants.push({ voter, candidate });
   }
 
-  /** A node that was down may stand in a term that others have long decided. It was no rival then. */
+  /** A node that was down may stand in a term that the others have long left. It was no rival then. */
   #stand(term: Term, candidate: Deed): void {
     const earlier = this.#candidacies.get(term) ?? [];
     if (earlier.some(({ node }) => node === candidate.node)) return;
     this.#candidacies.set(term, [...earlier, candidate]);
-    const { leader, candidates } = this.#election(term);
-    if (leader === null) candidates.push(candidate);
+    if (term > this.#newestWonTerm) this.#election(term).candidates.push(candidate);
     const { gaps } = candidate.part;
     if (gaps > 0 && isNewToMajority(term, candidate)) this.#openAfter.set(term, gaps);
   }
@@ -349,6 +350,7 @@ class Reader {
     const election = this.#election(term);
     const { part } = leader;
     this.#led.set(leader.node, term);
+    this.#newestWonTerm = Math.max(this.#newestWonTerm, term);
     if (election.leader !== null) return;
     election.leader = leader;
     election.gaps = part.gaps;

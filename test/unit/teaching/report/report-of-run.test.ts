@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { observedRun } from "../../../support/observed-run.ts";
+import { observedRun, Observer } from "../../../support/observed-run.ts";
 import { History } from "../../../../src/run/history/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
@@ -429,4 +429,51 @@ test("a report says so if the beginning of its run is forgotten", () => {
   for (const event of events.slice(crash.seq)) later.take(event);
   assert.match(textOf(usual.report({ history: later })), /The report begins at [\d.]+ s\./);
   assert.doesNotMatch(textOf(usual.report()), /The report begins at/);
+});
+
+test("a node that missed a submitted entry is shown, and not an earlier one that missed only empty entries", () => {
+  const run = new ToldRun(3, 9).elect();
+  const first = run.leader ?? "";
+  run.act({ kind: "crash", node: first }).elect(first);
+  const second = run.leader ?? "";
+  run.act({ kind: "crash", node: second }).act({ kind: "restart", node: first }).elect(second);
+  assert.match(catchingUp(run.report()), new RegExp(`How ${nameOf(first)} catches up`));
+  run.submit("x=1").act({ kind: "restart", node: second }).run(4000);
+  assert.match(catchingUp(run.report()), new RegExp(`How ${nameOf(second)} catches up`));
+});
+
+/** n0 crashes as leader, n1 loses term 2, and n2 wins term 3 after a pause. Later, n0 stands in term 2, too. */
+function withLateCandidate(pauseMillis: number) {
+  const observer = new Observer();
+  const ids = observer.begin("TestLate", 3);
+  observer.elect("n0", 1, ["n1", "n2"]);
+  observer.at("n0", { kind: "crashed", unsaved: 0, action: null });
+  observer.stand("n1", 2);
+  observer.wait(pauseMillis);
+  observer.elect("n2", 3, ["n1"]);
+  observer.wait(60_000);
+  observer.at("n0", { kind: "appeared", members: ids });
+  observer.stand("n0", 2);
+  const observed = new History();
+  for (const event of observer.events) observed.take(event);
+  const members = ids.map((id) => ({ id, name: id, address: "" }));
+  const report = usual.report({ history: observed, members, about: null });
+  const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
+  return {
+    caption: blocksOf(report, "figure")[2]?.caption ?? "",
+    rows: table?.rows.map((row) => row.slice(0, 3).join(" ")),
+  };
+}
+
+test("a node that stands in an old term after its restart is no candidate of that term's election", () => {
+  const { caption, rows } = withLateCandidate(1000);
+  assert.match(caption, /crashes at [\d.]+ s\. n1 starts an election in term 2 but does not win\./);
+  assert.deepEqual(rows, ["1 n0 n0", "2 n1 none", "3 n2 n2", "2 n0 not elected"]);
+});
+
+test("a caption leaves out what happened before its picture begins", () => {
+  assert.match(
+    withLateCandidate(30_000).caption,
+    /^The picture begins at 12\.\d+ s\. n2 starts an election in term 3/,
+  );
 });

@@ -25,6 +25,15 @@ import type { LoggedFact } from "./logged.ts";
 /** The id of one action of a user. The events that result from the action carry it. */
 export type ActionId = string & { readonly unit?: "actionId" };
 
+/**
+ * The `action` of `crashed` if a student's script has ended without an error. Saved runs have this value. Unlike a
+ * new field, it keeps them readable for a teacher with an older release.
+ */
+export const scriptEndAction: ActionId = "scriptEnd";
+
+/** Begins each line that Raft Lab adds to the output of a student's node. Saved runs have this value. */
+export const addedLinePrefix = "Raft Lab: ";
+
 /** The id of one message under way, unique within a trace. A copy that the network makes has its own id. */
 export type MessageId = number & { readonly unit?: "messageId" };
 

@@ -37,7 +37,7 @@ export type {
   VariableChange,
   VariableWrite,
 } from "./event.ts";
-export { causeOfLoss, clockOf } from "./event.ts";
+export { addedLinePrefix, causeOfLoss, clockOf, scriptEndAction } from "./event.ts";
 export { figureRules, rulesOfSending, rulesOfStep, type FigureRule } from "./figure-rules.ts";
 export { lostShownMillis, Flights, rememberedLandings, type MessageOf } from "./flights.ts";
 export { inputOf, proposalOf } from "./input-of.ts";
@@ -107,4 +107,12 @@ export {
   type RecognisedVariables,
   type Variables,
 } from "./variables.ts";
-export { emptyView, leaderIn, unborn, viewAfter, type ClusterView, type NodeView } from "./view.ts";
+export {
+  emptyView,
+  hasScriptEnded,
+  leaderIn,
+  unborn,
+  viewAfter,
+  type ClusterView,
+  type NodeView,
+} from "./view.ts";

@@ -43,7 +43,8 @@ type NodeToStore = Extract<RecordToStore, { readonly record: "node" }>;
 function viewToStore(node: NodeView, log: number): NodeToStore["view"] {
   return {
     id: node.id,
-    life: node.life,
+    // The format has no `isScriptEnd`.
+    life: node.life.kind === "crashed" ? { kind: "crashed" } : node.life,
     currentTerm: node.currentTerm,
     votedFor: node.votedFor,
     role: node.role,

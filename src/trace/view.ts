@@ -20,7 +20,7 @@ import {
   type Role,
   type Term,
 } from "../raft/index.ts";
-import type { Failure, NodeEvent, TraceEvent } from "./event.ts";
+import { scriptEndAction, type Failure, type NodeEvent, type TraceEvent } from "./event.ts";
 import { linksAfter, wholeLinks, type Links } from "./links.ts";
 import { unmentioned, type LoggedFact, type LoggedNode } from "./logged.ts";
 import { variablesAfter, type Variables } from "./variables.ts";
@@ -73,7 +73,8 @@ export interface NodeView {
 export type NodeLiveness =
   /** With `crashPlanned`, it will crash in the middle of its next write to the disk. */
   | { readonly kind: "running"; readonly crashPlanned?: true }
-  | { readonly kind: "crashed" }
+  /** With `isScriptEnd`, only the other nodes see a crash: its script has ended without an error. */
+  | { readonly kind: "crashed"; readonly isScriptEnd?: true }
   | { readonly kind: "failed"; readonly failure: Failure };
 
 export const emptyView: ClusterView = {
@@ -134,6 +135,10 @@ export function leaderIn(view: ClusterView): NodeView | undefined {
   return leader;
 }
 
+export function hasScriptEnded(node: NodeView | undefined): boolean {
+  return node?.life.kind === "crashed" && node.life.isScriptEnd === true;
+}
+
 /** A node that has not started yet is like a node that is down and knows nothing. */
 export function unborn(id: NodeId): NodeView {
   return {
@@ -188,7 +193,10 @@ function nodeAfter(node: NodeView, event: NodeEvent, view: ClusterView): NodeVie
       return { ...unborn(id), ...kept, life: { kind: "running" }, configuration, ...logged };
     }
     case "crashed":
-      return { ...node, life: { kind: "crashed" } };
+      return {
+        ...node,
+        life: { kind: "crashed", ...(event.action === scriptEndAction && { isScriptEnd: true }) },
+      };
     case "crashPlanned":
       return { ...node, life: { kind: "running", crashPlanned: true } };
     case "failed":

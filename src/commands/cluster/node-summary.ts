@@ -1,5 +1,5 @@
 import { isQuorum, unreachable, type Role, type Term } from "../../raft/index.ts";
-import type { ClusterView, NodeView } from "../../trace/index.ts";
+import { hasScriptEnded, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { roleText, type Say } from "../../views/wording/index.ts";
 
 /** A node in a row of a list. As on the panel, the icon shows its role or state, and the colour its term. */
@@ -36,7 +36,8 @@ interface Look {
 
 function lookOf(node: NodeView | undefined, view: ClusterView, say: Say): Look {
   if (node === undefined || node.life.kind === "crashed") {
-    return { word: say("crashed"), icon: "circle-slash", colour: "disabledForeground" };
+    const word = hasScriptEnded(node) ? say("script ended") : say("crashed");
+    return { word, icon: "circle-slash", colour: "disabledForeground" };
   }
   if (node.life.kind === "failed") {
     return { word: say("stopped by an error"), icon: "error", colour: "errorForeground" };

@@ -12,7 +12,13 @@ import {
   type Configuration,
   lastIndex,
 } from "../../raft/index.ts";
-import type { ClientRead, ClientRequest, Moment, NodeEvent } from "../../trace/index.ts";
+import {
+  scriptEndAction,
+  type ClientRead,
+  type ClientRequest,
+  type Moment,
+  type NodeEvent,
+} from "../../trace/index.ts";
 import { writtenLine, type NodeOutputLine, type LineSign } from "./line.ts";
 import { OwnReplacements } from "./own-replacements.ts";
 import { outputFailureText, logStartText, outputNoticeText, replacedText, span } from "./words.ts";
@@ -118,7 +124,7 @@ export class NodeOutput {
           "LEADER => None",
         ];
       case "crashed":
-        return ["crashed"];
+        return [event.action === scriptEndAction ? "script ended" : "crashed"];
       case "failed":
         return [`stopped: ${outputFailureText(event.failure)}`];
       case "appeared":

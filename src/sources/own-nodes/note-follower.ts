@@ -2,6 +2,7 @@ import { lstat, readdir } from "node:fs/promises";
 import { join } from "node:path";
 import { sleep } from "../../platform/index.ts";
 import { readRegular } from "../../platform/node/index.ts";
+import { addedLinePrefix } from "../../trace/index.ts";
 import { kindOf, nodeOf } from "../text/index.ts";
 import type { RunningNode } from "./router/index.ts";
 
@@ -86,7 +87,7 @@ export class NoteFollower {
       : (await readRegular(path, limits.megabytes * 1e6))?.toString();
     if (text === undefined) {
       this.#notes.set(name, { version, text, given: 0 });
-      const notice = `Raft Lab: ${name} has more than ${limits.megabytes} MB. Its further lines are left out.`;
+      const notice = `${addedLinePrefix}${name} has more than ${limits.megabytes} MB. Its further lines are left out.`;
       return old.text === undefined ? "" : notice;
     }
     // The lab's scripts empty their file at each start.

@@ -36,6 +36,8 @@ export interface LibraryError {
   readonly text: string;
   /** Only if no node can run: the reason, as it stands after "because". */
   readonly prevents?: string;
+  /** The node works all the same. */
+  readonly isHarmless?: true;
 }
 
 export interface WireNode {

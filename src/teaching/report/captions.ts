@@ -11,6 +11,7 @@ import {
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { leaderIn, linkName, type ClusterView, type NodeView } from "../../trace/index.ts";
 import { timeText } from "../../views/wording/index.ts";
+import { leaderFallText } from "./fall-texts.ts";
 import { namesText } from "./names.ts";
 import { type KnownCommit } from "./parts.ts";
 import { partsOf } from "./reach.ts";
@@ -169,12 +170,7 @@ export function successionText(story: Story, told: Succession, from: Millis, wor
     ? words.say("The picture begins at {0}.", timeText(from, 10))
     : fall === null
       ? words.say("{0} was the leader of term {1}.", name, before.term)
-      : words.say(
-          "{0}, the leader of term {1}, crashes at {2}.",
-          name,
-          before.term,
-          timeText(fall.time, 10),
-        );
+      : leaderFallText(fall, before.term, timeText(fall.time, 10), words);
   const between = all
     .map((election) => electionSince(from, election))
     .filter(({ candidates }) => candidates.length > 0);

@@ -1,5 +1,6 @@
 import { ballotsOf, outageIn, type HistoryMoment } from "../../run/history/index.ts";
 import { invariant, type NodeId } from "../../raft/index.ts";
+import { leaderFallText } from "./fall-texts.ts";
 import type { Section } from "./model.ts";
 import { namesText } from "./names.ts";
 import { orderOf, whenText, type PartMoment } from "./parts.ts";
@@ -60,7 +61,8 @@ function withOwnVote(node: NodeId, { part, seq }: PartMoment): PartMoment {
 const eventsToSave = 32;
 
 /** The latest crash before a moment, unless it was in another run or a gap may hide a later one. */
-function crashTexts(moment: PartMoment, { story, words: { say, nameOf } }: Telling): string[] {
+function crashTexts(moment: PartMoment, { story, words }: Telling): string[] {
+  const { say, nameOf } = words;
   const fall = story.falls.findLast((each) => orderOf(each) < orderOf(moment));
   if (fall === undefined || !isUnbroken(fall.part, moment.part)) {
     return [say("Too many nodes have crashed.")];
@@ -69,7 +71,7 @@ function crashTexts(moment: PartMoment, { story, words: { say, nameOf } }: Telli
   return [
     fall.term === undefined
       ? say("{0} goes down at {1}.", name, when)
-      : say("{0}, the leader of term {1}, crashes at {2}.", name, fall.term, when),
+      : leaderFallText(fall, fall.term, when, words),
   ];
 }
 

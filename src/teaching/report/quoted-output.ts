@@ -1,5 +1,5 @@
 import { harmlessRaftosError } from "../../rules/index.ts";
-import type { TraceEvent } from "../../trace/index.ts";
+import { addedLinePrefix, type TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { bareTimeText, roleText } from "../../views/wording/index.ts";
@@ -97,7 +97,7 @@ function linesOf(part: ToldPart, words: Words, hasOwnLines: boolean): readonly L
   return reader.between(reader.start, reader.end).flatMap((told) => {
     const { seq, time, node, term, role, sign } = told;
     if (seq < from || seq >= to) return [];
-    if (hasOwnLines && told.text.startsWith("Raft Lab: ")) return [];
+    if (hasOwnLines && told.text.startsWith(addedLinePrefix)) return [];
     const standing = words.say("term {0}, {1}", term, roleText(role, words.say));
     const text = sign === "down" || hasOwnLines ? withoutPaths(told.text) : told.text;
     const said = { time: bareTimeText(time, 1), node: words.nameOf(node), standing, text };

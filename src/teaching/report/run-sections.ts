@@ -13,6 +13,7 @@ import {
   logsCaption,
   successionText,
 } from "./captions.ts";
+import { fallHeading, fallText, leaderFallText } from "./fall-texts.ts";
 import { outputIn, showsCrash } from "./file-output.ts";
 import { firstWrite } from "./first-write.ts";
 import type { Block, Figure, Section } from "./model.ts";
@@ -185,7 +186,9 @@ export function successionSection(telling: Telling): Section {
   const took = timeText(next.leader.time - start.time, 10);
   const terms = next.term - before.term;
   const heading =
-    fall === null ? say("The next leader") : say("The crash of {0} and the next election", name);
+    fall === null
+      ? say("The next leader")
+      : say("{0} and the next election", fallHeading(fall, words));
   const first =
     fall === null
       ? say(
@@ -195,7 +198,7 @@ export function successionSection(telling: Telling): Section {
           name,
           before.term,
         )
-      : say("{0} crashes at {1}.", name, whenText(fall, say));
+      : say("{0} at {1}.", fallText(fall, words), whenText(fall, say));
   const second = say("{0} is elected {1} later, in term {2}.", heir, took, next.term);
   const lost =
     terms === 1
@@ -226,7 +229,7 @@ function interruptedSuccession(
   const texts = [
     fall === null
       ? say("{0} was the leader of term {1}.", name, before.term)
-      : say("{0}, the leader of term {1}, crashes at {2}.", name, before.term, whenText(fall, say)),
+      : leaderFallText(fall, before.term, whenText(fall, say), telling.words),
     across === "gap"
       ? say("A part of what happens next is missing.")
       : say("The cluster is stopped before another leader is elected, and is started again."),
@@ -234,10 +237,11 @@ function interruptedSuccession(
       ? say("Later, {0} is the leader of term {1}.", heir, next.term)
       : say("{0} is elected in term {1}, at {2}.", heir, next.term, whenText(next.leader, say)),
   ];
+  const ofFall = fall === null ? "" : fallHeading(fall, telling.words);
   const headings =
     across === "gap"
-      ? [say("A later leader"), say("The crash of {0} and a later leader", name)]
-      : [say("The next leader"), say("The crash of {0} and the next election", name)];
+      ? [say("A later leader"), say("{0} and a later leader", ofFall)]
+      : [say("The next leader"), say("{0} and the next election", ofFall)];
   return {
     heading: headings[fall === null ? 0 : 1] ?? "",
     blocks: [paragraph(texts.join(" ")), ...electionFigures(telling, next)],
@@ -259,14 +263,18 @@ function withoutSuccession(telling: Telling): Section {
     return { heading: say("After the election"), blocks: last ? [paragraph(text)] : [] };
   }
   const [name, when] = [nameOf(fall.node), whenText(fall, say)];
-  const text =
+  const texts = [
+    fall.isScriptEnd
+      ? say("The leader, {0}, finishes its script at {1}.", name, when)
+      : say("The leader, {0}, crashes at {1}.", name, when),
     last?.gaps === story.gaps
-      ? say("The leader, {0}, crashes at {1}. No new leader is elected after that.", name, when)
-      : say("The leader, {0}, crashes at {1}. A part of what happens next is missing.", name, when);
+      ? say("No new leader is elected after that.")
+      : say("A part of what happens next is missing."),
+  ];
   const part = story.parts.findLast(({ run }) => run === fall.part.run) ?? fall.part;
   return {
-    heading: say("The crash of {0}", name),
-    blocks: [paragraph(text), clusterFigure(telling, { part, seq: part.to })],
+    heading: fallHeading(fall, words),
+    blocks: [paragraph(texts.join(" ")), clusterFigure(telling, { part, seq: part.to })],
   };
 }
 
@@ -289,11 +297,11 @@ export function outputSection(
   const ofRun = (part: ToldPart) =>
     nodeOutputs.columns(nodes, part.run, inRunText(part, say("The output of each node"), say));
   if (fall !== undefined) {
-    const { part, node } = fall;
+    const { part } = fall;
     const captioned = (text: string) => inRunText(part, text, say);
     const [before, after] = [
-      say("Before {0} crashes", nameOf(node)),
-      say("After {0} crashes", nameOf(node)),
+      say("Before {0}", fallText(fall, words)),
+      say("After {0}", fallText(fall, words)),
     ];
     const heir = told?.fall === fall ? told.next.leader.part : part;
     const blocks = [
@@ -358,7 +366,9 @@ export function historySection(telling: Telling): Section {
     { title: say("Time"), looks: "number" },
     { title: say("What happens") },
   ] as const;
-  const caption = say("Crashes, restarts and network changes");
+  const caption = story.falls.some(({ isScriptEnd }) => isScriptEnd)
+    ? say("Stops, restarts and network changes")
+    : say("Crashes, restarts and network changes");
   const left = groups.length - rows.length;
   return {
     heading: say("Elections and faults"),

@@ -8,7 +8,13 @@ import {
   type Role,
   type Term,
 } from "../../raft/index.ts";
-import { leaderIn, type Failure, type MessageId, type TraceEvent } from "../../trace/index.ts";
+import {
+  leaderIn,
+  scriptEndAction,
+  type Failure,
+  type MessageId,
+  type TraceEvent,
+} from "../../trace/index.ts";
 import {
   isKeptDown,
   orderOf,
@@ -52,6 +58,8 @@ export interface Fall extends Deed {
   readonly term: Term | undefined;
   /** Why the node failed; null if somebody crashed it on purpose. */
   readonly failure: Failure | null;
+  /** True if its script has ended without an error. */
+  readonly isScriptEnd: boolean;
 }
 
 /** An event, and the part that has it. */
@@ -274,7 +282,8 @@ class Reader {
         const wasLeader = this.#roles.get(event.node) === "leader";
         const failure = event.kind === "failed" ? event.failure : null;
         const term = wasLeader ? this.#led.get(event.node) : undefined;
-        this.#falls.push({ ...deed, wasLeader, term, failure });
+        const isScriptEnd = event.action === scriptEndAction;
+        this.#falls.push({ ...deed, wasLeader, term, failure, isScriptEnd });
         this.#roles.set(event.node, "follower");
         this.#tell(event);
         return;

@@ -3,6 +3,7 @@ import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
 import { termAt, type LogIndex } from "../../raft/index.ts";
+import { fallText } from "./fall-texts.ts";
 import { commitAt } from "./parts.ts";
 import {
   findingsOf,
@@ -26,7 +27,8 @@ export function summaryOf(story: Story, missing: readonly string[], words: Words
   ].join(" ");
 }
 
-function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
+function leaderTexts(story: Story, words: Words): readonly string[] {
+  const { say, nameOf } = words;
   const won = wonElections(story);
   const [first] = won;
   if (first === undefined) return story.gaps === 0 ? [say("No leader is elected.")] : [];
@@ -43,16 +45,17 @@ function leaderTexts(story: Story, { say, nameOf }: Words): readonly string[] {
   const { before, next, fall } = told;
   const took = timeText(next.leader.time - fall.time, 10);
   const [old, heir] = [nameOf(before.leader.node), nameOf(next.leader.node)];
+  const goesDown = fallText(fall, words);
   if (told.across !== "nothing") {
     return [
       ...texts,
-      say("{0} crashes as leader, and {1} is the leader of term {2}.", old, heir, next.term),
+      say("{0} as leader, and {1} is the leader of term {2}.", goesDown, heir, next.term),
     ];
   }
   const then =
     old === heir
-      ? say("{0} crashes as leader and is elected again {1} later.", old, took)
-      : say("{0} crashes as leader, and {1} takes over {2} later.", old, heir, took);
+      ? say("{0} as leader and is elected again {1} later.", goesDown, took)
+      : say("{0} as leader, and {1} takes over {2} later.", goesDown, heir, took);
   return [...texts, then];
 }
 

@@ -56,6 +56,7 @@ export interface ShownNode {
   readonly name: string;
   readonly address: string;
   readonly what: Role["kind"] | "down";
+  readonly isScriptEnd?: true;
   readonly term: Term;
 }
 

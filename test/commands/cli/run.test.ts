@@ -214,7 +214,10 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   await writeFile(log, (await readFile(log, "utf8")).replace('"data_id":1', '"data_id":7'));
   assert.equal((await does("report . --out a.html")).code, 0);
   const marks = (await does("mark a.html")).out;
-  assert.match(marks, /^✓ node1 crashed as leader in the saved run, and node2 was elected next/m);
+  assert.match(
+    marks,
+    /^✓ node1 finished its script as leader in the saved run, and node2 was elected\s+next/m,
+  );
   assert.match(marks, /^✗ 127\.0\.0\.1_8002\.log: [^]*^8 of 10 points/m);
 });
 

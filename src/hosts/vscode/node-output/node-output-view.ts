@@ -111,6 +111,7 @@ export class NodeOutputView implements Disposable {
           members: run.members,
           hasFiles: run === this.#lab.run && !hasOwnLines,
           hasOwnLines,
+          showsEnds: about?.kind === "ownNodes",
           lacksPrints: about?.kind === "recording" && about.seed === undefined,
           strings: pageStrings(),
         });

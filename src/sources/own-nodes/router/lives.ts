@@ -1,5 +1,5 @@
 import type { Member } from "../../../cluster/index.ts";
-import type { ActionId } from "../../../trace/index.ts";
+import { addedLinePrefix, scriptEndAction, type ActionId } from "../../../trace/index.ts";
 import type { OwnNodesWarning } from "../own-nodes-run.ts";
 import type { NodeProcess, ProcessEnd, ProcessListener } from "../processes/index.ts";
 import { messageBytesLimit, StartFailure, type LibraryError, type Wire } from "../wire.ts";
@@ -50,6 +50,7 @@ export class NodeProcesses {
   /** Why nodes have ended before the first message, in the order of their ends. */
   readonly #earlyExits = new Map<number, OwnNodesWarning>();
   readonly #untold: OwnNodesWarning[] = [];
+  readonly #explained = new Set<LibraryError>();
   #earlyTimer: NodeJS.Timeout | undefined;
   #isClosed = false;
   #obstacle: LibraryError | undefined;
@@ -140,6 +141,7 @@ export class NodeProcesses {
         const error = wire.explain?.(line);
         if (error === undefined) return;
         tracebacks.forget();
+        if (error.isHarmless === true) return this.#explainInOutput(node, error);
         if (error.prevents !== undefined) this.#obstacle = error;
         const { text } = error;
         warnings.tellOnce(text, { kind: "traceback", node: null, text }, [named(line)]);
@@ -156,6 +158,13 @@ export class NodeProcesses {
     this.#ends.set(node, ended);
   }
 
+  /** A warning would head the panel for the whole run, and hide those that matter. */
+  #explainInOutput(node: number, error: LibraryError): void {
+    if (this.#explained.has(error)) return;
+    this.#explained.add(error);
+    this.#options.backlog.add({ kind: "printed", node, line: addedLinePrefix + error.text });
+  }
+
   #down(node: number, action: ActionId | null, death?: SightedDeath): void {
     const { wire, backlog, onDown } = this.#options;
     this.#running.delete(node);
@@ -170,13 +179,12 @@ export class NodeProcesses {
     const { id = null, name = "" } = members[node] ?? {};
     this.#tracebacks.get(node)?.forget();
     if (wire.isScripted === true && kind === "exited" && death === undefined && hasBegun()) {
-      backlog.add({ kind: "printed", node, line: "Raft Lab: The script has ended." });
-      this.#down(node, null);
-      const text = `The script of ${name} has ended. For the other nodes, that is a crash.`;
+      this.#down(node, scriptEndAction);
+      const text = `The script of ${name} has ended. The other nodes go on without it.`;
       return warnings.tell({ kind, node: id, text, lastLines: [], isPlanned: true });
     }
     // A saved run has no warnings, so the node's output keeps the reason.
-    backlog.add({ kind: "printed", node, line: `Raft Lab: ${sentence}` });
+    backlog.add({ kind: "printed", node, line: addedLinePrefix + sentence });
     // A follower may die of its first message, before it has sent one.
     const hadStarted = hasBegun() && (this.#senders.has(node) || !death?.isLikeFailedStart);
     const hasDied = death !== undefined && hadStarted;

@@ -14,6 +14,7 @@ import {
   type TraceFinding,
   type TraceProblem,
   type TraceRemark,
+  scriptEndAction,
   storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
@@ -69,6 +70,9 @@ const chunkBytes = 256 * 1024;
 
 const oneVote = "one-vote-per-term";
 
+/** Up to release 0.5.0, only this line before `crashed` shows that a script has ended. */
+const oldScriptEnd = "Raft Lab: The script has ended.";
+
 class Reading {
   readonly #decoder = new TraceDecoder();
   readonly #names = new NameLimits();
@@ -89,6 +93,7 @@ class Reading {
   #hasTwoVotes = false;
   /** The texts of what the checks have found in the newest event. */
   readonly #foundNow = new Set<string>();
+  #isAfterScriptEnd = false;
   #lines = 0;
   #problem: RunProblem | undefined;
 
@@ -204,8 +209,11 @@ class Reading {
     }
   }
 
-  /** In version 3, the nodes of a played log appear as if they started, though no line says so. */
   #asToday(event: TraceEvent): TraceEvent {
+    const followsScriptEnd = this.#isAfterScriptEnd;
+    this.#isAfterScriptEnd = event.kind === "printed" && event.text === oldScriptEnd;
+    if (event.kind === "crashed" && followsScriptEnd) return { ...event, action: scriptEndAction };
+    // In version 3, the nodes of a played log appear as if they started, though no line says so.
     if (event.kind !== "appeared" || this.#decoder.about?.run?.kind !== "logs") return event;
     return { namedBy: "itself", ...event };
   }

@@ -3,7 +3,7 @@ import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.t
 import { raftosExcuse, type BookRuleId } from "../../../rules/index.ts";
 import { outageIn } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
-import type { NodeView } from "../../../trace/index.ts";
+import { scriptEndAction, type NodeView } from "../../../trace/index.ts";
 import type { ClusterRequirementId } from "../task.ts";
 import { countFound, type LackingNodes } from "./count.ts";
 import type { Wanted } from "./entries.ts";
@@ -128,6 +128,8 @@ interface Leaders {
   /** The leader that crashed, and the next leader after it. */
   readonly crashed: NodeId | null;
   readonly next: NodeId | null;
+  /** The raftos lab takes its leader down by ending the script, so that earns the points of a crash. */
+  readonly isScriptEnd?: boolean;
   /** The runs that show the first leader, and the crash. */
   readonly ledIn?: RunInFile;
   readonly crashedIn?: RunInFile;
@@ -159,7 +161,9 @@ function leadersOf(runs: readonly RunInFile[]): Leaders {
         if (found.crashed !== null && node !== found.crashed) return { ...found, next: node };
       } else if (event.kind === "roleChanged") leading.delete(event.node);
       else if (event.kind === "crashed" || event.kind === "failed") {
-        if (leading.delete(event.node)) found = { ...found, crashed: event.node, crashedIn: run };
+        const isScriptEnd = event.action === scriptEndAction;
+        if (leading.delete(event.node))
+          found = { ...found, crashed: event.node, isScriptEnd, crashedIn: run };
       }
     }
   }
@@ -167,12 +171,13 @@ function leadersOf(runs: readonly RunInFile[]): Leaders {
 }
 
 function crashFound(
-  { first, other, crashed, next }: Leaders,
+  { first, other, crashed, next, isScriptEnd }: Leaders,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
 ): RequirementEvidence {
   if (crashed !== null) {
-    const begins = `${named(crashed)} crashed as leader in the saved run`;
+    const how = isScriptEnd === true ? "finished its script" : "crashed";
+    const begins = `${named(crashed)} ${how} as leader in the saved run`;
     if (next !== null) return met(`${begins}, and ${named(next)} was elected next.`, place);
     return partly(1 / 2, `${begins}, but no other node became leader after it.`, place);
   }

@@ -43,7 +43,7 @@ function headOf(
   open: (node: NodeId) => void,
 ): TemplateResult {
   const { id, name, what, term } = node;
-  const role = roleOf(what, say);
+  const role = node.isScriptEnd === true ? say("script ended") : roleOf(what, say);
   const words = html`<i class="codicon codicon-${iconOfNode(node)}" aria-hidden="true"></i>
     <b>${name}</b> <span class="what">${role}</span> <span class="term-chip">t${term}</span>`;
   const look = `node is-${what} ${termClass(term)}`;

@@ -108,12 +108,23 @@ export function timerOf(
   return { part: Math.min(1, millis / Math.max(1, whole)), millis };
 }
 
+/** Says why a node does not run. */
+export function downNodeText({ life, isScriptEnd }: NodePicture, say: Say): string {
+  if (life === "failed") return say("failed");
+  return isScriptEnd === true ? say("script ended") : say("crashed");
+}
+
+/** The word that is true of every node of this source that does not run. */
+export function downSignText({ about }: Picture["source"], say: Say): string {
+  if (about?.kind === "logs") return say("stopped");
+  return about?.kind === "ownNodes" && about.wire === "raftos" ? say("down") : say("crashed");
+}
+
 export function shownRoleText(node: NodePicture, picture: Picture, say: Say): string {
   if (node.logged !== undefined && !isStaleLeader(node, picture)) {
     return loggedRoleText(node, node.logged, say);
   }
-  if (node.life === "failed") return say("failed");
-  if (node.life === "crashed") return say("crashed");
+  if (node.life !== "running") return downNodeText(node, say);
   if (isHanging(node, picture)) return say("hangs");
   if (node.role === "candidate") {
     return candidateText(node, picture, say);

@@ -1,4 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
+import { downNodeText } from "../cluster/node-look.ts";
 import { isEmpty, type CellKind, type LogTableModel, type LogTableRow } from "./model.ts";
 import { loggedIndexes, missingLogText } from "../cluster/logged-node.ts";
 import type { RecentValues } from "../protocol/protocol.ts";
@@ -46,7 +47,7 @@ export function rowNotes({ node, nodes, cells, behind }: LogTableRow, say: Say):
   const differs = cells.some(({ kind }) => kind === "conflicting");
   const notes = differs ? [say("log differs"), say("differs")] : lag;
   if (node.life === "running") return notes;
-  const down = node.life === "failed" ? say("failed") : say("crashed");
+  const down = downNodeText(node, say);
   return [...notes.map((text) => `${down}, ${text}`), down];
 }
 

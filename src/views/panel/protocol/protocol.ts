@@ -202,6 +202,8 @@ export interface ClockPicture {
 export interface NodePicture {
   readonly id: NodeId;
   readonly life: "running" | "crashed" | "failed";
+  /** The node is down because its script has ended without an error. */
+  readonly isScriptEnd?: true;
   /** Why the node stopped by itself, as a sentence; null unless `failed`. */
   readonly failure: string | null;
   readonly role: Role["kind"];

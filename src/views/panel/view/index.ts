@@ -5,7 +5,7 @@ export { sayIn, timeText, type Say } from "../../wording/index.ts";
 export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { loading, modelAfter, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
-export { nodeLabel } from "../cluster/node-look.ts";
+export { downSignText, nodeLabel } from "../cluster/node-look.ts";
 export { mostInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {

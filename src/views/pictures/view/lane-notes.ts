@@ -1,6 +1,7 @@
 import {
   BallotMark,
   crown,
+  downSignText,
   isPlayedLog,
   laneY,
   lanePieces,
@@ -85,7 +86,7 @@ function notesOf(
       notes.push({
         x: hasStart ? x + 8 : x,
         above: near,
-        texts: [isPlayedLog(picture.source) ? say("stopped") : say("crashed")],
+        texts: [downSignText(picture.source, say)],
       });
     } else if (what === "leader" || what === "candidate") {
       const texts = [`${what === "leader" ? say("leader") : say("candidate")} ${short}`, short];

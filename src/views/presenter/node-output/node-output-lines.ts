@@ -3,7 +3,7 @@ import type { Member } from "../../../cluster/index.ts";
 import type { History } from "../../../run/history/index.ts";
 import type { NumberedLine } from "../../node-output/index.ts";
 import type { NodeId } from "../../../raft/index.ts";
-import type { Moment, TraceEvent } from "../../../trace/index.ts";
+import { addedLinePrefix, type Moment, type TraceEvent } from "../../../trace/index.ts";
 
 /** How many events are read before the clock is checked again. */
 const pieceSize = 128;
@@ -15,6 +15,8 @@ export interface NodeOutputLinesOptions {
   readonly keep?: number;
   /** True if the nodes run a student's program. Our lines between its prints would look like its own. */
   readonly hasOwnLines?: boolean;
+  /** With `hasOwnLines`: adds a line when a process ends or restarts. Otherwise a dead leader seems to lead on. */
+  readonly showsEnds?: boolean;
 }
 
 /** The output of all nodes of one run, read from its trace. All lines are in the order of time. */
@@ -23,6 +25,8 @@ export class NodeOutputLines {
   readonly #members: readonly Member[];
   readonly #keep: number;
   readonly #hasOwnLines: boolean;
+  readonly #showsEnds: boolean;
+  readonly #ended = new Set<NodeId>();
   #writers = new Map<NodeId, NodeOutput>();
   #lines: NumberedLine[] = [];
   /** How many events have been read. */
@@ -34,9 +38,10 @@ export class NodeOutputLines {
   constructor(
     history: History,
     members: readonly Member[],
-    { keep = defaultKeep, hasOwnLines = false }: NodeOutputLinesOptions = {},
+    { keep = defaultKeep, hasOwnLines = false, showsEnds = false }: NodeOutputLinesOptions = {},
   ) {
     this.#hasOwnLines = hasOwnLines;
+    this.#showsEnds = showsEnds;
     this.#history = history;
     this.#members = members;
     this.#keep = keep;
@@ -126,7 +131,7 @@ export class NodeOutputLines {
     if (event.node !== null) {
       const told = this.#writers.get(event.node)?.tell(event) ?? [];
       const isShown = !this.#hasOwnLines || event.kind === "printed";
-      return isShown ? this.#keepAll(told) : undefined;
+      return isShown ? this.#keepAll(told) : this.#keepEnds(told);
     }
     if (event.kind !== "nodeAdded") return;
     const { member: id, name, address } = event;
@@ -134,6 +139,16 @@ export class NodeOutputLines {
     const members = this.#history.membersAt(event.seq + 1, this.#members);
     for (const writer of this.#writers.values()) writer.know(newcomer);
     this.#writers.set(id, new NodeOutput(id, members));
+  }
+
+  #keepEnds(told: readonly NodeOutputLine[]): void {
+    if (!this.#showsEnds) return;
+    for (const line of told) {
+      const { sign, node, text } = line;
+      if (sign === "down") this.#ended.add(node);
+      const isRestart = sign === "started" && this.#ended.has(node);
+      if (sign === "down" || isRestart) this.#keepAll([{ ...line, text: addedLinePrefix + text }]);
+    }
   }
 
   #keepAll(told: readonly NodeOutputLine[]): void {

@@ -1,5 +1,6 @@
 import type { Member } from "../../../cluster/index.ts";
 import type { History, Moment } from "../../../run/history/index.ts";
+import { hasScriptEnded } from "../../../trace/index.ts";
 import type {
   ShownNode,
   NodeOutputRequest,
@@ -10,7 +11,10 @@ import type {
 import { paperTiming } from "../../../raft/index.ts";
 import { NodeOutputLines, type NodeOutputLinesOptions } from "./node-output-lines.ts";
 
-export interface NodeOutputSessionOptions extends Pick<NodeOutputLinesOptions, "hasOwnLines"> {
+export interface NodeOutputSessionOptions extends Pick<
+  NodeOutputLinesOptions,
+  "hasOwnLines" | "showsEnds"
+> {
   readonly history: History;
   /** The members of the cluster before the first event. */
   readonly members: readonly Member[];
@@ -149,5 +153,12 @@ export class NodeOutputSession {
 function nodeOf({ id, name, address }: Member, { view }: Moment): ShownNode {
   const node = view.nodes.get(id);
   const what = node?.life.kind === "running" ? node.role : "down";
-  return { id, name, address, what, term: node?.currentTerm ?? 0 };
+  return {
+    id,
+    name,
+    address,
+    what,
+    term: node?.currentTerm ?? 0,
+    ...(hasScriptEnded(node) && { isScriptEnd: true }),
+  };
 }

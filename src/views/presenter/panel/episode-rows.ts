@@ -19,6 +19,7 @@ import {
 import {
   leaderIn,
   linkName,
+  scriptEndAction,
   type ClusterView,
   type Replacement,
   type TraceEvent,
@@ -249,6 +250,8 @@ function simpleText(
       ? say("{0} starts", nameOf(event.node))
       : say("{0} nodes start", others.length + 1);
   }
+  if (event.kind === "crashed" && event.action === scriptEndAction)
+    return say("{0} finishes its script", nameOf(event.node));
   if (event.kind === "crashed" && event.midWrite !== true)
     return say("{0} crashes", nameOf(event.node));
   if (event.kind === "answered" && event.answer.kind === "notLeader" && others.length === 0)

@@ -7,7 +7,7 @@ import {
   type Source,
 } from "../../panel/index.ts";
 import { lastIndex, lastTerm, type NodeId, type RaftState } from "../../../raft/index.ts";
-import { recogniseVariables, unborn, type NodeView } from "../../../trace/index.ts";
+import { recogniseVariables, unborn, hasScriptEnded, type NodeView } from "../../../trace/index.ts";
 import { failureText, type Words } from "../../wording/sentences/index.ts";
 
 /** True if the node may look different at the two moments. */
@@ -27,6 +27,7 @@ export function nodePicture(id: NodeId, moment: Moment, words: Words, source: So
   return {
     id,
     life: life.kind,
+    ...(hasScriptEnded(seen) && { isScriptEnd: true }),
     failure: life.kind === "failed" ? failureText(life.failure, words) : null,
     role,
     leaderId,

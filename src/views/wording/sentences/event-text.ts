@@ -6,6 +6,7 @@ import {
 } from "../../../raft/index.ts";
 import {
   causeOfLoss,
+  scriptEndAction,
   type Answer,
   type ClusterEvent,
   type Disturbance,
@@ -137,6 +138,7 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
       return words.say("{0} changes its variables: {1}", node, names);
     }
     case "crashed":
+      if (event.action === scriptEndAction) return words.say("{0} finished its script", node);
       if (event.midWrite === true) return words.say("{0} crashed in the middle of a write", node);
       return event.unsaved === 0
         ? words.say("{0} crashed", node)

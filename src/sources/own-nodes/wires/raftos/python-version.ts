@@ -10,6 +10,7 @@ const errors: readonly (readonly [string, LibraryError])[] = [
     harmlessRaftosError,
     {
       text: "In this Python, raftos prints an AttributeError when a follower applies an entry. The entry is still applied, so you can go on.",
+      isHarmless: true,
     },
   ],
   [

@@ -1,3 +1,4 @@
+import { downSignText } from "../../cluster/node-look.ts";
 import type { PanelModel } from "../../model.ts";
 import type { FlightPicture, Picture } from "../../protocol/protocol.ts";
 import { isPlayedLog } from "../../protocol/source.ts";
@@ -121,7 +122,7 @@ function nodes({ source, nodes: all }: Picture, term: number, say: Say): readonl
   const sign = (look: Partial<NodeLook>) => () =>
     nodeSign({ role: "follower", isDown: false, isStale: false, term, ...look });
   const doubt = (isHearsay: boolean) => sign({ logged: { hasRole: isHearsay, isHearsay } });
-  const down = isPlayedLog(source) ? say("stopped") : say("crashed");
+  const down = downSignText(source, say);
   const isUnknown = up.some(({ logged }) => logged?.hasRole === false);
   const isHearsay = all.some(({ logged }) => logged?.isHearsay === true);
   const meanings: readonly (readonly [isShown: boolean, ...Meaning])[] = [

@@ -153,15 +153,30 @@ test("a death after a trial call is a hint, and that of a node without one stays
   assert.equal(untried?.text, "b dies with exit code 1");
 });
 
-test("the error of raftos in a new Python is explained once, in place of each node's traceback", async (context) => {
+test("the error of raftos in a new Python is explained once in the output, and is no warning", async (context) => {
   const nodes = await memoryNodes(context);
   for (const process of ["a", "b"].flatMap((node) => nodes.processesOf(node))) {
     process.print("Traceback (most recent call last):");
     process.print("AttributeError: module 'asyncio.futures' has no attribute 'InvalidStateError'");
   }
   const { warnings } = await nodes.stop();
-  assert.equal(warnings.length, 1);
-  assert.match(warnings[0]?.text ?? "", /applies an entry\. The entry is still applied/);
+  assert.deepEqual(warnings, []);
+  const added = nodes.run.history.prints.all.filter(({ text }) => text.startsWith("Raft Lab: "));
+  assert.equal(added.length, 1);
+  assert.match(added[0]?.text ?? "", /applies an entry\. The entry is still applied/);
+});
+
+test("a script that ends without an error has not crashed, but one that dies has", async (context) => {
+  const nodes = await memoryNodes(context, { isScripted: true });
+  await elect(nodes);
+  nodes.processesOf("a")[0]?.exit("The process ended with exit code 0.");
+  nodes.processesOf("b")[0]?.die();
+  await nodes.settled();
+  await nodes.stop();
+  assert.deepEqual(
+    ["a", "b"].map((node) => nodes.run.history.view.nodes.get(node)?.life),
+    [{ kind: "crashed", isScriptEnd: true }, { kind: "crashed" }],
+  );
 });
 
 test("a Python in which raftos cannot start is known at once, and the run keeps the reason", async (context) => {

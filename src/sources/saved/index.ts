@@ -25,7 +25,12 @@ export { RunKeeper } from "./node/run-keeper.ts";
 export { saveRun } from "./node/save-run.ts";
 export { storyIn } from "./node/story-folder.ts";
 export { StoryKeeper } from "./node/story-keeper.ts";
-export { newestTaskRuns, runsOfLab, type TaskRun } from "./node/task-runs.ts";
+export {
+  filesOfTasksWithoutRun,
+  newestTaskRuns,
+  runsOfLab,
+  type TaskRun,
+} from "./node/task-runs.ts";
 export { plainPageName, writePage } from "./node/write-page.ts";
 export { CannotUnpack, type CourseTexts } from "./packed/index.ts";
 export { isNamedAsPage } from "./packed/open-file.ts";

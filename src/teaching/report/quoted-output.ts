@@ -1,3 +1,4 @@
+import { visible } from "../../cluster/index.ts";
 import { harmlessRaftosError } from "../../rules/index.ts";
 import { addedLinePrefix, type TraceEvent } from "../../trace/index.ts";
 import { NodeOutputLines } from "../../views/presenter/index.ts";
@@ -11,6 +12,9 @@ import { withoutPaths } from "./without-paths.ts";
 
 /** One excerpt from the node output has at most this many lines. */
 const mostLines = 36;
+
+/** A text file counts as part of the output if the output has this share of its lines. */
+const minShareOfFile = 0.8;
 
 /** More lines about clients come from a series of faults. They would hide what the nodes do. */
 const mostClientLines = 100;
@@ -51,6 +55,23 @@ export class QuotedOutput {
   /** How many lines there are, and how many of them the report shows. */
   get counts(): { readonly all: number; readonly shown: number } {
     return { all: this.#lines.length, shown: this.#shown.size };
+  }
+
+  /** Whether the output has the lines of a file, in their order. The file may have grown since the run was saved. */
+  hasLinesOf(text: string): boolean {
+    const wanted = text
+      .split(/\r?\n/)
+      .filter((line) => line.trim() !== "" && !line.includes(harmlessRaftosError))
+      .map((line) => withoutPaths(visible(line)));
+    const foundByNode = new Map<string, number>();
+    for (const { line } of this.#lines) {
+      const found = foundByNode.get(line.node) ?? 0;
+      if (line.text === wanted[found]) foundByNode.set(line.node, found + 1);
+    }
+    const found = Math.max(0, ...foundByNode.values());
+    return (
+      wanted.length === 0 || (found > 0 && found >= Math.floor(wanted.length * minShareOfFile))
+    );
   }
 
   /** The output of one run, with a column for each of these nodes. It may be only that before or after a moment. */

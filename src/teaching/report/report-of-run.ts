@@ -20,11 +20,11 @@ import {
   firstElectionSection,
   historySection,
   leftOutSection,
-  notesSection,
   outputSection,
   successionSection,
   type Telling,
 } from "./run-sections.ts";
+import { scriptSections } from "./script-sections.ts";
 import { storyOf, type Story } from "./story.ts";
 import { summaryOf } from "./summary.ts";
 import { findingsBlocks } from "./tables.ts";
@@ -120,7 +120,7 @@ function toldRun(
     catchUpSection(telling),
     outputSection(telling, run.files),
     ...(about?.run?.kind === "ownNodes" && run.files !== null
-      ? [notesSection(run.files, words)]
+      ? scriptSections(run.files, telling)
       : []),
     historySection(telling),
     entriesSection(telling),

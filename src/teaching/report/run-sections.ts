@@ -327,11 +327,6 @@ export function outputSection(
   };
 }
 
-/** The lines that the scripts of a student's own nodes wrote into files, such as `LEADER => None`. */
-export function notesSection(files: FolderView, words: Words): Section {
-  return { heading: words.say("What the scripts wrote"), blocks: outputIn(files, words) };
-}
-
 const mostReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */

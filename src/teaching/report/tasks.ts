@@ -25,8 +25,9 @@ export function toldByTask<Run>(
   const tasks = files?.nodeOutputs.flatMap(({ file }) => taskOfNote(file) ?? []) ?? [];
   if (files === null || earlierTasks.length === 0 || tasks.length === 0) return tell(last);
   const lastTask = Math.max(...tasks);
+  const earlier = earlierTasks.map(({ task }) => task);
   const told = [...earlierTasks, { task: lastTask, run: last }].map(({ task, run }) => {
-    return underNumber(task, tell({ ...run, files: filesOfTask(task, lastTask, files) }), say);
+    return underNumber(task, tell({ ...run, files: filesOfTask(task, earlier, files) }), say);
   });
   return {
     sections: told.flatMap(({ sections }) => sections),
@@ -35,12 +36,16 @@ export function toldByTask<Run>(
   };
 }
 
-/** All files but those that name another task are from the last one. */
-function filesOfTask(task: number, lastTask: number, all: FolderView): FolderView {
-  const nodeOutputs = all.nodeOutputs.filter(({ file }) => (taskOfNote(file) ?? lastTask) === task);
-  return task === lastTask
-    ? { ...all, nodeOutputs }
-    : { ...all, nodeOutputs, logs: [], storages: [], states: [] };
+/** Each of the `earlier` runs gets its scripts' files, and the last run gets all others. */
+function filesOfTask(task: number, earlier: readonly number[], all: FolderView): FolderView {
+  if (earlier.includes(task)) {
+    const nodeOutputs = all.nodeOutputs.filter(({ file }) => taskOfNote(file) === task);
+    return { ...all, nodeOutputs, logs: [], storages: [], states: [] };
+  }
+  const nodeOutputs = all.nodeOutputs.filter(
+    ({ file }) => !earlier.includes(taskOfNote(file) ?? 0),
+  );
+  return { ...all, nodeOutputs };
 }
 
 function underNumber(task: number, { sections, summary, leftOut }: ToldRun, say: Say): ToldRun {

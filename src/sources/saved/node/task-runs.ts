@@ -1,6 +1,13 @@
 import { readdir } from "node:fs/promises";
 import { basename, join, resolve } from "node:path";
-import { pathExists, runFolderNumber, runFoldersIn } from "../../../platform/node/index.ts";
+import { getOrInsert } from "../../../platform/index.ts";
+import {
+  pathExists,
+  runFolderNumber,
+  runFoldersIn,
+  listFolder,
+  runFoldersName,
+} from "../../../platform/node/index.ts";
 import { taskOfNote } from "../../text/index.ts";
 import { carriedRun } from "../packed/carried-files.ts";
 
@@ -46,6 +53,39 @@ export async function newestTaskRuns(
   }
   return [...found.values()];
 }
+
+/**
+ * The paths of the text files of earlier tasks that the student has run without Raft Lab. They lie in the project
+ * of this run's folder, or in a folder directly inside it. Never rejects.
+ */
+export async function filesOfTasksWithoutRun(runFolder: string): Promise<readonly string[]> {
+  if (basename(resolve(runFolder, "..")) !== runFoldersName) return [];
+  const project = resolve(runFolder, "../..");
+  const own = (await readdir(runFolder).catch(() => [])).flatMap((name) => taskOfNote(name) ?? []);
+  const withRun = new Set((await newestTaskRuns(project)).map(({ task }) => task));
+  const inside = (await listFolder(project).catch(() => [])).filter((each) => each.isDirectory());
+  const folders = [
+    ".",
+    ...inside
+      .map(({ name }) => name)
+      .toSorted()
+      .slice(0, maxFolders),
+  ];
+  const folderOfTask = new Map<number, string>();
+  const paths: string[] = [];
+  for (const folder of folders) {
+    for (const entry of await listFolder(join(project, folder)).catch(() => [])) {
+      const task = entry.isFile() ? taskOfNote(entry.name) : undefined;
+      if (task === undefined || withRun.has(task) || own.some((each) => each <= task)) continue;
+      // Files of one task in two folders are from two runs.
+      if (getOrInsert(folderOfTask, task, () => folder) === folder)
+        paths.push(join(project, folder, entry.name));
+    }
+  }
+  return paths;
+}
+
+const maxFolders = 200;
 
 async function taskOfFolder(folder: string): Promise<number | undefined> {
   const names = await readdir(folder).catch(() => []);

@@ -1,7 +1,7 @@
 import { readdir, readFile, stat } from "node:fs/promises";
-import { basename, dirname, join } from "node:path";
+import { basename, dirname, join, resolve } from "node:path";
 import { errorName, textOfBytes } from "../../../cluster/index.ts";
-import { runFoldersIn, retryRead } from "../../../platform/node/index.ts";
+import { pathExists, runFoldersIn, retryRead } from "../../../platform/node/index.ts";
 import { LabFolder } from "../../../sources/files/index.ts";
 import {
   findInFolder,
@@ -21,6 +21,7 @@ import {
   carriedRun,
   carryLimits,
   clusterNamedIn,
+  filesOfTasksWithoutRun,
   isCarriedRun,
   openRun,
   openRunIn,
@@ -121,8 +122,13 @@ async function sourceOfTasks(
   remarks: readonly string[] = [],
 ): Promise<ReportSource | undefined> {
   const { last, earlier } = await runsOfLab({ folder, run });
-  if (earlier.length === 0) return undefined;
+  const withoutRun = await filesOfTasksWithoutRun(last.folder);
+  if (earlier.length + withoutRun.length === 0) return undefined;
   const files = new Map(await filesIn(last.folder));
+  for (const path of withoutRun) {
+    const found = await readLabFile(path);
+    if (found.kind === "text") files.set(basename(path), found.text);
+  }
   const tasks: OpenedTask[] = [];
   for (const each of earlier) {
     const { task } = each;
@@ -258,8 +264,9 @@ function withAnswers(source: ReportSource, answers: FoundAnswers | null): Report
 }
 
 async function readFolder(named: string, options: ReadingOptions): Promise<ReportSource> {
-  const path = await folderWithFiles(named);
   const [newest] = await runFoldersIn(named);
+  const isBeforeNewest = newest !== undefined && (await hasOnlyEarlierTasks(named, newest));
+  const path = isBeforeNewest ? newest : await folderWithFiles(named);
   if (path !== named) options.remarked?.(`The report is about the newest run, ${basename(path)}.`);
   else if (newest !== undefined) {
     options.remarked?.(
@@ -287,6 +294,14 @@ async function readFolder(named: string, options: ReadingOptions): Promise<Repor
   }
   const runs = (await readdir(named)).filter((name) => name.endsWith(".rafttrace")).toSorted();
   return answers === null || runs.length > 0 ? { kind: "noFiles", runs } : sourceOfAnswers(answers);
+}
+
+/** Whether the report of a run shows all node files that lie in its project. */
+async function hasOnlyEarlierTasks(project: string, runFolder: string): Promise<boolean> {
+  if (!(await pathExists(join(runFolder, carriedRun)))) return false;
+  const shown = await filesOfTasksWithoutRun(runFolder);
+  const { names } = await labFilesIn(project);
+  return names.length > 0 && names.every((name) => shown.includes(resolve(project, name)));
 }
 
 function remarksOn({ lines, notices, skipped }: FoundFiles): readonly string[] {

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
@@ -10,7 +10,11 @@ import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
 
 /** A project in which these tasks have run. Only task 2 shows a crash, and only task 3 has stored an entry. */
-async function projectAfter(context: TestContext, tasks: readonly number[]) {
+async function projectAfter(
+  context: TestContext,
+  tasks: readonly number[],
+  prints: readonly string[] = [],
+) {
   const project = await mkdtemp(join(tmpdir(), "raft-lab-tasks-"));
   context.after(() => rm(project, { recursive: true }));
   for (const [at, task] of tasks.entries()) {
@@ -19,6 +23,7 @@ async function projectAfter(context: TestContext, tasks: readonly number[]) {
       entries: 0,
       wire: "raftos",
       isSilent: task === 3,
+      prints,
     });
     await saveRun(history, join(folder, carriedRun), aboutOf(run));
     await writeFile(join(folder, `task${task}_node1.txt`), `done writing run${at + 1}\n`);
@@ -57,3 +62,30 @@ test("a damaged run of an earlier task is named, and its scripts' files are stil
   await writeFile(join(project, "raft-lab-runs/run-1", carriedRun), "damaged");
   assert.match(await reportOf(".", "a.md"), /writing run1[^]*The run of task 2 cannot be read/);
 });
+
+test("the output of a restarted script is shown once, with the lines that its file has lost", async (context) => {
+  const { reportOf } = await projectAfter(
+    context,
+    [3],
+    ["done writing before", "done writing run1"],
+  );
+  assert.deepEqual((await reportOf(".", "a.md")).match(/writing \w+|What the scripts/g), [
+    "writing before",
+    "writing run1",
+  ]);
+});
+
+for (const folder of [".", "second"]) {
+  test(`the text files in "${folder}" of a task without a run are shown and carried, but no old ones of the run's task`, async (context) => {
+    const { project, reportOf } = await projectAfter(context, [3], ["done writing run1"]);
+    for (const name of [folder, "old"]) await mkdir(join(project, name), { recursive: true });
+    await writeFile(join(project, folder, "task2_node1.txt"), "done writing alone\n");
+    await writeFile(join(project, "old/task3_node2.txt"), "done writing old\n");
+    await reportOf(".", "a.html");
+    assert.deepEqual((await reportOf("a.html", "a.md")).match(/writing \w+|What the scripts.*/g), [
+      "writing run1",
+      "What the scripts of task 2 wrote",
+      "writing alone",
+    ]);
+  });
+}

@@ -1,0 +1,28 @@
+import { grouped } from "../../platform/index.ts";
+import type { FolderView } from "../../sources/files/index.ts";
+import { taskOfNote } from "../../sources/text/index.ts";
+import { outputIn } from "./file-output.ts";
+import type { Section } from "./model.ts";
+import type { Telling } from "./run-sections.ts";
+
+/** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
+export function scriptSections(
+  files: FolderView,
+  { nodeOutputs, words }: Telling,
+): readonly Section[] {
+  const { say } = words;
+  const byTask = grouped(files.nodeOutputs, ({ file }) => taskOfNote(file) ?? Infinity);
+  const tasks = [...byTask].toSorted(([one], [other]) => one - other);
+  return tasks.flatMap(([task, ofTask]) => {
+    // An earlier task may have the very same lines.
+    const isEarlier = tasks.some(([other]) => other > task && other !== Infinity);
+    if (!isEarlier && ofTask.every(({ text }) => nodeOutputs.hasLinesOf(text))) return [];
+    return {
+      heading:
+        task === Infinity
+          ? say("What the scripts wrote")
+          : say("What the scripts of task {0} wrote", task),
+      blocks: outputIn({ ...files, nodeOutputs: ofTask }, words),
+    };
+  });
+}

@@ -1,4 +1,4 @@
-import type { TraceEvent } from "../trace/index.ts";
+import type { TraceEvent, About } from "../trace/index.ts";
 import {
   book,
   rulesFoundIn,
@@ -178,8 +178,20 @@ export function detailsOf({ rule, code, details }: Finding): string {
 /** From Python 3.8 on, raftos prints an error with these words at each entry that a follower applies. */
 export const harmlessRaftosError = "'asyncio.futures' has no attribute 'InvalidStateError'";
 
-/** A run has this among its `missing` sentences if raftos broke a rule. The marking looks for these very words. */
+/** A run has this among its `missing` sentences if raftos broke a rule. Releases up to 0.5.0 mark by these words. */
 export const raftosExcuse = "raftos itself broke a rule. That costs no points if the logs agree.";
+
+/** Whether raftos itself broke a rule. It writes all messages, so only the death of a node is the script's fault. */
+export function hasRaftosViolation(
+  about: About | null | undefined,
+  findings: readonly Pick<Finding, "rule" | "certainty">[],
+): boolean {
+  const isOfRaftos = about?.kind === "ownNodes" && about.wire === "raftos";
+  return (
+    isOfRaftos &&
+    findings.some(({ rule, certainty }) => certainty === "proved" && rule !== "node-keeps-running")
+  );
+}
 
 /**
  * A finding without its places, as released formats have it: saved runs, the JSON of `raft-lab record`, and

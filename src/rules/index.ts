@@ -10,6 +10,7 @@ export {
   cite,
   detailsOf,
   harmlessRaftosError,
+  hasRaftosViolation,
   raftosExcuse,
   exportedFinding,
   importedFinding,

@@ -130,7 +130,7 @@ function toldRun(
   ];
   return {
     sections,
-    summary: summaryOf(story, run.missing ?? [], words),
+    summary: summaryOf(story, about?.run ?? null, run.missing ?? [], words),
     leftOut: leftOutTexts(run, telling),
   };
 }

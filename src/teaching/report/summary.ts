@@ -1,4 +1,5 @@
-import { raftosExcuse } from "../../rules/index.ts";
+import { hasRaftosViolation, raftosExcuse } from "../../rules/index.ts";
+import type { About } from "../../trace/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { timeText } from "../../views/wording/index.ts";
 import { submittedCount } from "../../cluster/index.ts";
@@ -15,11 +16,16 @@ import {
 } from "./story.ts";
 
 /** A summary of the run, for teachers who read many reports. `missing` says what was not judged. */
-export function summaryOf(story: Story, missing: readonly string[], words: Words): string {
+export function summaryOf(
+  story: Story,
+  about: About | null,
+  missing: readonly string[],
+  words: Words,
+): string {
   return [
     ...leaderTexts(story, words),
     ...entryTexts(story, words),
-    ...ruleTexts(story, missing.includes(raftosExcuse), words),
+    ...ruleTexts(story, hasRaftosViolation(about, story.history.findings), words),
     ...(story.gaps > 0 ? [words.say("A part of the cluster's past is missing.")] : []),
     ...(missing.every((each) => each === raftosExcuse)
       ? []

@@ -2,7 +2,7 @@ import { stat } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { textOfUserFile } from "../../../cluster/index.ts";
 import { isAbsence, readRegular } from "../../../platform/node/index.ts";
-import { raftosExcuse } from "../../../rules/index.ts";
+import { hasRaftosViolation } from "../../../rules/index.ts";
 import { condensedProblems, type LabFolder } from "../../../sources/files/index.ts";
 import { editedIn } from "../../../sources/live/index.ts";
 import { carryLimits, openRun, openStory, storyIn } from "../../../sources/saved/index.ts";
@@ -59,7 +59,7 @@ export async function judgeLab(places: LabPlaces): Promise<LabProgress> {
   const run = opened && { file: basename(places.run), opened };
   const earlierTasks = await runsAt(places.earlierRuns ?? []);
   const isRaftosAtFault = [opened, ...earlierTasks.map((each) => each.opened)].some(
-    (each) => each?.kind === "run" && each.run.description.missing?.includes(raftosExcuse) === true,
+    (each) => each?.kind === "run" && hasRaftosViolation(each.about?.run, each.history.findings),
   );
   const edited = ofFiles.some(isFinding) ? await editedIn(places.folder) : [];
   const requirements = [

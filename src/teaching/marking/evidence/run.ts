@@ -1,6 +1,6 @@
 import { isSubmitted } from "../../../cluster/index.ts";
 import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
-import { raftosExcuse, type BookRuleId } from "../../../rules/index.ts";
+import { hasRaftosViolation, type BookRuleId } from "../../../rules/index.ts";
 import { outageIn } from "../../../run/history/index.ts";
 import type { OpenedRun } from "../../../sources/saved/index.ts";
 import { scriptEndAction, type NodeView } from "../../../trace/index.ts";
@@ -51,7 +51,7 @@ export function foundInRuns(
   return {
     leader:
       leaders.first === null
-        ? missed(`No leader was elected in the saved run${obstacleIn(run)}.`, placeOf())
+        ? missed(noLeaderText(run), placeOf())
         : met(`${named(leaders.first)} was leader in the saved run.`, placeOf(leaders.ledIn)),
     crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
     majority: { ...majorityFound(outage, named), place: placeOf(withOutage) },
@@ -67,15 +67,17 @@ export function isRunOfOwnNodes({ about }: Run): boolean {
   return about?.run?.kind === "ownNodes";
 }
 
-/** Why own nodes sent no message, as the end of a sentence; empty if they sent some. */
-function obstacleIn({ run }: Run): string {
-  const start = "No rule can be judged";
-  const sentence = run.description.missing?.find((each) => each.startsWith(`${start}, because `));
-  return sentence?.slice(start.length, -1) ?? "";
+/** If no node has begun a term, the first thing that the run could not check says why. */
+function noLeaderText(run: Run): string {
+  const [why] = run.run.description.missing ?? [];
+  const isSilent =
+    isRunOfOwnNodes(run) && nodesAtEnd(run).every(({ currentTerm }) => currentTerm === 0);
+  const text = "No leader was elected in the saved run";
+  return isSilent && why !== undefined ? `${text}: ${why}` : `${text}.`;
 }
 
-function isExcused({ run }: Run): boolean {
-  return run.description.missing?.includes(raftosExcuse) === true;
+function isExcused({ about, history }: Run): boolean {
+  return hasRaftosViolation(about?.run, history.findings);
 }
 
 function brokenIn(run: Run): readonly { readonly id: string; readonly text: string }[] {

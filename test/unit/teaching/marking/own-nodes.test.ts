@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
+import { join } from "node:path";
 import { test } from "node:test";
-import { raftosExcuse } from "../../../../src/rules/index.ts";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { usualTask } from "../../../../src/teaching/marking/index.ts";
+import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
 import { judgeEvidence } from "../../../../src/teaching/marking/judge.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 
@@ -46,15 +46,26 @@ test("files that agree do not excuse a rule that the messages of own nodes break
   );
 });
 
-test("a rule that raftos itself breaks costs no points", async () => {
-  assert.deepEqual(await lost({ entries: 3, finding: "proved", missing: [raftosExcuse] }), []);
+test("a rule that raftos itself breaks costs no points, whatever the run's sentences say", async () => {
+  for (const missing of [[], ["The library is at fault."]])
+    assert.deepEqual(await lost({ entries: 3, finding: "proved", wire: "raftos", missing }), []);
+});
+
+test("a run of release 0.5.0 in which raftos broke a rule keeps its points", async () => {
+  const file = join(
+    import.meta.dirname,
+    "../../../fixtures/saved-runs/raftos-violation-0.5.0.rafttrace",
+  );
+  const { points, requirements } = await markSubmission(file, usualTask);
+  assert.equal(points, 10);
+  assert.match(requirements.at(-1)?.reason ?? "", /^raftos itself broke a rule/);
 });
 
 test("the marks say why no node could lead", async () => {
   const missing = ["No rule can be judged, because raftos does not start."];
   assert.equal(
     (await lost({ entries: 0, isSilent: true, missing }))[0],
-    "leader missed: No leader was elected in the saved run, because raftos does not start.",
+    "leader missed: No leader was elected in the saved run: No rule can be judged, because raftos does not start.",
   );
 });
 

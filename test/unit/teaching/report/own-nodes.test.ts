@@ -1,6 +1,5 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { raftosExcuse } from "../../../../src/rules/index.ts";
 import { reportOfRun } from "../../../../src/teaching/report/report-of-run.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { unseenText } from "../../../../src/views/wording/index.ts";
@@ -43,7 +42,9 @@ test("the tables of node output show a few questions of clients, but no crowd of
 });
 
 test("the summary names raftos if the library has broken the rule", async () => {
-  const { summary } = await reportOf({ entries: 1, finding: "proved", missing: [raftosExcuse] });
+  // Saved runs have this sentence.
+  const missing = ["raftos itself broke a rule. That costs no points if the logs agree."];
+  const { summary } = await reportOf({ entries: 1, finding: "proved", wire: "raftos", missing });
   assert.match(summary, /raftos itself breaks a rule of Raft\.$/);
 });
 

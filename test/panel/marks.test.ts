@@ -141,7 +141,8 @@ test("all answers to one question are on one page, as text, and can be exported"
   });
   const hostile = `<img src=x onerror="alert(1)">\n${"x".repeat(200)}`;
   const row = (person: string, file: string, ...answers: readonly string[]) => {
-    return { person, folder: person, file, studentNumber: "007", answers };
+    const summary = person === "blue" ? "node2 wins." : "";
+    return { person, folder: person, file, studentNumber: "007", answers, summary };
   };
   const rows = [
     row("blue", "a.html", "Its timer.", hostile),
@@ -155,9 +156,21 @@ test("all answers to one question are on one page, as text, and can be exported"
   const press = (name: string) => page.getByRole("button", { name, exact: true }).press("Enter");
   const shown = () => page.locator("h2, dd").allInnerTexts();
   await press("Answers");
-  assert.deepEqual(await shown(), ["Why?", "Its timer.", "No answer", "No HTML report"]);
+  assert.deepEqual(await shown(), [
+    "Why?",
+    "Its timer.",
+    "The run: node2 wins.",
+    "No answer",
+    "No HTML report",
+  ]);
   await press("2");
-  assert.deepEqual(await shown(), ["How?", hostile, "Two.", "No HTML report"]);
+  assert.deepEqual(await shown(), [
+    "How?",
+    hostile,
+    "The run: node2 wins.",
+    "Two.",
+    "No HTML report",
+  ]);
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of themes) {
     await wear(theme);
@@ -168,5 +181,29 @@ test("all answers to one question are on one page, as text, and can be exported"
   assert.deepEqual((await requests()).slice(1), [{ kind: "exportAnswers" }]);
   await press("All 30");
   assert.equal(await page.locator(".row.submission").count(), 30);
+  await page.close();
+});
+
+test("answers are counted in their own column, and a miss that costs no points is not red", async () => {
+  const { page, tell } = await server.open({ theme: "dark", width: 1000, height: 640 });
+  const [first = assert.fail()] = sample.marks.submissions;
+  const miss = { verdict: "missed", points: 0, reason: "A reason.", place: null } as const;
+  const requirements = [
+    { ...miss, id: "crash", most: 2 },
+    { ...miss, id: "agree", most: 0 },
+  ] as const;
+  const reports = [{ file: "a.html", name: "Ann", asked: 5, answered: 3 }];
+  const submissions = [{ ...first, requirements, reports }];
+  const answers = { questions: ["Why?"], rows: [] };
+  await tell({ ...sample, marks: { ...sample.marks, requirements, submissions, answers } });
+  await page.getByText("In the report: Ann").waitFor();
+  assert.deepEqual(await page.locator(".answer-count").allInnerTexts(), ["Answered", "3 of 5"]);
+  const [costly, free, muted] = await Promise.all(
+    ['[title$="not met"]', '[title$="costs no points"]', ".typed-name"].map((selector) =>
+      page.locator(selector).evaluate((element) => getComputedStyle(element).color),
+    ),
+  );
+  assert.deepEqual([costly === muted, free === muted], [false, true]);
+  assert.deepEqual(await faultsOf(page, "dark"), []);
   await page.close();
 });

@@ -89,6 +89,11 @@ export interface TypedReport {
   readonly name: string;
   readonly studentNumber: string;
   readonly answers: readonly { readonly question: string; readonly answer: string }[];
+  /** The numbers of its present questions, and of those with an answer. */
+  readonly asked: number;
+  readonly answered: number;
+  /** What the report says about its run, such as who led first; "" if it shows no run. */
+  readonly summary: string;
 }
 
 /**

@@ -1,6 +1,6 @@
 import { shortened } from "../../cluster/index.ts";
 import { htmlOfReport } from "../../sources/saved/index.ts";
-import { fieldsIn, isDraftReport, type ReportField } from "../report/index.ts";
+import { fieldsIn, isDraftReport, reportSummaryIn, type ReportField } from "../report/index.ts";
 import type { TypedReport } from "./marked.ts";
 import type { HeldFile } from "./reading/held-file.ts";
 import { pagesAmong } from "./reading/reports.ts";
@@ -12,9 +12,10 @@ const most = {
   answerLength: 20_000,
   questionLength: 2_000,
   nameLength: 80,
+  summaryLength: 1_000,
 };
 
-/** What the student has typed into the largest reports, and a remark on each. Neither changes points. */
+/** What the student has typed into the largest reports. It changes no points. */
 export async function typedReportsIn(
   files: readonly HeldFile[],
 ): Promise<{ readonly reports: readonly TypedReport[]; readonly remarks: readonly string[] }> {
@@ -28,15 +29,14 @@ export async function typedReportsIn(
       remarks.push(`Only the answers of the ${most.reports} largest reports were read.`);
       break;
     }
-    const report = reportOf(path, fields);
-    reports.push(report);
-    remarks.push(remarkOn(report, fields));
-    if (isDraftReport(html)) remarks.push(`${path} is a draft: it has answers, but no run.`);
+    const isDraft = isDraftReport(html);
+    reports.push(reportOf(path, fields, isDraft ? "" : reportSummaryIn(html)));
+    if (isDraft) remarks.push(`${path} is a draft: it has answers, but no run.`);
   }
   return { reports, remarks };
 }
 
-function reportOf(file: string, fields: readonly ReportField[]): TypedReport {
+function reportOf(file: string, fields: readonly ReportField[], summary: string): TypedReport {
   const line = (kind: ReportField["kind"]): string => {
     const text = fields.find((field) => field.kind === kind)?.text ?? "";
     return shortened(text.replaceAll("\n", " "), most.nameLength);
@@ -50,7 +50,16 @@ function reportOf(file: string, fields: readonly ReportField[]): TypedReport {
       question: shortened(field.label, most.questionLength),
       answer: answerIn(field),
     }));
-  return { file, name: line("name"), studentNumber: line("studentNumber"), answers };
+  const asked = fields.filter(({ kind }) => kind === "answer");
+  return {
+    file,
+    name: line("name"),
+    studentNumber: line("studentNumber"),
+    answers,
+    asked: asked.length,
+    answered: asked.filter(isFilled).length,
+    summary: shortened(summary, most.summaryLength),
+  };
 }
 
 function answerIn({ text, pictures }: ReportField): string {
@@ -59,19 +68,6 @@ function answerIn({ text, pictures }: ReportField): string {
     ...(text.length > most.answerLength ? ["[The rest is in the report.]"] : []),
     ...(pictures.length > 0 ? ["[A picture is in the report.]"] : []),
   ].join("\n");
-}
-
-function remarkOn(
-  { file, name, studentNumber }: TypedReport,
-  fields: readonly ReportField[],
-): string {
-  const asked = fields.filter(({ kind }) => kind === "answer");
-  const facts = [
-    name === "" ? "no name" : `name "${name}"`,
-    ...(studentNumber === "" ? [] : [`number "${studentNumber}"`]),
-    ...(asked.length === 0 ? [] : [`${asked.filter(isFilled).length} of ${asked.length} answered`]),
-  ];
-  return `${file}: ${facts.join(", ")}.`;
 }
 
 function isFilled({ text, pictures }: ReportField): boolean {

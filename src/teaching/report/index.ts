@@ -1,7 +1,7 @@
 export type { Report } from "./model.ts";
 export { fieldsIn, typedIn, type ReportField } from "./page/fields.ts";
 export { styles as reportStyles } from "./page/html-styles.ts";
-export { safeBody, safePage } from "./page/safe-page.ts";
+export { reportSummaryIn, safeBody, safePage } from "./page/safe-page.ts";
 export { asAsked, labQuestions } from "./questions.ts";
 export type { ReportLoss, ReportScorer } from "./report-loss.ts";
 export { findBrowser } from "./node/find-browser.ts";

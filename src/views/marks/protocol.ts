@@ -33,6 +33,8 @@ export interface ClassAnswers {
     /** The report; "" if the submission has none. */
     readonly file: string;
     readonly studentNumber: string;
+    /** What the report says about its run; "" if it shows none. */
+    readonly summary: string;
     /** One for each question; "" if there is none. */
     readonly answers: readonly string[];
   }[];
@@ -64,6 +66,12 @@ export interface MarkedRow {
   /** Problems in the files that cost no points. */
   readonly uncounted: readonly string[];
   readonly requirements: readonly MarkedCell[];
+  readonly reports: readonly {
+    readonly file: string;
+    readonly name: string;
+    readonly asked: number;
+    readonly answered: number;
+  }[];
 }
 
 export interface MarkedCell {

@@ -16,6 +16,7 @@ import {
 } from "../mark-one.ts";
 import type { MarkedClass, MarkedSubmission } from "../marked.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
+import { sameReportNotes } from "../same-reports.ts";
 import { usualTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markApart } from "./mark-apart.ts";
@@ -61,15 +62,17 @@ export async function markClass(
   const lacksTask =
     task === usualTask &&
     marked.some(({ submission }) => submission.remarks.includes(unaskedPractice));
+  const submissions = withNameRemarks(marked.map(({ submission }) => submission));
   return {
     task,
-    submissions: withNameRemarks(marked.map(({ submission }) => submission)),
+    submissions,
     likenesses: likenessesIn(traits, given.traits),
     notes: [
       ...(lacksTask ? [noTask] : []),
       ...problems,
       ...given.problems,
       ...commonRunNotes(traits, given.traits),
+      ...sameReportNotes(submissions),
       ...notes,
     ],
   };

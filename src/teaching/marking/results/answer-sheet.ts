@@ -13,21 +13,34 @@ interface AnswerRow extends Omit<TypedReport, "answers"> {
   /** The name of the submission. `name` is the one that the student has typed. */
   readonly person: string;
   readonly folder: string;
+  /** The points of the submission; null if a person must mark it. */
+  readonly points: number | null;
+  readonly most: number;
   /** One for each question; "" if there is none. */
   readonly answers: readonly string[];
 }
 
-const noReport: TypedReport = { file: "", name: "", studentNumber: "", answers: [] };
+const noReport: TypedReport = {
+  file: "",
+  name: "",
+  studentNumber: "",
+  answers: [],
+  asked: 0,
+  answered: 0,
+  summary: "",
+};
 
 export function answerSheetOf(submissions: readonly MarkedSubmission[]): AnswerSheet {
   const people = namesIn(submissions);
   const all = submissions.flatMap(({ reports }) => reports).flatMap(({ answers }) => answers);
   const questions = [...new Set(all.map(({ question }) => question))];
-  const rows = submissions.flatMap(({ folder, reports }) =>
+  const rows = submissions.flatMap(({ folder, reports, points, most, byHand }) =>
     (reports.length === 0 ? [noReport] : reports).map((report) => ({
       ...report,
       person: people.get(folder) ?? folder,
       folder,
+      points: byHand ? null : points,
+      most,
       answers: questions.map((question) => answerTo(question, report)),
     })),
   );

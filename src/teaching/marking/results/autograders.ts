@@ -2,7 +2,7 @@ import { shownJson } from "../../../sources/text/index.ts";
 import { itemsOf } from "../evidence/practice.ts";
 import { practiceOf, type MarkedRequirement, type MarkedSubmission } from "../marked.ts";
 import { requirementText, type Task } from "../task.ts";
-import { itemName } from "./summary.ts";
+import { itemName, remarksWithReports } from "./summary.ts";
 
 /**
  * `results.json` for Gradescope, as its Autograder Specifications describe it:
@@ -21,7 +21,7 @@ export function gradescopeText(submission: MarkedSubmission, task: Task): string
   }));
   const notice = { name: byHandName, score: 0, max_score: 0, output: problem };
   return shownJson({
-    output: [problem ?? "", ...submission.remarks, ...submission.uncounted]
+    output: [problem ?? "", ...remarksWithReports(submission), ...submission.uncounted]
       .filter(Boolean)
       .join("\n"),
     output_format: "text",

@@ -2,13 +2,14 @@ import { visible } from "../../../cluster/index.ts";
 import { itemsOf } from "../evidence/practice.ts";
 import { practiceOf, reasonsOf, type MarkedClass } from "../marked.ts";
 import { answerSheetOf } from "./answer-sheet.ts";
+import { remarksWithReports } from "./summary.ts";
 
 /** The marks for a spreadsheet, with a row for each submission. */
 export function csvText({ task, submissions, likenesses }: MarkedClass): string {
   const heads = task.requirements.map(({ id }) => id).filter((id) => id !== "practice");
   const items = task.practice === undefined ? [] : itemsOf(task.practice);
   const rows = submissions.map((submission) => {
-    const { name, folder, points, most, requirements, remarks, byHand } = submission;
+    const { name, folder, points, most, requirements, byHand } = submission;
     const alike = likenesses.find(({ folders }) => folders.includes(folder));
     // The teacher fills in these cells. A 0 could get into the grade book unnoticed.
     const given = (earned: number) => (byHand ? "" : earned);
@@ -20,7 +21,7 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
       ...heads.map((head) => given(requirements.find(({ id }) => id === head)?.points ?? 0)),
       ...items.map((_, at) => practiceOf(submission)?.items[at]?.points ?? given(0)),
       reasonsOf(submission).join(" "),
-      remarks.join(" "),
+      remarksWithReports(submission).join(" "),
       alike === undefined ? "" : alike.folders.filter((each) => each !== folder).join("; "),
     ];
   });
@@ -38,13 +39,24 @@ export function csvText({ task, submissions, likenesses }: MarkedClass): string 
   return fileText([head, ...rows].map((row) => row.map(cellText)));
 }
 
-/** The answers for a spreadsheet, with a row for each report and a column for each question. */
+/** The answers for a spreadsheet, with a row for each report and a column for each question. New columns go last. */
 export function answersCsvText({ submissions }: Pick<MarkedClass, "submissions">): string {
   const sheet = answerSheetOf(submissions);
-  const head = ["submission", "folder", "report", "name", "student number", ...sheet.questions];
-  const rows = sheet.rows.map(({ person, folder, file, name, studentNumber, answers }) => [
-    ...[person, folder, file].map(cellText),
-    ...[name, studentNumber, ...answers].map(typedCell),
+  const head = [
+    "submission",
+    "folder",
+    "report",
+    "name",
+    "student number",
+    ...sheet.questions,
+    "points",
+    "of",
+    "run",
+  ];
+  const rows = sheet.rows.map((row) => [
+    ...[row.person, row.folder, row.file].map(cellText),
+    ...[row.name, row.studentNumber, ...row.answers].map(typedCell),
+    ...[row.points ?? "", row.most, row.summary].map(cellText),
   ]);
   return fileText([head.map(cellText), ...rows]);
 }

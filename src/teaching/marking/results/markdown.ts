@@ -1,6 +1,13 @@
 import { mainReason, practiceOf, type MarkedClass } from "../marked.ts";
 import { escapeMarkdown } from "../../../views/wording/index.ts";
-import { countsText, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
+import {
+  countsText,
+  likenessText,
+  namesIn,
+  pointsOf,
+  signOf,
+  remarksWithReports,
+} from "./summary.ts";
 
 /** The table of marks as Markdown. Texts from submissions are escaped, so that they do not become markup. */
 export function markdownText(marked: MarkedClass): string {
@@ -8,7 +15,7 @@ export function markdownText(marked: MarkedClass): string {
   const names = namesIn(submissions);
   const heads = ["submission", ...task.requirements.map(({ id }) => id), "points", "reason"];
   const rows = submissions.map((submission) => {
-    const { folder, requirements, remarks } = submission;
+    const { folder, requirements } = submission;
     const cells = task.requirements.map(({ id }) => {
       const found = requirements.find((each) => each.id === id);
       return found === undefined ? "" : signOf(found);
@@ -19,7 +26,7 @@ export function markdownText(marked: MarkedClass): string {
       name,
       ...cells,
       pointsOf(submission),
-      plain([mainReason(submission), ...missing, ...remarks].join(" ")),
+      plain([mainReason(submission), ...missing, ...remarksWithReports(submission)].join(" ")),
     ];
   });
   const between = heads.map((_, at) => (at === 0 || at === heads.length - 1 ? "---" : ":-:"));

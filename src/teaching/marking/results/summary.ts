@@ -5,6 +5,7 @@ import {
   type MarkedItem,
   type MarkedRequirement,
   type MarkedSubmission,
+  type TypedReport,
 } from "../marked.ts";
 
 /** The sign with which a table shows whether a requirement is met. */
@@ -22,6 +23,20 @@ export function itemName({ kind, id }: Pick<MarkedItem, "kind" | "id">): string 
 /** `8/10`. A submission that a person must mark has not got 0 points, so it shows none. */
 export function pointsOf({ points, most, byHand }: MarkedSubmission): string {
   return byHand ? "by hand" : `${points}/${most}`;
+}
+
+/** The remarks for a result that has no columns for the name and the answers in a report. */
+export function remarksWithReports({ remarks, reports }: MarkedSubmission): readonly string[] {
+  return [...remarks, ...reports.map(reportText)];
+}
+
+function reportText({ file, name, studentNumber, asked, answered }: TypedReport): string {
+  const facts = [
+    name === "" ? "no name" : `name "${name}"`,
+    ...(studentNumber === "" ? [] : [`number "${studentNumber}"`]),
+    ...(asked === 0 ? [] : [`${answered} of ${asked} answered`]),
+  ];
+  return `${file}: ${facts.join(", ")}.`;
 }
 
 /** A unique name for each submission: the person, or the folder if two people have the same name. */

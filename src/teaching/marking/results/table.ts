@@ -7,7 +7,15 @@ import {
   type MarkedRequirement,
   type MarkedSubmission,
 } from "../marked.ts";
-import { countsText, itemName, likenessText, namesIn, pointsOf, signOf } from "./summary.ts";
+import {
+  countsText,
+  itemName,
+  likenessText,
+  namesIn,
+  pointsOf,
+  signOf,
+  remarksWithReports,
+} from "./summary.ts";
 
 const columns = 80;
 const indent = "    ";
@@ -42,22 +50,15 @@ export function tableText(marked: MarkedClass): string {
 }
 
 /** One submission, with a line for each requirement. */
-export function singleText({
-  requirements,
-  problem,
-  byHand,
-  points,
-  most,
-  remarks,
-  uncounted,
-}: MarkedSubmission): string {
+export function singleText(submission: MarkedSubmission): string {
+  const { requirements, problem, byHand, points, most, uncounted } = submission;
   const lines = requirements.flatMap((each) => {
     const items = each.place === null ? undefined : each.practice?.items;
     return items?.map((item) => lineOf(item, `${itemName(item)}: `)) ?? lineOf(each, "");
   });
   const all = [
     ...(problem === null ? lines : [problem]),
-    ...remarks,
+    ...remarksWithReports(submission),
     ...uncounted,
     ...(byHand ? [] : [`${points} of ${most} points.`]),
   ];
@@ -76,7 +77,8 @@ function reasonLines(
   submission: MarkedSubmission,
   names: ReadonlyMap<string, string>,
 ): readonly string[] {
-  const { folder, remarks } = submission;
+  const { folder } = submission;
+  const remarks = remarksWithReports(submission);
   const [main, missing] = [mainReason(submission), practiceOf(submission)?.missing];
   const together = (...said: readonly string[]) => said.filter(Boolean).join(" ");
   const paragraphs = (

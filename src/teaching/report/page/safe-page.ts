@@ -48,6 +48,18 @@ export function safePage(html: string): string {
 /** The text of the report's first heading. */
 export function titleIn(html: string, tokens = htmlTokens(html)): string {
   const at = tokens.findIndex((token) => token.kind === "open" && token.name === "h1");
+  return textAfter(at, html, tokens);
+}
+
+/** What the report says about its run below the title; "" if it has no summary. */
+export function reportSummaryIn(html: string, tokens = htmlTokens(html)): string {
+  const at = tokens.findIndex(
+    (token) => token.kind === "open" && token.attributes.get("class") === "summary",
+  );
+  return textAfter(at, html, tokens).replace(/\s+/g, " ");
+}
+
+function textAfter(at: number, html: string, tokens: readonly HtmlToken[]): string {
   const text = at === -1 ? undefined : tokens[at + 1];
   return text?.kind === "text" ? decoded(html.slice(text.start, text.end)).trim() : "";
 }

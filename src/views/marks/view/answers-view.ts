@@ -27,7 +27,7 @@ export function answersView(
       ${at + 1}
     </button>`;
   const answerView = (row: ClassAnswers["rows"][number]) => {
-    const { person, folder, file, studentNumber, answers } = row;
+    const { person, folder, file, studentNumber, answers, summary } = row;
     const hasSeveral = rows.some((other) => other !== row && other.folder === folder);
     const answer = answers[shown] ?? "";
     return html`<div class="submission answered">
@@ -43,6 +43,7 @@ export function answersView(
           ? html`<dd class="none">${file === "" ? say("No HTML report") : say("No answer")}</dd>`
           : html`<dd class="answer" dir="auto" .textContent=${answer}></dd>`
       }
+      ${summary === "" ? nothing : html`<dd class="remark run">${say("The run: {0}", summary)}</dd>`}
     </div>`;
   };
   return html`<div class="question">

@@ -13,7 +13,7 @@ export interface MarksTools extends MarksState, Omit<AnswersTools, "question"> {
 /** The marks of a class, or its answers to one question. */
 export function marksView({ marks, strings }: MarksUpdate, given: MarksTools): TemplateResult {
   const say = sayIn(strings);
-  const question = marks.answers.questions.length === 0 ? null : given.question;
+  const question = hasAnswers(marks) ? given.question : null;
   const tools = { ...given, question };
   return html`
     <header>
@@ -24,15 +24,24 @@ export function marksView({ marks, strings }: MarksUpdate, given: MarksTools): T
   `;
 }
 
+function hasAnswers({ answers }: Marks): boolean {
+  return answers.questions.length > 0;
+}
+
 function tableView(marks: Marks, tools: MarksTools, say: Say): TemplateResult {
   const shown = marks.submissions.filter((row) => isShown(row, tools.filter));
   return html`
     ${notesOf(marks, say)}
-    <div class=${`table of-${marks.requirements.length}`} role="table" aria-label=${say("Marks")}>
+    <div
+      class=${`table of-${marks.requirements.length} ${hasAnswers(marks) ? "with-answers" : ""}`}
+      role="table"
+      aria-label=${say("Marks")}
+    >
       <div class="row head" role="row">
         <span role="columnheader">${say("Submission")}</span>
         ${marks.requirements.map(({ id }) => columnHead(id, marks, tools, say))}
         <span class="points" role="columnheader">${say("Points")}</span>
+        ${hasAnswers(marks) ? html`<span class="answer-count" role="columnheader">${say("Answered")}</span>` : nothing}
         <span class="reasons" role="columnheader">${say("What is missing")}</span>
       </div>
       ${repeat(
@@ -129,6 +138,7 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): 
       <button class="name" title=${folder} @click=${() => tools.send({ kind: "look", folder })}>
         ${shownName(row, marks)}
       </button>
+      ${typedNames(row, say)}
     </span>
     ${marks.requirements.map(({ id }) => {
       const cell = row.requirements.find((each) => each.id === id);
@@ -137,12 +147,32 @@ function submission(row: MarkedRow, marks: Marks, tools: MarksTools, say: Say): 
     <span class="points" role="cell">
       ${byHand ? html`<span class="by-hand">${say("by hand")}</span>` : `${points}/${most}`}
     </span>
+    ${hasAnswers(marks) ? answerCounts(row, say) : nothing}
     <div class="reasons" role="cell">
       ${problem === null ? nothing : html`<p class="problem">${problem}</p>`}
       ${missing.map((cell) => reasonText(cell, folder, tools))}
       ${[...remarks, ...uncounted].map((remark) => html`<p class="remark">${remark}</p>`)}
     </div>
   </div>`;
+}
+
+/** The names in a submission's reports, unless they only repeat the name of the submission. */
+function typedNames(row: MarkedRow, say: Say): readonly TemplateResult[] {
+  const others = new Set(row.reports.map(({ name }) => name).filter((name) => name !== row.name));
+  return Array.from(others, (name) => {
+    const text = name === "" ? say("No name in the report") : say("In the report: {0}", name);
+    return html`<span class="remark typed-name">${text}</span>`;
+  });
+}
+
+function answerCounts({ reports }: MarkedRow, say: Say): TemplateResult {
+  const counts = reports
+    .filter(({ asked }) => asked > 0)
+    .map(
+      ({ file, asked, answered }) =>
+        html`<div title=${file}>${say("{0} of {1}", answered, asked)}</div>`,
+    );
+  return html`<div class="answer-count" role="cell">${counts}</div>`;
 }
 
 /** One cell for each sentence. If a submission has only practice, all other cells have the same reason. */
@@ -163,12 +193,16 @@ const icons = { met: "check", missed: "close", notJudged: "dash" } as const;
 
 function sign(cell: MarkedCell, marks: Marks, say: Say): TemplateResult {
   const { id, verdict } = cell;
-  const text = `${requirementOf(id, marks, say)}: ${verdictOf(cell, say)}`;
+  // In a task without any points, every requirement counts.
+  const isFree =
+    verdict === "missed" && cell.most === 0 && marks.requirements.some(({ most }) => most > 0);
+  const result = isFree ? say("not met, which costs no points") : verdictOf(cell, say);
+  const text = `${requirementOf(id, marks, say)}: ${result}`;
   if (isPartlyMet(cell)) {
     return html`<span class="missed" role="img" title=${text} aria-label=${text}>½</span>`;
   }
   return html`<i
-    class=${`codicon codicon-${icons[verdict]} ${verdict}`}
+    class=${`codicon codicon-${icons[verdict]} ${isFree ? "free" : verdict}`}
     role="img"
     title=${text}
     aria-label=${text}

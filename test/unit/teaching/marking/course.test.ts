@@ -10,6 +10,7 @@ import {
   readTask,
   usualTask,
 } from "../../../../src/teaching/marking/index.ts";
+import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import {
   labQuestions,
   ReportFile,
@@ -66,11 +67,41 @@ test("the exported answers stand under their questions, and each cell stays text
     "red.html": pageWith("1234", { "How?": "2/3", "@Own?": "Größe <b>" }),
   });
   assert.deepEqual(answersCsvText(await markClass(folder, usualTask)).split("\r\n"), [
-    "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?",
-    `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",`,
-    "green,green.pdf,,,,,,",
-    "red,red.html,red.html,Team,1234,,'2/3,Größe <b>",
+    "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?,points,of,run",
+    `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",,,10,`,
+    "green,green.pdf,,,,,,,,10,",
+    "red,red.html,red.html,Team,1234,,'2/3,Größe <b>,,10,",
     "",
+  ]);
+});
+
+test("the exported answers end with the points, the first leader and the time of its replacement", async (t) => {
+  const report = await read("test/released/6086e86/3-class/class/student-a/lab-report.html");
+  const marked = await markClass(await folderWith(t, { "a.html": report }), usualTask);
+  assert.match(
+    answersCsvText(marked),
+    /,10,10,"node3 wins the first election\. .* node2 takes over 2\.02 s later\..*"\r\n$/,
+  );
+  assert.deepEqual(marked.submissions[0]?.remarks, []);
+});
+
+test("reports with the same name, number or long answers are named together, and no others", async (t) => {
+  const long =
+    "Its election timeout ended first, and then a second node voted for it in the same term.";
+  const page = (name: string, number: string, answer: string) =>
+    pageWith(number, { "Why?": answer }).replace("Team", name);
+  const folder = await folderWith(t, {
+    "a.html": page("Ann Berg", "1", long),
+    "b.html": page("ann berg", "1", long.replace(" ", "\n")),
+    "c.html": page("", "", "By chance."),
+    "d.html": page("", "", "By chance."),
+    "e/1.html": page("Eve", "5", ""),
+    "e/2.html": page("Eve", "5", ""),
+    "f.html": page("Fay", "5", ""),
+  });
+  assert.deepEqual((await markClass(folder, usualTask)).notes, [
+    "The reports of a and b have the same name, student number and answers.",
+    "The reports of e and f have the same student number.",
   ]);
 });
 
@@ -97,14 +128,16 @@ longTest(
       /<main>\s*<p class="warning">Do not hand in this draft/,
     );
     const typed = 'lab-report.html: no name, number "007", 0 of 5 answered.';
-    assert.deepEqual((await markSubmission(report, usualTask)).remarks, [
-      typed,
+    const draft = await markSubmission(report, usualTask);
+    assert.deepEqual(remarksWithReports(draft), [
       "lab-report.html is a draft: it has answers, but no run.",
+      typed,
     ]);
+    assert.equal(draft.reports[0]?.summary, "");
     await one.does();
     await one.writesReport();
     assert.doesNotMatch(await readFile(report, "utf8"), /Do not hand in/);
-    assert.deepEqual((await markSubmission(report, usualTask)).remarks, [typed]);
+    assert.deepEqual(remarksWithReports(await markSubmission(report, usualTask)), [typed]);
   },
 );
 

@@ -8,6 +8,7 @@ import {
   readFileIn,
   usualTask,
 } from "../../../../src/teaching/marking/index.ts";
+import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
 import { longTest } from "../../../support/long-test.ts";
 import { Lab, lab } from "../../../marking/class-of-30.ts";
@@ -134,7 +135,7 @@ test("the marks give a report's name and count its answers, and neither changes 
     ...prefixed("ben/", { ...files, "r.html": page("Ben\nOde", "Because.", "") }),
   });
   assert.deepEqual(
-    submissions.map(({ name, points, remarks }) => [name, points, ...remarks]),
+    submissions.map((each) => [each.name, each.points, ...remarksWithReports(each)]),
     [
       ["anna", 10, "anna.html: no name, 0 of 5 answered."],
       ["ben", 10, 'r.html: name "Ben Ode", 1 of 2 answered.'],

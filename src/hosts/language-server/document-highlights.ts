@@ -24,7 +24,7 @@ export async function documentHighlights(
   // Half-read files would take the marks away for a moment.
   await lab.reading;
   await lab.ready();
-  const judgement = lab.folder.judgement();
+  const judgement = lab.folder.judgementOf(file);
   const highlights = intervals.flatMap(({ from, to }) => {
     const lines = linesOf(document, from, Math.min(to, from + maxLines));
     return highlightsIn({ file, kind: kind ?? kindOf(file), from, lines }, judgement);
@@ -46,11 +46,14 @@ function appendedTo(
   folder: LabFolder,
 ): Highlights["appended"] {
   const shown = document.getText();
-  const onDisk = folder.view().logs.find((log) => log.file === file)?.text ?? "";
+  const onDisk = folder.judgementOf(file).view.logs.find((log) => log.file === file)?.text ?? "";
   const text = onDisk.slice(shown.length);
   if (text === "" || text.length > maxAppendedCharacters || !onDisk.startsWith(shown)) return null;
   const from = document.lineCount - 1;
-  const lines = highlightsIn({ file, kind: "log", from, lines: split(text) }, folder.judgement());
+  const lines = highlightsIn(
+    { file, kind: "log", from, lines: split(text) },
+    folder.judgementOf(file),
+  );
   return { from, text, lines };
 }
 

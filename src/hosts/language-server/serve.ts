@@ -183,7 +183,9 @@ function answerQuestions({ connection, labs, documents, abilities }: Server): vo
   });
   connection.onCodeLens(({ textDocument: { uri } }, cancelled) =>
     about(uri, cancelled, ({ lab, file, uriOf }) =>
-      logCaptionsOf(file, lab.folder.judgement()).map((caption) => toCodeLens(caption, uriOf)),
+      logCaptionsOf(file, lab.folder.judgementOf(file)).map((caption) =>
+        toCodeLens(caption, uriOf),
+      ),
     ),
   );
   /** Finds the call in the user's Go source that printed this line of a log. */

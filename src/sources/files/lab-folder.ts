@@ -160,6 +160,13 @@ export class LabFolder {
     return this.#judged();
   }
 
+  /** The same for the run that has this file. */
+  judgementOf(file: string): Judgement {
+    const whole = this.#judged();
+    const other = whole.twoRuns?.other;
+    return other?.problems.has(file) === true ? other : whole;
+  }
+
   /** How much of the printed logs is understood. */
   whatWasRead(): WhatWasRead {
     const { logs, clusters } = this.#judged().labLogs;
@@ -215,7 +222,7 @@ export class LabFolder {
 
   hover(file: string, place: Position): Hover | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : hoverAt(document, place, this.#judged());
+    return document === undefined ? null : hoverAt(document, place, this.judgementOf(file));
   }
 
   outline(file: string): readonly OutlineItem[] {
@@ -234,19 +241,19 @@ export class LabFolder {
    */
   sameEntry(file: string, place: Position): TextPlace | null {
     const document = this.#documents.get(file);
-    return document === undefined ? null : nextPlace(document, place, this.#judged());
+    return document === undefined ? null : nextPlace(document, place, this.judgementOf(file));
   }
 
   /** The entry at the same index in the log of every node. */
   allPlaces(file: string, place: Position): readonly TextPlace[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : placesOf(document, place, this.#judged());
+    return document === undefined ? [] : placesOf(document, place, this.judgementOf(file));
   }
 
   /** The tokens of the lines from `from` up to `to`, without line `to` itself. */
   tokens(file: string, from: number, to: number): readonly Token[] {
     const document = this.#documents.get(file);
-    return document === undefined ? [] : tokensIn(document, from, to, this.#judged());
+    return document === undefined ? [] : tokensIn(document, from, to, this.judgementOf(file));
   }
 
   #judged(): Judgement {

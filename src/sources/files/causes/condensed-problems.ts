@@ -1,6 +1,8 @@
 import { resultOf } from "../../../cluster/index.ts";
 import { byStart, type Problem } from "../../text/index.ts";
 import type { LabFolder } from "../lab-folder.ts";
+import type { Judgement } from "../rules/judgement.ts";
+import { problemsOfBoth } from "../rules/two-runs.ts";
 import { isError, isSerious } from "./cause.ts";
 import { withForks } from "./forks.ts";
 import { withOddLogLines } from "./odd-log-lines.ts";
@@ -33,6 +35,12 @@ export function condensedProblems(folder: LabFolder): ProblemsByFile {
 /** Does the same in steps of some milliseconds. The answer is about the files as they were at the first step. */
 export function* condenseInSteps(folder: LabFolder): Generator<void, ProblemsByFile> {
   const judgement = folder.judgement();
+  if (judgement.twoRuns === undefined) return yield* condenseRun(judgement);
+  const { main, other, note } = judgement.twoRuns;
+  return problemsOfBoth({ main: yield* condenseRun(main), other: yield* condenseRun(other), note });
+}
+
+function* condenseRun(judgement: Judgement): Generator<void, ProblemsByFile> {
   const printed = new Set(judgement.view.labLogs.map(({ file }) => file));
   const files = [...judgement.problems.keys()].filter((file) => !printed.has(file));
   const found = files.flatMap((file) => judgement.problems.get(file) ?? []);

@@ -12,6 +12,7 @@ import { judgeMembers } from "./members-rule.ts";
 import { checkOutputForm } from "./output-form-rule.ts";
 import { checkAddedEntries } from "./added-entry-rule.ts";
 import { explainStates, judgeState, judgeStorage } from "./state-rule.ts";
+import { problemsOfBoth, twoRunsIn, type TwoRuns } from "./two-runs.ts";
 
 /** All that the present files of a folder show. */
 export interface Judgement {
@@ -22,6 +23,8 @@ export interface Judgement {
   readonly explanations: Explanations;
   readonly commitment: Commitment;
   readonly problems: ReadonlyMap<string, readonly Problem[]>;
+  /** If the folder has two runs, `problems` has those of both, and the other fields are about the main one. */
+  readonly twoRuns?: TwoRuns<Judgement>;
 }
 
 /**
@@ -29,6 +32,19 @@ export interface Judgement {
  * results are used again for files that have not changed.
  */
 export function* judge(
+  documents: readonly Document[],
+  before: Judgement | undefined,
+): Generator<void, Judgement> {
+  const runs = twoRunsIn(documents);
+  if (runs === undefined) return yield* checkRun(documents, before);
+  const { note } = runs;
+  const main = yield* checkRun(runs.main, before);
+  const other = yield* checkRun(runs.other, before?.twoRuns?.other);
+  const problems = problemsOfBoth({ main: main.problems, other: other.problems, note });
+  return { ...main, problems, twoRuns: { main, other, note } };
+}
+
+function* checkRun(
   documents: readonly Document[],
   before: Judgement | undefined,
 ): Generator<void, Judgement> {

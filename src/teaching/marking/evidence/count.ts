@@ -13,14 +13,20 @@ export interface Counted {
   readonly lacking: LackingNodes | undefined;
 }
 
+const stateTexts = {
+  committed: "committed on every node",
+  stored: "stored on every node",
+  differing: "on every node, but the copies differ",
+};
+
 /** Compares the count with the task: `No submitted entry is committed on every node: node1 is still …`. */
 export function countFound(
   { count, lacking }: Counted,
   wanted: number,
   place: SubmissionPlace,
-  state: "committed" | "stored" = "committed",
+  state: keyof typeof stateTexts = "committed",
 ): RequirementEvidence {
-  const text = `${countText(count, wanted)} ${state} on every node`;
+  const text = `${countText(count, wanted)} ${stateTexts[state]}`;
   if (count >= wanted) return met(`${text}.`, place);
   const [first] = lacking?.nodes ?? [];
   if (lacking === undefined || first === undefined) {

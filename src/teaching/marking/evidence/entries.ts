@@ -26,7 +26,9 @@ export function entriesIn(view: FolderView, { nodes, entries }: Wanted): Require
   if (shortest.shape.entries.length === 0 && shortest.text.trim() !== "") {
     return partly(0, `${shortest.file} is damaged: no line of it is an entry.`, place);
   }
-  return countFound({ count: entriesOnAll(logs), lacking: lackingIn(logs, view) }, entries, place);
+  const { count, areEqual } = entriesOnAll(logs);
+  const state = areEqual ? "committed" : "differing";
+  return countFound({ count, lacking: lackingIn(logs, view) }, entries, place, state);
 }
 
 /**
@@ -82,9 +84,10 @@ function fileStem(address: string): string {
 }
 
 /** Counts the entries from clients that are in all logs. */
-function entriesOnAll(logs: readonly LogDocument[]): number {
+function entriesOnAll(logs: readonly LogDocument[]) {
   const end = Math.min(...logs.map(endOf));
   let count = 0;
+  let areEqual = true;
   for (let index = 1; index < end; index++) {
     const entries = logs.flatMap(({ shape }) => shape.entries[index - shape.firstIndex] ?? []);
     const [first, ...others] = entries;
@@ -92,9 +95,12 @@ function entriesOnAll(logs: readonly LogDocument[]): number {
     // the requirement `agree` reports the difference.
     const isAlike = others.every(({ term, hash }) => term === first?.term || hash === first?.hash);
     // If no log holds this entry any more, snapshots have replaced it. Then it counts, too.
-    if (first === undefined || (isAlike && first.writes.length > 0)) count++;
+    const isCounted = first === undefined || (isAlike && first.writes.length > 0);
+    if (!isCounted) continue;
+    count++;
+    areEqual &&= others.every(({ term, hash }) => term === first?.term && hash === first.hash);
   }
-  return count;
+  return { count, areEqual };
 }
 
 function lackingIn(logs: readonly LogDocument[], view: FolderView): LackingNodes | undefined {

@@ -128,6 +128,8 @@ async function readFolder(folder: NodeFolder, reading: Reading): Promise<ReadFol
       `${pathIn(folder.path, file)} seems to be from an earlier run, so it was left out.`,
     );
   }
+  const twoRuns = lab?.judgement().twoRuns;
+  if (twoRuns !== undefined) remarks.push(twoRuns.note.text);
   return { path: folder.path, texts, own, lab, problems, remarks };
 }
 

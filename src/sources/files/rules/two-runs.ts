@@ -1,0 +1,70 @@
+import { cite } from "../../../rules/index.ts";
+import type { Problem } from "../../text/index.ts";
+import type { Document } from "../documents/documents.ts";
+import { viewOf, type FolderView } from "../documents/folder-view.ts";
+
+const hosts = ["127.0.0.1", "localhost"];
+
+export interface TwoRuns<Run> {
+  /** The run that a report shows. It has all files that are not named after an address. */
+  readonly main: Run;
+  readonly other: Run;
+  readonly note: Problem;
+}
+
+/**
+ * Two nodes cannot listen on one port. So files named `localhost_8000` and `127.0.0.1_8000` are from two runs, and
+ * must not be compared. Undefined if no port has both names.
+ */
+export function twoRunsIn(
+  documents: readonly Document[],
+): TwoRuns<readonly Document[]> | undefined {
+  const view = viewOf(documents);
+  const [main, other] = hosts
+    .map((host) => filesOfHost(host, view))
+    .toSorted((a, b) => b.members - a.members || b.logs - a.logs || b.entries - a.entries);
+  if (main === undefined || other === undefined) return undefined;
+  const shared = other.files.find(({ port }) => main.files.some((each) => each.port === port));
+  if (shared === undefined) return undefined;
+  const start = { line: 0, character: 0 };
+  const note: Problem = {
+    ...cite("files", "several-clusters"),
+    severity: "warning",
+    certainty: "proved",
+    at: { file: shared.file, range: { start, end: start } },
+    because: [],
+    text: `This folder has two runs: ${main.host}_${shared.port} and ${other.host}_${shared.port} use the same port. Each run is checked by itself. The report and the count of entries use the files named ${main.host}. Move one run to another folder.`,
+  };
+  const isOfOther = ({ file }: Document) => other.files.some((each) => each.file === file);
+  return {
+    main: documents.filter((each) => !isOfOther(each)),
+    other: documents.filter(isOfOther),
+    note,
+  };
+}
+
+/** The problems of both runs, and the note that they are two. */
+export function problemsOfBoth({
+  main,
+  other,
+  note,
+}: TwoRuns<ReadonlyMap<string, readonly Problem[]>>): ReadonlyMap<string, readonly Problem[]> {
+  const { file } = note.at;
+  return new Map([...main, ...other, [file, [note, ...(other.get(file) ?? [])]]]);
+}
+
+function filesOfHost(host: string, view: FolderView) {
+  const isOfHost = ({ node }: { readonly node: string }) => node.startsWith(`${host}_`);
+  const logs = view.logs.filter(isOfHost);
+  const files = [...view.logs, ...view.storages, ...view.states]
+    .filter(isOfHost)
+    .map(({ file, node }) => ({ file, port: node.slice(host.length + 1) }))
+    .toSorted((one, other) => (one.file < other.file ? -1 : 1));
+  return {
+    host,
+    files,
+    members: [...view.shownNames.keys()].filter((address) => address.startsWith(`${host}:`)).length,
+    logs: logs.length,
+    entries: logs.reduce((sum, { shape }) => sum + shape.entries.length, 0),
+  };
+}

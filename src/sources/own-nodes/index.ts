@@ -35,4 +35,4 @@ export {
   type Setup,
   type SetupFlags,
 } from "./setup/index.ts";
-export { findRaftosPythons, pythonWithRaftos } from "./wires/raftos/index.ts";
+export { findRaftosPythons, pythonWithRaftos, type RaftosPython } from "./wires/raftos/index.ts";

@@ -1,12 +1,7 @@
 import { FileType, l10n, Uri, window, workspace, type ExtensionContext } from "vscode";
 import type { PickItem } from "../../../commands/index.ts";
 import { pathExists } from "../../../platform/node/index.ts";
-import {
-  findRaftosPythons,
-  proposeSetup,
-  setupName,
-  type SetupProposal,
-} from "../../../sources/own-nodes/index.ts";
+import { proposeSetup, setupName, type SetupProposal } from "../../../sources/own-nodes/index.ts";
 import { pickOne } from "../ui/ask.ts";
 import { notify, refuse, type Refused } from "../ui/notifications.ts";
 import { withProgressIfLong } from "../ui/progress.ts";
@@ -14,6 +9,7 @@ import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { lastSetupFile } from "../window/last-setup.ts";
 import { copySample, writeNew } from "./node/new-files.ts";
 import { pythonProgram } from "./node/python-program.ts";
+import { fittingPythons } from "./python-choice.ts";
 
 type Chosen = Promise<Uri | Refused | undefined>;
 
@@ -39,7 +35,7 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
     choose: () => Promise.resolve(file),
   }));
   const title = l10n.t("Looking for your node's program");
-  const propose = () => proposeSetup(root.fsPath, findRaftosPythons);
+  const propose = () => proposeSetup(root.fsPath, () => fittingPythons(extension.globalState));
   const proposal = hasUsual ? undefined : await withProgressIfLong(title, propose);
   // The search for a Python may take seconds, in which the student may have pressed the button twice.
   if (!hasUsual && (await pathExists(usual.fsPath))) return undefined;

@@ -32,7 +32,7 @@ import { lastSetupFile, lastSetupTask, rememberSetup } from "../window/last-setu
 import type { Parts } from "../window/parts.ts";
 import { consentTo } from "./consent.ts";
 import { drawSeed, NodesInThread, NodesNotStarted } from "./nodes-in-thread.ts";
-import { settlePython } from "./python-choice.ts";
+import { canTryPythonUnasked, settlePython } from "./python-choice.ts";
 import { chosenSetupFile } from "./setup-choice.ts";
 
 type Answer = Promise<OwnNodesStarted | Refused | undefined>;
@@ -73,7 +73,12 @@ export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
 }
 
 /** Reads the file, and starts its nodes if the student agrees. */
-async function startFrom(file: Uri, task: number | undefined, parts: Parts): Answer {
+async function startFrom(
+  file: Uri,
+  task: number | undefined,
+  parts: Parts,
+  isPythonChosen = false,
+): Answer {
   const reading = await loadSetup(Uri.joinPath(file, "..").fsPath, { task });
   if (reading === undefined) {
     return refuse(l10n.t("{0} does not exist.", workspace.asRelativePath(file)));
@@ -83,12 +88,22 @@ async function startFrom(file: Uri, task: number | undefined, parts: Parts): Ans
     await showFile(file, mistakes[0]?.line);
     return refuse(mistakes.slice(0, 3).map(setupMistakeText).join(" "));
   }
-  const consent = await consentTo(reading.setup, file, parts.extension.workspaceState);
-  if (consent === "edit") await showFile(file);
-  if (consent !== "start") return undefined;
-  const python = await settlePython(reading.setup, file);
-  if (python === "changed") return await startFrom(file, task, parts);
-  return python === "kept" ? await start(reading.setup, file, parts) : undefined;
+  const { setup } = reading;
+  const { globalState: memento, workspaceState } = parts.extension;
+  const agrees = async () => {
+    const consent = await consentTo(setup, file, workspaceState);
+    if (consent === "edit") await showFile(file);
+    return consent === "start";
+  };
+  // Another Python changes the commands. So it is chosen first if possible, and the student agrees only once.
+  const asksFirst = !(await canTryPythonUnasked(setup));
+  if (asksFirst && !(await agrees())) return undefined;
+  const python = isPythonChosen
+    ? "kept"
+    : await settlePython(setup, file, { memento, hasConsent: asksFirst });
+  if (python === "changed") return await startFrom(file, task, parts, true);
+  if (python === undefined) return undefined;
+  return asksFirst || (await agrees()) ? await start(setup, file, parts) : undefined;
 }
 
 /** Starts the very setup that the user has seen. The file is not read again. */

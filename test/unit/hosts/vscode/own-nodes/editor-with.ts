@@ -1,4 +1,4 @@
-import { mkdir, mkdtemp, readdir, rm, stat, writeFile } from "node:fs/promises";
+import { mkdir, mkdtemp, readdir, readFile, rm, stat, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { dirname, join, relative } from "node:path";
 import type { TestContext } from "node:test";
@@ -26,8 +26,20 @@ function uriOf(fsPath: string) {
 
 function nothing(): void {}
 
+function emptyMemento() {
+  const remembered = new Map<string, unknown>();
+  return {
+    get: (key: string) => remembered.get(key),
+    update: (key: string, value: unknown) => void remembered.set(key, value),
+  };
+}
+
 /** A trusted workspace with these files, and the commands of a window that has it open. */
-export async function editorWith(context: TestContext, files: Readonly<Record<string, string>>) {
+export async function editorWith(
+  context: TestContext,
+  files: Readonly<Record<string, string>>,
+  globalState = emptyMemento(),
+) {
   const root = await mkdtemp(join(tmpdir(), "raft-lab-unit-"));
   const write = async (name: string, text: string) => {
     await mkdir(dirname(join(root, name)), { recursive: true });
@@ -55,6 +67,7 @@ export async function editorWith(context: TestContext, files: Readonly<Record<st
     saveAll: nothing,
     fs: {
       stat: ({ fsPath }: FileUri) => stat(fsPath),
+      readFile: ({ fsPath }: FileUri) => readFile(fsPath),
       readDirectory: async ({ fsPath }: FileUri) =>
         (await readdir(fsPath, { withFileTypes: true })).map((entry) => [
           entry.name,
@@ -70,7 +83,6 @@ export async function editorWith(context: TestContext, files: Readonly<Record<st
       task({ report: nothing }, { onCancellationRequested: (on: () => void) => (cancel = on) }),
   });
   Object.assign(vscode.commands, { executeCommand: () => Promise.resolve() });
-  const remembered = new Map<string, unknown>();
   const output: string[] = [];
   const log = (text: string) => void output.push(text);
   // The stand-ins have only what the commands use.
@@ -90,14 +102,23 @@ export async function editorWith(context: TestContext, files: Readonly<Record<st
       asAbsolutePath: (path: string) =>
         path === "dist/worker.cjs" ? sourceThread("ownNodes").module : join(repository, path),
       storageUri: uriOf(join(root, ".storage")),
-      workspaceState: {
-        get: (key: string) => remembered.get(key),
-        update: (key: string, value: unknown) => void remembered.set(key, value),
-      },
+      workspaceState: emptyMemento(),
+      globalState,
     },
   };
   const all: AllCommands = Reflect.apply(allCommands, undefined, [{}]);
   const run = async (id: CommandId, raw?: unknown): Promise<unknown> =>
     await Reflect.apply(all[id], undefined, [raw, parts, false]);
-  return { root, write, calls, lab, run, opened, output, cancel: () => cancel(), vscode };
+  return {
+    root,
+    write,
+    calls,
+    lab,
+    run,
+    opened,
+    output,
+    cancel: () => cancel(),
+    vscode,
+    globalState,
+  };
 }

@@ -71,11 +71,6 @@ for (const fileEvents of ["mac", "wsl", "linux"] as const) {
     test("an entry arrives in logs that were open before the leader crashed, and causes no problem", async () => {
       await workbench.palette("Raft Lab: Open Replicated Log");
       await editorsWith('"term"').nth(2).waitFor({ timeout });
-      // The panel gets the focus back when all logs are open. That would close a list of nodes.
-      await untilDecorated(workbench.page, /^node\d · (?:leader|follower) · ✓ committed$/, 3);
-      await workbench.page
-        .locator(".editor-group-container.active > .title", { hasText: "Raft Cluster" })
-        .waitFor({ timeout });
       const first = await leader();
       await workbench.palette("Raft Lab: Crash Node");
       await workbench.choose(first);

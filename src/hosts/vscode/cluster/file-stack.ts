@@ -36,6 +36,10 @@ export interface FileLocation {
   readonly line: number | null;
 }
 
+interface FileInColumn extends FileLocation {
+  readonly viewColumn: ViewColumn;
+}
+
 type PanelTab = Pick<ClusterPanel, "isVisible" | "show">;
 
 /** The window before the stack was added. */
@@ -78,21 +82,25 @@ class FileStack {
     return logs.length === groups.length ? logs.map(({ fsPath }) => fsPath) : [];
   }
 
-  /** Shows the panel, and exactly these logs beside it. The panel gets the focus. */
+  /** Shows the panel, and exactly these logs beside it. The panel gets the focus at the start, and never later. */
   async showLogs(logs: readonly FileLocation[], panel: PanelTab): Promise<void> {
     await this.#inTurn(async () => {
-      if (this.#groups().length !== logs.length || !allTabs().some(isPanelTab)) await this.#close();
+      // A new panel would open in the active group, which may be one of the stack.
+      if (!allTabs().some(isPanelTab)) await this.#close();
       panel.show();
+      if (this.#groups().length !== logs.length) await this.#close();
       const columns = await this.#arrange(logs.length);
-      await Promise.all(
-        logs.map((log, at) =>
-          open(log, { viewColumn: columns[at] ?? ViewColumn.Beside, preserveFocus: true }),
-        ),
-      );
+      const placed = logs.map((log, at) => ({
+        ...log,
+        viewColumn: columns[at] ?? ViewColumn.Beside,
+      }));
+      await Promise.all(placed.map((log) => openWithoutFocus(log, { background: true })));
+      const hidden = placed.filter((log) => !isInFront(log));
       const isCovered = (tab: Tab) =>
         uriIn(tab)?.fsPath !== logs[columns.indexOf(tab.group.viewColumn)]?.uri.fsPath;
       await closeSaved(this.#tabs().filter(isCovered));
-      panel.show();
+      // A hidden log has not gone to its line, and a file with unsaved edits may still cover it.
+      await Promise.all(hidden.map((log) => openWithoutFocus(log, { background: isInFront(log) })));
     });
     this.#shown.fire({ isAtEnd: logs.every(({ line }) => line === null) });
   }
@@ -229,6 +237,22 @@ async function open({ uri, line }: FileLocation, options: TextDocumentShowOption
   const selection = new Range(at, 0, at, 0);
   // Unlike `showTextDocument`, this can open files of any size.
   await commands.executeCommand("vscode.open", uri, { ...options, preview: false, selection });
+}
+
+/**
+ * Without `background`, VS Code activates the file's group, even with `preserveFocus`. The panel could undo that
+ * only by taking the focus, which would close a list that the user has opened meanwhile.
+ */
+function openWithoutFocus(
+  file: FileInColumn,
+  options: { readonly background: boolean },
+): Promise<void> {
+  return open(file, { ...options, viewColumn: file.viewColumn, preserveFocus: true });
+}
+
+function isInFront({ uri, viewColumn }: FileInColumn): boolean {
+  const tab = allGroups().find((group) => group.viewColumn === viewColumn)?.activeTab;
+  return tab !== undefined && uriIn(tab)?.fsPath === uri.fsPath;
 }
 
 async function closeSaved(tabs: readonly Tab[]): Promise<void> {

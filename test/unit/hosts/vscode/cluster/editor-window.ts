@@ -29,6 +29,8 @@ function uriOf(fsPath: string, scheme = "file") {
 export function editorWindow(vscode: typeof Vscode, width: number) {
   const changes = new vscode.EventEmitter();
   const groups: Group[] = [];
+  /** The label of each tab that was made the active editor, in order. */
+  const activated: string[] = [];
   let layout: EditorLayout;
   const setLayout = (given: EditorLayout) => {
     const count = groupCount(given.groups);
@@ -54,12 +56,15 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
     group?.tabs.push(...merged.map((tab) => Object.assign(tab, { group })));
   };
   const tabs = () => groups.flatMap((group) => group.tabs);
-  const open = (label: string, input: unknown, column = 1) => {
+  const open = (label: string, input: unknown, column = 1, background = false) => {
     const group = groups[column - 1];
     if (group === undefined) throw new Error(`there is no group ${column}`);
     const known = group.tabs.find((tab) => tab.label === label);
     const front = known ?? { label, input, group, isDirty: false };
-    group.tabs = [...group.tabs.filter((tab) => tab !== known), front];
+    if (!background) {
+      group.tabs = [...group.tabs.filter((tab) => tab !== known), front];
+      activated.push(label);
+    } else if (known === undefined) group.tabs.unshift(front);
     changes.fire({ opened: known === undefined ? [front] : [] });
   };
   const close = (closed: readonly Tab[]) => {
@@ -72,11 +77,12 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
       setLayout({ ...layout, groups: firstGroups(layout.groups, groups.length) });
     }
   };
-  const openFile = (path: string, column = 1) =>
+  const openFile = (path: string, column = 1, background = false) =>
     open(
       basename(path).replace("127.0.0.1_", ""),
       new vscode.TabInputText(vscode.Uri.file(path)),
       column,
+      background,
     );
   setLayout({ orientation: 1, groups: [{}] });
   Object.assign(vscode.Uri, {
@@ -85,9 +91,13 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
     joinPath: ({ fsPath }: Vscode.Uri, name: string) => uriOf(join(fsPath, name)),
   });
   Object.assign(vscode.commands, {
-    executeCommand(command: string, given: Vscode.Uri & EditorLayout, { viewColumn = 1 } = {}) {
+    executeCommand(
+      command: string,
+      given: Vscode.Uri & EditorLayout,
+      { viewColumn = 1, background = false } = {},
+    ) {
       if (command === "vscode.setEditorLayout") setLayout(given);
-      if (command === "vscode.open") openFile(given.fsPath, viewColumn);
+      if (command === "vscode.open") openFile(given.fsPath, viewColumn, background);
       return layout;
     },
   });
@@ -103,6 +113,7 @@ export function editorWindow(vscode: typeof Vscode, width: number) {
   };
   return {
     panel,
+    activated,
     tabs,
     open,
     openFile,

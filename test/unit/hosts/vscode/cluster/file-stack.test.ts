@@ -167,3 +167,9 @@ test("logs that a reload of the window has brought back are not opened twice", a
   await window.openLogs({ all: true });
   assert.equal(await window.screen(), `panel | ${threeLogs}`);
 });
+
+test("the panel takes the focus once, and no log becomes the active editor", async (context) => {
+  const { activated, openLogs } = await windowWith(3, context);
+  await openLogs(button);
+  assert.deepEqual(activated, ["panel"]);
+});

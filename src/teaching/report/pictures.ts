@@ -10,6 +10,7 @@ import { invariant, unreachable, type Millis } from "../../raft/index.ts";
 import { PanelSession } from "../../views/presenter/index.ts";
 import type { Words } from "../../views/wording/sentences/index.ts";
 import { stoppedSource } from "../../views/panel/index.ts";
+import type { About } from "../../trace/index.ts";
 import type { Figure } from "./model.ts";
 
 export type Draw = (request: PictureRequest) => DrawnPicture;
@@ -19,6 +20,7 @@ export interface PictureToDraw {
   readonly kind: PictureKind;
   readonly seq: number;
   readonly caption: string;
+  /** A result of `shownSpan`. */
   readonly span?: PictureSpan;
 }
 
@@ -66,25 +68,28 @@ export class Figures {
     return new Figures({ ...this.#options, ...run }, this.#drawn);
   }
 
+  /** The part of a span that the picture of this moment shows. */
+  shownSpan(span: PictureSpan, seq: number): PictureSpan {
+    return seenSpan(span, this.#opened(seq));
+  }
+
   draw({ kind, seq, caption, span }: PictureToDraw): Figure {
     const { draw, words } = this.#options;
     const opened = this.#opened(seq);
     const request = { kind, opened, width: widthOf(kind, opened), title: caption };
-    const picture = draw(
-      span === undefined ? request : { ...request, span: seenSpan(span, opened) },
-    );
+    const picture = draw(span === undefined ? request : { ...request, span });
     const alternative = alternativeOf(kind, words);
     return { kind: "figure", number: ++this.#drawn.count, caption, alternative, picture };
   }
 
   /** What the panel shows at one moment of the run. */
   #opened(seq: number): PictureRequest["opened"] {
-    const { history, members, words } = this.#options;
+    const { history, members, words, about } = this.#options;
     const session = new PanelSession({
       history,
       members,
       say: words.say,
-      source: () => stoppedSource,
+      source: () => ({ ...stoppedSource, ...(about && { about }) }),
     });
     session.request({ kind: "look", first: null, columns: logTableColumns });
     session.seek(seq);
@@ -102,6 +107,8 @@ export interface FiguresOptions {
   readonly members: readonly Member[];
   readonly words: Words;
   readonly draw: Draw;
+  /** Only for raftos scripts, whose nodes may be down without a crash. */
+  readonly about?: About | null;
   /** The run was made up from log files, so its state machines mean nothing. */
   readonly hasOnlyLogs?: boolean;
 }

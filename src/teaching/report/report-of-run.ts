@@ -106,8 +106,11 @@ function toldRun(
   const story = storyOf(partsToTell(run), kept?.lacksEnd ?? false);
   const words = { say, nameOf: namesIn(story) };
   const members = history.membersAt(story.to, first);
-  const figures = new Figures({ history, members: first, words, draw }, drawn);
   const isOfScripts = about?.run?.kind === "ownNodes" && about.run.wire === "raftos";
+  const figures = new Figures(
+    { history, members: first, words, draw, about: isOfScripts ? about.run : null },
+    drawn,
+  );
   const nodeOutputs = new QuotedOutput(story, words, isOfScripts);
   const telling: Telling = { story, members, nodeOutputs, figures, words };
   const onDisk = run.files === null ? [] : filesIn(run.files);

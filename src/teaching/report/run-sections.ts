@@ -141,7 +141,8 @@ function electionFigures(
   if (leadsAlready(won)) return [clusterFigure(telling, won.leader)];
   const { part } = won.leader;
   const seq = settledAt(won);
-  const span = reportSpanOf(part.history, start.part === part ? start : part.history.start, seq);
+  const whole = reportSpanOf(part.history, start.part === part ? start : part.history.start, seq);
+  const span = telling.figures.of(part).shownSpan(whole, seq);
   return [
     figureOf(telling, part, { kind: "time", seq, span, caption: captionOf(span) }),
     clusterFigure(telling, { part, seq }),

@@ -43,7 +43,9 @@ export class Findings {
     const problem = problemOf(file, kind, details());
     const owner = this.#owners.get(file);
     found.problems.push(
-      owner === undefined ? problem : { ...problem, text: `${owner}: ${problem.text}` },
+      owner === undefined
+        ? problem
+        : { ...problem, text: `${owner}: ${problem.text}`, textWithoutOwner: problem.text },
     );
   }
 

@@ -8,6 +8,8 @@ import type { TextPlace } from "./place.ts";
 export interface Problem extends Finding<TextPlace, RelatedPlace> {
   readonly rule: RuleFoundIn<"files">;
   readonly severity: Severity;
+  /** What the detector wrote, if the name of the node was put before it. */
+  readonly textWithoutOwner?: string;
   /** Only in a cause that stands for other problems: the problems that it replaces. */
   readonly consequences?: readonly Problem[];
 }

@@ -39,10 +39,6 @@ export function withOwner(text: string, file: { readonly node: string }, view: F
   return owner === undefined ? text : `${owner}: ${text}`;
 }
 
-function withoutOwner(text: string): string {
-  return text.replace(/^node\d{1,4}: /, "");
-}
-
 /** Adds one related place for each broken rule. The other problems of a rule say the same from another side. */
 export function withConsequences(cause: Problem, consequences: readonly Problem[]): Problem {
   const repeatsCause = ({ rule, at }: Problem) =>
@@ -51,7 +47,8 @@ export function withConsequences(cause: Problem, consequences: readonly Problem[
   const related = [...new Set(errors.map(({ rule }) => rule))].flatMap((rule): RelatedPlace[] => {
     const ofRule = errors.filter((each) => each.rule === rule);
     const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
-    return shown === undefined ? [] : [{ ...shown.at, message: withoutOwner(factIn(shown)) }];
+    if (shown === undefined) return [];
+    return [{ ...shown.at, message: firstSentence(shown.textWithoutOwner ?? shown.text) }];
   });
   return { ...cause, because: [...cause.because, ...related], consequences };
 }

@@ -3,7 +3,7 @@ import type { FolderView } from "../../sources/files/index.ts";
 import { taskOfNote } from "../../sources/text/index.ts";
 import { outputIn } from "./file-output.ts";
 import type { Section } from "./model.ts";
-import type { Telling } from "./run-sections.ts";
+import { paragraph, type Telling } from "./run-sections.ts";
 
 /** The text files of a student's scripts, by task. Those whose lines are in the run's node output are left out. */
 export function scriptSections(
@@ -22,7 +22,12 @@ export function scriptSections(
         task === Infinity
           ? say("What the scripts wrote")
           : say("What the scripts of task {0} wrote", task),
-      blocks: outputIn({ ...files, nodeOutputs: ofTask }, words),
+      blocks: [
+        ...(isEarlier
+          ? [paragraph(say("These files are from another run, which the figures do not show."))]
+          : []),
+        ...outputIn({ ...files, nodeOutputs: ofTask }, words),
+      ],
     };
   });
 }

@@ -82,10 +82,9 @@ for (const folder of [".", "second"]) {
     await writeFile(join(project, folder, "task2_node1.txt"), "done writing alone\n");
     await writeFile(join(project, "old/task3_node2.txt"), "done writing old\n");
     await reportOf(".", "a.html");
-    assert.deepEqual((await reportOf("a.html", "a.md")).match(/writing \w+|What the scripts.*/g), [
-      "writing run1",
-      "What the scripts of task 2 wrote",
-      "writing alone",
-    ]);
+    assert.deepEqual(
+      (await reportOf("a.html", "a.md")).match(/writing \w+|What the scripts.*|another run/g),
+      ["writing run1", "What the scripts of task 2 wrote", "another run", "writing alone"],
+    );
   });
 }

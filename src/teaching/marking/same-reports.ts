@@ -3,6 +3,7 @@ import { joined, sayIn } from "../../views/wording/index.ts";
 import { nameKey } from "../answers/index.ts";
 import type { MarkedSubmission, TypedReport } from "./marked.ts";
 import { namesIn } from "./results/summary.ts";
+import { picturePlaceholder } from "./typed-reports.ts";
 
 /** If all answers together are shorter, two students may have typed the same by chance. */
 const minAnswersLength = 80;
@@ -17,7 +18,10 @@ const keysByPart: Readonly<Record<string, (report: TypedReport) => string>> = {
       .join(" ")
       .replace(/\s+/g, " ")
       .trim();
-    return text.length < minAnswersLength ? "" : text.toLowerCase();
+    // Pictures are not compared, so they may differ.
+    return text.length < minAnswersLength || text.includes(picturePlaceholder)
+      ? ""
+      : text.toLowerCase();
   },
 };
 

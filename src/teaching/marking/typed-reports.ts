@@ -15,6 +15,8 @@ const most = {
   summaryLength: 1_000,
 };
 
+export const picturePlaceholder = "[A picture is in the report.]";
+
 /** What the student has typed into the largest reports. It changes no points. */
 export async function typedReportsIn(
   files: readonly HeldFile[],
@@ -66,7 +68,7 @@ function answerIn({ text, pictures }: ReportField): string {
   return [
     ...(text === "" ? [] : [text.slice(0, most.answerLength)]),
     ...(text.length > most.answerLength ? ["[The rest is in the report.]"] : []),
-    ...(pictures.length > 0 ? ["[A picture is in the report.]"] : []),
+    ...(pictures.length > 0 ? [picturePlaceholder] : []),
   ].join("\n");
 }
 

@@ -98,6 +98,8 @@ test("reports with the same name, number or long answers are named together, and
     "e/1.html": page("Eve", "5", ""),
     "e/2.html": page("Eve", "5", ""),
     "f.html": page("Fay", "5", ""),
+    "g.html": page("", "", `${long} PICTURE`).replace("PICTURE", '<img src="g.png">'),
+    "h.html": page("", "", `${long} PICTURE`).replace("PICTURE", '<img src="h.png">'),
   });
   assert.deepEqual((await markClass(folder, usualTask)).notes, [
     "The reports of a and b have the same name, student number and answers.",

@@ -63,13 +63,18 @@ export function* guessedLeadersIn(
 }
 
 function toldLeadersOf(run: LoggedCluster): readonly Leadership[] {
-  const { leaderships } = successionOf(run);
+  const { leaderships, claims } = successionOf(run);
+  const leaders = new Set<string>();
   const haveTerms = leaderships.some((row) => row.term !== null && row.basis === "win");
-  return leaderships.flatMap((row): readonly Leadership[] => {
+  return leaderships.flatMap((row, at): readonly Leadership[] => {
     // Where wins have terms, a line without one is most often a remark about a leader.
     if (haveTerms && row.term === null) return [];
     // Without a win, a term from other lines may be a voter's old one.
     const term = row.basis === "win" || row.isTermPrinted ? row.term : null;
+    // A heartbeat without a term may be of the node's last leadership, unless the node was elected in between.
+    const mayBeRepeated = term === null && row.basis !== "win" && claims[at]?.wasElected !== true;
+    if (mayBeRepeated && leaders.has(row.leader)) return [];
+    leaders.add(row.leader);
     return [{ ...row, term, from: null, end: { kind: "unclear" } }];
   });
 }

@@ -88,3 +88,12 @@ test("a node that has lost its term and wins an old one again is reported", () =
   const [found] = foundIn({ "out.log": [`Test (3C): persistence ...\n${lines}`] });
   assert.deepEqual([found?.code, found?.severity], ["election-safety", "warning"]);
 });
+
+test("heartbeats without a term list their node again only after another election", () => {
+  const heartbeats =
+    "S0 sends heartbeat to S1\nS1 becomes follower\nS0 sends AppendEntries to S2\n";
+  const rowsOf = (log: string) => lab({ "out.log": log }).accounts()[0]?.history.leaderships.length;
+  const once = `S0 starts election for T0\n${heartbeats}`;
+  assert.equal(rowsOf(once), 1);
+  assert.equal(rowsOf(`${once}S0 starts election for T2\n${heartbeats}`), 2);
+});

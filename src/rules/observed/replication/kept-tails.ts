@@ -1,7 +1,6 @@
 import { callIn, type CallOf } from "../model/calls.ts";
-import { handlerClue } from "../model/clues.ts";
 import type { ObservedFinding } from "../model/detector.ts";
-import type { ClusterFact, NodeNumber } from "../model/facts.ts";
+import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { savedEndOf } from "../model/placed-log.ts";
 
@@ -12,11 +11,19 @@ import { savedEndOf } from "../model/placed-log.ts";
 export function keptTailWatch(cluster: ObservedCluster) {
   /** The last snapshot that each node has got, if its sender's saved log confirms its index and term. */
   const received = new Map<NodeNumber, CallOf<"InstallSnapshot">>();
+  /** The lines that a handler has run are known only at its reply, so a finding waits for that. */
+  const unanswered = new WeakMap<Call, ObservedFinding | undefined>();
   return (fact: ClusterFact): ObservedFinding | undefined => {
+    if (fact.kind === "answered") {
+      const waiting = unanswered.get(fact.call);
+      unanswered.delete(fact.call);
+      return waiting;
+    }
     const arrived = callIn(fact, "arrived", "InstallSnapshot");
     const ofSender = arrived && cluster.savedBy(arrived.from)?.placed;
     if (arrived !== undefined && ofSender !== undefined) {
       const { lastIncludedIndex, lastIncludedTerm } = arrived.request;
+      unanswered.set(arrived, undefined);
       if (ofSender.start === lastIncludedIndex && ofSender.startTerm === lastIncludedTerm)
         received.set(arrived.to, arrived);
     }
@@ -34,7 +41,7 @@ export function keptTailWatch(cluster: ObservedCluster) {
     const end = savedEndOf(placed);
     if (!isInstalled || !hasTail || end.term >= lastIncludedTerm) return undefined;
     received.delete(node);
-    return {
+    const finding: ObservedFinding = {
       about: `${node} ${placed.start}`,
       text: `node ${node} installs the snapshot up to entry ${placed.start} of term ${lastIncludedTerm}, but keeps entry ${end.index} of the older term ${end.term} behind it`,
       advice:
@@ -42,7 +49,10 @@ export function keptTailWatch(cluster: ObservedCluster) {
       call,
       node,
       because: [call.requestEvent],
-      clues: [handlerClue(call)],
+      clues: [{ kind: "handler", method: call.method, log: "set" }],
     };
+    if (!unanswered.has(call)) return finding;
+    unanswered.set(call, finding);
+    return undefined;
   };
 }

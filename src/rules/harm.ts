@@ -28,6 +28,8 @@ export interface LastLogs {
 
 export interface LastLog {
   readonly node: number;
+  /** The recording has lost track of this log. */
+  readonly isUnknown?: boolean | undefined;
   /** The last index that its snapshot replaces; 0 without one. */
   readonly snapshotIndex: number;
   /** The command of a no-op entry is null. */

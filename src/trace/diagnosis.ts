@@ -90,6 +90,7 @@ export const harmKinds = [
 
 const nodeLogSchema = v.object({
   node: countSchema,
+  isUnknown: v.optional(v.boolean()),
   snapshotIndex: countSchema,
   entries: list(
     v.object({ index: countSchema, term: v.number(), command: v.nullable(v.string()) }),

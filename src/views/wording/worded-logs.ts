@@ -28,7 +28,10 @@ export function wordedLogs({ source, nodes }: LastLogs, say: Say): WordedLogs {
     rows: nodes.map((log) => {
       const rest = last < end ? [] : [lastIndexIn(log) < end ? "-" : "…"];
       const cells = [...indexes.map((index) => cellText(log, index, say)), ...rest];
-      return { name: say("node {0}", log.node), cells };
+      return {
+        name: say("node {0}", log.node),
+        cells: log.isUnknown ? cells.map(() => "?") : cells,
+      };
     }),
   };
 }

@@ -3,6 +3,7 @@ import {
   type Cause,
   type Diagnosis,
   type Harm,
+  type LastLog,
   type LastLogs,
 } from "../../../rules/index.ts";
 import { isOnlyEffect } from "../../../rules/observed/index.ts";
@@ -20,7 +21,27 @@ export function withMistakeAndLogs(
   const suspects = [...(earlier?.isOrigin === true ? [earlier] : []), ...(cause ? [cause] : [])];
   const mistake = suspects.find((each) => !each.isHint && !isOnlyEffect(findingOf(each)));
   const marked = mistake === undefined ? harm : withMistake(harm, story, mistake);
-  return { ...diagnosis, harm: { ...marked, ...(logs && { logs }) } };
+  const confirmed = logs && confirmedLogs(logs, story);
+  return { ...diagnosis, harm: { ...marked, ...(confirmed && { logs: confirmed }) } };
+}
+
+/**
+ * After a snapshot, the recording may misplace a saved log, or keep an older one. Our service knows the snapshots
+ * for certain, so a log that does not fit them counts as unknown.
+ */
+function confirmedLogs(logs: LastLogs, { lines }: RoundStory): LastLogs | undefined {
+  const snapshots = lines.flatMap(({ act }) =>
+    act?.verb === "snapshots" || act?.verb === "installs" ? [act] : [],
+  );
+  const nodes = logs.nodes.map((log): LastLog => {
+    const { node, snapshotIndex } = log;
+    const wasTaken =
+      snapshotIndex === 0 || snapshots.some(({ number }) => number === snapshotIndex);
+    const isStale = snapshots.some((each) => each.node === node && each.number > snapshotIndex);
+    return wasTaken && !isStale ? log : { node, snapshotIndex: 0, entries: [], isUnknown: true };
+  });
+  const isEmpty = nodes.every((log) => log.snapshotIndex === 0 && log.entries.length === 0);
+  return isEmpty ? undefined : { ...logs, nodes };
 }
 
 function withMistake(harm: Harm, story: RoundStory, cause: Cause): Harm {

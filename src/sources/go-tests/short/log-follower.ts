@@ -8,11 +8,9 @@ export class LogFollower {
   readonly #logs = new Map<NodeId, LastLog>();
   #source: LastLogs["source"] = "messages";
 
-  /** Undefined if no entry and no snapshot was seen. */
-  get logs(): LastLogs | undefined {
+  get logs(): LastLogs {
     const nodes = [...this.#logs.values()].toSorted((one, other) => one.node - other.node);
-    const isEmpty = nodes.every((log) => log.snapshotIndex === 0 && log.entries.length === 0);
-    return isEmpty ? undefined : { source: this.#source, nodes };
+    return { source: this.#source, nodes };
   }
 
   take(event: TraceEvent): void {

@@ -60,6 +60,7 @@ const story: RoundStory = {
   requests: 9,
   lines: [
     act(100, 0, "leads", 1),
+    act(200, 1, "snapshots", 1),
     { ...act(300.007, 0, "crashes"), kind: "fault" },
     { kind: "twoCommands", time: 400, steps: 0, text: "Node 1 applies B." },
   ],
@@ -109,7 +110,7 @@ function linesWith(...nodes: readonly LastLog[]) {
 test("the mistake comes before the fault that reacts to it, and is stored with the logs", () => {
   assert.deepEqual(linesWith(logOf(0, 0, "A"), logOf(1, 1, "B")), [
     "Your Raft can apply two different commands as one entry.",
-    "  1. Node 0 leads term 1.",
+    "  1. Node 0 leads term 1. Node 1 takes a snapshot up to entry 1.",
     "> 2. Mistake: Node 0 saves nothing.",
     "     at raft.go:7, in Start: return",
     "  3. Node 0 crashes.",
@@ -122,10 +123,18 @@ test("the mistake comes before the fault that reacts to it, and is stored with t
 });
 
 test("long logs show their first conflict", () => {
-  assert.deepEqual(linesWith(logOf(0, 0, "ABCDEFGHIJKL"), logOf(1, 0, "ABX")).slice(-3), [
+  assert.deepEqual(linesWith(logOf(0, 0, "ABCDEFGHIJKL"), logOf(1, 1, "BX")).slice(-3), [
     "  entry   2     3     4     5     6     7     8     …",
     "  node 0  B t1  C t1  D t1  E t1  F t1  G t1  H t1  …",
     "  node 1  B t1  X t1  -     -     -     -     -     -",
+  ]);
+});
+
+test("a log is unknown if it has a snapshot that nobody took, or lacks that of its own service", () => {
+  assert.deepEqual(linesWith(logOf(0, 2, ""), logOf(1, 0, "A"), logOf(2, 0, "A")).slice(-3), [
+    "  node 0  ?",
+    "  node 1  ?",
+    "  node 2  A t1",
   ]);
 });
 

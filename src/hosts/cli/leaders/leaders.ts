@@ -15,6 +15,7 @@ import {
   findInArchives,
   findInFolders,
   findNamed,
+  isHarmlessNotice,
   isPastLimit,
   inputDoubtsIn,
   withInputDoubts,
@@ -131,7 +132,7 @@ async function leaders(
     documents.length === 0
       ? ""
       : ` A Markdown file is read only if you name it. Not read: ${listed(documents, 4)}.`;
-  const result = gathered.notices.some(({ kind }) => kind !== "empty" && kind !== "utf16")
+  const result = gathered.notices.some((notice) => !isHarmlessNotice(notice))
     ? `no election was found in ${place}, but lines may be missing, for the reasons above.`
     : `no log in ${place} mentions an election that Raft Lab understands.`;
   terminal.err(`raft-lab: ${result}${why}${advice}\n`);

@@ -61,4 +61,4 @@ export { messageOf, oneLine, sectionText } from "./texts.ts";
 export { inSlices, Slices } from "./slices.ts";
 export { printOfLine } from "./print-of-line.ts";
 export { updateWalEnds } from "./wal-end.ts";
-export { inputDoubtsIn, withInputDoubts } from "./input-doubts.ts";
+export { inputDoubtsIn, isHarmlessNotice, withInputDoubts } from "./input-doubts.ts";

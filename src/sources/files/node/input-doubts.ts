@@ -11,7 +11,7 @@ interface FileNotices {
 /** The notices that mean that lines may be missing. */
 export function inputDoubtsIn({ below, notices }: FileNotices): readonly InputDoubt[] {
   return notices
-    .filter(({ notice }) => !isHarmless(notice))
+    .filter(({ notice }) => !isHarmlessNotice(notice))
     .map(({ name, notice }) => ({ file: basename(name || below), text: fileNoticeText(notice) }));
 }
 
@@ -35,6 +35,6 @@ const harmlessKinds: ReadonlySet<FileNotice["kind"]> = new Set([
   "changedOnDisk",
 ]);
 
-function isHarmless(notice: FileNotice): boolean {
+export function isHarmlessNotice(notice: FileNotice): boolean {
   return harmlessKinds.has(notice.kind) || (notice.kind === "archive" && notice.why === "beside");
 }

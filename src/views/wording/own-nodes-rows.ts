@@ -51,14 +51,16 @@ function withFindings(id: RowId, seen: RowResult, nodes: SummedNodes, say: Say):
   const error = own.find(isError);
   if (error !== undefined) return no(say("This rule was broken: {0}", claimOf(error)));
   if (seen.status === "no") return seen;
-  if (own[0] !== undefined)
-    return notTested(say("This rule may be broken, so check its hint: {0}", claimOf(own[0])));
-  // A mistake is often reported only once, so the silence after it means nothing.
-  const isEarlier = (finding: RowFinding) => rowOf(finding, nodes) !== "survivesRestarts";
+  const [hint] = own;
+  if (hint === undefined && seen.status === "notTested") return seen;
+  // A mistake is often reported only once, so the silence after it means nothing. It can also cause later hints.
+  const isEarlier = (finding: RowFinding) =>
+    ![id, "survivesRestarts"].includes(rowOf(finding, nodes));
   const isLateRow = id === "survivesFaults" || id === "survivesRestarts";
-  if (isLateRow && seen.status === "yes" && nodes.findings.some(isEarlier))
+  if (isLateRow && nodes.findings.some(isEarlier))
     return notTested(say("Look at the rule above first. One mistake can hide another."));
-  return seen;
+  if (hint === undefined) return seen;
+  return notTested(say("This rule may be broken, so check its hint: {0}", claimOf(hint)));
 }
 
 function isError({ certainty }: RowFinding): boolean {

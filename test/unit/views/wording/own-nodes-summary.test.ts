@@ -140,6 +140,11 @@ test("a finding counts for the row in whose time it came, and no later test pass
   );
 });
 
+test("a row points to an earlier mistake, and not to the hint that may follow from it", () => {
+  const findings = [error("vote-for-up-to-date-log", 150), hint("log-survives-restart", 250)];
+  assert.match(summaryOf({}, { findings }).rows[4]?.text ?? "", /^Look at the rule above/);
+});
+
 test("an error is an accusation, and a hint is none", () => {
   const [likely, proved] = [hint("log-matching", 50), error("log-matching", 50)];
   assert.match(

@@ -54,12 +54,12 @@ const ties: readonly Tie[] = [
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
   },
   {
-    row: "projects that got a true error",
-    phrase: (_, [found, all]) => `a real bug in ${found} of ${all} projects`,
+    row: "rows that say yes or no",
+    phrase: (_, [decided, all]) => `yes or no in ${decided} of ${all} rows`,
   },
   {
-    row: "no error, but have bugs",
-    phrase: (_, [missed]) => `missed the bugs of the other ${missed}`,
+    row: "rows with a false yes",
+    phrase: (_, [wrong]) => `${wrong} yes was wrong`,
   },
 ];
 

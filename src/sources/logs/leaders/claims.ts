@@ -221,7 +221,10 @@ class Claims {
     const term = printed ?? (age > timeToWin ? null : election?.term || null);
     const wasElected = election !== undefined && (election.term ?? term) === term;
     const newest = this.all.at(-1);
-    const known = this.#continued(node, step, term, basis) ?? announcedBy(newest, step);
+    const known =
+      this.#continued(node, step, term, basis) ??
+      announcedBy(newest, step) ??
+      (basis === "leaderWork" && election === undefined ? justNamed(newest, step) : null);
     const claim = known ?? this.#add(step.at.node, term, basis, step);
     if (known === null) {
       claim.isLateWin = age > shortestTimeout;
@@ -425,4 +428,10 @@ function endIn(at: NodeStatement, led: Term | null): OwnEnd | null {
   if (term !== null && led !== null) return term > led ? "movedOn" : null;
   const votesForOther = said.kind === "votes" && term === null && said.candidate !== at.node;
   return said.kind === "stands" || votesForOther ? "movedOn" : null;
+}
+
+/** The newest claim, if other nodes have just named the writer of this line as their leader, without a term. */
+function justNamed(newest: LeaderClaim | undefined, step: NumberedStatement): LeaderClaim | null {
+  if (newest?.basis !== "namedByOthers" || newest.leader !== step.at.node) return null;
+  return newest.term === null && millisBetween(newest.first, step) < sameChange ? newest : null;
 }

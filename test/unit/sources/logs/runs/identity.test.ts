@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { leaderHistoriesIn } from "../../../../../src/sources/logs/index.ts";
 import { vaultLines } from "../../../../support/vault-logs.ts";
-import { consul, foundIn, logsOf } from "../operations.ts";
+import { a, b, c, consul, etcd, foundIn, logsOf, wins } from "../operations.ts";
 
 function leadersIn(lines: readonly string[]): readonly string[] {
   return leaderHistoriesIn(logsOf({ "all.log": lines }))
@@ -52,4 +52,14 @@ test("two leaders in a term are an error only if both name themselves", () => {
   );
   assert.equal(unsure?.severity, "warning");
   assert.match(unsure.message, /but no line shows which node n2 is/);
+});
+
+test("an excerpt that begins in a handover lists the old leader once, whichever line comes first", () => {
+  const handover = [
+    etcd(0, `raft.node: ${b} lost leader ${a} at term 4`),
+    etcd(0, `${a} [term 3] starts to transfer leadership to ${b}`),
+  ];
+  for (const lines of [handover, handover.toReversed()]) {
+    assert.deepEqual(leadersIn([...lines, ...wins(0.01, b, 4, c)]), [`${a} 3`, `${b} 4`]);
+  }
 });

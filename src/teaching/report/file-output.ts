@@ -107,20 +107,28 @@ export function leadersTable({ nodeOutputs }: FolderView, { say }: Words): reado
 }
 
 /** Tables of the leaders in the logs of other programs: one table for each test, region or range. */
-export function leadersInLogs({ labLogs }: FolderView, { say }: Words): readonly Table[] {
+export function leadersInLogs(
+  { labLogs }: FolderView,
+  { say }: Pick<Words, "say">,
+): readonly Table[] {
   return accountsOf(clustersIn(labLogs))
-    .map(({ history }) => history)
-    .filter(({ leaderships }) => leaderships.length > 0)
+    .filter(({ history }) => history.leaderships.length > 0)
     .slice(-mostTables)
-    .map(({ name, leaderships }) => {
+    .map(({ history: { name, leaderships, isAtLeast }, doubts, guess }) => {
       const shown = leaderships.slice(-24);
       const leaders =
         shown.length === leaderships.length
           ? say("Leaders")
           : say("The last {0} leaders", shown.length);
+      const title = name === "" ? leaders : `${name}: ${leaders}`;
+      const caveats = [
+        ...(guess === undefined ? [] : [say("guessed from the wording")]),
+        ...(guess !== undefined || isAtLeast.leaderships ? [say("there may be more")] : []),
+        ...doubts.map(({ summary }) => summary),
+      ];
       return {
         kind: "table",
-        caption: name === "" ? leaders : `${name}: ${leaders}`,
+        caption: caveats.length === 0 ? title : `${title} (${caveats.join("; ")})`,
         columns: [
           { title: say("Term"), looks: "number" },
           { title: say("Leader") },

@@ -79,7 +79,7 @@ function blindSpotTexts(tests: readonly TestAnswer[], say: Say): readonly string
   if (!tests.some(({ state }) => state === "passed")) return [];
   return [
     say(
-      "Not known: whether your timers are right, and whether InstallSnapshot drops conflicting entries. Such a mistake shows only if it makes something else go wrong.",
+      "Not known: whether your timers are right. Such a mistake shows only if it makes something else go wrong.",
     ),
   ];
 }

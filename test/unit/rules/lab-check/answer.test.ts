@@ -70,7 +70,7 @@ test("with no failure, the answer says what so many seeds do not show", () => {
 });
 
 test("an answer without a bug says what no rule looks at", () => {
-  const blindSpot = /Not known: .*InstallSnapshot drops conflicting entries/;
+  const blindSpot = /Not known: .*your timers are right/;
   assert.match(worded(checked([])).limits.join(), blindSpot);
   assert.doesNotMatch(worded(checked([failing(c, unsaved)])).limits.join(), blindSpot);
 });

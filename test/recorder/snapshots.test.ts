@@ -72,10 +72,15 @@ const bugs: Readonly<Record<string, readonly [code: string, text: RegExp, owner?
     "Start",
   ],
   SnapshotIndexIsNotSaved: ["log-survives-restart", /has lost its snapshot's index 10/],
+  KeepsConflictingTail: [
+    "conflict-is-removed",
+    /keeps entry 12 of the older term 1 behind it/,
+    "InstallSnapshot",
+  ],
 };
 
 /** No rule explains these failures. The first is the tester's own mistake. */
-const unexplained = ["LastRequestArrives", "LeaderTimesOut", "KeepsConflictingTail"];
+const unexplained = ["LastRequestArrives", "LeaderTimesOut"];
 
 let [root, go] = ["", ""];
 let recorded: RecordedTests;

@@ -48,10 +48,7 @@ const ofRules: Partial<Record<BookRuleId, (trail: NodeTrail, method: string) => 
     trail.at.node === trail.node
       ? [handlerEnd(trail, method), lastWriteIn(trail, method)]
       : [requestSender(trail, method)],
-  "conflict-is-removed": (trail, method) => [
-    trail.at.kind === "sent" ? handlerEnd(trail, method) : saveIn(trail, method),
-  ],
-  "save-keeps-snapshot": (trail) => [trail.lastAct("saved")],
+  "save-keeps-snapshot": (trail) => [trail.lastSave()],
   "snapshot-is-newer": (trail) => applyingSends(trail),
   "received-snapshot-is-applied": (trail) => applyingSends(trail),
 };
@@ -104,13 +101,6 @@ function handlerEnd(trail: NodeTrail, method: string): Witness | undefined {
 function lastWriteIn({ writes, lines }: NodeTrail, name: string | undefined): Witness | undefined {
   const isInside = (site: number) => lines.statements[site]?.function === name;
   return witnessOfWrite(writes.findLast(({ sites }) => sites.some(isInside)));
-}
-
-/** The line of a handler that has led to the node's last save. */
-function saveIn({ acts, lines }: NodeTrail, method: string): Witness | undefined {
-  const { sites = [] } = acts.findLast(({ act }) => act === "saved") ?? {};
-  const own = sites.filter((site) => lines.statements[site]?.function === method);
-  return own.length === 0 ? undefined : { kind: "saved", sites: own };
 }
 
 function lastCut({ writes }: NodeTrail): Witness | undefined {
@@ -181,8 +171,10 @@ function missingApply(trail: NodeTrail): Found {
     statement.words.includes("<-") &&
     statement.owner.code.includes("Command") &&
     trail.lines.statements[trail.siteOf(statement) ?? -1]?.kind === "apply";
+  // The last send may still be blocked, so it is only said to be reached.
+  const send = trail.acts.findLast(({ act }) => act === "applied");
   return [
-    closestApproach(trail, applies) ?? trail.lastAct("applied"),
+    closestApproach(trail, applies) ?? (send && { kind: "reached", sites: send.sites }),
     trail.lastWrite("commitIndex"),
   ];
 }

@@ -26,9 +26,9 @@ export class NodeTrail {
     return witnessOfWrite(this.writes.findLast((each) => isWriteOf(meaning, each)));
   }
 
-  lastAct(kind: "applied" | "saved"): Witness | undefined {
-    const last = this.acts.findLast(({ act }) => act === kind);
-    return last && { kind, sites: last.sites };
+  lastSave(): Witness | undefined {
+    const last = this.acts.findLast(({ act }) => act === "saved");
+    return last && { kind: "saved", sites: last.sites };
   }
 
   /** The probe of a statement. A field of a literal shares that of the statement around it. */

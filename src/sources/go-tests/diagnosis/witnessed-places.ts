@@ -78,7 +78,7 @@ function placeOf(
     return { file, line, function: name, code: shortenedCode(code.textAt(file, line)) };
   };
   const related: SupportingLine[] = [];
-  const unreached = witness.kind === "reached" ? statements[witness.unreached] : undefined;
+  const unreached = "unreached" in witness ? statements[witness.unreached] : undefined;
   if (unreached !== undefined) related.push({ role: "unreached", ...lineOf(unreached) });
   else if (guard !== undefined) {
     const role = guard.isElse ? "else" : "condition";

@@ -34,7 +34,8 @@ export type Witness =
         | "builtRequest"
         | "readReply"
         | "readState"
-        | "setLog";
+        | "setLog"
+        | "reached";
       readonly sites: readonly number[];
     }
   /** `site` is in Make. */

@@ -136,6 +136,17 @@ test("two goroutines that send at once are both named, but not after the service
   assert.equal(placesOf(...applying), handled);
 });
 
+test("a send that may still be blocked is not said to have reached the service", () => {
+  const { act, placesOf } = runWithout();
+  act("applied", "counted");
+  const message = { kind: "TimeoutNow", from: "n0", to: "n1", term: 1 } as const;
+  const at = { kind: "sent", id: 1, message, arrival: null, seq: 9, time: 0, node: "n0" } as const;
+  assert.equal(
+    placesOf("committed-is-applied", { ...applying[1], at }),
+    "came as far as <counted>, in commit",
+  );
+});
+
 test("an election that never starts has the condition before it, even in a caller", () => {
   assert.equal(
     runWithout("electing", "ask").placesOf("timeout-starts-election"),
@@ -173,13 +184,6 @@ test("a snapshot that is missing after a restart has the save and the cut from b
     placesOf("applied-in-order", { clues: [{ kind: "trim" }] }),
     "saved at <save>, in Snapshot; set log to 1 item at <trim>, in Snapshot",
   );
-});
-
-test("a wrong saved log has the line that saved it, if that is in the blamed method", () => {
-  const { act, placesOf } = runWithout();
-  act("saved", "save");
-  const places = ["Snapshot", "Push"].map((method) => placesOf("conflict-is-removed", { method }));
-  assert.deepEqual(places, ["saved at <save>, in Snapshot", ""]);
 });
 
 function placesOfPanic(label: string, panic: string): string {

@@ -139,7 +139,7 @@ test("the rules see a conflicting tail behind a snapshot in its plot", async () 
   const [diagnosis] = (await recorded(round, "keeps-the-tail")).diagnoses;
   assert.equal(diagnosis?.cause?.isHint, false);
   assert.match(diagnosis.cause.text, /snapshot/);
-  assert.equal(diagnosis.cause.places[0]?.function, "InstallSnapshot");
+  assert.equal(diagnosis.cause.places[0]?.function, "cut");
   assert.deepEqual((await recorded(round, "")).findings, []);
 });
 

@@ -222,16 +222,6 @@ func (stops *raftlabStops) returns(routine *raftlabRoutine, last raftlabFrame) {
 // The depth of Step Into.
 const raftlabAnyDepth = 1 << 30
 
-func raftlabIsPanicking() bool {
-	var places [16]uintptr
-	for _, place := range places[:runtime.Callers(1, places[:])] {
-		if runtime.FuncForPC(place-1).Name() == "runtime.gopanic" {
-			return true
-		}
-	}
-	return false
-}
-
 type raftlabHalt struct {
 	site, back            int
 	hasArrived, isLeaving bool

@@ -18,7 +18,7 @@ func raftlabRecordAct(act string) {
 
 // Whether a panic runs the deferred probe. A call of recover would tell, too, but would end the panic.
 func raftlabIsPanicking() bool {
-	var callers [6]uintptr
+	var callers [16]uintptr
 	for _, address := range callers[:runtime.Callers(2, callers[:])] {
 		if runtime.FuncForPC(address-1).Name() == "runtime.gopanic" {
 			return true

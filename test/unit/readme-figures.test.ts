@@ -38,9 +38,10 @@ const ties: readonly Tie[] = [
   { row: "diagnosis named the bug", phrase: (_, [named, all]) => `named ${named} of ${all} bugs` },
   { row: "diagnosis misled", phrase: (_, [misled]) => `misled on ${misled}` },
   {
-    row: "guessed functions",
-    phrase: (_, [right, all]) => `mistake in only ${right} of ${all} cases`,
+    row: "diagnosis names the right function",
+    phrase: (_, [right, all]) => `the right function for ${right} of ${all} planted mistakes`,
   },
+  { row: "only other functions", phrase: (_, [wrong]) => `only other functions for ${wrong}` },
   {
     row: "published logs with a silently wrong",
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,

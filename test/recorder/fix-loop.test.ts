@@ -7,14 +7,20 @@ import {
   labAnswerOf,
   shortTest,
   type LabAnswer,
-  type LabBug,
+  type LabCheck,
 } from "../../src/rules/lab-check/index.ts";
-import { checkLab, findGo, type CheckTask } from "../../src/sources/go-tests/index.ts";
+import {
+  changeKeptCheck,
+  checkLab,
+  findGo,
+  type CheckTask,
+} from "../../src/sources/go-tests/index.ts";
+import { checkOf, counterexampleWith } from "../unit/rules/lab-check/checks.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 type Edit = readonly [piece: string, changed: string];
 
-async function studentLab(context: TestContext) {
+async function studentLab(context: TestContext, stored?: LabCheck) {
   const go = (await findGo())?.path ?? assert.fail("there is no Go on this machine");
   const timings = inRaft([
     ["heartbeat = 20", "heartbeat = 60"],
@@ -23,6 +29,7 @@ async function studentLab(context: TestContext) {
   const root = await changedLab(timings, []);
   context.after(() => rm(root, { recursive: true, force: true }));
   const folder = join(root, "raft");
+  await changeKeptCheck(folder, () => stored);
   const right = await readFile(join(folder, "raft.go"), "utf8");
   /** Checks the right code with these edits, until the result is enough. */
   return async (
@@ -56,10 +63,6 @@ function violationsOf({ bugs }: LabAnswer): readonly string[] {
   return bugs.flatMap(({ failure }) => failure.diagnosis.harm?.kind ?? []).toSorted();
 }
 
-function isMeasured(bug: LabBug): boolean {
-  return bug.kind === "short" && bug.failure.stage === "measured" && bug.cause !== null;
-}
-
 test("the short tests come first, and a race without a fault leaves each kind of failure its one row", async (context) => {
   const check = await studentLab(context);
   const race: Edit = [
@@ -84,23 +87,36 @@ test("the short tests come first, and a race without a fault leaves each kind of
 });
 
 test("a replay tells other timing, another cause in the same line, and a fix apart", async (context) => {
-  const check = await studentLab(context);
+  // A search would draw its seeds anew each time. The first replay gives this counterexample its diagnosis.
+  const seed = "16050-k3f9-RaftLabShort-N3wp5P1S1w";
+  const counterexample = {
+    ...counterexampleWith(null, "twoCommands"),
+    seed,
+    originalSeed: seed,
+    baseline: { failed: 1, runs: 20 },
+  };
+  const check = await studentLab(
+    context,
+    checkOf([], [], { replays: [{ counterexample, passed: 0, failure: null }] }),
+  );
   const replay = async (...edits: readonly Edit[]) => {
-    const isDecided = ({ verdicts }: LabAnswer) => verdicts.every(({ kind }) => kind !== "unsure");
-    const { verdicts, bugs } = await check(edits, isDecided, { isReplayOnly: true });
-    return { kinds: [...new Set(verdicts.map(({ kind }) => kind))], bugs };
+    const { verdicts, bugs } = await check(edits, (each) => each.verdicts[0]?.kind !== "unsure", {
+      isReplayOnly: true,
+    });
+    return [
+      ...verdicts.map(({ kind }) => kind),
+      ...bugs.map(({ cause, isNew }) => `${cause?.check} ${isNew}`),
+    ];
   };
   const countsTwice: Edit = ["count := 1", "count := 2"];
-  await check([countsTwice], ({ bugs }) => bugs.some(isMeasured));
-  assert(
-    (await replay(countsTwice, ["heartbeat = 60", "heartbeat = 70"])).kinds.includes("stillFails"),
-  );
-  assert.deepEqual(await replay(), { kinds: ["noLongerFails"], bugs: [] });
-  const other = await replay(["prev+len(args.Entries))", "rf.last())"]);
-  assert(
-    !other.kinds.includes("stillFails") && other.bugs.every(({ isNew }) => isNew),
-    other.kinds.join(),
-  );
+  const still = ["stillFails", "only-success-is-counted false"];
+  assert.deepEqual(await replay(countsTwice), still);
+  assert.deepEqual(await replay(countsTwice, ["heartbeat = 60", "heartbeat = 70"]), still);
+  assert.deepEqual(await replay(), ["noLongerFails"]);
+  assert.deepEqual(await replay(["prev+len(args.Entries))", "rf.last())"]), [
+    "failsInAnotherWay",
+    "only-success-is-counted true",
+  ]);
 });
 
 test("a Raft that relies on its tester's commands gets no bug from the short tests", async (context) => {

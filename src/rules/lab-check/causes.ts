@@ -39,5 +39,8 @@ export function isSameFailure(before: Diagnosis, now: Diagnosis): boolean {
   // One certain mistake may end in several kinds of violation.
   if (vaguenessOf(cause) === 0)
     return [now.cause, now.earlier ?? null].some((each) => isSameCause(cause, each));
-  return before.harm?.kind === now.harm?.kind && isSameCause(cause, now.cause);
+  // The code may have changed before the diagnosis. Then only the violation is known, and a panic can be any.
+  const isOnlyKindKnown =
+    cause === null && before.harm !== undefined && before.harm.kind !== "panic";
+  return before.harm?.kind === now.harm?.kind && (isOnlyKindKnown || isSameCause(cause, now.cause));
 }

@@ -159,10 +159,10 @@ function chanceOf({ failed, runs }: FailureRate): number {
 }
 
 /** Whether this bug is the earlier failure of this verdict. */
-export function isStillFailing(
-  { cause }: LabBug,
-  { kind, failure, isEarlier }: FixVerdict,
-): boolean {
+export function isStillFailing(bug: LabBug, { kind, failure, isEarlier }: FixVerdict): boolean {
   const before = isEarlier ? failure.diagnosis.earlier : failure.diagnosis.cause;
-  return kind === "stillFails" && isSameCause(cause, before ?? null);
+  if (kind !== "stillFails") return false;
+  return before
+    ? isSameCause(bug.cause, before)
+    : isSameFailure(failure.diagnosis, bug.failure.diagnosis);
 }

@@ -222,3 +222,13 @@ test("an edit that adds a lock before the paused one does not hide a race", asyn
   const runner = runnerOf(({ script }) => (script.at(-1)?.value === 3 ? "twoLeaders" : "passed"));
   assert.match(await verdictWith(runner, old), /^stillFails/);
 });
+
+test("a counterexample without a diagnosis still fails only by the same violation", async () => {
+  const verdictBy = (end: End) =>
+    verdictWith(
+      runnerOf(() => end),
+      failedShortRun(null),
+    );
+  assert.equal(await verdictBy("twoLeaders"), "stillFails 0");
+  assert.equal(await verdictBy("outOfOrder"), "failsInAnotherWay 0");
+});

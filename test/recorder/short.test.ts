@@ -1,8 +1,9 @@
 /** Our own short test, on the stand-in lab. Each test plays fixed seeds. */
 import assert from "node:assert/strict";
-import { readFile, rm, writeFile } from "node:fs/promises";
+import { mkdtemp, readFile, rm, writeFile } from "node:fs/promises";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
+import { setTimeout } from "node:timers/promises";
 import { runCommandLine } from "../../src/hosts/cli/command-line.ts";
 import { labAnswerOf, shortTest, type LabAnswer } from "../../src/rules/lab-check/index.ts";
 import { Builds, checkLab, findGo, recordTests } from "../../src/sources/go-tests/index.ts";
@@ -18,7 +19,7 @@ import {
   type Round,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
-import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
+import { sentencesOf, storiesIn } from "../../src/sources/go-tests/short/story.ts";
 import { changedLab, inRaft } from "./changed-lab.ts";
 
 const builds = new Builds();
@@ -202,6 +203,19 @@ test("a call that does not return is no harm if the nodes share a lock", async (
 test("a program that is killed has not panicked", async () => {
   const [round] = await playerWith("is-killed")([roundOf("N3wS1aR2")]);
   assert.deepEqual([round?.harm, round?.misfit], ["", "its program has ended outside your code"]);
+});
+
+test("a process that is stopped keeps its finished rounds, and the cut one is no panic", async () => {
+  const folder = await mkdtemp(join(root, "rounds-"));
+  const stop = new AbortController();
+  const endless = roundOf(`N5w${"p99999".repeat(100)}`);
+  const playing = roundPlayer({ ...bench, folder }, stop.signal)([roundOf("N3w"), endless]);
+  while ((await storiesIn(folder)).length < 2) await setTimeout(10);
+  stop.abort();
+  assert.deepEqual(
+    (await playing).map(({ story }) => story.end),
+    ["passed"],
+  );
 });
 
 test("shrinking takes away the faults and commands that the harm does not need", async () => {

@@ -16,7 +16,7 @@ import { harmIn } from "../short/story.ts";
 import { diagnoseSeed, type CheckBench } from "./check-lane.ts";
 import { unjudgedRulesIn } from "./ended-runs.ts";
 
-/** Runs short tests with one build of a lab. Calls may overlap. A call that was stopped returns nothing. */
+/** Runs short tests with one build of a lab. Calls may overlap. A round that was stopped has no result. */
 export interface ShortRunner {
   /** As in a seed. */
   readonly identity: string;

@@ -57,6 +57,8 @@ export class ShortTests {
   readonly #claimed = new Set<string>();
   #number: number;
   #searches = 0;
+  /** A slow Raft must not keep the course's tests waiting. It doubles when it is reached, so that each round can end. */
+  #searchTimeoutMillis: Millis = 3000;
 
   constructor(context: ShortContext) {
     this.#context = context;
@@ -94,16 +96,18 @@ export class ShortTests {
     if (readingSearches.has(++this.#searches)) await this.#readPlots(signal);
     // The first rounds play the plots unchanged. They cost least, and their counterexamples are the clearest.
     const plots = this.#number === firstNumber ? plotsIn(scope) : [];
+    const timeout = AbortSignal.timeout(this.#searchTimeoutMillis);
     const played = await runner.play(
       this.#batch((number, at) => ({
         number,
         script: plots[at % plots.length] ?? drawnScript(number, scope),
       })),
-      signal,
+      AbortSignal.any([signal, timeout]),
     );
+    if (timeout.aborted) this.#searchTimeoutMillis *= 2;
     // Only the first round of a process is surely the same when it runs alone.
     const [first, ...others] = played;
-    if (first?.misfit !== "" || played.some(({ harm }) => harm !== ""))
+    if (timeout.aborted || first?.misfit !== "" || played.some(({ harm }) => harm !== ""))
       return await this.#recordRounds(played);
     await this.#recordRounds(others);
     await this.#read(first, signal);

@@ -22,7 +22,7 @@ export interface PlayedRound extends Round {
   readonly misfit: string;
 }
 
-/** Plays rounds until one shows harm, and answers those that it has played. It answers none if it was stopped. */
+/** Plays rounds until one shows harm, and answers those that it has played. A round that was stopped is left out. */
 export type RoundPlayer = (rounds: readonly Round[]) => Promise<readonly PlayedRound[]>;
 
 interface PlayerBench {
@@ -71,13 +71,12 @@ export function roundPlayer(
       signal,
       onOutput: (text) => void (output = (output + text).slice(-keptOutput)),
     });
-    if (ended === null) return [];
     const stories = await storiesIn(folder);
     return rounds.flatMap((round, at) => {
       const story = stories[at];
-      return story === undefined
+      return story === undefined || (ended === null && story.end === "open")
         ? []
-        : [{ ...round, story, ...verdictOn(story, output, ended.code, lab.folder) }];
+        : [{ ...round, story, ...verdictOn(story, output, ended?.code ?? null, lab.folder) }];
     });
   };
   return async (rounds) => {

@@ -20,7 +20,7 @@ export function bugsIn(check: LabCheck): readonly LabBug[] {
   const brokenRules = ofShort.filter((bug) => harmOfBug(bug) === undefined);
   return [
     ...violations.map((bug) => withTestsOf(ofCourse, bug)),
-    ...ofCourse.filter((bug) => !violations.some((each) => haveOneCause(each, bug))),
+    ...ofCourse.filter((bug) => !violations.some((each) => standsFor(each, bug))),
     ...brokenRules.filter(
       (bug) => ![...violations, ...ofCourse].some((each) => haveOneCause(each, bug)),
     ),
@@ -44,10 +44,17 @@ function shortBugsIn({ failures, runs, judged }: ShortRecord): readonly ShortBug
 
 /** A counterexample is easier to read than a run of the course's test, so it stands for both. */
 function withTestsOf(ofCourse: readonly LabBug[], bug: ShortBug): ShortBug {
-  const same = ofCourse.filter((each) => haveOneCause(each, bug));
+  const same = ofCourse.filter((each) => standsFor(bug, each));
   const { reach } = same.toSorted((one, other) => rankOf(one) - rankOf(other))[0] ?? bug;
   const tests = same.filter((each) => each.reach === reach).flatMap((each) => each.tests);
   return { ...bug, reach, tests: [...new Set(tests), shortTest] };
+}
+
+/** A row that says more about the cause than the counterexample does is not given up for it. */
+function standsFor(violation: LabBug, other: LabBug): boolean {
+  const losesPlace = violation.cause?.places.length === 0 && other.cause?.places.length !== 0;
+  const isVaguer = vaguenessOf(violation.cause) > vaguenessOf(other.cause);
+  return haveOneCause(violation, other) && !losesPlace && !isVaguer;
 }
 
 function haveOneCause({ cause: one }: LabBug, { cause: other }: LabBug): boolean {

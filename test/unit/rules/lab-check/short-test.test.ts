@@ -212,3 +212,10 @@ test("a fixed counterexample is replayed at each save until a whole check has ru
   assert.deepEqual([left(afterEdit({ passed: 5 })), left(afterEdit({ failure: "other" }))], [1, 1]);
   assert.equal(left(afterEdit({ failure: "same" }, checkWith([], [failedShortRun(unsaved)]))), 1);
 });
+
+test("a counterexample with only a hint, or without a place, leaves the course's test its own row", () => {
+  const rowsWith = (more: object) =>
+    labAnswerOf(checkWith([failing(b, unsaved)], [failedShortRun({ ...unsaved, ...more })])).bugs
+      .length;
+  assert.deepEqual([{}, { isHint: true }, { places: [] }].map(rowsWith), [1, 2, 2]);
+});

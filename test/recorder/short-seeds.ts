@@ -23,7 +23,7 @@ import {
 import { plotsIn } from "../../src/sources/go-tests/short/plots.ts";
 import { shrunkRound } from "../../src/sources/go-tests/short/shrink-round.ts";
 import { sentencesOf } from "../../src/sources/go-tests/short/story.ts";
-import { counterexampleLines, wordedCounterexample } from "../../src/views/wording/index.ts";
+import { counterexampleLines, formatCounterexample } from "../../src/views/wording/index.ts";
 import { inEnglish } from "../../src/views/wording/sentences/index.ts";
 import type { PlantedResult } from "./planted/plant.ts";
 import { withBuild, withCopyOf, withMistake, type BuiltSolution } from "./planted/solution-copy.ts";
@@ -101,7 +101,7 @@ async function counterexampleOf(round: PlayedRound, built: BuiltSolution): Promi
   );
   const harm = diagnoses[0]?.harm;
   if (harm === undefined) return `${head} Its recorded run does not fail.`;
-  return [head, ...counterexampleLines(wordedCounterexample(harm, inEnglish))].join("\n");
+  return [head, ...counterexampleLines(formatCounterexample(harm, inEnglish))].join("\n");
 }
 
 /** A mistake that stalls the cluster makes each round long, so three such rounds end its seeds. */

@@ -3,16 +3,16 @@ import type { Cause, Diagnosis, Harm, SourcePlace } from "../../rules/index.ts";
 import { aligned } from "./aligned.ts";
 import { placeText } from "./diagnosis-words.ts";
 import type { Say } from "./say.ts";
-import { wordedLogs, type WordedLogs } from "./worded-logs.ts";
+import { formatLogs, type FormattedLogs } from "./worded-logs.ts";
 
 /** The steps to a failure of a short test, as every host shows them. */
-export interface WordedCounterexample {
+export interface FormattedCounterexample {
   readonly title: string;
-  readonly steps: readonly WordedStep[];
-  readonly logs: WordedLogs | null;
+  readonly steps: readonly FormattedStep[];
+  readonly logs: FormattedLogs | null;
 }
 
-export interface WordedStep {
+export interface FormattedStep {
   readonly text: string;
   /** Marks the mistake; empty for any other step. */
   readonly label: string;
@@ -20,9 +20,9 @@ export interface WordedStep {
   readonly place: (SourcePlace & { readonly text: string; readonly quote: string }) | null;
 }
 
-export function wordedCounterexample(harm: Harm, say: Say): WordedCounterexample {
+export function formatCounterexample(harm: Harm, say: Say): FormattedCounterexample {
   const { mistake, logs } = harm;
-  const steps = harm.steps.map((text, at): WordedStep => {
+  const steps = harm.steps.map((text, at): FormattedStep => {
     if (at !== mistake?.step) return { text, label: "", place: null };
     const { place } = mistake;
     // The last step is the failure itself, and an unseen mistake may have led to it.
@@ -31,7 +31,7 @@ export function wordedCounterexample(harm: Harm, say: Say): WordedCounterexample
     const quote = place.precision === "function" ? "" : place.code.replaceAll("\t", " ");
     return { text, label, place: { ...place, text: placeText(place, say), quote } };
   });
-  return { title: harmTitle(harm, say), steps, logs: logs ? wordedLogs(logs, say) : null };
+  return { title: harmTitle(harm, say), steps, logs: logs ? formatLogs(logs, say) : null };
 }
 
 /** Whether a step already states the fact and the first place of this cause. */
@@ -44,7 +44,7 @@ export function counterexampleLines({
   title,
   steps,
   logs,
-}: WordedCounterexample): readonly string[] {
+}: FormattedCounterexample): readonly string[] {
   const width = String(steps.length).length;
   const stepLines = steps.flatMap(({ text, label, place }, at) => {
     const number = `${String(at + 1).padStart(width)}.`;

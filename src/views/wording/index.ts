@@ -55,11 +55,11 @@ export {
   harmTexts,
   harmTitle,
   isMarkedIn,
-  wordedCounterexample,
-  type WordedCounterexample,
-  type WordedStep,
+  formatCounterexample,
+  type FormattedCounterexample,
+  type FormattedStep,
 } from "./harm-words.ts";
-export type { WordedLogs } from "./worded-logs.ts";
+export type { FormattedLogs } from "./worded-logs.ts";
 export type { WordedBug } from "./lab-answer/worded-bugs.ts";
 export { ownNodesSummary, rowStatusText } from "./own-nodes-summary.ts";
 export { privatePartsText } from "./private-parts.ts";

@@ -2,7 +2,7 @@ import type { LastLog, LastLogs } from "../../rules/index.ts";
 import type { Say } from "./say.ts";
 
 /** The logs at the end of a counterexample, with a row for each node and a column for each index. */
-export interface WordedLogs {
+export interface FormattedLogs {
   readonly caption: string;
   readonly head: readonly string[];
   readonly rows: readonly { readonly name: string; readonly cells: readonly string[] }[];
@@ -11,7 +11,7 @@ export interface WordedLogs {
 const maxColumns = 7;
 const maxCommandLength = 12;
 
-export function wordedLogs({ source, nodes }: LastLogs, say: Say): WordedLogs {
+export function formatLogs({ source, nodes }: LastLogs, say: Say): FormattedLogs {
   const last = nodes.reduce((max, log) => Math.max(max, lastIndexIn(log)), 0);
   const first = firstShownIndex(nodes, last);
   const indexes = Array.from(

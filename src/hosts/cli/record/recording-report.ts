@@ -30,7 +30,7 @@ import {
   serviceTexts,
   symptomTexts,
   verdictLines,
-  wordedCounterexample,
+  formatCounterexample,
 } from "../../../views/wording/index.ts";
 import { inEnglish } from "../../../views/wording/sentences/index.ts";
 
@@ -95,7 +95,7 @@ function isCause({ test, check, places }: Listed, diagnoses: readonly Diagnosis[
 function diagnosisLines(diagnosis: Diagnosis, isOnlyRule: boolean): readonly string[] {
   const { test, harm, cause, earlier } = diagnosis;
   if (harm === undefined) return explanationLines(diagnosis, isOnlyRule);
-  const story = counterexampleLines(wordedCounterexample(harm, inEnglish)).map((line) =>
+  const story = counterexampleLines(formatCounterexample(harm, inEnglish)).map((line) =>
     oneLine(line),
   );
   if (harm.mistake === undefined) return [...story, ...explanationLines(diagnosis, isOnlyRule)];

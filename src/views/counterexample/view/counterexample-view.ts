@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from "lit";
-import type { WordedCounterexample, WordedLogs, WordedStep } from "../../wording/index.ts";
+import type { FormattedCounterexample, FormattedLogs, FormattedStep } from "../../wording/index.ts";
 
 /** The steps and the logs, without the title. `linkTo` draws the link that opens the line of the mistake. */
 export function counterexampleView(
-  { steps, logs }: WordedCounterexample,
-  linkTo: (place: NonNullable<WordedStep["place"]>) => unknown,
+  { steps, logs }: FormattedCounterexample,
+  linkTo: (place: NonNullable<FormattedStep["place"]>) => unknown,
 ): TemplateResult {
-  const stepView = ({ text, label, place }: WordedStep) => {
+  const stepView = ({ text, label, place }: FormattedStep) => {
     if (label === "") return html`<li>${text}</li>`;
     const code = place?.quote ? html`<code>${place.quote}</code>` : nothing;
     return html`<li class="is-mistake">
@@ -21,8 +21,8 @@ export function counterexampleView(
   </div>`;
 }
 
-function logsView({ caption, head, rows }: WordedLogs): TemplateResult {
-  const rowView = ({ name, cells }: WordedLogs["rows"][number]) =>
+function logsView({ caption, head, rows }: FormattedLogs): TemplateResult {
+  const rowView = ({ name, cells }: FormattedLogs["rows"][number]) =>
     html`<tr>
       <th scope="row">${name}</th>
       ${cells.map((cell) => html`<td>${cell}</td>`)}

@@ -18,8 +18,8 @@ import {
 import {
   harmTitle,
   isMarkedIn,
-  wordedCounterexample,
-  type WordedCounterexample,
+  formatCounterexample,
+  type FormattedCounterexample,
 } from "../harm-words.ts";
 import { joined } from "../joined.ts";
 import type { Say } from "../say.ts";
@@ -39,7 +39,7 @@ export interface WordedBug extends WordedService {
   readonly age: string;
   readonly reach: Bug["reach"];
   /** What our short test has seen it do. It is told before the fact. */
-  readonly harm: WordedCounterexample | null;
+  readonly harm: FormattedCounterexample | null;
   /** Whether a step of `harm` shows the fact and the place. */
   readonly isMarked: boolean;
   /** Empty if only the harm is known. */
@@ -73,7 +73,7 @@ export function wordedBugs({ bugs }: LabAnswer, say: Say): readonly WordedBug[] 
       title: bugTitle(bug, say),
       age: isNew === null ? "" : isNew ? say("new") : say("still fails"),
       reach,
-      harm: harm === undefined ? null : wordedCounterexample(harm, say),
+      harm: harm === undefined ? null : formatCounterexample(harm, say),
       isMarked: isMarkedIn(harm, cause),
       fact: harm === undefined ? fact : factBehindHarm(bug, fact, say),
       risk: riskText(bug, say),

@@ -12,7 +12,7 @@ import {
   serviceHeading,
   symptomTexts,
   unseenText,
-  wordedCounterexample,
+  formatCounterexample,
 } from "../../../wording/index.ts";
 import { canBeDebugged, isOfOwnNodes, virtualSeedOf } from "../../protocol/protocol.ts";
 import { debugButton } from "../../drawing/view/debug-button.ts";
@@ -58,7 +58,7 @@ type FoldOf = (diagnosis: Diagnosis, scene: DiagnosisScene) => DiagnosisFold | u
 const story: FoldOf = ({ harm }, scene) => {
   if (harm === undefined) return undefined;
   const { say } = scene;
-  const content = counterexampleView(wordedCounterexample(harm, say), (place) =>
+  const content = counterexampleView(formatCounterexample(harm, say), (place) =>
     codeLink(place, place.text, scene),
   );
   return { name: "story", title: say("What happened"), content };

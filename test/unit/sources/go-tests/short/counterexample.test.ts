@@ -14,7 +14,7 @@ import {
 import { diagnosisIn } from "../../../../../src/trace/index.ts";
 import {
   counterexampleLines,
-  wordedCounterexample,
+  formatCounterexample,
 } from "../../../../../src/views/wording/index.ts";
 import { inEnglish } from "../../../../../src/views/wording/sentences/index.ts";
 
@@ -103,7 +103,7 @@ function logOf(node: number, snapshotIndex: number, commands: string): LastLog {
 
 function linesWith(...nodes: readonly LastLog[]) {
   return counterexampleLines(
-    wordedCounterexample(explained({ cause }, story, { source: "saves", nodes }), inEnglish),
+    formatCounterexample(explained({ cause }, story, { source: "saves", nodes }), inEnglish),
   );
 }
 

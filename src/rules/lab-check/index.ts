@@ -13,7 +13,6 @@ export {
   type TestAnswer,
   type WayCount,
 } from "./answer.ts";
-export type { LabBug } from "./bugs.ts";
 export { bugKeyOf, causeKeyOf, isSameFailure } from "./causes.ts";
 export { failuresToReplay, openPastBugs, requiredPasses, type FixVerdict } from "./fix-verdicts.ts";
 export {
@@ -33,7 +32,6 @@ export {
   type CheckedFailure,
   type EndedRun,
   type LabCheck,
-  type PastBug,
   type RunWay,
   type UnjudgedRules,
   type UnreadSeed,

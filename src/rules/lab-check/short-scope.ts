@@ -11,6 +11,7 @@ export function shortScopeOf(check: LabCheck) {
     mayRun: check.short?.misfit === "" && !["", "A", "B"].some(isLeftOut),
     hasCrashes,
     hasSnapshots: hasCrashes && !isLeftOut("D"),
+    // Only the released JSON has a use for it, as `short.scope`.
     isHindered: failing.length > 0,
   };
 }

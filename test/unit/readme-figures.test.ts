@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 
 // The README repeats only figures of bench/FIGURES.md. Almost any number occurs somewhere on that page, so each
-// phrase of the README is tied to its row.
+// phrase of the README is tied to its row, and must name the release on which that row was measured.
 
 const root = join(import.meta.dirname, "../..");
 const readme = readFileSync(join(root, "README.md"), "utf8");
@@ -21,27 +21,30 @@ const ties: readonly Tie[] = [
   {
     row: "random runs of our Raft",
     phrase: ([seeds], [findings]) =>
-      `found ${findings === "0" ? "nothing" : "something"} wrong in ${seeds} random runs`,
+      `found ${findings === "0" ? "no" : findings} invariant violations in ${seeds} random runs`,
   },
   {
-    row: "planted bugs caught",
-    phrase: (_, [caught, planted]) => `catch ${caught} of ${planted} planted bugs`,
+    row: "injected bugs caught",
+    phrase: (_, [caught, planted]) => `catch ${caught} of ${planted} injected bugs`,
   },
   {
     row: "folders of node files",
-    phrase: ([folders], [findings]) => `${findings} false findings in ${folders} folders`,
+    phrase: ([folders], [findings]) => `${findings} false positives in ${folders} folders`,
   },
   {
     row: "reported a false bug",
     phrase: (_, [wrong, all]) => `a false bug in ${wrong} of ${all} finished solutions`,
   },
-  { row: "diagnosis named the bug", phrase: (_, [named, all]) => `named ${named} of ${all} bugs` },
+  {
+    row: "diagnosis named the bug",
+    phrase: (_, [named, all]) => `named ${named} of ${all} real bugs`,
+  },
   { row: "diagnosis misled", phrase: (_, [misled]) => `misled on ${misled}` },
   {
     row: "diagnosis names the right function",
-    phrase: (_, [right, all]) => `the right function for ${right} of ${all} planted mistakes`,
+    phrase: (_, [right, all]) => `the right function for ${right} of ${all} injected bugs`,
   },
-  { row: "only other functions", phrase: (_, [wrong]) => `only other functions for ${wrong}` },
+  { row: "only other functions", phrase: (_, [wrong]) => `only wrong functions for ${wrong}` },
   {
     row: "published logs with a silently wrong",
     phrase: (_, [wrong, all]) => `without a warning for ${wrong} of ${all} logs`,
@@ -56,11 +59,47 @@ const ties: readonly Tie[] = [
   },
   {
     row: "rows that say yes or no",
-    phrase: (_, [decided, all]) => `yes or no in ${decided} of ${all} rows`,
+    phrase: (_, [decided, all]) => `yes or no in ${decided} of ${all} summary rows`,
   },
   {
     row: "rows with a false yes",
     phrase: (_, [wrong]) => `${wrong} yes was wrong`,
+  },
+  {
+    row: "edits that are detected",
+    phrase: (_, [detected, all]) => `detected ${detected} of ${all} random edits`,
+  },
+  {
+    row: "an untouched file is listed first",
+    phrase: (_, [percent]) => `an untouched file first for ${percent} % of those`,
+  },
+  {
+    row: "unfinished solutions with a false error",
+    phrase: (_, [wrong, all]) => `a false error in ${wrong} of ${all} unfinished solutions`,
+  },
+  {
+    row: "unfinished solutions with a wrong cause",
+    phrase: (_, [wrong]) => `a wrong cause in ${wrong}`,
+  },
+  {
+    row: "finished services with a false error",
+    phrase: (_, [wrong, all]) => `a false error in ${wrong} of ${all} finished key/value services`,
+  },
+  {
+    row: "leaderships with a wrong reason",
+    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} leader changes`,
+  },
+  {
+    row: "degraded etcd logs",
+    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} variants of an etcd run`,
+  },
+  {
+    row: "degraded NATS logs",
+    phrase: (_, [wrong, all]) => `for ${wrong} of ${all} variants of a NATS run`,
+  },
+  {
+    row: "submissions that were marked correctly",
+    phrase: (_, [right, all]) => `marked ${right} of ${all} made-up submissions correctly`,
   },
 ];
 
@@ -77,27 +116,37 @@ const unmeasured = [
   "newest 150,000 events",
 ];
 
+const releaseNumber = /\b0\.\d\.\d\b/;
 const digits = /\d+(?:[.,]\d+)*/g;
 /** "One" is also an everyday word, so it counts only in a share. */
 const numberWords =
   /\b(?:one in|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|[a-z]+teen|twenty|thirty|forty|fifty|sixty|seventy|eighty|ninety|hundred|thousand|million|dozen|half|twice|none)\b/gi;
 
-/** A sentence for each phrase that the README lacks, and for each of its numbers that no phrase explains. */
+/** A sentence for each phrase or release that the README lacks, and for each number that no row explains. */
 function mistakesIn(text: string, page: string): readonly string[] {
-  const phrases = ties.map((tie) => phraseOf(tie, page));
+  const claims = ties.map((tie) => claimOf(tie, page));
+  const claimsIn = (line: string) => claims.filter(({ phrase }) => wholeWords(phrase).test(line));
+  const phrases = claims.map(({ phrase }) => phrase);
   // readme-examples.test.ts checks the output of the examples.
   const prose = text
     .replace(/^```console$[^]*?^```$/gm, "")
     .replace(/^\d\. /gm, "")
     .replace(/\]\([^()]*\)/g, "]");
+  const lines = prose.split("\n");
+  const withoutReleases = lines.map((line) =>
+    claimsIn(line).length > 0 ? line.replace(releaseNumber, "") : line,
+  );
   const rest = [...phrases, ...unmeasured].reduce(
     (left, phrase) => left.replace(wholeWords(phrase), ""),
-    prose,
+    withoutReleases.join("\n"),
   );
   return [
     ...phrases
       .filter((phrase) => prose.search(wholeWords(phrase)) < 0)
       .map((phrase) => `the README must say "${phrase}"`),
+    ...lines
+      .flatMap((line) => claimsIn(line).filter(({ release }) => !line.includes(release)))
+      .map(({ phrase, release }) => `"${phrase}" was measured on ${release}`),
     ...[...(rest.match(digits) ?? []), ...(rest.match(numberWords) ?? [])].map(
       (number) => `${number} is tied to no row`,
     ),
@@ -108,14 +157,17 @@ function wholeWords(phrase: string): RegExp {
   return new RegExp(`\\b${phrase.replaceAll(".", "\\.")}\\b`, "g");
 }
 
-function phraseOf({ row, phrase }: Tie, page: string): string {
-  const found = page
-    .split("\n")
-    .map((line) => line.split("|"))
-    .filter(([, question]) => question?.includes(row));
+/** The row's phrase and release. A row without a release has that of its section's "Measured on". */
+function claimOf({ row, phrase }: Tie, page: string): { phrase: string; release: string } {
+  const found = page.split("\n").filter((line) => line.split("|")[1]?.includes(row));
   assert.equal(found.length, 1, `exactly one row of FIGURES.md must have "${row}"`);
-  const [, question = "", figure = ""] = found[0] ?? [];
-  return phrase(question.match(digits) ?? [], figure.match(digits) ?? []);
+  const [line = ""] = found;
+  const [, question = "", figure = ""] = line.split("|");
+  const section = page.split("\n#").find((each) => each.includes(line)) ?? "";
+  const [, method = ""] = section.split("Measured on ");
+  const [release] = releaseNumber.exec(line) ?? releaseNumber.exec(method) ?? [];
+  assert(release !== undefined, `the row with "${row}" has no release`);
+  return { phrase: phrase(question.match(digits) ?? [], figure.match(digits) ?? []), release };
 }
 
 test("each figure of the README is that of its row in FIGURES.md", () => {
@@ -140,7 +192,12 @@ test("a planted further figure is found anywhere in the README, also in words", 
   ]);
 });
 
+test("a figure that is labelled with the wrong release is found", () => {
+  const relabelled = readme.replace(releaseNumber, "0.0.0");
+  assert.match(mistakesIn(relabelled, figures).join(), /random runs" was measured on/);
+});
+
 test("a row with a new figure asks for the README's new phrase", () => {
-  const page = figures.replace(/(?<question>planted bugs caught[^|]*\| )\d+/, "$<question>999");
+  const page = figures.replace(/(?<question>injected bugs caught[^|]*\| )\d+/, "$<question>999");
   assert.match(mistakesIn(readme, page).join(), /must say "catch 999 of/);
 });

@@ -25,32 +25,32 @@ export function pageOf(report: Report, picture: string): string {
   const { trials: fewer } = lineOf(figure, 150, 150);
   return `# Figure 16, measured again
 
-How long is a cluster without a leader after its leader crashes? Figure 16 of the Raft paper (§9.3) shows this for ten election timeouts. \`npm run trial -- paper\` measures it with our core in the simulator, and writes this page.
+How long is a cluster without a leader after its leader crashes? Figure 16 of the Raft paper (§9.3) shows this for ten election timeouts. \`npm run trial -- paper\` measures it with our Raft implementation in the simulator, and writes this page.
 
 ![Two plots of the time without leader, one line for each election timeout](${picture})
 
 ${lineTable(figure)}
 
-Each line has ${thousands(series.trials)} trials, but the first only ${fewer}, as in the paper. The seed is ${series.seed}; \`--seed ${series.seed + 1} --out FOLDER\` takes another. The paper's text gives one median; we read the others off the dissertation's figure.
+Each row is based on ${thousands(series.trials)} trials, except the first, which uses ${fewer}, as in the paper. The seed is ${series.seed}; \`--seed ${series.seed + 1} --out FOLDER\` repeats the experiment with another seed. The paper's text gives one median; we read the others off the dissertation's figure.
 
-## What the paper says in words
+## Claims in the paper's text
 
 ${judgementTable(judgements)}
 
-The command fails outside these limits. They allow for chance, but not for fixed timeouts, too large a quorum, votes for outdated logs, or votes that do not restart the timer.
+The command fails if a result is outside these limits. The limits tolerate random variation, but catch bugs such as fixed timeouts, too large a quorum, votes for outdated logs, or votes that do not restart the timer.
 
 ## The setup
 
 As in the paper, there are five servers, and the heartbeat interval is half the shortest timeout. The leader sends its last heartbeats together, and crashes within the next interval. All logs differ in length, so two of the four survivors cannot become leader.
 
-The paper leaves these open:
+The paper does not specify two details:
 
-- **The parts of a broadcast**, which took about 15 ms. Here a message takes 0.1 to 0.5 ms, and a write 0 to 7 ms. A candidate saves its vote before it asks, and a voter before it answers: at most 15 ms together, and half that on average.
-- **When the time ends.** Here it ends once all survivors have heard from the new leader, as in the dissertation (§9.4).
+- **How the broadcast time of about 15 ms divides between network and disk.** Here a message takes 0.1 to 0.5 ms, and a write 0 to 7 ms. A candidate saves its vote before requesting votes, and a voter saves before replying. The round trip takes at most 15 ms, and half that on average.
+- **When the outage ends.** Here it ends once all survivors have heard from the new leader, as in the dissertation (§9.4).
 
 ## Where it differs, and why
 
-**The time of a write matters most**, and the paper does not give it. We chose 0 to 7 ms because it fits the paper's lines best; its disks may have differed. With slower writes, more servers become candidates before they hear of another. Varying writes help as random timeouts do:
+**Disk write latency matters most**, and the paper does not give it. We chose 0 to 7 ms because it fits the paper's curves best; its disks may have differed. With slower writes, more servers become candidates before they hear from another candidate. Variation in write latency breaks ties in the same way as random timeouts:
 
 ${variationTable(variations)}
 
@@ -63,12 +63,12 @@ ${aboutLongest(report)}
 function aboutJitter({ figure, jitter }: Report): string {
   const without = lineOf(figure, 150, 150);
   const never = 1 - without.times.length / without.trials;
-  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have none after ${longestMillis / 1000} s, and ${percentText(1 - partOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
+  return `**Without randomness, the paper's servers always found a leader in the end.** Here ${percentText(never)} of the trials have no leader after ${longestMillis / 1000} s, and ${percentText(1 - partOver(without, 10_000))} take less than 10 s. Simulated clocks are exact, unlike real ones, so the servers time out with the same gaps in every election. With timeouts of 150 to 150.02 ms the median is ${timeText(median(jitter))}, where the paper has ${timeText(without.paper.median)}.`;
 }
 
 function aboutLongest({ longestOf200, series }: Report): string {
   const [least, most] = [longestOf200[0] ?? 0, longestOf200.at(-1) ?? 0];
-  return `**The longest of ${thousands(series.trials)} trials is mostly chance.** For 150–200 ms, five seeds give ${timeText(least)} to ${timeText(most)}.`;
+  return `**The longest of ${thousands(series.trials)} trials depends mostly on chance.** For 150–200 ms, five seeds give ${timeText(least)} to ${timeText(most)}.`;
 }
 
 function lineTable(figure: Figure16): string {

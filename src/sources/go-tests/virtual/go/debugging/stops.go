@@ -19,7 +19,7 @@ const (
 	// A running program looks for a new order, such as a pause, after so many statements.
 	raftlabPollStatements = 1024
 	// Thousands of goroutines may wait for replies.
-	raftlabMostThreads = 200
+	raftlabMaxThreads = 200
 )
 
 type raftlabOrder struct {
@@ -264,7 +264,7 @@ func raftlabThreadsBeside(own *raftlabRoutine) []raftlabObject {
 	latest := func(at int) int { return routines[at].frames[len(routines[at].frames)-1].statement }
 	sort.Slice(routines, func(one int, other int) bool { return latest(one) > latest(other) })
 	threads := []raftlabObject{}
-	for at := 0; at < len(routines) && at < raftlabMostThreads; at++ {
+	for at := 0; at < len(routines) && at < raftlabMaxThreads; at++ {
 		threads = append(threads, raftlabThreadOf(routines[at], latest(at)))
 	}
 	return threads

@@ -10,7 +10,7 @@ import (
 
 const (
 	raftlabLongestPrint = 2000 // bytes
-	raftlabMostCallers  = 6
+	raftlabMaxCallers   = 6
 )
 
 var raftlabPrints = raftlabQuota{what: "prints"}
@@ -56,7 +56,7 @@ func raftlabRecordPrint(text []byte) {
 func raftlabCallersInLab() (callers []runtime.Frame) {
 	var places [48]uintptr
 	frames := runtime.CallersFrames(places[:runtime.Callers(1, places[:])])
-	for isMore := true; isMore && len(callers) < raftlabMostCallers; {
+	for isMore := true; isMore && len(callers) < raftlabMaxCallers; {
 		var frame runtime.Frame
 		frame, isMore = frames.Next()
 		isOurs := strings.HasPrefix(path.Base(frame.File), "raftlab")

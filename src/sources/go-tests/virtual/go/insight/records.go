@@ -43,15 +43,15 @@ type raftlabQuota struct {
 }
 
 const (
-	raftlabMostRecords = 200000
-	raftlabMostBytes   = 32 << 20
+	raftlabMaxRecords = 200000
+	raftlabMaxBytes   = 32 << 20
 )
 
 func (quota *raftlabQuota) isOpen() bool { return raftlab.file != nil && !quota.isUsedUp }
 
 // Writes the record, or else a record that says that the limit is reached.
 func (quota *raftlabQuota) write(record raftlabRecord) {
-	if quota.records == raftlabMostRecords || quota.bytes > raftlabMostBytes {
+	if quota.records == raftlabMaxRecords || quota.bytes > raftlabMaxBytes {
 		quota.isUsedUp = true
 		record = raftlabNewRecord('l').withText(quota.what).withInt(quota.records)
 	}

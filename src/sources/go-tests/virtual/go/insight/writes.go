@@ -12,7 +12,7 @@ import (
 
 const (
 	// Of one variable, between two readings. A site that writes again replaces its own write.
-	raftlabMostWrites   = 16
+	raftlabMaxWrites    = 16
 	raftlabLargestPiece = 1024 // bytes
 )
 
@@ -115,7 +115,7 @@ func (watched *raftlabWatched) noteWrite(writer *raftlabRoutine, before string) 
 			kept = append(kept, each)
 		}
 	}
-	if len(kept) == raftlabMostWrites {
+	if len(kept) == raftlabMaxWrites {
 		kept = kept[1:]
 	}
 	watched.writes = append(kept, write)

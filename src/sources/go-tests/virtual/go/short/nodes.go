@@ -70,7 +70,7 @@ func (round *raftlabRound) start(number int, before *raftlabPeer) {
 	round.nodes[number] = node
 	ends := make([]*ClientEnd, len(round.nodes))
 	for to := range ends {
-		port := &raftlabPort{from: node, to: to, name: strconv.Itoa(node.process*raftlabMostNodes + to)}
+		port := &raftlabPort{from: node, to: to, name: strconv.Itoa(node.process*raftlabMaxNodes + to)}
 		node.ports, ends[to] = append(node.ports, port), &ClientEnd{endname: port}
 		raftlabControl(round.network, "Connect", port, to)
 	}

@@ -244,7 +244,7 @@ func (nodes raftlabNodes) has(node int) bool { return nodes>>node&1 == 1 }
 // Such as "node 2" or "nodes 0, 1 and 4".
 func (nodes raftlabNodes) String() string {
 	var numbers []string
-	for node := 0; node < raftlabMostNodes; node++ {
+	for node := 0; node < raftlabMaxNodes; node++ {
 		if nodes.has(node) {
 			numbers = append(numbers, strconv.Itoa(node))
 		}

@@ -13,15 +13,15 @@ import (
 )
 
 const (
-	raftlabMostNodes = 5
+	raftlabMaxNodes = 5
 	// A Raft that sends without any pause would never end its round.
-	raftlabMostRequests = 20000
+	raftlabMaxRequests = 20000
 )
 
 type raftlabWires struct {
 	// Only the recorder uses it, to know the round.
 	network *Network
-	links   [raftlabMostNodes][raftlabMostNodes]raftlabWire
+	links   [raftlabMaxNodes][raftlabMaxNodes]raftlabWire
 	// A message takes a millisecond, and up to this many more.
 	travelMillis int
 	// A lost call fails within this time, or within 100 ms if that is more.
@@ -71,7 +71,7 @@ func (round *raftlabRound) call(end *ClientEnd, method string, args interface{},
 	raftlabCall(round.network, errand.request)
 	errand.mark = runtime.RaftLabMark()
 	runtime.RaftLabSetMark(own)
-	if round.requests++; round.requests > raftlabMostRequests {
+	if round.requests++; round.requests > raftlabMaxRequests {
 		round.end("stalled", "The nodes send 20,000 requests, and not all of them apply a command.")
 	}
 	round.lookAt(port.from)

@@ -9,8 +9,8 @@ import (
 )
 
 const (
-	raftlabLongestPrint = 2000 // bytes
-	raftlabMaxCallers   = 6
+	raftlabMaxPrintBytes = 2000
+	raftlabMaxCallers    = 6
 )
 
 var raftlabPrints = raftlabQuota{what: "prints"}
@@ -39,7 +39,7 @@ func raftlabRecordPrint(text []byte) {
 		}
 	}
 	record := raftlabNewRecord('p').withInt(node).withInt(isLeftOver)
-	record = record.withText(raftlabCut(string(text), raftlabLongestPrint))
+	record = record.withText(raftlabCut(string(text), raftlabMaxPrintBytes))
 	for _, caller := range callers {
 		record = record.withText(caller.File[len(raftlabRoot):]).withInt(caller.Line)
 	}

@@ -12,8 +12,8 @@ import (
 )
 
 const (
-	raftlabLongestList   = 9  // items
-	raftlabLongestString = 60 // bytes
+	raftlabMaxListItems   = 9
+	raftlabMaxStringBytes = 60
 )
 
 var raftlabDuration = reflect.TypeOf(time.Duration(0))
@@ -87,7 +87,7 @@ func raftlabAppendValue(text []byte, value reflect.Value) []byte {
 	case kind <= reflect.Float64:
 		return strconv.AppendFloat(text, value.Float(), 'g', -1, value.Type().Bits())
 	case kind == reflect.String:
-		return strconv.AppendQuote(text, raftlabCut(value.String(), raftlabLongestString))
+		return strconv.AppendQuote(text, raftlabCut(value.String(), raftlabMaxStringBytes))
 	case kind == reflect.Slice || kind == reflect.Array:
 		return raftlabAppendList(text, value)
 	case kind == reflect.Map:
@@ -100,11 +100,11 @@ func raftlabAppendValue(text []byte, value reflect.Value) []byte {
 	return append(text, value.Type().String()...)
 }
 
-func raftlabCut(text string, longest int) string {
-	if len(text) <= longest {
+func raftlabCut(text string, maxBytes int) string {
+	if len(text) <= maxBytes {
 		return text
 	}
-	return strings.ToValidUTF8(text[:longest], "") + "…"
+	return strings.ToValidUTF8(text[:maxBytes], "") + "…"
 }
 
 func raftlabAppendList(text []byte, list reflect.Value) []byte {
@@ -112,7 +112,7 @@ func raftlabAppendList(text []byte, list reflect.Value) []byte {
 	if item.Kind() == reflect.Uint8 && item.PkgPath() == "" {
 		return raftlabAppendLength(text, list, " byte")
 	}
-	if list.Len() > raftlabLongestList || !raftlabIsPlain(item) {
+	if list.Len() > raftlabMaxListItems || !raftlabIsPlain(item) {
 		return raftlabAppendLength(text, list, " item")
 	}
 	text = append(text, '[')
@@ -126,7 +126,7 @@ func raftlabAppendList(text []byte, list reflect.Value) []byte {
 }
 
 func raftlabAppendMap(text []byte, all reflect.Value) []byte {
-	if of := all.Type(); all.Len() > raftlabLongestList || !raftlabIsPlain(of.Key()) || !raftlabIsPlain(of.Elem()) {
+	if of := all.Type(); all.Len() > raftlabMaxListItems || !raftlabIsPlain(of.Key()) || !raftlabIsPlain(of.Elem()) {
 		return raftlabAppendLength(text, all, " item")
 	}
 	var pairs []string

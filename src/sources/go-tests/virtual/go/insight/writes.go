@@ -57,7 +57,7 @@ func (variable *raftlabVariable) watch(holder reflect.Value) {
 	if value.Kind() == reflect.Interface && inside.Kind() != reflect.Struct {
 		watched.add(inside, 1)
 	}
-	if inside.Kind() == reflect.Slice && inside.Len() > 0 && inside.Len() <= raftlabLongestList {
+	if inside.Kind() == reflect.Slice && inside.Len() > 0 && inside.Len() <= raftlabMaxListItems {
 		watched.add(inside.Index(0), inside.Len())
 	}
 	watched.isMap = inside.Kind() == reflect.Map

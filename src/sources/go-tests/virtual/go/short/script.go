@@ -54,9 +54,9 @@ const (
 	raftlabElectionWait = 2500 * time.Millisecond
 	raftlabMessageWait  = 400 * time.Millisecond
 	// The course's tester waits 10 s for a command.
-	raftlabLongestCalm = 15 * time.Second
+	raftlabRecoveryTimeout = 15 * time.Second
 	// The recorder's watchdog needs 30 s to be sure of every kind of hang.
-	raftlabLongestCall = 35 * time.Second
+	raftlabCallTimeout = 35 * time.Second
 )
 
 // A crashed node keeps a lock of the whole package for ever, and no longer serves such a channel. On real
@@ -168,9 +168,9 @@ func (round *raftlabRound) hasFirmLeader() bool {
 	return leader.isLeader && !leader.isDown
 }
 
-func (round *raftlabRound) await(event raftlabEvent, times int, longest time.Duration) {
+func (round *raftlabRound) await(event raftlabEvent, times int, timeout time.Duration) {
 	var timer *time.Timer
-	timer = round.after(longest, func() {
+	timer = round.after(timeout, func() {
 		if round.timer == timer {
 			round.goOn()
 		}
@@ -212,11 +212,11 @@ func (round *raftlabRound) calmDown() {
 	switch {
 	case round.haveApplied(round.committedFirst+1, round.allNodes()):
 		round.end("passed", "")
-	case hanging != nil && round.now()-hanging.calls[0].since > raftlabLongestCall:
+	case hanging != nil && round.now()-hanging.calls[0].since > raftlabCallTimeout:
 		round.harm("hang", "A call of %s at node %d does not return.", hanging.calls[0].method, hanging.number)
 	case hanging != nil:
 		round.await(raftlabNoEvent, 1, time.Second)
-	case waited > raftlabLongestCalm:
+	case waited > raftlabRecoveryTimeout:
 		round.end("stalled", "Without any further fault, not all nodes apply a command within 15 s.")
 	default:
 		round.submitOneMore()

@@ -74,16 +74,16 @@ func (round *raftlabRound) restartFromWithin(node *raftlabPeer) {
 }
 
 // The held messages reach a node after its request to one peer, perhaps before it has made that to the next.
-func (round *raftlabRound) interruptSender(sent *raftlabErrand) {
+func (round *raftlabRound) interruptSender(sent *raftlabRPC) {
 	if round.awaited != raftlabRequests || !round.senders.has(sent.from.number) {
 		return
 	}
-	var kept []*raftlabErrand
-	for _, errand := range round.held {
-		if errand.addressee() == sent.from {
-			raftlabWithin(round.process, func() { go errand.arrive() })
+	var kept []*raftlabRPC
+	for _, rpc := range round.held {
+		if rpc.addressee() == sent.from {
+			raftlabWithin(round.process, func() { go rpc.arrive() })
 		} else {
-			kept = append(kept, errand)
+			kept = append(kept, rpc)
 		}
 	}
 	if len(kept) == len(round.held) {

@@ -32,7 +32,7 @@ type raftlabPeer struct {
 	isLeader, isAsked bool
 	// Our calls that have not returned, with the oldest first.
 	calls   []*raftlabOpenCall
-	handled []*raftlabErrand
+	handled []*raftlabRPC
 	// The last index that its service has, and the highest that it has had in any life.
 	applied, highest int
 	// Since its last command, it has applied a message that is neither a snapshot nor empty.
@@ -114,9 +114,9 @@ func (round *raftlabRound) crash(node *raftlabPeer) {
 	node.isDown = true
 	runtime.RaftLabKill(node.process)
 	raftlabControl(round.network, "DeleteServer", node.number)
-	for _, errand := range node.handled {
-		if !errand.reply.IsValid() {
-			round.lose(errand)
+	for _, rpc := range node.handled {
+		if !rpc.reply.IsValid() {
+			round.drop(rpc)
 		}
 	}
 }

@@ -27,9 +27,9 @@ type raftlabWires struct {
 	// A lost call fails within this time, or within 100 ms if that is more.
 	maxLossMillis int
 	requests      int
-	held          []*raftlabErrand
+	held          []*raftlabRPC
 	// The call whose handler returns at this moment.
-	answered *raftlabErrand
+	answered *raftlabRPC
 }
 
 // The name of a ClientEnd in the short test.
@@ -43,8 +43,8 @@ type raftlabPort struct {
 
 func (port *raftlabPort) String() string { return port.name }
 
-// One call on its way.
-type raftlabErrand struct {
+// One RPC in flight.
+type raftlabRPC struct {
 	from, to    *raftlabPeer
 	method      string
 	args, reply reflect.Value
@@ -62,36 +62,36 @@ func (round *raftlabRound) call(end *ClientEnd, method string, args interface{},
 	if port.from.isDown || round.isOver {
 		select {}
 	}
-	errand := &raftlabErrand{from: port.from, to: round.nodes[port.to], method: method[strings.LastIndex(method, ".")+1:]}
-	errand.request = reqMsg{endname: port, svcMeth: method, replyCh: raftlabMadeInStep(make(chan replyMsg, 1))}
-	errand.args = reflect.New(reflect.Indirect(reflect.ValueOf(args)).Type())
-	round.copy(args, errand.args.Interface())
-	errand.request.args = raftlabRecordedBytes(args)
+	rpc := &raftlabRPC{from: port.from, to: round.nodes[port.to], method: method[strings.LastIndex(method, ".")+1:]}
+	rpc.request = reqMsg{endname: port, svcMeth: method, replyCh: raftlabMadeInStep(make(chan replyMsg, 1))}
+	rpc.args = reflect.New(reflect.Indirect(reflect.ValueOf(args)).Type())
+	round.copy(args, rpc.args.Interface())
+	rpc.request.args = raftlabRecordedBytes(args)
 	own := runtime.RaftLabMark()
-	raftlabCall(round.network, errand.request)
-	errand.mark = runtime.RaftLabMark()
+	raftlabCall(round.network, rpc.request)
+	rpc.mark = runtime.RaftLabMark()
 	runtime.RaftLabSetMark(own)
 	if round.requests++; round.requests > raftlabMaxRequests {
 		round.end("stalled", "The nodes send 20,000 requests, and not all of them apply a command.")
 	}
 	round.lookAt(port.from)
-	round.carry(errand, &round.wireOf(errand).requests, func() { round.handle(errand) })
-	round.interruptSender(errand)
-	result := <-errand.request.replyCh
+	round.send(rpc, &round.wireOf(rpc).requests, func() { round.handle(rpc) })
+	round.interruptSender(rpc)
+	result := <-rpc.request.replyCh
 	if result.ok {
-		round.copy(errand.reply.Interface(), reply)
+		round.copy(rpc.reply.Interface(), reply)
 	}
 	return result.ok
 }
 
-func (round *raftlabRound) wireOf(errand *raftlabErrand) *raftlabWire {
-	return &round.links[errand.from.number][errand.to.number]
+func (round *raftlabRound) wireOf(rpc *raftlabRPC) *raftlabWire {
+	return &round.links[rpc.from.number][rpc.to.number]
 }
 
 // A link that is cut also loses the messages that are on their way.
-func (round *raftlabRound) carry(errand *raftlabErrand, passage *raftlabPassage, arrive func()) {
+func (round *raftlabRound) send(rpc *raftlabRPC, passage *raftlabPassage, arrive func()) {
 	if *passage == raftlabIsLost {
-		round.lose(errand)
+		round.drop(rpc)
 		return
 	}
 	round.after(round.travelTime(), func() {
@@ -99,13 +99,13 @@ func (round *raftlabRound) carry(errand *raftlabErrand, passage *raftlabPassage,
 		case raftlabPasses:
 			arrive()
 		case raftlabIsLost:
-			round.lose(errand)
+			round.drop(rpc)
 		case raftlabNextIsHeld:
 			*passage = raftlabPasses
-			round.tellHeld(errand)
+			round.tellHeld(rpc)
 			fallthrough
 		case raftlabIsHeld:
-			errand.arrive, round.held = arrive, append(round.held, errand)
+			rpc.arrive, round.held = arrive, append(round.held, rpc)
 		}
 	})
 }
@@ -114,26 +114,26 @@ func (round *raftlabRound) travelTime() time.Duration {
 	return time.Millisecond + raftlabMillisBelow(round.travelMillis+1)
 }
 
-func (round *raftlabRound) tellHeld(errand *raftlabErrand) {
-	from, to := errand.from.number, errand.to.number
-	if errand.reply.IsValid() {
-		round.tell("fault", "The network holds back node %d's reply to node %d's %s.", to, from, errand.method)
+func (round *raftlabRound) tellHeld(rpc *raftlabRPC) {
+	from, to := rpc.from.number, rpc.to.number
+	if rpc.reply.IsValid() {
+		round.tell("fault", "The network holds back node %d's reply to node %d's %s.", to, from, rpc.method)
 	} else {
-		round.tell("fault", "The network holds back node %d's %s to node %d.", from, errand.method, to)
+		round.tell("fault", "The network holds back node %d's %s to node %d.", from, rpc.method, to)
 	}
 }
 
 // The held requests to these nodes arrive, and so do their held replies, in any order.
 func (round *raftlabRound) release(nodes raftlabNodes) {
-	var kept []*raftlabErrand
+	var kept []*raftlabRPC
 	count := 0
-	for _, errand := range round.held {
-		if !nodes.has(errand.to.number) {
-			kept = append(kept, errand)
+	for _, rpc := range round.held {
+		if !nodes.has(rpc.to.number) {
+			kept = append(kept, rpc)
 			continue
 		}
-		round.after(round.travelTime()/2, errand.arrive)
-		if !errand.addressee().isDown {
+		round.after(round.travelTime()/2, rpc.arrive)
+		if !rpc.addressee().isDown {
 			count++
 		}
 	}
@@ -148,59 +148,59 @@ func (round *raftlabRound) release(nodes raftlabNodes) {
 	round.held = kept
 }
 
-func (errand *raftlabErrand) addressee() *raftlabPeer {
-	if errand.reply.IsValid() {
-		return errand.from
+func (rpc *raftlabRPC) addressee() *raftlabPeer {
+	if rpc.reply.IsValid() {
+		return rpc.from
 	}
-	return errand.to
+	return rpc.to
 }
 
-func (round *raftlabRound) lose(errand *raftlabErrand) {
+func (round *raftlabRound) drop(rpc *raftlabRPC) {
 	limit := 100
 	if round.maxLossMillis > limit {
 		limit = round.maxLossMillis
 	}
-	round.after(raftlabMillisBelow(limit), func() { errand.finish(false) })
+	round.after(raftlabMillisBelow(limit), func() { rpc.finish(false) })
 }
 
-func (errand *raftlabErrand) finish(isOk bool) {
-	errand.request.replyCh <- raftlabReply(errand.request, replyMsg{ok: isOk})
+func (rpc *raftlabRPC) finish(isOk bool) {
+	rpc.request.replyCh <- raftlabReply(rpc.request, replyMsg{ok: isOk})
 }
 
-func (round *raftlabRound) handle(errand *raftlabErrand) {
-	node := errand.to
+func (round *raftlabRound) handle(rpc *raftlabRPC) {
+	node := rpc.to
 	if node.isDown || node.raft == nil {
-		round.lose(errand)
+		round.drop(rpc)
 		return
 	}
-	handler := round.handlerOf(node, errand.method)
-	args, reply := errand.args, reflect.New(handler.Type().In(2).Elem())
+	handler := round.handlerOf(node, rpc.method)
+	args, reply := rpc.args, reflect.New(handler.Type().In(2).Elem())
 	if wanted := handler.Type().In(1); wanted != args.Type() {
 		args = reflect.New(wanted).Elem()
-		round.copy(errand.args.Interface(), args.Addr().Interface())
+		round.copy(rpc.args.Interface(), args.Addr().Interface())
 	}
 	// If the node crashes in the handler, this goroutine ends with it.
 	runtime.RaftLabSetProcess(node.process)
-	runtime.RaftLabSetMark(errand.mark)
-	node.handled = append(node.handled, errand)
-	raftlabHandle(errand.request, func() replyMsg {
+	runtime.RaftLabSetMark(rpc.mark)
+	node.handled = append(node.handled, rpc)
+	raftlabHandle(rpc.request, func() replyMsg {
 		handler.Call([]reflect.Value{reflect.ValueOf(node.raft), args, reply})
-		errand.reply = reflect.New(reply.Type().Elem())
-		round.copy(reply.Interface(), errand.reply.Interface())
+		rpc.reply = reflect.New(reply.Type().Elem())
+		round.copy(reply.Interface(), rpc.reply.Interface())
 		return replyMsg{ok: true, reply: raftlabRecordedBytes(reply.Interface())}
 	})
-	round.answer(errand)
+	round.answer(rpc)
 }
 
-func (round *raftlabRound) answer(errand *raftlabErrand) {
-	wire := round.wireOf(errand)
-	round.carry(errand, &wire.replies, func() { errand.finish(true) })
+func (round *raftlabRound) answer(rpc *raftlabRPC) {
+	wire := round.wireOf(rpc)
+	round.send(rpc, &wire.replies, func() { rpc.finish(true) })
 	event := raftlabReplies
-	if wire.lastMethod != errand.method && round.awaited == raftlabRepliesAnew {
+	if wire.lastMethod != rpc.method && round.awaited == raftlabRepliesAnew {
 		event = raftlabRepliesAnew
 	}
-	wire.lastMethod, round.answered = errand.method, errand
-	round.happen(event, errand.to.number)
+	wire.lastMethod, round.answered = rpc.method, rpc
+	round.happen(event, rpc.to.number)
 	round.answered = nil
 }
 

@@ -5,19 +5,19 @@ package labrpc
 import "math/bits"
 
 // What a link does with a message.
-type raftlabPassage int
+type raftlabLinkFilter int
 
 const (
-	raftlabPasses raftlabPassage = iota
-	raftlabIsLost
-	raftlabIsHeld
+	raftlabDeliver raftlabLinkFilter = iota
+	raftlabDrop
+	raftlabDelay
 	// The link holds one message, and lets the later ones overtake it.
-	raftlabNextIsHeld
+	raftlabDelayNext
 )
 
 // The way from a caller to a node, and back.
 type raftlabWire struct {
-	requests, replies raftlabPassage
+	requests, replies raftlabLinkFilter
 	lastMethod        string
 }
 
@@ -36,26 +36,26 @@ func (round *raftlabRound) fault(letter byte, nodes raftlabNodes) {
 		} else {
 			round.tell("fault", "The network cuts %v off.", nodes)
 		}
-		round.separate(nodes, all&^nodes, raftlabIsLost)
+		round.separate(nodes, all&^nodes, raftlabDrop)
 	case 'Z':
 		round.heal(0)
 		round.tell("fault", "The network holds back all messages between %v and the others.", nodes)
-		round.separate(nodes, all&^nodes, raftlabIsHeld)
+		round.separate(nodes, all&^nodes, raftlabDelay)
 	case 'L':
 		if leader := round.nodesOf(1); nodes&^leader != 0 {
 			round.tell("fault", "The network cuts %v off from %v.", leader, nodes&^leader)
-			round.separate(leader, nodes&^leader, raftlabIsLost)
+			round.separate(leader, nodes&^leader, raftlabDrop)
 		}
 	case 'X':
 		round.tell("fault", "The network loses the replies of %v.", nodes)
-		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabIsLost) })
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabDrop) })
 	case 'Y':
 		round.tell("fault", "The network holds back the replies of %v.", nodes)
-		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabIsHeld) })
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabDelay) })
 	case 'Q':
-		round.eachWire(round.nodesOf(1), nodes, func(wire *raftlabWire) { wire.requests.worsen(raftlabNextIsHeld) })
+		round.eachWire(round.nodesOf(1), nodes, func(wire *raftlabWire) { wire.requests.worsen(raftlabDelayNext) })
 	case 'A':
-		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabNextIsHeld) })
+		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabDelayNext) })
 	case 'R':
 		round.eachNode(nodes, round.crashAndRestart)
 	case 'D':
@@ -67,18 +67,18 @@ func (round *raftlabRound) fault(letter byte, nodes raftlabNodes) {
 	round.recordLinks()
 }
 
-func (passage *raftlabPassage) worsen(to raftlabPassage) {
-	if *passage == raftlabPasses {
-		*passage = to
+func (filter *raftlabLinkFilter) worsen(to raftlabLinkFilter) {
+	if *filter == raftlabDeliver {
+		*filter = to
 	}
 }
 
-func (passage raftlabPassage) isBlocked() bool {
-	return passage == raftlabIsLost || passage == raftlabIsHeld
+func (filter raftlabLinkFilter) isBlocked() bool {
+	return filter == raftlabDrop || filter == raftlabDelay
 }
 
-func (round *raftlabRound) separate(some raftlabNodes, others raftlabNodes, passage raftlabPassage) {
-	block := func(wire *raftlabWire) { wire.requests, wire.replies = passage, passage }
+func (round *raftlabRound) separate(some raftlabNodes, others raftlabNodes, filter raftlabLinkFilter) {
+	block := func(wire *raftlabWire) { wire.requests, wire.replies = filter, filter }
 	round.eachWire(some, others, block)
 	round.eachWire(others, some, block)
 }
@@ -94,7 +94,7 @@ func (round *raftlabRound) heal(stayDown raftlabNodes) {
 func (round *raftlabRound) mendLinks() (wasBlocked bool) {
 	round.eachWire(round.allNodes(), round.allNodes(), func(wire *raftlabWire) {
 		wasBlocked = wasBlocked || wire.requests.isBlocked() || wire.replies.isBlocked()
-		wire.requests, wire.replies = raftlabPasses, raftlabPasses
+		wire.requests, wire.replies = raftlabDeliver, raftlabDeliver
 	})
 	return wasBlocked
 }

@@ -161,7 +161,7 @@ func (round *raftlabRound) rankFirst(node int) {
 func (round *raftlabRound) hasFirmLeader() bool {
 	leader := round.nodes[round.ranks[0]]
 	for _, node := range round.nodes {
-		if !node.isDown && (round.links[leader.number][node.number].requests != raftlabPasses || node.term > leader.term) {
+		if !node.isDown && (round.links[leader.number][node.number].requests != raftlabDeliver || node.term > leader.term) {
 			return false
 		}
 	}

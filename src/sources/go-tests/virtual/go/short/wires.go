@@ -89,22 +89,22 @@ func (round *raftlabRound) wireOf(rpc *raftlabRPC) *raftlabWire {
 }
 
 // A link that is cut also loses the messages that are on their way.
-func (round *raftlabRound) send(rpc *raftlabRPC, passage *raftlabPassage, arrive func()) {
-	if *passage == raftlabIsLost {
+func (round *raftlabRound) send(rpc *raftlabRPC, filter *raftlabLinkFilter, arrive func()) {
+	if *filter == raftlabDrop {
 		round.drop(rpc)
 		return
 	}
 	round.after(round.travelTime(), func() {
-		switch *passage {
-		case raftlabPasses:
+		switch *filter {
+		case raftlabDeliver:
 			arrive()
-		case raftlabIsLost:
+		case raftlabDrop:
 			round.drop(rpc)
-		case raftlabNextIsHeld:
-			*passage = raftlabPasses
+		case raftlabDelayNext:
+			*filter = raftlabDeliver
 			round.tellHeld(rpc)
 			fallthrough
-		case raftlabIsHeld:
+		case raftlabDelay:
 			rpc.arrive, round.held = arrive, append(round.held, rpc)
 		}
 	})
@@ -257,7 +257,7 @@ func raftlabRecordedBytes(message interface{}) []byte {
 func (round *raftlabRound) recordLinks() {
 	for _, node := range round.nodes {
 		for _, port := range node.ports {
-			if isWhole := round.links[node.number][port.to].requests != raftlabIsLost; isWhole != port.isEnabled {
+			if isWhole := round.links[node.number][port.to].requests != raftlabDrop; isWhole != port.isEnabled {
 				port.isEnabled = isWhole
 				raftlabControl(round.network, "Enable", port, isWhole)
 			}

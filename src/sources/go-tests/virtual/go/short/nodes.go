@@ -98,7 +98,7 @@ func (round *raftlabRound) live(node *raftlabPeer, ends []*ClientEnd, termBefore
 	round.compareTerm(node, termBefore)
 }
 
-// A forgotten term is no harm, but it explains a second leader. No message needs to show it.
+// A forgotten term is not a violation, but it explains a second leader. No message needs to show it.
 func (round *raftlabRound) compareTerm(node *raftlabPeer, before int) {
 	if before == 0 {
 		return

@@ -1,6 +1,6 @@
 package labrpc
 
-// Our own short test of a student's Raft. It plays a script of commands and faults, and judges only harm. It
+// Our own short test of a student's Raft. It plays a script of commands and faults, and reports only violations. It
 // reads no message and no saved state. request/script.ts describes the scripts, and short/story.ts reads the story.
 //
 // Virtual time never switches goroutines inside our functions, so they need no lock. A lab may ask for Go 1.15,
@@ -42,7 +42,7 @@ type raftlabRound struct {
 	process int
 	// The present life of each node.
 	nodes []*raftlabPeer
-	// Gets the sentence about the harm, or an empty one.
+	// Gets the sentence about the violation, or an empty one.
 	ended  chan string
 	isOver bool
 }
@@ -56,7 +56,7 @@ var (
 // A timer of the last round would use up chance in this one.
 const raftlabRestBetweenRounds = 11 * time.Second
 
-// RaftLabShortTest plays the rounds in RAFTLAB_ROUNDS, such as "17:N3wS,18:N5wS", until one shows harm.
+// RaftLabShortTest plays the rounds in RAFTLAB_ROUNDS, such as "17:N3wS,18:N5wS", until one shows a violation.
 func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 	t.Helper()
 	story, err := os.Create(os.Getenv("RAFTLAB_STORY"))
@@ -86,8 +86,8 @@ func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 			ended:    make(chan string, 1),
 		}
 		raftlabPlaying.play(parts[1])
-		if harm := <-raftlabPlaying.ended; harm != "" {
-			t.Fatal("harm: " + harm + raftlabPlaying.complaint)
+		if violation := <-raftlabPlaying.ended; violation != "" {
+			t.Fatal("harm: " + violation + raftlabPlaying.complaint)
 		}
 	}
 }
@@ -142,7 +142,7 @@ func (round *raftlabRound) write(kind string, fields string) {
 	}
 }
 
-func (round *raftlabRound) harm(kind string, format string, values ...interface{}) {
+func (round *raftlabRound) fail(kind string, format string, values ...interface{}) {
 	if !round.isOver {
 		round.tell(kind, format, values...)
 		RaftLabFatal()
@@ -150,7 +150,7 @@ func (round *raftlabRound) harm(kind string, format string, values ...interface{
 	}
 }
 
-// Ends a round without harm.
+// Ends a round without a violation.
 func (round *raftlabRound) end(kind string, text string) {
 	if !round.isOver {
 		round.tell(kind, "%s", text)
@@ -158,12 +158,12 @@ func (round *raftlabRound) end(kind string, text string) {
 	}
 }
 
-func (round *raftlabRound) stop(harm string) {
+func (round *raftlabRound) stop(violation string) {
 	round.isOver, runtime.RaftLabPauseHook = true, nil
 	round.stopWaiting()
 	for _, node := range round.nodes {
 		runtime.RaftLabKill(node.process)
 	}
 	runtime.RaftLabKill(round.process)
-	round.ended <- harm
+	round.ended <- violation
 }

@@ -213,7 +213,7 @@ func (round *raftlabRound) calmDown() {
 	case round.haveApplied(round.committedFirst+1, round.allNodes()):
 		round.end("passed", "")
 	case hanging != nil && round.now()-hanging.calls[0].since > raftlabCallTimeout:
-		round.harm("hang", "A call of %s at node %d does not return.", hanging.calls[0].method, hanging.number)
+		round.fail("hang", "A call of %s at node %d does not return.", hanging.calls[0].method, hanging.number)
 	case hanging != nil:
 		round.await(raftlabNoEvent, 1, time.Second)
 	case waited > raftlabRecoveryTimeout:

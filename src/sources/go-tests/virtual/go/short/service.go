@@ -1,6 +1,6 @@
 package labrpc
 
-// The service on top of each node of the short test, and the harm that it can see. It asks no more of a Raft
+// The service on top of each node of the short test, and the violations that it can see. It asks no more of a Raft
 // than the student's own tester does.
 
 import (
@@ -61,14 +61,14 @@ func (round *raftlabRound) noteStart(node *raftlabPeer, command string, results 
 func (round *raftlabRound) checkIndex(node int, index int, command interface{}) {
 	text, _ := command.(string)
 	if started, isKnown := round.started[text]; isKnown && started.index != index {
-		round.harm("wrongIndex", "Node %d applies %s as entry %d, but Start on node %d returned index %d for it.", node, text, index, started.node, started.index)
+		round.fail("wrongIndex", "Node %d applies %s as entry %d, but Start on node %d returned index %d for it.", node, text, index, started.node, started.index)
 	}
 }
 
 func (round *raftlabRound) noteLeader(node *raftlabPeer) {
 	if other, isKnown := round.leaders[node.term]; isKnown {
 		if other != node.number {
-			round.harm("twoLeaders", "Node %d leads term %d, which node %d has won.", node.number, node.term, other)
+			round.fail("twoLeaders", "Node %d leads term %d, which node %d has won.", node.number, node.term, other)
 		}
 		return
 	}
@@ -126,7 +126,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 			round.giveUp("your Raft applies a message that is neither a command nor a snapshot")
 		}
 		round.complain("server %d apply out of order %d", node.number, index)
-		round.harm("outOfOrder", "Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
+		round.fail("outOfOrder", "Node %d applies entry %d, but entry %d is next.", node.number, index, node.applied+1)
 		return
 	}
 	isRepeated := index <= node.applied
@@ -136,7 +136,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	}
 	if index <= len(round.committed) && !reflect.DeepEqual(round.committed[index-1], command) {
 		other, first := round.firstAppliers[index-1], round.committed[index-1]
-		round.harm("twoCommands", "Node %d applies %v as entry %d, where node %d has applied %v.", node.number, raftlabCommandName(command), index, other, raftlabCommandName(first))
+		round.fail("twoCommands", "Node %d applies %v as entry %d, where node %d has applied %v.", node.number, raftlabCommandName(command), index, other, raftlabCommandName(first))
 		return
 	}
 	if isRepeated {
@@ -196,10 +196,10 @@ func (round *raftlabRound) install(node *raftlabPeer, message reflect.Value) {
 	switch taken, isKnown := round.indexIn(state); {
 	case !isKnown:
 		round.complain("snapshot doesn't match")
-		round.harm("wrongSnapshot", "Node %d applies a snapshot of %d bytes that no service has taken.", node.number, len(state))
+		round.fail("wrongSnapshot", "Node %d applies a snapshot of %d bytes that no service has taken.", node.number, len(state))
 	case taken != index:
 		round.complain("snapshot doesn't match")
-		round.harm("wrongSnapshot", "Node %d applies the snapshot up to entry %d, but calls it entry %d.", node.number, taken, index)
+		round.fail("wrongSnapshot", "Node %d applies the snapshot up to entry %d, but calls it entry %d.", node.number, taken, index)
 	default:
 		round.tellAct("step", node.number, "installs", index, "")
 		node.reach(index)
@@ -229,7 +229,7 @@ func (round *raftlabRound) restore(node *raftlabPeer) {
 	case isKnown:
 		node.reach(index)
 	default:
-		round.harm("wrongSnapshot", "Node %d has saved a snapshot that no service has taken.", node.number)
+		round.fail("wrongSnapshot", "Node %d has saved a snapshot that no service has taken.", node.number)
 	}
 }
 

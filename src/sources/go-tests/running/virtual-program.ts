@@ -275,7 +275,7 @@ export async function startOfSeed(
     RAFTLAB_SCHEDULE: schedule,
     ...(script !== undefined && {
       RAFTLAB_ROUNDS: `${number}:${script}`,
-      RAFTLAB_STORY: join(folder, storyName),
+      RAFTLAB_ROUND_TRACE: join(folder, storyName),
     }),
   };
   // The timeout is in virtual time, so it stands still at a debugger's stop.

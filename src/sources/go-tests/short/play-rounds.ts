@@ -65,7 +65,7 @@ export function roundPlayer(
           .join(),
         // A package may draw chance before the first round, and the replay of a seed sets this, too.
         RAFTLAB_SEED: String(rounds[0]?.number),
-        RAFTLAB_STORY: path,
+        RAFTLAB_ROUND_TRACE: path,
         RAFTLAB_QUIET: "1",
       },
       signal,

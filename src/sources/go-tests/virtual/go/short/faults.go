@@ -30,27 +30,27 @@ func (round *raftlabRound) fault(letter byte, nodes raftlabNodes) {
 	case 'P':
 		round.restartAllBut(0)
 		if round.mendLinks() {
-			round.tell("fault", "Now the network cuts only %v off.", nodes)
+			round.log("fault", "Now the network cuts only %v off.", nodes)
 		} else if bits.OnesCount(uint(nodes)) == 1 {
-			round.tellAct("fault", bits.TrailingZeros(uint(nodes)), "isCutOff", 0, "")
+			round.logAct("fault", bits.TrailingZeros(uint(nodes)), "isCutOff", 0, "")
 		} else {
-			round.tell("fault", "The network cuts %v off.", nodes)
+			round.log("fault", "The network cuts %v off.", nodes)
 		}
 		round.separate(nodes, all&^nodes, raftlabDrop)
 	case 'Z':
 		round.heal(0)
-		round.tell("fault", "The network holds back all messages between %v and the others.", nodes)
+		round.log("fault", "The network holds back all messages between %v and the others.", nodes)
 		round.separate(nodes, all&^nodes, raftlabDelay)
 	case 'L':
 		if leader := round.nodesOf(1); nodes&^leader != 0 {
-			round.tell("fault", "The network cuts %v off from %v.", leader, nodes&^leader)
+			round.log("fault", "The network cuts %v off from %v.", leader, nodes&^leader)
 			round.separate(leader, nodes&^leader, raftlabDrop)
 		}
 	case 'X':
-		round.tell("fault", "The network loses the replies of %v.", nodes)
+		round.log("fault", "The network loses the replies of %v.", nodes)
 		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabDrop) })
 	case 'Y':
-		round.tell("fault", "The network holds back the replies of %v.", nodes)
+		round.log("fault", "The network holds back the replies of %v.", nodes)
 		round.eachWire(all, nodes, func(wire *raftlabWire) { wire.replies.worsen(raftlabDelay) })
 	case 'Q':
 		round.eachWire(round.nodesOf(1), nodes, func(wire *raftlabWire) { wire.requests.worsen(raftlabDelayNext) })
@@ -86,7 +86,7 @@ func (round *raftlabRound) separate(some raftlabNodes, others raftlabNodes, filt
 // Makes all links whole, and restarts all nodes but those that stay down. Held messages are still held.
 func (round *raftlabRound) heal(stayDown raftlabNodes) {
 	if round.mendLinks() {
-		round.tell("step", "The network heals.")
+		round.log("step", "The network heals.")
 	}
 	round.restartAllBut(stayDown)
 }
@@ -102,7 +102,7 @@ func (round *raftlabRound) mendLinks() (wasBlocked bool) {
 func (round *raftlabRound) restartAllBut(stayDown raftlabNodes) {
 	round.eachNode(round.allNodes()&^stayDown, func(node *raftlabPeer) {
 		if node.isDown {
-			round.tellAct("step", node.number, "restarts", 0, "")
+			round.logAct("step", node.number, "restarts", 0, "")
 			round.start(node.number, node)
 		}
 	})
@@ -117,7 +117,7 @@ func (round *raftlabRound) endFaults() {
 
 func (round *raftlabRound) crashAndRestart(node *raftlabPeer) {
 	if !node.isDown {
-		round.tellReboot(node)
+		round.logReboot(node)
 		round.crash(node)
 		round.start(node.number, node)
 	}
@@ -125,16 +125,16 @@ func (round *raftlabRound) crashAndRestart(node *raftlabPeer) {
 
 func (round *raftlabRound) crashAndStayDown(node *raftlabPeer) {
 	if !node.isDown {
-		round.tellAct("fault", node.number, "crashes", 0, "")
+		round.logAct("fault", node.number, "crashes", 0, "")
 		round.crash(node)
 	}
 }
 
-func (round *raftlabRound) tellReboot(node *raftlabPeer) {
+func (round *raftlabRound) logReboot(node *raftlabPeer) {
 	if call := round.answered; call != nil && call.to == node {
-		round.tell("fault", "Node %d crashes just after its reply to node %d's %s, and restarts.", node.number, call.from.number, call.method)
+		round.log("fault", "Node %d crashes just after its reply to node %d's %s, and restarts.", node.number, call.from.number, call.method)
 	} else {
-		round.tellAct("fault", node.number, "reboots", 0, "")
+		round.logAct("fault", node.number, "reboots", 0, "")
 	}
 }
 

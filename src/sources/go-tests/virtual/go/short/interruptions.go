@@ -36,7 +36,7 @@ func (round *raftlabRound) beforeSave(node *raftlabPeer) {
 		return
 	}
 	if round.awaitedTimes--; round.awaitedTimes <= 0 {
-		round.tell("fault", "Node %d crashes between its saves at %s and %s, and restarts.", node.number, first, second)
+		round.log("fault", "Node %d crashes between its saves at %s and %s, and restarts.", node.number, first, second)
 		round.restartFromWithin(node)
 	}
 }
@@ -90,7 +90,7 @@ func (round *raftlabRound) interruptSender(sent *raftlabRPC) {
 		return
 	}
 	round.held, round.subject = kept, sent.from.number
-	round.tell("step", "The late messages reach node %d just as it sends %s.", sent.from.number, sent.method)
+	round.log("step", "The late messages reach node %d just as it sends %s.", sent.from.number, sent.method)
 	round.stopWaiting()
 	round.await(raftlabNoEvent, 1, time.Millisecond)
 }

@@ -105,7 +105,7 @@ func (round *raftlabRound) compareTerm(node *raftlabPeer, before int) {
 	}
 	round.watch(node, "GetState", func() {
 		if term, _ := node.raft.GetState(); term < before {
-			round.tell("step", "Node %d is now in term %d, but it was in term %d before its crash.", node.number, term, before)
+			round.log("step", "Node %d is now in term %d, but it was in term %d before its crash.", node.number, term, before)
 		}
 	})
 }
@@ -156,7 +156,7 @@ func (round *raftlabRound) callStart(node *raftlabPeer, count int) {
 		commands[at] = round.nextCommand()
 	}
 	for _, command := range commands {
-		round.tellAct("step", node.number, "receives", 0, command)
+		round.logAct("step", node.number, "receives", 0, command)
 		var results []reflect.Value
 		round.watch(node, "Start", func() { results = node.start.Call([]reflect.Value{reflect.ValueOf(command)}) })
 		round.noteStart(node, command, results)

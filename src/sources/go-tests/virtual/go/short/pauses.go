@@ -81,7 +81,7 @@ func (round *raftlabRound) pause(node *raftlabPeer, name string, channel uintptr
 	} else if channel == node.applyCh {
 		action = "sends on applyCh"
 	}
-	round.tell("fault", "On node %d, a %s is paused before it %s at %s.", node.number, name, action, round.runningLine())
+	round.log("fault", "On node %d, a %s is paused before it %s at %s.", node.number, name, action, round.runningLine())
 	pause := &raftlabPause{node: node, name: name, resumed: make(chan struct{})}
 	round.paused = append(round.paused, pause)
 	round.after(raftlabMaxPause, func() { round.resume(pause) })
@@ -92,7 +92,7 @@ func (round *raftlabRound) pause(node *raftlabPeer, name string, channel uintptr
 func (round *raftlabRound) resume(pause *raftlabPause) {
 	if !pause.isOver && !pause.node.isDown {
 		pause.isOver = true
-		round.tell("step", "The paused %s on node %d goes on.", pause.name, pause.node.number)
+		round.log("step", "The paused %s on node %d goes on.", pause.name, pause.node.number)
 		close(pause.resumed)
 	}
 }

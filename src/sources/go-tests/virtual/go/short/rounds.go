@@ -1,7 +1,7 @@
 package labrpc
 
 // Our own short test of a student's Raft. It plays a script of commands and faults, and reports only violations. It
-// reads no message and no saved state. request/script.ts describes the scripts, and short/story.ts reads the story.
+// reads no message and no saved state. request/script.ts describes the scripts, and short/story.ts reads the trace.
 //
 // Virtual time never switches goroutines inside our functions, so they need no lock. A lab may ask for Go 1.15,
 // so they use nothing newer.
@@ -36,7 +36,7 @@ type raftlabRound struct {
 	raftlabLedger
 	raftlabPauses
 	makeNode reflect.Value
-	story    *os.File
+	trace    *os.File
 	begin    time.Time
 	// All goroutines of the round that belong to no node run in this pretended process.
 	process int
@@ -59,7 +59,7 @@ const raftlabRestBetweenRounds = 11 * time.Second
 // RaftLabShortTest plays the rounds in RAFTLAB_ROUNDS, such as "17:N3wS,18:N5wS", until one shows a violation.
 func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 	t.Helper()
-	story, err := os.Create(os.Getenv("RAFTLAB_STORY"))
+	trace, err := os.Create(os.Getenv("RAFTLAB_ROUND_TRACE"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -80,7 +80,7 @@ func RaftLabShortTest(t raftlabTester, makeNode interface{}) {
 		RaftLabTest(t)
 		raftlabPlaying = &raftlabRound{
 			makeNode: reflect.ValueOf(makeNode),
-			story:    story,
+			trace:    trace,
 			begin:    time.Now(),
 			process:  raftlabNewProcess(),
 			ended:    make(chan string, 1),
@@ -116,12 +116,12 @@ func (round *raftlabRound) now() time.Duration {
 	return time.Since(round.begin)
 }
 
-func (round *raftlabRound) tell(kind string, format string, values ...interface{}) {
+func (round *raftlabRound) log(kind string, format string, values ...interface{}) {
 	round.write(kind, raftlabOneField.Replace(fmt.Sprintf(format, values...)))
 }
 
 // A routine act has no sentence yet, because short/joined-steps.ts joins it with others.
-func (round *raftlabRound) tellAct(kind string, node int, verb string, number int, command interface{}) {
+func (round *raftlabRound) logAct(kind string, node int, verb string, number int, command interface{}) {
 	round.write(kind, fmt.Sprintf("\t%s\t%d\t%d\t%s", verb, node, number, raftlabOneField.Replace(raftlabCommandName(command))))
 }
 
@@ -134,17 +134,17 @@ func raftlabCommandName(command interface{}) string {
 	return fmt.Sprint(command)
 }
 
-// Writes a line of the story at once, because a panic may come next. Its time is rounded as the recorder's is.
+// Writes a line of the trace at once, because a panic may come next. Its time is rounded as the recorder's is.
 func (round *raftlabRound) write(kind string, fields string) {
 	if !round.isOver {
 		micros := time.Now().UnixNano()/1000 - round.begin.UnixNano()/1000
-		fmt.Fprintf(round.story, "%s\t%.3f\t%d\t%d\t%s\n", kind, float64(micros)/1000, round.requests, round.done, fields)
+		fmt.Fprintf(round.trace, "%s\t%.3f\t%d\t%d\t%s\n", kind, float64(micros)/1000, round.requests, round.done, fields)
 	}
 }
 
 func (round *raftlabRound) fail(kind string, format string, values ...interface{}) {
 	if !round.isOver {
-		round.tell(kind, format, values...)
+		round.log(kind, format, values...)
 		RaftLabFatal()
 		round.stop(fmt.Sprintf(format, values...))
 	}
@@ -153,7 +153,7 @@ func (round *raftlabRound) fail(kind string, format string, values ...interface{
 // Ends a round without a violation.
 func (round *raftlabRound) end(kind string, text string) {
 	if !round.isOver {
-		round.tell(kind, "%s", text)
+		round.log(kind, "%s", text)
 		round.stop("")
 	}
 }

@@ -65,7 +65,7 @@ var raftlabSharesLocks = os.Getenv("RAFTLAB_SHARES_LOCKS") == "true"
 
 func (round *raftlabRound) play(script string) {
 	round.steps = script
-	round.tell("round", "")
+	round.log("round", "")
 	round.goOn()
 }
 
@@ -82,7 +82,7 @@ func (round *raftlabRound) goOn() {
 		round.done++
 		round.step(letter, value)
 	}
-	round.tell("wait", "")
+	round.log("wait", "")
 }
 
 func (round *raftlabRound) step(letter byte, value int) {

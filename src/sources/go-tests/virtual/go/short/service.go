@@ -73,7 +73,7 @@ func (round *raftlabRound) noteLeader(node *raftlabPeer) {
 		return
 	}
 	round.leaders[node.term] = node.number
-	round.tellAct("step", node.number, "leads", node.term, "")
+	round.logAct("step", node.number, "leads", node.term, "")
 	if node.term >= round.newestTerm {
 		round.newestTerm = node.term
 		round.rankFirst(node.number)
@@ -146,7 +146,7 @@ func (round *raftlabRound) apply(node *raftlabPeer, index int, command interface
 	if index > len(round.committed) {
 		round.committed, round.firstAppliers = append(round.committed, command), append(round.firstAppliers, node.number)
 		round.checkIndex(node.number, index, command)
-		round.tellAct("step", node.number, "applies", index, command)
+		round.logAct("step", node.number, "applies", index, command)
 		round.happen(raftlabCommits, node.number)
 	}
 	if round.snapshotEvery == 0 || index%round.snapshotEvery != 0 || node.isDown {
@@ -179,7 +179,7 @@ func (round *raftlabRound) takeSnapshot(node *raftlabPeer, index int) {
 		encoder.Encode(index)
 		encoder.Encode(append([]interface{}{nil}, round.committed[:index]...))
 	})
-	round.tellAct("step", node.number, "snapshots", index, "")
+	round.logAct("step", node.number, "snapshots", index, "")
 	round.watch(node, "Snapshot", func() { raft.Snapshot(index, state.Bytes()) })
 }
 
@@ -201,7 +201,7 @@ func (round *raftlabRound) install(node *raftlabPeer, message reflect.Value) {
 		round.complain("snapshot doesn't match")
 		round.fail("wrongSnapshot", "Node %d applies the snapshot up to entry %d, but calls it entry %d.", node.number, taken, index)
 	default:
-		round.tellAct("step", node.number, "installs", index, "")
+		round.logAct("step", node.number, "installs", index, "")
 		node.reach(index)
 	}
 }

@@ -102,7 +102,7 @@ func (round *raftlabRound) send(rpc *raftlabRPC, filter *raftlabLinkFilter, arri
 			round.drop(rpc)
 		case raftlabDelayNext:
 			*filter = raftlabDeliver
-			round.tellHeld(rpc)
+			round.logHeld(rpc)
 			fallthrough
 		case raftlabDelay:
 			rpc.arrive, round.held = arrive, append(round.held, rpc)
@@ -114,12 +114,12 @@ func (round *raftlabRound) travelTime() time.Duration {
 	return time.Millisecond + raftlabMillisBelow(round.travelMillis+1)
 }
 
-func (round *raftlabRound) tellHeld(rpc *raftlabRPC) {
+func (round *raftlabRound) logHeld(rpc *raftlabRPC) {
 	from, to := rpc.from.number, rpc.to.number
 	if rpc.reply.IsValid() {
-		round.tell("fault", "The network holds back node %d's reply to node %d's %s.", to, from, rpc.method)
+		round.log("fault", "The network holds back node %d's reply to node %d's %s.", to, from, rpc.method)
 	} else {
-		round.tell("fault", "The network holds back node %d's %s to node %d.", from, rpc.method, to)
+		round.log("fault", "The network holds back node %d's %s to node %d.", from, rpc.method, to)
 	}
 }
 
@@ -139,11 +139,11 @@ func (round *raftlabRound) release(nodes raftlabNodes) {
 	}
 	switch {
 	case count > 0 && len(kept) > 0:
-		round.tell("step", "The late messages to and from %v arrive.", nodes)
+		round.log("step", "The late messages to and from %v arrive.", nodes)
 	case count > 1:
-		round.tell("step", "The late messages arrive.")
+		round.log("step", "The late messages arrive.")
 	case count == 1:
-		round.tell("step", "The late message arrives.")
+		round.log("step", "The late message arrives.")
 	}
 	round.held = kept
 }

@@ -1,9 +1,9 @@
 package labrpc
 
-// Only a program for the debugger has the files of this folder. It stops itself at the statement that its order
+// Only a program for the debugger has the files of this folder. It stops itself at the statement that its request
 // names, and reports where it is. A condition in Delve would stop the program at every statement to test it.
 //
-// The adapter appends orders to one file, and we append reports to another. orders.ts has the same fields.
+// The adapter appends requests to one file, and we append reports to another. orders.ts has the same fields.
 // All of this runs in RaftLabAside, so it does not change the run.
 
 import (
@@ -16,13 +16,13 @@ import (
 )
 
 const (
-	// A running program looks for a new order, such as a pause, after so many statements.
+	// A running program looks for a new request, such as a pause, after so many statements.
 	raftlabPollStatements = 1024
 	// Thousands of goroutines may wait for replies.
 	raftlabMaxThreads = 200
 )
 
-type raftlabOrder struct {
+type raftlabStopRequest struct {
 	// The program stops at the first statement that one of these five describes.
 	Statement int
 	Follow    *raftlabFollowed
@@ -97,10 +97,10 @@ func raftlabNodeOf(routine *raftlabRoutine) (node int, group string) {
 type raftlabObject = map[string]interface{}
 
 type raftlabStops struct {
-	orders, reports *os.File
-	// What is read of an order that is still being written.
-	unread []byte
-	order  raftlabOrder
+	requests, reports *os.File
+	// What is read of a request that is still being written.
+	unread  []byte
+	request raftlabStopRequest
 	// The last statement that has begun at each site.
 	hits      []int
 	foundStep int
@@ -118,30 +118,30 @@ func init() {
 	}
 	folder := os.Getenv("RAFTLAB_DEBUG")
 	stops := &raftlabStops{
-		orders:  open(filepath.Join(folder, "orders"), os.O_RDONLY),
-		reports: open(filepath.Join(folder, "reports"), os.O_WRONLY|os.O_APPEND),
+		requests: open(filepath.Join(folder, "orders"), os.O_RDONLY),
+		reports:  open(filepath.Join(folder, "reports"), os.O_WRONLY|os.O_APPEND),
 	}
 	raftlabDebugger = stops
 	// The recorder knows the nodes only while it has a file. Opened like this, it starts no watchdog.
 	raftlabOpen()
 	raftlab.file = open(os.DevNull, os.O_WRONLY)
 	raftlabPrints.isUsedUp, raftlabChanges.isUsedUp, raftlabHandlings.isUsedUp = true, true, true
-	stops.readOrder()
+	stops.readRequest()
 	// The search for a last statement may have no end but that of an endless loop.
-	if stops.order.Last != nil {
+	if stops.request.Last != nil {
 		return
 	}
 	runtime.RaftLabDebugged()
-	if stops.order.Watch == nil {
+	if stops.request.Watch == nil {
 		stops.wait(raftlabObject{"process": os.Getpid()})
 	}
 }
 
-// The goroutine that handles the call of the order inherits this mark.
+// The goroutine that handles the call of the request inherits this mark.
 const raftlabWantedCall = -1
 
 func (stops *raftlabStops) arrives(call int) {
-	if call != 0 && call == stops.order.Call {
+	if call != 0 && call == stops.request.Call {
 		stops.markOfCall = runtime.RaftLabMark()
 		runtime.RaftLabSetMark(raftlabWantedCall)
 	}
@@ -156,7 +156,7 @@ func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) 
 		routine.entry, routine.goID, back = site, runtime.RaftLabGoID(), runtime.RaftLabMark()
 	}
 	if back == raftlabWantedCall {
-		back, stops.order.Statement = stops.markOfCall, raftlabStatements
+		back, stops.request.Statement = stops.markOfCall, raftlabStatements
 	}
 	if tag := runtime.RaftLabNode(); tag != routine.tag {
 		routine.entry, routine.tag = site, tag
@@ -164,23 +164,23 @@ func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) 
 	// A goroutine that this statement starts can so step back to it.
 	runtime.RaftLabSetMark(raftlabStatements)
 	if raftlabStatements%raftlabPollStatements == 0 {
-		stops.readOrder()
+		stops.readRequest()
 	}
-	order := &stops.order
-	if order.End == raftlabStatements {
+	request := &stops.request
+	if request.End == raftlabStatements {
 		os.Exit(1)
 	}
-	if order.Last.fits(routine, site) && (order.Last.Sites != nil || routine.step != stops.foundStep) {
+	if request.Last.fits(routine, site) && (request.Last.Sites != nil || routine.step != stops.foundStep) {
 		stops.foundStep = routine.step
 		stops.report(raftlabObject{"statement": raftlabStatements, "step": routine.step})
 	}
-	if order.AfterStep == raftlabStatements {
-		order.Follow = &raftlabFollowed{routine.serial, depth}
+	if request.AfterStep == raftlabStatements {
+		request.Follow = &raftlabFollowed{routine.serial, depth}
 	}
 	// Other goroutines pass their breakpoints during a step.
-	counts := raftlabStatements > order.After && (order.Follow == nil || order.Follow.Serial == routine.serial)
-	hasArrived := order.endsAt(routine, site)
-	if isSure := hasArrived || counts && order.Breakpoints.has(site); isSure || counts && order.Conditional.has(site) {
+	counts := raftlabStatements > request.After && (request.Follow == nil || request.Follow.Serial == routine.serial)
+	hasArrived := request.endsAt(routine, site)
+	if isSure := hasArrived || counts && request.Breakpoints.has(site); isSure || counts && request.Conditional.has(site) {
 		stops.stop(routine, raftlabHalt{site: site, back: back, hasArrived: hasArrived}, isSure)
 	}
 	for len(stops.hits) <= site {
@@ -189,21 +189,21 @@ func (stops *raftlabStops) begins(routine *raftlabRoutine, before raftlabFrame) 
 	stops.hits[site] = raftlabStatements
 }
 
-func (order *raftlabOrder) endsAt(routine *raftlabRoutine, site int) bool {
-	if order.Statement != 0 && raftlabStatements >= order.Statement {
+func (request *raftlabStopRequest) endsAt(routine *raftlabRoutine, site int) bool {
+	if request.Statement != 0 && raftlabStatements >= request.Statement {
 		return true
 	}
-	if followed := order.Follow; followed != nil && followed.Serial == routine.serial {
-		if order.AfterStep != 0 {
-			return routine.step != order.AfterStep
+	if followed := request.Follow; followed != nil && followed.Serial == routine.serial {
+		if request.AfterStep != 0 {
+			return routine.step != request.AfterStep
 		}
 		return len(routine.frames) <= followed.Depth
 	}
-	return raftlabStatements > order.After && order.Next.fits(routine, site)
+	return raftlabStatements > request.After && request.Next.fits(routine, site)
 }
 
 func (stops *raftlabStops) returns(routine *raftlabRoutine, last raftlabFrame) {
-	depth, followed := len(routine.frames), stops.order.Follow
+	depth, followed := len(routine.frames), stops.request.Follow
 	if depth == 0 {
 		runtime.RaftLabSetMark(0)
 	}
@@ -236,7 +236,7 @@ func (stops *raftlabStops) stop(routine *raftlabRoutine, halt raftlabHalt, isFul
 		if isFull {
 			report["others"], report["hits"] = raftlabThreadsBeside(routine), append([]int{}, stops.hits...)
 		}
-		if stops.wait(report); !stops.order.Stays {
+		if stops.wait(report); !stops.request.Stays {
 			return
 		}
 		isFull = true
@@ -274,7 +274,7 @@ func raftlabThreadsBeside(own *raftlabRoutine) []raftlabObject {
 func (stops *raftlabStops) wait(report raftlabObject) {
 	stops.report(report)
 	runtime.Breakpoint()
-	stops.readOrder()
+	stops.readRequest()
 }
 
 func (stops *raftlabStops) report(report raftlabObject) {
@@ -284,19 +284,19 @@ func (stops *raftlabStops) report(report raftlabObject) {
 	}
 }
 
-// Only the newest order counts.
-func (stops *raftlabStops) readOrder() {
+// Only the newest request counts.
+func (stops *raftlabStops) readRequest() {
 	var room [4096]byte
 	for count := len(room); count == len(room); {
-		count, _ = stops.orders.Read(room[:])
+		count, _ = stops.requests.Read(room[:])
 		stops.unread = append(stops.unread, room[:count]...)
 	}
 	lines := bytes.Split(stops.unread, []byte("\n"))
 	if len(lines) == 1 {
 		return
 	}
-	stops.order, stops.unread = raftlabOrder{}, lines[len(lines)-1]
-	if err := json.Unmarshal(lines[len(lines)-2], &stops.order); err != nil {
+	stops.request, stops.unread = raftlabStopRequest{}, lines[len(lines)-1]
+	if err := json.Unmarshal(lines[len(lines)-2], &stops.request); err != nil {
 		panic(err)
 	}
 }

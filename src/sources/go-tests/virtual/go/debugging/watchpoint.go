@@ -27,14 +27,14 @@ type raftlabWatchpoint struct {
 
 // The node is known here long before Make returns, so we also see what it reads from its disk.
 func (stops *raftlabStops) made(node interface{}) {
-	if watch := stops.order.Watch; watch != nil && watch.Life == runtime.RaftLabNode() && !watch.raft.IsValid() {
+	if watch := stops.request.Watch; watch != nil && watch.Life == runtime.RaftLabNode() && !watch.raft.IsValid() {
 		watch.raft = reflect.ValueOf(node)
 		stops.mayHaveWritten(raftlabCatchUp())
 	}
 }
 
 func (stops *raftlabStops) mayHaveWritten(routine *raftlabRoutine) {
-	watch := stops.order.Watch
+	watch := stops.request.Watch
 	if watch == nil || watch.Life != runtime.RaftLabNode() {
 		return
 	}

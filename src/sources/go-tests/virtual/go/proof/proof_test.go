@@ -1,4 +1,4 @@
-// Uses every source of chance that a lab has, and prints a digest of what happened. proof.ts runs it.
+// Uses every source of randomness that a lab has, and prints a digest of what happened. proof.ts runs it.
 package proof
 
 import (
@@ -50,7 +50,7 @@ func TestProof(t *testing.T) {
 				case other := <-right:
 					note("right", other, <-left)
 				}
-				note(worker, chances(t))
+				note(worker, randomValues(t))
 			}
 		}(worker)
 	}
@@ -65,7 +65,7 @@ func TestProof(t *testing.T) {
 	fmt.Printf("digest %x\n", digest.Sum64())
 }
 
-func chances(t *testing.T) []byte {
+func randomValues(t *testing.T) []byte {
 	var out bytes.Buffer
 	if _, err := io.CopyN(&out, secure.Reader, 4); err != nil {
 		t.Error(err)

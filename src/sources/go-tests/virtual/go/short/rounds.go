@@ -53,7 +53,7 @@ var (
 	raftlabLastProcess int
 )
 
-// A timer of the last round would use up chance in this one.
+// A timer of the last round would consume random numbers in this one.
 const raftlabRestBetweenRounds = 11 * time.Second
 
 // RaftLabShortTest plays the rounds in RAFTLAB_ROUNDS, such as "17:N3wS,18:N5wS", until one shows a violation.

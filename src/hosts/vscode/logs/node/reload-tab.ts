@@ -55,27 +55,35 @@ export async function reloadIfVisible(uri: unknown): Promise<void> {
   const tab = group?.activeTab;
   if (group === undefined || !(tab?.input instanceof TabInputText) || tab.isDirty) return;
 
+  // VS Code 1.100 replaces the objects of all groups and tabs after a switch, so we cannot keep or compare them.
+  const { viewColumn } = group;
+  const currentGroup = () => window.tabGroups.all.find((each) => each.viewColumn === viewColumn);
+  const isOurs = (each: Tab) => each.group.viewColumn === viewColumn && shows(each, uri);
+
   // The user may switch to another tab, or close this one, before the window gets our command.
-  const meanwhile: { chosen?: Tab; isClosed?: boolean } = {};
-  const listening = window.tabGroups.onDidChangeTabs(({ closed }) => {
-    if (closed.includes(tab)) meanwhile.isClosed = true;
-    const { activeTab } = group;
-    if (activeTab !== undefined && !shows(activeTab, uri)) meanwhile.chosen = activeTab;
+  const meanwhile: { chosenIndex?: number; isClosed?: boolean; isReopened?: boolean } = {};
+  const listening = window.tabGroups.onDidChangeTabs(({ closed, opened }) => {
+    if (closed.some(isOurs)) meanwhile.isClosed = true;
+    if (meanwhile.isClosed === true && opened.some(isOurs)) meanwhile.isReopened = true;
+    const activeTab = currentGroup()?.activeTab;
+    if (activeTab !== undefined && !shows(activeTab, uri)) {
+      meanwhile.chosenIndex = activeTab.group.tabs.indexOf(activeTab);
+    }
   });
   try {
     // This command counts the groups from 0.
-    const column = group.viewColumn - 1;
+    const column = viewColumn - 1;
     await commands.executeCommand("_workbench.open", tab.input.uri, [column, reloadOptions]);
   } finally {
     listening.dispose();
   }
 
-  const { chosen, isClosed = false } = meanwhile;
-  const reopened = group.activeTab;
-  if (reopened === undefined || !shows(reopened, uri) || reopened.isDirty) return;
-  if (isClosed) await window.tabGroups.close(reopened, true);
-  else if (chosen !== undefined && group.isActive)
-    await commands.executeCommand("workbench.action.openEditorAtIndex", group.tabs.indexOf(chosen));
+  const { chosenIndex, isReopened = false } = meanwhile;
+  const front = currentGroup()?.activeTab;
+  if (front === undefined || !shows(front, uri) || front.isDirty) return;
+  if (isReopened) await window.tabGroups.close(front, true);
+  else if (chosenIndex !== undefined && front.group.isActive)
+    await commands.executeCommand("workbench.action.openEditorAtIndex", chosenIndex);
 }
 
 function shows(tab: Tab | undefined, uri: unknown): boolean {

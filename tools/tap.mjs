@@ -23,3 +23,12 @@ export function testsInTap(tap) {
       return { name, ending: not === undefined ? "passed" : "failed", text };
     });
 }
+
+/**
+ * Whether the run reached its end. Node prints the plan, such as `1..7`, after the last test.
+ *
+ * @param {string} tap
+ */
+export function isTapComplete(tap) {
+  return /^1\.\.\d+$/m.test(tap);
+}

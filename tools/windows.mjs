@@ -10,7 +10,7 @@ import { availableParallelism } from "node:os";
 import { join } from "node:path";
 import { testsBelow, unitTests } from "../test/runner/test-files.mjs";
 import { root } from "./npm.mjs";
-import { testsInTap } from "./tap.mjs";
+import { isTapComplete, testsInTap } from "./tap.mjs";
 import { impossible, unable } from "./wine-limits.mjs";
 import { openWindows } from "./wine.mjs";
 
@@ -105,8 +105,9 @@ async function runFiles(windows, files) {
   });
   const tap = await readFile(output, "utf8");
   const tests = [...testsInTap(tap)];
-  // The process may have ended without a result or with an odd exit code. That is a failure, too.
-  if (tests.length === 0 || (code !== 0 && tests.every(({ ending }) => ending !== "failed"))) {
+  // A failed test explains exit code 1, but not a crash or a timeout, which drops the remaining tests.
+  const expectedCode = tests.some(({ ending }) => ending === "failed") ? 1 : 0;
+  if (tests.length === 0 || !isTapComplete(tap) || code !== expectedCode) {
     tests.push({ name, ending: "failed", text: `${tap.slice(-2000)}\n${name}: ${code}` });
   }
   const failures = tests.filter(isFailure);

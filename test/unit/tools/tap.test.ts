@@ -4,7 +4,7 @@ import { mkdtemp, rm, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
-import { testsInTap } from "../../../tools/tap.mjs";
+import { isTapComplete, testsInTap } from "../../../tools/tap.mjs";
 
 const tests = `
 const { suite, test } = require("node:test");
@@ -41,5 +41,8 @@ test("of a report each test is told with its ending", async (t) => {
   );
   assert.match(found[1]?.text ?? "", /ok 7 - no test/);
   assert.equal(found[2]?.text, "for a reason");
-  assert.deepEqual(testsInTap(tap.slice(0, tap.indexOf("one that is skipped"))), found.slice(0, 2));
+  const truncated = tap.slice(0, tap.indexOf("one that is skipped"));
+  assert.deepEqual(testsInTap(truncated), found.slice(0, 2));
+  assert.equal(isTapComplete(tap), true);
+  assert.equal(isTapComplete(truncated), false);
 });

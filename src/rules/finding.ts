@@ -217,16 +217,19 @@ export function importedFinding<Place>(
   at: Place,
   because: readonly Place[],
 ): Finding<Place> {
-  const rule = ruleOf(code, section);
+  const rule = ruleOfExported({ check: code, section });
   const certainty = isHint ? "likely" : "proved";
-  // A saved finding has its node only in its sentence.
+  // The format has no field for the node, so these words of the no-deadlock detector must not change.
   const hanging = /^node (\d{1,3}) hangs:/.exec(text)?.[1];
   const blame = { ...(method !== null && { method }), ...(hanging && { node: Number(hanging) }) };
   return { rule, code, section, certainty, text, at, because, ...blame };
 }
 
 /** Some codes are printed for two rules. Their sections tell the two apart. */
-function ruleOf(code: string, section: string): BookRuleId | null {
+export function ruleOfExported({
+  check: code,
+  section,
+}: Pick<ExportedFinding, "check" | "section">): BookRuleId | null {
   const printed = (["observed", "files", "trace", "clients", "processes"] as const)
     .flatMap((kind) => rulesFoundIn(kind).map((rule) => cite(kind, rule)))
     .filter((each) => each.code === code);

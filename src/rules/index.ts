@@ -12,6 +12,7 @@ export {
   harmlessRaftosError,
   hasRaftosViolation,
   raftosExcuse,
+  ruleOfExported,
   exportedFinding,
   importedFinding,
   type Certainty,
@@ -31,6 +32,12 @@ export type {
   RequestStory,
   ServiceDiagnosis,
 } from "./diagnosis.ts";
-export type { Hindrance, StatedReading, ReadingStrength } from "./verdict.ts";
+export {
+  hindranceText,
+  unreadMessagesText,
+  type Hindrance,
+  type StatedReading,
+  type ReadingStrength,
+} from "./verdict.ts";
 export type { Harm, HarmKind, LastLog, LastLogs } from "./harm.ts";
 export type { OwnNodesSummary, SeenProgress, SummaryRow } from "./own-nodes-summary.ts";

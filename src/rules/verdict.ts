@@ -51,3 +51,14 @@ export function guessesRemark(guesses: readonly StatedReading[]): string {
   // A finding's text has no full stop at its end.
   return `This rests on a guess: ${shown.replace(/\.$/, "")}`;
 }
+
+/** The sentences with which a run lists this hindrance as `missing`. */
+export function hindranceText({ text, advice }: Hindrance): string {
+  return advice === undefined ? text : `${text} ${advice}`;
+}
+
+/** The same for messages that were not read, with their number. */
+export function unreadMessagesText(unread: Hindrance & { readonly count: number }): string {
+  const messages = unread.count === 1 ? "1 message was" : `${unread.count} messages were`;
+  return `${messages} not judged. ${hindranceText(unread)}`;
+}

@@ -1,7 +1,7 @@
 /** The value of a JSON text, or the reason why we did not read it. */
 export type Json =
   | { readonly kind: "json"; readonly value: unknown }
-  | { readonly kind: "bad"; readonly reason: string };
+  | { readonly kind: "bad"; readonly reason: string; readonly isTooDeep?: true };
 
 /** How deeply JSON from outside may be nested. `[]` has the depth 1. */
 const depthLimit = 64;
@@ -17,7 +17,7 @@ export function readJson(text: string, lengthLimit: number): Json {
   }
   // A shorter text cannot be nested too deeply.
   if (text.length > 2 * depthLimit && isTooDeep(text))
-    return { kind: "bad", reason: `nested deeper than ${depthLimit} levels` };
+    return { kind: "bad", reason: `nested deeper than ${depthLimit} levels`, isTooDeep: true };
   try {
     return { kind: "json", value: JSON.parse(text) };
   } catch {

@@ -1,5 +1,5 @@
 import type { Cause, Diagnosis } from "../diagnosis.ts";
-import { importedFinding, type SourcePlace } from "../finding.ts";
+import { ruleOfExported, type SourcePlace } from "../finding.ts";
 import { isOnlyEffect, isPanic } from "../observed/index.ts";
 
 /** The cause, or the certain mistake that has led to it. */
@@ -10,8 +10,8 @@ export function firstCauseOf({ cause, earlier }: Diagnosis): Cause | null {
 /** 0 for a certain mistake, and 2 for no cause. A panic is mostly the effect of a mistake in another function. */
 export function vaguenessOf(cause: Cause | null): number {
   if (cause === null) return 2;
-  const finding = importedFinding(cause, null, []);
-  return Number(cause.isHint || isOnlyEffect(finding) || isPanic(finding));
+  const rule = ruleOfExported(cause);
+  return Number(cause.isHint || isOnlyEffect({ rule }) || isPanic({ rule }));
 }
 
 /** Names a cause and its place, without the number of a line, which the next edit would change. */

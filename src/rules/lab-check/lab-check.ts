@@ -24,6 +24,10 @@ export interface LabCheck {
   readonly isReplayOnly: boolean;
   /** What kept the check from its usual way, in whole sentences. */
   readonly notes: readonly string[];
+  /** The loops that stop virtual time. Each has one note. */
+  readonly notedLoops?: readonly string[];
+  /** Whether one of the notes is a hint. */
+  readonly hasHintNote?: boolean;
 }
 
 /** The name of our own short test. */

@@ -85,7 +85,7 @@ export class ClientJudge {
     this.#recordOf(question.key)?.exchanges.push(exchange);
     this.#counts.unanswered++;
     return (outcome, at) => {
-      const [, reply] = /^The node (answered.*)/s.exec(outcome.reason ?? "") ?? [];
+      const { reply } = outcome;
       if (reply !== undefined && this.#hasLed(node, at))
         this.#complaints[question.kind] = ` To a ${question.kind}, ${this.#nameOf(node)} ${reply}`;
       if (outcome.kind === "unknown") return;

@@ -15,8 +15,8 @@ export interface OperationOutcome {
   readonly value?: string | null;
   /** Given if we only guess that the reply says "done". */
   readonly guess?: StatedReading;
-  /** Why it is not `ok`. A sentence that quotes a reply begins with "The node answered". */
-  readonly reason?: string;
+  /** Describes a reply that is not `ok`, as it follows the name of the node: "answered with error 11." */
+  readonly reply?: string;
 }
 
 /** A question and its answer. `call` and `ret` count all questions and answers in their order. */

@@ -174,11 +174,27 @@ export type ClientOutcome =
    */
   | { readonly kind: "ok"; readonly value?: string | null; readonly guess?: StatedReading }
   /** The operation has certainly not happened. `leader` is the node that the client should ask instead. */
-  | { readonly kind: "refused"; readonly leader?: number; readonly reason?: string }
+  | { readonly kind: "refused"; readonly leader?: number; readonly reply?: string }
   /** A write with `from` has not happened, because the key had another value. */
   | { readonly kind: "differs" }
   /** The operation may have happened, or may still happen. */
-  | { readonly kind: "unknown"; readonly reason?: string };
+  | { readonly kind: "unknown"; readonly reply?: string };
 
 /** A wire cannot open, or the nodes cannot start. The message tells the user why, and what to do. */
-export class StartFailure extends Error {}
+export class StartFailure extends Error {
+  /** The message without the node's output. */
+  readonly text: string;
+  /** The last lines that the failed node has printed. */
+  readonly lastLines: readonly string[];
+
+  constructor(
+    text: string,
+    options: ErrorOptions & { readonly lastLines?: readonly string[] } = {},
+  ) {
+    const { lastLines = [] } = options;
+    const output = lastLines.map((line) => `\n  ${line}`).join("");
+    super(output === "" ? text : `${text} Its last lines:${output}`, options);
+    this.text = text;
+    this.lastLines = lastLines;
+  }
+}

@@ -1,6 +1,6 @@
 import { cite, type Certainty } from "../../rules/index.ts";
 import { byStart, type TextRange } from "./place.ts";
-import { problemLimit, type Problem, type Severity } from "./problem.ts";
+import { problemLimit, explainedFact, type Problem, type Severity } from "./problem.ts";
 
 /** What the problems that a detector finds in the same way have in common. */
 export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
@@ -9,8 +9,10 @@ export interface ProblemKind extends Pick<Problem, "rule" | "severity"> {
 }
 
 /** The parts in which the problems of one kind differ. */
-export interface Details extends Pick<Problem, "text">, Partial<Pick<Problem, "because">> {
+export interface Details extends Pick<Problem, "fact">, Partial<Pick<Problem, "because">> {
   readonly range: TextRange;
+  /** What the fact means, or what to do about it. */
+  readonly explanation?: string;
 }
 
 /**
@@ -45,7 +47,12 @@ export class Findings {
     found.problems.push(
       owner === undefined
         ? problem
-        : { ...problem, text: `${owner}: ${problem.text}`, textWithoutOwner: problem.text },
+        : {
+            ...problem,
+            text: `${owner}: ${problem.text}`,
+            fact: `${owner}: ${problem.fact}`,
+            factWithoutOwner: problem.fact,
+          },
     );
   }
 
@@ -68,9 +75,16 @@ export class Findings {
 function problemOf(
   file: string,
   { rule, severity, certainty = "proved" }: ProblemKind,
-  { range, text, because = [] }: Details,
+  { range, fact, explanation, because = [] }: Details,
 ): Problem {
-  return { ...cite("files", rule), severity, certainty, text, at: { file, range }, because };
+  return {
+    ...cite("files", rule),
+    severity,
+    certainty,
+    ...explainedFact(fact, explanation),
+    at: { file, range },
+    because,
+  };
 }
 
 const tooMany: ProblemKind = { rule: "too-many-problems", severity: "information" };
@@ -79,7 +93,8 @@ function summary(file: string, count: number): Problem {
   const start = { line: 0, character: 0 };
   return problemOf(file, tooMany, {
     range: { start, end: start },
-    text: `${count} more problems in this file are not shown. Fix the ones that are shown first.`,
+    fact: `${count} more problems in this file are not shown.`,
+    explanation: "Fix the ones that are shown first.",
   });
 }
 

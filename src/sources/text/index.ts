@@ -30,6 +30,12 @@ export {
   conflictCopiesAmong,
 } from "./original-name.ts";
 export { byStart, rangeInLine, type TextPlace, type Position, type TextRange } from "./place.ts";
-export { problemLimit, type Problem, type RelatedPlace, type Severity } from "./problem.ts";
+export {
+  problemLimit,
+  explainedFact,
+  type Problem,
+  type RelatedPlace,
+  type Severity,
+} from "./problem.ts";
 export { bytesLookedAt, pageInMhtml, reportFormOf, type ReportForm } from "./report-form.ts";
 export { listed, shownJson, shownJsonText, shownText } from "./shown-text.ts";

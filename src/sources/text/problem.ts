@@ -8,10 +8,16 @@ import type { TextPlace } from "./place.ts";
 export interface Problem extends Finding<TextPlace, RelatedPlace> {
   readonly rule: RuleFoundIn<"files">;
   readonly severity: Severity;
-  /** What the detector wrote, if the name of the node was put before it. */
-  readonly textWithoutOwner?: string;
+  /** What was found, without the explanation that follows it in `text`. */
+  readonly fact: string;
+  /** The detector's own fact, if the name of the node was put before it. */
+  readonly factWithoutOwner?: string;
   /** Only in a cause that stands for other problems: the problems that it replaces. */
   readonly consequences?: readonly Problem[];
+}
+
+export function explainedFact(fact: string, explanation = ""): Pick<Problem, "fact" | "text"> {
+  return { fact, text: explanation === "" ? fact : `${fact} ${explanation}` };
 }
 
 export type Severity = "error" | "warning" | "information" | "hint";

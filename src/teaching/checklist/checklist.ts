@@ -4,7 +4,7 @@ import type { Say } from "../../views/wording/index.ts";
 import { isFinding, type MarkedRequirement } from "../marking/index.ts";
 import { labQuestions } from "../report/index.ts";
 import { filesStanding, isFindingInFiles } from "./files-standing.ts";
-import { missingText, reasonForStudent } from "./missing-text.ts";
+import { missingText } from "./missing-text.ts";
 import { nextMove, type Move } from "./next-move.ts";
 import type { LabProgress, WindowSituation } from "./progress.ts";
 import { offerFor } from "./projects.ts";
@@ -159,7 +159,7 @@ function requirementStanding(
     return { state: "open", text: practiceText(requirement, say), move };
   }
   if (isFinding(requirement)) {
-    const reason = reasonForStudent(requirement);
+    const { reason } = requirement;
     const text =
       situation.isOwnProgram === true
         ? reason

@@ -32,7 +32,9 @@ export function filesStanding(
   const error = editorError ?? fileError;
   if (error !== undefined) {
     const { file, line } = error;
-    const found = say("See line {1} of {0}. {2}", file, line, firstSentence(error.text));
+    // A diagnostic of the editor has only its whole message, which is too long for the list.
+    const fact = error === editorError ? firstSentence(error.text) : error.text;
+    const found = say("See line {1} of {0}. {2}", file, line, fact);
     const move = { kind: "showFault", file, line } as const;
     if (!isOwnProgram) {
       const text = say("{0} If you edited a file, undo your change and save.", found);

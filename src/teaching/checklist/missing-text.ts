@@ -28,12 +28,7 @@ export function missingText(
   if (id === "crash" && cluster === "none" && situation.isOwnProgram !== true)
     return say("Your cluster has stopped. Start it again, and choose Continue.");
   if (id === "partition" && isUntried) return say("You have not partitioned the network yet.");
-  return reasonForStudent(requirement);
-}
-
-/** The judge reads the run from a file, but the student has saved none. */
-export function reasonForStudent({ reason }: MarkedRequirement): string {
-  return reason.replaceAll("the saved run", "your run").replaceAll("The saved run", "Your run");
+  return requirement.reason;
 }
 
 function majorityText(
@@ -66,7 +61,7 @@ function entriesText(
   if (shortfall === undefined || shortfall.kind === "noRecovery") {
     return isOwnProgram && verdict === "notJudged"
       ? say("The messages do not show a submitted entry on every node yet.")
-      : reasonForStudent(requirement);
+      : requirement.reason;
   }
   if (shortfall.kind === "fewNodes") return say("This lab needs at least {0} nodes.", nodes);
   if (shortfall.kind === "fewSubmitted") {

@@ -1,4 +1,3 @@
-import { firstSentence } from "../../platform/index.ts";
 import { causesIn, type LabFolder } from "../../sources/files/index.ts";
 import type { OpenedRun } from "../../sources/saved/index.ts";
 import type { Problem } from "../../sources/text/index.ts";
@@ -56,7 +55,7 @@ export function judgeEvidence(
       // Points are rounded down. So a requirement that is met only in part never gets all of its points.
       points: share === null ? 0 : share >= 1 ? most : Math.floor(most * share),
       most,
-      reason: firstSentence(reason),
+      reason,
       place,
       ...(shortfall && { shortfall }),
     };
@@ -127,7 +126,7 @@ function foundInFiles(
       agree: agreementIn(view, problems),
       rules: rulesIn(view, problems),
     },
-    uncounted: uncountedIn(view, problems).map(firstSentence),
+    uncounted: uncountedIn(view, problems),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { OwnNodesSummary, SummaryRow } from "../../rules/index.ts";
+import { unreadMessagesText, type OwnNodesSummary, type SummaryRow } from "../../rules/index.ts";
 import { ownNodesRows } from "./own-nodes-rows.ts";
 import type { Say } from "./say.ts";
 import {
@@ -157,8 +157,6 @@ function keptTexts({ result: { kept } }: SummedNodes, say: Say): readonly string
 /** The sentences of the run that neither the result nor a gap has said. */
 function otherMissing(nodes: SummedNodes): readonly string[] {
   const { missing, idle, coverage, clients } = nodes.result;
-  const said = [...idle, ...clients.missing];
-  const isAboutUnread = (sentence: string) =>
-    coverage.unread.some(({ text }) => sentence.includes(text));
-  return missing.filter((sentence) => !said.includes(sentence) && !isAboutUnread(sentence));
+  const said = [...idle, ...clients.missing, ...coverage.unread.map(unreadMessagesText)];
+  return missing.filter((sentence) => !said.includes(sentence));
 }

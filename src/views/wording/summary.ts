@@ -49,8 +49,10 @@ export function limitLines(
     ]),
     ...(more.length === 0 ? [] : [[...new Set(more)].join(" ")]),
   ];
-  const isNew = (note: string) => !shown.some(({ text }) => text && note.startsWith(text));
-  return [...limits, ...notes.filter(isNew)];
+  const stated = shown.flatMap(({ text, advice }) =>
+    advice === undefined ? [text] : [text, `${text} ${advice}`],
+  );
+  return [...limits, ...notes.filter((note) => !stated.includes(note))];
 }
 
 /** The summary for a notification. It only says that there are gaps, and `where` says where to read them. */

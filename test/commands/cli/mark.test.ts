@@ -105,7 +105,7 @@ test("a proved finding of a saved Go recording costs points, and a hint does not
     await outOf("proved.rafttrace"),
     /^✗ node 1 votes for 2 in term 1, but does not save/m,
   );
-  assert.match(await outOf("hint.rafttrace"), /^✓ The saved run breaks no rule\. \(2 of 2\)/m);
+  assert.match(await outOf("hint.rafttrace"), /^✓ The run breaks no rule\. \(2 of 2\)/m);
 });
 
 test("marks are written in every form that is asked for", async (t) => {

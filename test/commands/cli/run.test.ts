@@ -217,7 +217,7 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   const marks = (await does("mark a.html")).out;
   assert.match(
     marks,
-    /^✓ node1 finished its script as leader in the saved run, and node2 was elected\s+next/m,
+    /^✓ node1 finished its script as leader in the run, and node2 was elected\s+next/m,
   );
   assert.match(marks, /^✗ 127\.0\.0\.1_8002\.log: [^]*^8 of 10 points/m);
 });

@@ -14,7 +14,7 @@ import type {
 import type { ActionId } from "../../../trace/index.ts";
 import { ownNodesSummary } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
-import type { OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
+import type { NodesFailure, OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
 
 export interface NodesListener {
   readonly onWarning: (warning: OwnNodesWarning) => void;
@@ -51,7 +51,7 @@ export class NodesInThread implements RunSource, HostedCluster {
   #time: Millis = 0;
   #hasStarted: () => void = () => {};
   /** Resolves when the thread has ended: with the reason, or with null if it was stopped. */
-  #ended: Promise<string | null> = Promise.resolve(null);
+  #ended: Promise<NodesFailure | null> = Promise.resolve(null);
   #series: { onStep(step: SeriesStep): void; end(result: SeriesResult): void } | undefined;
   #lastSeries: SeriesResult | undefined;
   readonly #findings: Pick<Finding<{ readonly seq: number }>, "certainty" | "rule" | "at">[] = [];
@@ -82,7 +82,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     signal.removeEventListener("abort", stop);
     if (signal.aborted) await nodes.#ended;
     signal.throwIfAborted();
-    if (reason !== undefined) throw new NodesNotStarted(reason ?? "");
+    if (reason !== undefined) throw new NodesNotStarted(reason?.message ?? "");
     return nodes;
   }
 
@@ -116,9 +116,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     this.#series?.end({ ending: "cancelled", remarks: [] });
     if (this.#result !== undefined) this.#sumUp(this.#result);
     if (reason === null) return;
-    const [first = "", ...lastLines] = reason.split("\n");
-    // The panel has its own title for these lines.
-    const text = first.replace(/ Its last lines:$/, "");
+    const { text, lastLines } = reason;
     this.#warn({ text, lastLines });
     this.#listener.onBreak(text, lastLines);
   }
@@ -155,8 +153,8 @@ export class NodesInThread implements RunSource, HostedCluster {
     }
   }
 
-  async #work(thread: Thread, task: OwnNodesTask): Promise<string | null> {
-    const source = inThread<OwnNodesNews, string | null>(thread, task, {
+  async #work(thread: Thread, task: OwnNodesTask): Promise<NodesFailure | null> {
+    const source = inThread<OwnNodesNews, NodesFailure | null>(thread, task, {
       hear: (news) => this.#hear(news),
       connect: (send) => void (this.#send = send),
       patienceMillis,
@@ -186,7 +184,9 @@ export class NodesInThread implements RunSource, HostedCluster {
       return await source.feed(input, signal);
     } catch (error) {
       if (signal.aborted) return null;
-      return error instanceof Error ? error.message : String(error);
+      const message = error instanceof Error ? error.message : String(error);
+      const [text = "", ...lastLines] = message.split("\n");
+      return { message, text, lastLines };
     }
   }
 

@@ -40,12 +40,12 @@ const timeMillis = 100;
 const guessMillis = 500;
 
 /** Runs a student's own nodes and their router. Its result is null, or why the nodes could not start. */
-export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, string | null>(
+export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, NodesFailure | null>(
   async ({ setup, name, seed }, tell, link) => {
     const onWarning = (warning: OwnNodesWarning) => tell({ kind: "warning", warning });
     const onFolder = (folder: string) => tell({ kind: "folder", folder });
     const source = await openOwnNodes(setup, { name, seed, onWarning, onFolder }).catch(reasonOf);
-    if (typeof source === "string") return failed(source);
+    if ("lastLines" in source) return failed(source);
     const { description, members, control } = source;
     link.onOrder(obeying(control, tell, link.signal));
     return {
@@ -104,12 +104,15 @@ function guessesOf(control: OwnNodesControl): NonNullable<Description["guesses"]
   return control.guesses().map(({ name, kind, isCorrected }) => ({ name, kind, isCorrected }));
 }
 
+export type NodesFailure = Pick<StartFailure, "message" | "text" | "lastLines">;
+
 /** The class of an error is lost on its way out of a thread, so a failure that is no bug travels as data. */
-function reasonOf(error: unknown): string {
-  if (error instanceof StartFailure) return error.message;
-  throw error;
+function reasonOf(error: unknown): NodesFailure {
+  if (!(error instanceof StartFailure)) throw error;
+  const { message, text, lastLines } = error;
+  return { message, text, lastLines };
 }
 
-function failed(reason: string): RunSource<string> {
+function failed(reason: NodesFailure): RunSource<NodesFailure> {
   return { description: { about: null, recorded: new Set() }, feed: () => Promise.resolve(reason) };
 }

@@ -401,10 +401,10 @@ function placeholderStored(
   shown: string,
 ): LogMistake | undefined {
   if (call === undefined || survivesPlaceholder) return undefined;
-  const text = `node ${call.from} sends its placeholder at index 0 to node ${call.to}, with PrevLogIndex -1, and later node ${call.to} ${shown.slice("it ".length)}`;
+  const text = `node ${call.to} gets the placeholder at index 0 from node ${call.from}, with PrevLogIndex -1, and later ${shown}`;
   const possibleCauses = [maybe(`node ${call.to} stores the placeholder as an entry`)];
   const advice = "The leader's nextIndex must begin at its last index + 1, and never go below 1";
-  return wrongRequest(call.from, call, { text, possibleCauses, advice });
+  return wrongRequest(call.from, call, { text, possibleCauses, advice }, ["nextIndex"]);
 }
 
 /** A restarted candidate names a last entry before one that it has applied. */

@@ -119,7 +119,7 @@ export const majorityCommits = stallDetector(
     if (cluster.services.of(node).lastApplied >= index) {
       const text = `node ${node} has committed and applied entry ${index}, but ${stays}`;
       const advice = `Each ${method} must carry the leader's commitIndex`;
-      return { ...blame, text, advice, clues: [callerClue(call)] };
+      return { ...blame, text, advice, clues: [callerClue(call, ["commitIndex"])] };
     }
     const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
     return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };
@@ -136,10 +136,13 @@ function whyUncommitted(
     uncommitted,
     { variable: "matchIndex", index, isReached } as const,
   ];
-  const commits = () => ({ kind: "commit", variables: ["matchIndex"] }) as const;
+  const commits = { kind: "commit", variables: ["matchIndex"] } as const;
   const usual = [
     {
-      ...maybe("a majority in matchIndex does not raise commitIndex", commits()),
+      ...maybe("a majority in matchIndex does not raise commitIndex", {
+        kind: "commit",
+        variables: ["matchIndex", "commitIndex"],
+      }),
       premises: matched(true),
     },
     {
@@ -152,7 +155,7 @@ function whyUncommitted(
   if (others.length === 0 || !hasOnlyCommittedWithAll(cluster, stuck)) return usual;
   const withAll = [
     {
-      ...maybe("it wants more than a majority, or does not count itself", commits()),
+      ...maybe("it wants more than a majority, or does not count itself", commits),
       premises: [uncommitted],
     },
     {

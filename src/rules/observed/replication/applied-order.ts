@@ -195,7 +195,7 @@ const applies = { kind: "apply", variables: ["lastApplied"] } as const;
 const overtakes = maybe("several goroutines send on applyCh");
 const skips = maybe("its loop does not send every entry from lastApplied + 1 to commitIndex", {
   kind: "apply",
-  variables: ["lastApplied"],
+  variables: ["lastApplied", "commitIndex"],
 });
 
 function breakOf(

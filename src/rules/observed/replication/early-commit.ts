@@ -36,7 +36,7 @@ export function isWrongCount({ parts }: Finding): boolean {
 
 export function wrongCount(index: LogIndex): PossibleCause {
   return {
-    ...maybe(countsWrongly, { kind: "commit", variables: ["matchIndex"] }),
+    ...maybe(countsWrongly, { kind: "commit", variables: ["matchIndex", "commitIndex"] }),
     premises: [
       { variable: "matchIndex", index, isReached: false },
       // The request may leave before the node releases its lock. The variables are then not read yet.

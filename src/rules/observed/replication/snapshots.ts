@@ -173,7 +173,8 @@ function setback(
 ): ObservedFinding {
   const { to: node, from, method, requestEvent } = call;
   const text = `node ${node} applies the snapshot up to entry ${index} from node ${from}, although it has already applied entry ${lastApplied}`;
-  const blame = { about: `${node}`, text, call, node, because: [requestEvent] };
+  const clues = [{ kind: "apply", variables: ["commitIndex"] }] as const;
+  const blame = { about: `${node}`, text, call, node, because: [requestEvent], clues };
   if (isOld) {
     const advice = `${method} must ignore a snapshot that is not newer than commitIndex`;
     return { ...blame, advice };

@@ -1,4 +1,3 @@
-import { firstSentence } from "../../../platform/index.ts";
 import type { Problem, RelatedPlace, TextPlace } from "../../text/index.ts";
 import { ownerOf, type FolderView } from "../documents/folder-view.ts";
 
@@ -48,12 +47,7 @@ export function withConsequences(cause: Problem, consequences: readonly Problem[
     const ofRule = errors.filter((each) => each.rule === rule);
     const shown = ofRule.find(({ at }) => at.file === cause.at.file) ?? ofRule[0];
     if (shown === undefined) return [];
-    return [{ ...shown.at, message: firstSentence(shown.textWithoutOwner ?? shown.text) }];
+    return [{ ...shown.at, message: shown.factWithoutOwner ?? shown.fact }];
   });
   return { ...cause, because: [...cause.because, ...related], consequences };
-}
-
-/** The first sentence of a problem says what was found. Advice for implementers follows it. */
-export function factIn({ text }: Problem): string {
-  return firstSentence(text);
 }

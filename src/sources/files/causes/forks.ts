@@ -1,4 +1,4 @@
-import type { Problem, TextPlace } from "../../text/index.ts";
+import { explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
 import type { LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { isSameStoredEntry } from "../documents/log-line.ts";
@@ -121,7 +121,7 @@ function problemsAt(
       const meaning = isDecided ? changedOrBroken : `${brokenRuleText(error)} ${undecided}`;
       const cause = {
         ...error,
-        text: withOwner(`${fact} ${meaning}`, own.log, view),
+        ...explainedFact(withOwner(fact, own.log, view), meaning),
         at: { file: own.log.file, range },
         because: others.map((other) => relatedEntry(other, view)),
       };

@@ -1,7 +1,7 @@
 import { counted } from "../../../cluster/index.ts";
 import { unreachable } from "../../../raft/index.ts";
 import { cite } from "../../../rules/index.ts";
-import type { Problem, TextPlace } from "../../text/index.ts";
+import { explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
 import { readDocument, type Document, type LogDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { logMovedAfter } from "../documents/log-begins.ts";
@@ -183,7 +183,7 @@ function problemOf(deviation: Deviation, view: FolderView): Problem {
     ...cite("files", "log-matching"),
     severity: "error",
     certainty: "proved",
-    text: withOwner(`${fact} ${changedOrBroken}`, log, view),
+    ...explainedFact(withOwner(fact, log, view), changedOrBroken),
     at: { file: log.file, range },
     because: others.map((other) => relatedEntry(other, view)),
   };

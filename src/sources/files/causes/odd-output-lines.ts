@@ -1,4 +1,4 @@
-import { Findings, type Problem, type TextPlace } from "../../text/index.ts";
+import { Findings, explainedFact, type Problem, type TextPlace } from "../../text/index.ts";
 import type { NodeOutputDocument } from "../documents/documents.ts";
 import { addressText, type FolderView } from "../documents/folder-view.ts";
 import { factsOf } from "../node-output/output-facts.ts";
@@ -7,7 +7,6 @@ import { judgeCommitted } from "../rules/committed-rule.ts";
 import { judgeNodeOutput, outputLineRange } from "../rules/node-output-rule.ts";
 import {
   changedOrBroken,
-  factIn,
   isError,
   isSameLine,
   namedPlaces,
@@ -123,9 +122,9 @@ function oddLine(first: Problem, suspect: Suspect, view: FolderView): Problem {
   const { explained } = suspect;
   const main = explained.find(({ rule }) => rule === "terms-never-go-back") ?? first;
   const at = placeOf(suspect);
-  const text = `${factOf(main, suspect, view)} ${changedOrBroken}`;
+  const texts = explainedFact(factOf(main, suspect, view), changedOrBroken);
   const because = main.because.filter((place) => !isSameLine(place, at));
-  return withConsequences({ ...main, at, text, because }, explained);
+  return withConsequences({ ...main, at, ...texts, because }, explained);
 }
 
 function factOf(problem: Problem, { output, line }: OutputLine, view: FolderView): string {
@@ -140,7 +139,7 @@ function factOf(problem: Problem, { output, line }: OutputLine, view: FolderView
   }
   return said?.kind === "committed"
     ? `Commit index ${said.index} does not fit this node's other lines: a committed entry stays committed.`
-    : factIn(problem);
+    : problem.fact;
 }
 
 /** Leaves one error in each file, with a link to each line that may be the wrong one. */
@@ -154,7 +153,10 @@ function contradictions(suspect: Suspect, rivals: readonly Suspect[]): readonly 
       .map(placeOf)
       .filter((place) => !namedPlaces(first).some((named) => isSameLine(named, place)))
       .map(({ file, range }) => ({ file, range, message: "This line contradicts it." }));
-    const text = `${factIn(first)} Raft does not allow this. ${undecided}`;
-    return withConsequences({ ...first, text, because: [...first.because, ...unnamed] }, inFile);
+    const texts = explainedFact(first.fact, `Raft does not allow this. ${undecided}`);
+    return withConsequences(
+      { ...first, ...texts, because: [...first.because, ...unnamed] },
+      inFile,
+    );
   });
 }

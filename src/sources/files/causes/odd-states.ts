@@ -1,5 +1,5 @@
 import { counted } from "../../../cluster/index.ts";
-import { shownText, type Problem } from "../../text/index.ts";
+import { explainedFact, shownText, type Problem } from "../../text/index.ts";
 import type { LogDocument, StateDocument } from "../documents/documents.ts";
 import type { FolderView } from "../documents/folder-view.ts";
 import { endIndexOf } from "../documents/log-shape.ts";
@@ -22,7 +22,7 @@ export function withOddStates(problems: readonly Problem[], view: FolderView): r
     const meaning = confirming.length > 0 ? changedOrBroken : undecided;
     if (file.kind === "storage") {
       const fact = `The term is ${file.storage?.term} here, but this node's log already has an entry of term ${log.shape.lastTerm}.`;
-      condensed.add({ ...problem, text: withOwner(`${fact} ${meaning}`, log, view) });
+      condensed.add({ ...problem, ...explainedFact(withOwner(fact, log, view), meaning) });
     } else if (
       confirming.some((other) => problem.because.some((each) => each.file === other.file))
     ) {
@@ -42,9 +42,10 @@ function isMisfit(problem: Problem): boolean {
 /** The log is the beginning of a longer one, which does give the node's state. */
 function shortLog(problem: Problem, log: LogDocument, view: FolderView): Problem {
   const { length } = log.shape.entries;
-  const text = `This log ends after ${counted(length, "entry", "entries")}, but the node's .state_machine has the result of a later entry. Either the log has lost its end, or that file was changed.`;
+  const fact = `This log ends after ${counted(length, "entry", "entries")}, but the node's .state_machine has the result of a later entry.`;
+  const explanation = "Either the log has lost its end, or that file was changed.";
   const at = { file: log.file, range: wholeLine(log, Math.max(0, length - 1)) };
-  return { ...problem, at, text: withOwner(text, log, view) };
+  return { ...problem, at, ...explainedFact(withOwner(fact, log, view), explanation) };
 }
 
 interface Misfit {
@@ -68,5 +69,5 @@ function oddValue(problem: Problem, { state, log, meaning }: Misfit, view: Folde
   const { keyStart, valueEnd } = member;
   const fact = `No entry of this node's log writes ${shownText(text.slice(keyStart, valueEnd))}.`;
   const at = { file, range: rangeIn(text, keyStart, valueEnd) };
-  return { ...problem, at, text: withOwner(`${fact} ${meaning}`, log, view) };
+  return { ...problem, at, ...explainedFact(withOwner(fact, log, view), meaning) };
 }

@@ -1,7 +1,7 @@
-import type { Problem } from "../../text/index.ts";
+import { explainedFact, type Problem } from "../../text/index.ts";
 import { addressOfFile, type FolderView } from "../documents/folder-view.ts";
 import { rangeIn } from "../documents/object-file.ts";
-import { changedOrBroken, factIn, startLineOf, undecided, withConsequences } from "./cause.ts";
+import { changedOrBroken, startLineOf, undecided, withConsequences } from "./cause.ts";
 
 /**
  * A `.storage` and the node's output may name different votes. The other nodes decide between them if only one of the
@@ -54,7 +54,10 @@ function oddAddress(conflicts: readonly Conflict[], view: FolderView): Problem |
   const cause = {
     ...problem,
     at: { file: members.file, range: rangeIn(members.text, start, start + listed.length) },
-    text: `The saved votes for this node have another address: ${saved}. ${changedOrBroken}`,
+    ...explainedFact(
+      `The saved votes for this node have a different address: ${saved}.`,
+      changedOrBroken,
+    ),
   };
   return withConsequences(cause, [problem]);
 }
@@ -63,11 +66,14 @@ function oddVote({ problem, term, saved, printed }: Conflict, view: FolderView):
   const ofSaved = wasCandidate(view.names.get(saved), term, view);
   const ofPrinted = wasCandidate(printed, term, view);
   const isDecided = ofSaved !== undefined && ofPrinted !== undefined && ofSaved !== ofPrinted;
-  const text = `${factIn(problem)} ${isDecided ? changedOrBroken : `A node votes only once per term. ${undecided}`}`;
+  const texts = explainedFact(
+    problem.fact,
+    isDecided ? changedOrBroken : `A node votes only once per term. ${undecided}`,
+  );
   const [inOutput] = problem.because;
-  if (!isDecided || ofPrinted || inOutput === undefined) return { ...problem, text };
+  if (!isDecided || ofPrinted || inOutput === undefined) return { ...problem, ...texts };
   const at = { file: inOutput.file, range: inOutput.range };
-  return { ...problem, text, at, because: [{ ...problem.at, message: "The saved vote." }] };
+  return { ...problem, ...texts, at, because: [{ ...problem.at, message: "The saved vote." }] };
 }
 
 /** Undefined if the node's output is not there. An address that `cluster.json` lacks has no name. */

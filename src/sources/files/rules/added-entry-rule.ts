@@ -23,7 +23,8 @@ export function checkAddedEntries(view: FolderView, found: Findings): void {
     if (!continuesWal || !isOnlyHolder(log, index, view)) continue;
     found.add(log.file, added, () => ({
       range: wholeLine(log, index - shape.firstIndex),
-      text: `No other log has this entry, and the node's own .wal ends with entry ${walEnd.index}. A node saves each entry there first. Was this line added?`,
+      fact: `No other log has this entry, and the node's own .wal ends with entry ${walEnd.index}.`,
+      explanation: "A node saves each entry there first. Was this line added?",
     }));
   }
 }

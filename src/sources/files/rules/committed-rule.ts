@@ -32,7 +32,9 @@ function judgeDrops({ file, lines, facts }: NodeOutputDocument, found: Findings)
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, lost, () => ({
       range: rangeOf(line),
-      text: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied. Delete only an entry that conflicts with the leader's, and those that follow it.",
+      fact: "The node deletes committed entries, but committed entries are permanent: they may have been acknowledged and applied.",
+      explanation:
+        "Delete only an entry that conflicts with the leader's, and those that follow it.",
       because: [
         { file, range: rangeOf(committedLine), message: "Here its commit index included them." },
       ],
@@ -46,7 +48,9 @@ function judgeFalls({ file, lines, facts }: NodeOutputDocument, found: Findings)
     const rangeOf = (at: number) => rangeInLine(at, 0, lines.lines[at]?.length ?? 0);
     found.add(file, falling, () => ({
       range: rangeOf(line),
-      text: `The node's commit index was ${before.index}, and is now lower. It must never decrease while the node runs: adopt leaderCommit only if it is larger.`,
+      fact: `The node's commit index was ${before.index}, and is now lower.`,
+      explanation:
+        "It must never decrease while the node runs: adopt leaderCommit only if it is larger.",
       because: [
         {
           file,
@@ -78,7 +82,8 @@ function judgeLog(
       : "This node committed its own entry too, but only one entry can be committed at an index: check when a leader counts an entry as committed.";
   found.add(log.file, lost, () => ({
     range: wholeLine(log, index - log.shape.firstIndex),
-    text: `${nodeOfFileText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there. ${reason}`,
+    fact: `${nodeOfFileText(view, witness.log)} committed entry ${index} from term ${theirs.term} (${howText(witness)}), but this log has an entry from term ${ours.term} there.`,
+    explanation: reason,
     because: [
       {
         file: witness.log.file,

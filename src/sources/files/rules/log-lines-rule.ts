@@ -26,7 +26,7 @@ const kinds = {
 export function judgeLines(document: LogDocument, view: FolderView, found: Findings): void {
   const { file, lines, shape } = document;
   if (shape.isPacked) {
-    found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), text: packedText }));
+    found.add(file, kinds.packed, () => ({ range: wholeLine(document, 0), ...packedTexts }));
     return;
   }
   const [first] = lines.lines;
@@ -34,7 +34,8 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
   if (blankEnd > 0 && first !== undefined && first.kind !== "entry" && isNoLog(document)) {
     found.add(file, kinds.malformed, () => ({
       range: wholeLine(document, 0),
-      text: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs. Line 1 ${first.reason}. ${entryForm}`,
+      fact: `None of the ${lines.lines.length} lines of this file is a log entry, so it was not compared with the other logs.`,
+      explanation: `Line 1 ${first.reason}. ${entryForm}`,
     }));
     return;
   }
@@ -45,7 +46,8 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
     if (line === blankEnd) {
       found.add(file, kinds.blankEnd, () => ({
         range: wholeLine(document, line),
-        text: `This log ends with a blank line. ${blankAdvice(isOfRaftos)}`,
+        fact: "This log ends with a blank line.",
+        explanation: blankAdvice(isOfRaftos),
       }));
       break;
     }
@@ -56,7 +58,9 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
     if (!read.isStrict) {
       found.add(file, kinds.odd, () => ({
         range: commandRange(document, line, read),
-        text: `Line ${line + 1} contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.`,
+        fact: `Line ${line + 1} contains NaN or Infinity.`,
+        explanation:
+          "Python writes these, but they are not valid JSON, so other programs cannot read the line. Submit an ordinary number or a string instead.",
       }));
     }
     if (before !== undefined) judgePair(document, { line, entry: read, before }, found);
@@ -66,7 +70,9 @@ export function judgeLines(document: LogDocument, view: FolderView, found: Findi
   if (!lines.isEnded && lines.lines[last]?.kind === "entry") {
     found.add(file, kinds.unended, () => ({
       range: lineEnd(document, last),
-      text: "Add a newline after the last line. Without it the next entry would be written onto this line, and neither could be read.",
+      fact: "Add a newline after the last line.",
+      explanation:
+        "Without it the next entry would be written onto this line, and neither could be read.",
     }));
   }
 }
@@ -81,8 +87,11 @@ function isNoLog({ lines: { lines } }: LogDocument): boolean {
 
 const entryForm = 'An entry is one line: {"term": 1, "command": {"NAME": VALUE}}.';
 
-const packedText =
-  "This log is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.";
+const packedTexts = {
+  fact: "This log is in MessagePack, the default format of raftos, and cannot be read as text.",
+  explanation:
+    "Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
+};
 
 interface Pair {
   readonly line: number;
@@ -100,7 +109,9 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
   if (termFell) {
     found.add(file, kinds.falling, () => ({
       range: termRange(document, line, entry),
-      text: `The term decreases from ${before.entry.term} to ${entry.term}, but terms in a log never decrease: a leader appends only entries of its own term, and a node rejects leaders of earlier terms. Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.`,
+      fact: `The term decreases from ${before.entry.term} to ${entry.term}, but terms in a log never decrease: a leader appends only entries of its own term, and a node rejects leaders of earlier terms.`,
+      explanation:
+        "Check that the node compares the term of AppendEntries with its own before it appends, and that nobody edited this file.",
       because: [
         {
           file,
@@ -113,7 +124,9 @@ function judgePair(document: LogDocument, { line, entry, before }: Pair, found: 
   if (isGap) {
     found.add(file, kinds.gap, () => ({
       range: wholeLine(document, line),
-      text: `Index ${entry.index} follows index ${before.entry.index}. A log has no gaps: a follower must reject AppendEntries if it has no entry at prevLogIndex.`,
+      fact: `Index ${entry.index} follows index ${before.entry.index}.`,
+      explanation:
+        "A log has no gaps: a follower must reject AppendEntries if it has no entry at prevLogIndex.",
     }));
   }
 }
@@ -137,14 +150,16 @@ function judgeBroken(
     case "long":
       found.add(file, kinds.long, () => ({
         range: rangeInLine(line, 0, 80),
-        text: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read.${isOfRaftos ? tooLongForRaftos : ""}`,
+        fact: `Line ${line + 1} has ${read.length} characters, too many for Raft Lab to read.`,
+        explanation: isOfRaftos ? tooLongForRaftos : "",
       }));
       return;
     case "cut":
       if (isLast) {
         found.add(file, kinds.torn, () => ({
           range,
-          text: `The last line is incomplete: the node was stopped while writing it, or is still writing. If it stays that way, delete line ${line + 1}${isOfRaftos ? ", or raftos will not start from this log" : ""}. A leader that has the entry will send it again.`,
+          fact: "The last line is incomplete: the node was stopped while writing it, or is still writing.",
+          explanation: `If it stays that way, delete line ${line + 1}${isOfRaftos ? ", or raftos will not start from this log" : ""}. A leader that has the entry will send it again.`,
         }));
         return;
       }
@@ -158,7 +173,8 @@ function judgeBroken(
   const compared = isLast || line === lines.lines.length - 1 ? "" : notCompared;
   found.add(file, kinds.malformed, () => ({
     range,
-    text: `Line ${line + 1} ${read.reason}. ${advice}${compared}`,
+    fact: `Line ${line + 1} ${read.reason}.`,
+    explanation: `${advice}${compared}`,
   }));
 }
 
@@ -169,7 +185,7 @@ function blankAdvice(isOfRaftos: boolean): string {
 }
 
 const tooLongForRaftos =
-  " Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.";
+  "Raftos could not send such an entry, because a message holds only about 48,000 characters: store something shorter.";
 
 const notCompared = " The entries after it are not compared with the other logs until you fix it.";
 

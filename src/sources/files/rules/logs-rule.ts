@@ -55,14 +55,16 @@ function judgeEntry(held: Held, { view, commitment }: Known, found: Findings): v
   if (sameTerm.length > 0) {
     found.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, commandRange),
-      text: `Entry ${index} of term ${version.term} has a different command on ${nodesOf(sameTerm, view)}, but a leader creates at most one entry at an index in its term and never changes it. Look for two leaders in term ${version.term}, an edited log, or files from two different runs in this folder.`,
+      fact: `Entry ${index} of term ${version.term} has a different command on ${nodesOf(sameTerm, view)}, but a leader creates at most one entry at an index in its term and never changes it.`,
+      explanation: `Look for two leaders in term ${version.term}, an edited log, or files from two different runs in this folder.`,
       because: relatedTo(sameTerm, index, view),
     }));
   }
   if (otherTerms.length > 0) {
     found.add(log.file, kinds.diverge, () => ({
       range: rangeAt(log, index, wholeLine),
-      text: `Entry ${index} has term ${version.term} here${alsoOn(held, view)}, but ${versionsText(otherTerms, view)}. ${meaningOf(held, commitment)}`,
+      fact: `Entry ${index} has term ${version.term} here${alsoOn(held, view)}, but ${versionsText(otherTerms, view)}.`,
+      explanation: meaningOf(held, commitment),
       because: relatedTo(otherTerms, index, view),
     }));
   }
@@ -78,7 +80,9 @@ function judgeReunion(
     if (other === undefined) continue;
     found.add(log.file, kinds.matching, () => ({
       range: rangeAt(log, index, termRange),
-      text: `This log and the log of ${nodeOfFileText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}. Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.`,
+      fact: `This log and the log of ${nodeOfFileText(view, other)} both have entry ${index} of term ${term}, yet they differ at index ${differAt}.`,
+      explanation:
+        "Logs that share an entry must be identical up to it: a follower must reject AppendEntries if its entry at prevLogIndex does not match prevLogTerm.",
       because: [
         {
           file: log.file,

@@ -18,7 +18,9 @@ export function judgeMembers(view: FolderView, found: Findings): void {
   const range = rangeIn(members.text, at, Math.min(at + 1, members.text.length));
   found.add(members.file, unreadable, () => ({
     range,
-    text: `This file is not valid JSON at line ${range.start.line + 1}. It says which files belong to which node, so the node output was not compared with the logs and storage files. Look for an extra comma, or a missing comma or bracket.`,
+    fact: `This file is not valid JSON at line ${range.start.line + 1}.`,
+    explanation:
+      "It says which files belong to which node, so the node output was not compared with the logs and storage files. Look for an extra comma, or a missing comma or bracket.",
   }));
 }
 

@@ -48,7 +48,8 @@ function tellUnknown(nodeOutput: NodeOutputDocument, found: Findings): void {
     count === 1 ? "The only line of this file is" : `The ${count} lines of this file are`;
   found.add(nodeOutput.file, kinds.unknown, () => ({
     range: outputLineRange(nodeOutput, 0),
-    text: `${lines} in a format that Raft Lab does not know, so this file was not checked. If your own program printed them, you can teach Raft Lab their wording.`,
+    fact: `${lines} in a format that Raft Lab does not know, so this file was not checked.`,
+    explanation: "If your own program printed them, you can teach Raft Lab their wording.",
   }));
 }
 
@@ -76,7 +77,9 @@ function tellLeaders(
   const term = nodeOutput.lines.lines[line]?.term ?? 0;
   found.add(nodeOutput.file, kinds.twoLeaders, () => ({
     range: outputLineRange(nodeOutput, line),
-    text: `${nodeOutput.node} and ${other.node} were both leader in term ${term}. Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?`,
+    fact: `${nodeOutput.node} and ${other.node} were both leader in term ${term}.`,
+    explanation:
+      "Any two majorities share a node, and a node votes once per term, so this should be impossible. Was a vote counted twice, granted twice, or not saved, or are these files from two different runs?",
     because: [
       {
         file: other.file,
@@ -104,7 +107,9 @@ function judgeBeliefs(view: FolderView, found: Findings): void {
       if (first === undefined) continue;
       found.add(nodeOutput.file, kinds.twoLeaders, () => ({
         range: outputLineRange(nodeOutput, line),
-        text: `In term ${term}, ${nodeOutput.node} followed ${addressText(view, address)}, but ${first.nodeOutput.node} followed ${addressText(view, first.address)}. A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.`,
+        fact: `In term ${term}, ${nodeOutput.node} followed ${addressText(view, address)}, but ${first.nodeOutput.node} followed ${addressText(view, first.address)}.`,
+        explanation:
+          "A node follows the node that sends it AppendEntries in its term, so that term had two leaders: check that each node votes only once per term.",
         because: [
           {
             file: first.nodeOutput.file,
@@ -122,7 +127,9 @@ function judgeTerms(nodeOutput: NodeOutputDocument, found: Findings): void {
     const told = nodeOutput.lines.lines[line];
     found.add(nodeOutput.file, kinds.falling, () => ({
       range: told === undefined ? outputLineRange(nodeOutput, line) : spanRange(line, told.termAt),
-      text: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases. A node adopts a term only if it is newer than its own, and rejects messages from older terms.`,
+      fact: `The node's term falls from ${from} to ${told?.term ?? 0}, but a term never decreases.`,
+      explanation:
+        "A node adopts a term only if it is newer than its own, and rejects messages from older terms.",
     }));
   }
 }
@@ -163,7 +170,8 @@ function tellVotes(
     : "It restarted in between: either the first vote was never sent, or it was sent before votedFor was saved.";
   found.add(file, isSure ? kinds.twoVotes : kinds.perhapsTwoVotes, () => ({
     range: outputLineRange(nodeOutput, second.line),
-    text: `${both} ${meaning}`,
+    fact: both,
+    explanation: meaning,
     because: [{ file, range: outputLineRange(nodeOutput, first.line), message: "Its first vote." }],
   }));
 }
@@ -178,7 +186,8 @@ function tellSaved(
   if (storage === undefined) return;
   found.add(file, kinds.twoVotes, () => ({
     range: storage.votedForAt,
-    text: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${shownText(vote.candidate)}. A node votes only once per term, or two candidates could both win.`,
+    fact: `The saved vote is for ${addressText(view, storage.votedFor ?? "nobody")} in term ${storage.term}, but in that term ${nodeOutput.node} voted for ${shownText(vote.candidate)}.`,
+    explanation: "A node votes only once per term, or two candidates could both win.",
     because: [
       {
         file: nodeOutput.file,

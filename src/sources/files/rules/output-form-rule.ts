@@ -32,7 +32,8 @@ export function checkOutputForm(
       isSkipping = true;
       found.add(output.file, foreign, () => ({
         range: outputLineRange(output, line),
-        text: `Line ${line + 1} does not begin with a time, a term and a role, as the lines of ${output.node} do, so it was not checked. Was this file changed?`,
+        fact: `Line ${line + 1} does not begin with a time, a term and a role, as the lines of ${output.node} do, so it was not checked.`,
+        explanation: "Was this file changed?",
       }));
     }
   }

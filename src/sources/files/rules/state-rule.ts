@@ -34,9 +34,13 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "empty") {
     found.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
-      text: view.isOfRaftLab
-        ? "This file is empty, but it should hold the node's term and vote."
-        : "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term. Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
+      ...(view.isOfRaftLab
+        ? { fact: "This file is empty, but it should hold the node's term and vote." }
+        : {
+            fact: "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term.",
+            explanation:
+              "Raftos empties the file before it writes to it, so a crash in between leaves it empty. Writing a new file and renaming it would prevent this.",
+          }),
     }));
     return;
   }
@@ -44,7 +48,9 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (object.kind === "object" && storage === undefined) {
     found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
-      text: 'This file has no valid term and vote. It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
+      fact: "This file has no valid term and vote.",
+      explanation:
+        'It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
     }));
   }
   const log = view.logOf.get(document.node);
@@ -53,7 +59,9 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
   if (storage.term >= lastTerm) return;
   found.add(file, kinds.behind, () => ({
     range: storage.termAt,
-    text: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}. A node must save a new term before it accepts entries from that term. Otherwise, after a restart, it could vote twice in the same term.`,
+    fact: `The term saved here is ${storage.term}, but this node's log has an entry of term ${lastTerm}.`,
+    explanation:
+      "A node must save a new term before it accepts entries from that term. Otherwise, after a restart, it could vote twice in the same term.",
     because: [lineOf(log, lastTermLine, `The entry of term ${lastTerm}.`)],
   }));
 }
@@ -112,7 +120,9 @@ export function* judgeState(
   if (isReplay(object.members, log.shape.entries)) {
     found.add(file, kinds.replay, () => ({
       range: wholeRange(text),
-      text: `Applying this node's log from the start never gives this state. Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.`,
+      fact: "Applying this node's log from the start never gives this state.",
+      explanation:
+        "Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.",
     }));
     return;
   }
@@ -133,7 +143,8 @@ export function* judgeState(
   );
   found.add(file, kinds.notFromLog, () => ({
     range: wholeRange(text),
-    text: `Applying this node's log (${entries}) from the start never gives this state. A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
+    fact: `Applying this node's log (${entries}) from the start never gives this state.`,
+    explanation: `A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
     because: related,
   }));
 }
@@ -158,10 +169,11 @@ function judgeEmptyState(
   const isSure = count > 1 || commitment.known.has(log);
   const reason = view.isOfRaftLab
     ? ""
-    : " Raftos empties the file before it writes to it, so a crash in between leaves it empty.";
+    : "Raftos empties the file before it writes to it, so a crash in between leaves it empty. ";
   found.add(file, isSure ? kinds.empty : kinds.perhapsEmpty, () => ({
     range: wholeRange(text),
-    text: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.${reason} The node rebuilds it from the log when it starts.`,
+    fact: `This file is empty, although this node's log has ${counted(count, "entry", "entries")}.`,
+    explanation: `${reason}The node rebuilds it from the log when it starts.`,
     because: [lineOf(log, count - 1, "The last entry of the log.")],
   }));
 }
@@ -178,7 +190,9 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
       if (object.isStrict) return;
       found.add(file, kinds.odd, () => ({
         range: wholeRange(text),
-        text: "This file contains NaN or Infinity. Python writes these, but they are not valid JSON, so other programs cannot read the file. Submit an ordinary number or a string instead.",
+        fact: "This file contains NaN or Infinity.",
+        explanation:
+          "Python writes these, but they are not valid JSON, so other programs cannot read the file. Submit an ordinary number or a string instead.",
       }));
       return;
     case "empty":
@@ -186,20 +200,23 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
     case "messagePack":
       found.add(file, kinds.packed, () => ({
         range: wholeRange(text),
-        text: "This file is in MessagePack, the default format of raftos, and cannot be read as text. Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
+        fact: "This file is in MessagePack, the default format of raftos, and cannot be read as text.",
+        explanation:
+          "Call raftos.configure({'serializer': raftos.serializers.JSONSerializer, …}) before raftos.register(…), and start with new files.",
       }));
       return;
     case "long":
       found.add(file, kinds.long, () => ({
         range: rangeInLine(0, 0, 80),
-        text: `This file has ${text.length} characters, too many for Raft Lab to read.`,
+        fact: `This file has ${text.length} characters, too many for Raft Lab to read.`,
       }));
       return;
     case "cut":
       malformed(
         file,
         rangeAtEnd(text),
-        `This file is incomplete: the node was stopped while writing it, or is still writing. ${form}`,
+        "This file is incomplete: the node was stopped while writing it, or is still writing.",
+        form,
         found,
       );
       return;
@@ -207,20 +224,27 @@ function judgeObject({ file, text, object }: ObjectDocument, form: string, found
       malformed(
         file,
         rangeIn(text, object.at, object.at + 1),
-        `This file is not valid JSON at this point. ${form}`,
+        "This file is not valid JSON at this point.",
+        form,
         found,
       );
       return;
     case "notAnObject":
-      malformed(file, wholeRange(text), `This file is not a JSON object. ${form}`, found);
+      malformed(file, wholeRange(text), "This file is not a JSON object.", form, found);
       return;
     default:
       unreachable(object);
   }
 }
 
-function malformed(file: string, range: TextRange, text: string, found: Findings): void {
-  found.add(file, kinds.malformed, () => ({ range, text }));
+function malformed(
+  file: string,
+  range: TextRange,
+  fact: string,
+  explanation: string,
+  found: Findings,
+): void {
+  found.add(file, kinds.malformed, () => ({ range, fact, explanation }));
 }
 
 function rangeAtEnd(text: string): TextRange {

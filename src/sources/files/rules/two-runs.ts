@@ -1,5 +1,5 @@
 import { cite } from "../../../rules/index.ts";
-import type { Problem } from "../../text/index.ts";
+import { explainedFact, type Problem } from "../../text/index.ts";
 import type { Document } from "../documents/documents.ts";
 import { viewOf, type FolderView } from "../documents/folder-view.ts";
 
@@ -33,7 +33,10 @@ export function twoRunsIn(
     certainty: "proved",
     at: { file: shared.file, range: { start, end: start } },
     because: [],
-    text: `This folder has two runs: ${main.host}_${shared.port} and ${other.host}_${shared.port} use the same port. Each run is checked by itself. The report and the count of entries use the files named ${main.host}. Move one run to another folder.`,
+    ...explainedFact(
+      `This folder has two runs: ${main.host}_${shared.port} and ${other.host}_${shared.port} use the same port.`,
+      `Each run is checked by itself. The report and the count of entries use the files named ${main.host}. Move one run to another folder.`,
+    ),
   };
   const isOfOther = ({ file }: Document) => other.files.some((each) => each.file === file);
   return {

@@ -101,6 +101,8 @@ const version3 = v.object({
   short: v.nullable(shortRecord),
   replays: v.array(replay),
   isReplayOnly: v.boolean(),
+  notedLoops: v.exactOptional(v.array(v.string())),
+  hasHintNote: v.exactOptional(v.boolean()),
 });
 
 const knownVersion = v.variant("version", [version1, version2, version3]);
@@ -164,7 +166,18 @@ function fromVersion2(old: Version2): LabCheck {
     short,
     replays,
     isReplayOnly: false,
+    ...subjectsOfOldNotes(old.notes),
   };
+}
+
+/** Up to version 2, only the wording of a note shows what it is about. */
+function subjectsOfOldNotes(
+  notes: readonly string[],
+): Pick<LabCheck, "notedLoops" | "hasHintNote"> {
+  const notedLoops = notes
+    .filter((note) => note.startsWith("Virtual time stands still"))
+    .flatMap((note) => note.split(", because ")[1]?.split(" never waits.")[0] ?? []);
+  return { notedLoops, hasHintNote: notes.some((note) => note.startsWith("A hint: ")) };
 }
 
 function isOfShortTest({ test }: { readonly test: string }): boolean {

@@ -142,16 +142,15 @@ function withUnendedNote(check: LabCheck, seed: string): LabCheck {
 }
 
 function withStuckNote(check: LabCheck, loop: string, seed: string): LabCheck {
-  if (check.notes.some((note) => note.includes(loop))) return check;
-  return withNotes(check, [
+  const { notedLoops = [] } = check;
+  if (notedLoops.includes(loop)) return check;
+  return withNotes({ ...check, notedLoops: [...notedLoops, loop] }, [
     `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that meets this loop runs once in real time. Even if that passes, the loop may be endless in rare runs.`,
   ]);
 }
 
-const hintLabel = "A hint: ";
-
 /** Each run measures another rate, and one is enough. */
 function withHintNote(check: LabCheck, hint: string | undefined): LabCheck {
-  if (hint === undefined || check.notes.some((note) => note.startsWith(hintLabel))) return check;
-  return withNotes(check, [`${hintLabel}${hint}.`]);
+  if (hint === undefined || check.hasHintNote === true) return check;
+  return withNotes({ ...check, hasHintNote: true }, [`A hint: ${hint}.`]);
 }

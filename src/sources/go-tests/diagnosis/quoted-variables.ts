@@ -52,12 +52,12 @@ export class QuotedVariables {
   }
 
   /** A sentence without its full stop; undefined if the finding is about no variable that we know. */
-  about({ text, clues = [], node, at }: Finding): string | undefined {
+  about({ clues = [], node, at }: Finding): string | undefined {
     const id = node === undefined ? (at.kind === "sent" ? at.node : undefined) : idOf(node);
     // Such a finding quotes its variable itself.
     if (id === undefined || clues.some(({ kind }) => kind === "write")) return undefined;
     const named = clues.flatMap((clue) => ("variables" in clue ? (clue.variables ?? []) : []));
-    const meant = quotable.filter((name) => text.includes(name) || named.includes(name));
+    const meant = quotable.filter((name) => named.includes(name));
     const values = valuesText(this.#at(id, at.seq), meant, peerOf(id, at));
     return values && `Just before that, on node ${nodeNumberOf(id)}, ${values}`;
   }

@@ -1,5 +1,5 @@
 import {
-  importedFinding,
+  ruleOfExported,
   type Cause,
   type Diagnosis,
   type Harm,
@@ -19,7 +19,9 @@ export function withMistakeAndLogs(
   const { harm, cause, earlier } = diagnosis;
   if (harm === undefined) return diagnosis;
   const suspects = [...(earlier?.isOrigin === true ? [earlier] : []), ...(cause ? [cause] : [])];
-  const mistake = suspects.find((each) => !each.isHint && !isOnlyEffect(findingOf(each)));
+  const mistake = suspects.find(
+    (each) => !each.isHint && !isOnlyEffect({ rule: ruleOfExported(each) }),
+  );
   const marked = mistake === undefined ? harm : withMistake(harm, story, mistake);
   const confirmed = logs && confirmedLogs(logs, story);
   return { ...diagnosis, harm: { ...marked, ...(confirmed && { logs: confirmed }) } };
@@ -67,10 +69,10 @@ function withMistake(harm: Harm, story: RoundStory, cause: Cause): Harm {
 
 /** Such a cause says the same as the last step, and takes its place. */
 function isViolationItself(cause: Cause, { end, lines }: RoundStory): boolean {
-  const finding = findingOf(cause);
-  if (end === "open") return finding.rule === "no-panic";
+  const rule = ruleOfExported(cause);
+  if (end === "open") return rule === "no-panic";
   const isAtEnd = lines.every((line) => microsAfter(line, cause) <= 0);
-  return end === "outOfOrder" && finding.rule === "applied-in-order" && isAtEnd;
+  return end === "outOfOrder" && rule === "applied-in-order" && isAtEnd;
 }
 
 /** Within one microsecond, a fault or an applied entry is the reaction to a node's act. Anything else leads to it. */
@@ -82,10 +84,6 @@ function isBefore(line: StoryLine, cause: Cause): boolean {
 
 function microsAfter({ time }: StoryLine, { seconds }: Cause): number {
   return Math.round(1e3 * time - 1e6 * seconds);
-}
-
-function findingOf(cause: Cause) {
-  return importedFinding(cause, null, []);
 }
 
 /** A name such as commitIndex keeps its spelling. */

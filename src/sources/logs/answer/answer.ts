@@ -1,7 +1,13 @@
 import { counted } from "../../../cluster/index.ts";
 import type { Millis } from "../../../raft/index.ts";
 import { listed, shownText } from "../../text/index.ts";
-import { boundsText, elapsedText, logTimeText, periodText } from "../lines/shown-time.ts";
+import {
+  boundsText,
+  elapsedText,
+  logTimeText,
+  periodText,
+  usefulUpperBound,
+} from "../lines/shown-time.ts";
 import { afterEndingText, longestOf, type ClusterAccount, type ToldSpell } from "./account.ts";
 import { nodeNamesText } from "./leaderless.ts";
 import { uncertainText, type RunDoubt } from "./run-doubts.ts";
@@ -148,8 +154,8 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   const { spell, account } = longestOf(spells) ?? {};
   const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
   const length = boundsText(spell?.millis ?? 0, spell?.most ?? null);
-  const saysLittle =
-    (spell?.millis ?? 0) < (mayHide ? 1000 : length.startsWith("at least") ? 100 : 0);
+  const isOpenEnded = usefulUpperBound(spell?.millis ?? 0, spell?.most ?? null) === null;
+  const saysLittle = (spell?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
   if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
     if (accounts.every(({ history }) => history.span === null))
       return "unknown, because the lines have no time that Raft Lab can read";
@@ -172,9 +178,7 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
     other.row !== undefined && (other.most ?? Infinity) > (spell.most ?? Infinity);
   const more =
-    !length.startsWith("at least") && (mayHide || spells.some(mayBeLonger))
-      ? "; another may have been longer"
-      : "";
+    !isOpenEnded && (mayHide || spells.some(mayBeLonger)) ? "; another may have been longer" : "";
   return `${length}${where}, until ${end}${witnessText(spell) || afterEndingText(account, row)}${more}`;
 }
 

@@ -46,7 +46,7 @@ export function elapsedText(from: Millis, to: Millis): string {
  * or too high to be of use, it is `at least 5 s`.
  */
 export function boundsText(least: Millis, most: Millis | null): string {
-  const high = most === null || most > 10 * least + 60_000 ? null : most;
+  const high = usefulUpperBound(least, most);
   const width = (high ?? Infinity) - least;
   const [unit, name] =
     least >= 36e6 ? [36e5, "h"] : least >= 600_000 && width > 1000 ? [60_000, "min"] : [1000, "s"];
@@ -58,4 +58,9 @@ export function boundsText(least: Millis, most: Millis | null): string {
   if (high === null) return `at least ${text(low)} ${name}`;
   if (low === 0) return `at most ${text(top)} ${name}`;
   return `${low === top ? "" : `${text(low)} to `}${text(top)} ${name}`;
+}
+
+/** Null if the upper bound is unknown, or too high to be worth showing. */
+export function usefulUpperBound(min: Millis, max: Millis | null): Millis | null {
+  return max === null || max > 10 * min + 60_000 ? null : max;
 }

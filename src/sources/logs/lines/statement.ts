@@ -130,6 +130,13 @@ export interface FormerLeader {
   readonly term: Term | null;
   /** Why the node leads no more, such as `node 2 had a newer term`. */
   readonly why?: string;
+  /** The node that `why` names. */
+  readonly deposedBy?: string;
+}
+
+/** The reason of a leader that steps down because of this node's newer term. */
+export function newerTermReason(node: string): Pick<FormerLeader, "why" | "deposedBy"> {
+  return { why: `${node} had a newer term`, deposedBy: node };
 }
 
 /** What a program complains of, and what may cost a leader its place. */

@@ -1,6 +1,7 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { refused } from "./refusals.ts";
 import {
+  newerTermReason,
   unframed,
   type Program,
   type StatementContent,
@@ -235,7 +236,8 @@ function endIn(text: string): StatementContent | null {
     const peer = /(?:\{\w{1,20} \S{1,100} |\bAddress=|^peer (?!has |\{))([\w.:[\]-]{1,100})/i.exec(
       text,
     )?.[1];
-    return stepsDown(`${peer ?? "another node"} had a newer term`);
+    const former = { leader: null, term: null, ...newerTermReason(peer ?? "another node") };
+    return { kind: "follows", term: null, former };
   }
   if (/^new leader elected, stepping down/i.test(text)) return stepsDown();
   if (/^removed ourself, /i.test(text)) return stepsDown("it was removed from the cluster");

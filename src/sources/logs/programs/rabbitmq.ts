@@ -1,6 +1,12 @@
 import { prefixOf, sourceIn } from "../lines/prefix.ts";
 import { refused } from "./refusals.ts";
-import { everyGroup, unframed, type StatementContent, type Statement } from "../lines/statement.ts";
+import {
+  newerTermReason,
+  everyGroup,
+  unframed,
+  type StatementContent,
+  type Statement,
+} from "../lines/statement.ts";
 import { timeAtStart } from "../lines/times.ts";
 
 export const rabbitWords =
@@ -82,7 +88,7 @@ function saidIn(text: string): StatementContent | null {
       text,
     ) ?? [];
   if (newer !== undefined) {
-    const former = { leader: null, term: Number(led), why: `${other} had a newer term` };
+    const former = { leader: null, term: Number(led), ...newerTermReason(other ?? "another node") };
     return { kind: "follows", term: Number(newer), former };
   }
   if (text.includes("Leader monitor down")) {

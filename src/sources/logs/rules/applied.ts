@@ -79,7 +79,9 @@ function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
     claim,
     doubt: known.node === at.node ? "the lines may be of different runs" : doubt,
     details: () => ({
-      text: `${claim} (${lineReference(known, at)}). All nodes must apply the same command at an index, so one of these entries was not committed.`,
+      fact: `${claim} (${lineReference(known, at)}).`,
+      explanation:
+        "All nodes must apply the same command at an index, so one of these entries was not committed.",
       because: [related(known, `What ${known.node} applied there.`)],
     }),
   };
@@ -94,7 +96,9 @@ function gapBetween(before: Applied, at: Applied): Breach {
     claim,
     doubt: null,
     details: () => ({
-      text: `${claim}, and no line shows anything in between. Unless a snapshot came or the log was cut, an entry is missing: apply each index after the one before it.`,
+      fact: `${claim}, and no line shows anything in between.`,
+      explanation:
+        "Unless a snapshot came or the log was cut, an entry is missing: apply each index after the one before it.",
       because: [related(before, "The entry before.")],
     }),
   };

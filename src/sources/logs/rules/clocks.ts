@@ -20,7 +20,8 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
         : "The logs show the same events at different times";
     found.add(at.log.file, clocks, () => ({
       range: placeOfLine(at).range,
-      text: `${sign}. So ${clockText(wrong)}. Raft Lab compares the logs by corrected times.`,
+      fact: `${sign}.`,
+      explanation: `So ${clockText(wrong)}. Raft Lab compares the logs by corrected times.`,
       because: proof.map((each) =>
         related(each, statementText(each.said, shownText(each.node), null)),
       ),
@@ -35,7 +36,9 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
     told.add(pair);
     found.add(log.file, clocks, () => ({
       range: placeOfLine(statement).range,
-      text: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}. Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).`,
+      fact: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`,
+      explanation:
+        "Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).",
     }));
   }
 }

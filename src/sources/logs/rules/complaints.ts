@@ -1,5 +1,11 @@
 import { resultOf } from "../../../cluster/index.ts";
-import { type Findings, type ProblemKind, listed, shownText } from "../../text/index.ts";
+import {
+  listed,
+  explainedFact,
+  shownText,
+  type Findings,
+  type ProblemKind,
+} from "../../text/index.ts";
 import { claimsIn } from "../leaders/claims.ts";
 import type { LoggedCluster } from "../runs/clusters.ts";
 import { lineRange, type LabLog } from "../runs/document.ts";
@@ -29,7 +35,8 @@ export function explainComplaints(
     if (failed !== null && complaints.length === 0) {
       found.add(log.file, failure, () => ({
         range: lineRange(log, failed.line),
-        text: `The tester says that ${shownText(failed.name ?? "a test")} has failed. No line that was understood says why.`,
+        fact: `The tester says that ${shownText(failed.name ?? "a test")} has failed.`,
+        explanation: "No line that was understood says why.",
       }));
     }
     // `t.Logf` prints a remark in the same form as a complaint. `t.Fatalf` ends the test, so its line comes last.
@@ -43,12 +50,12 @@ export function explainComplaints(
       if (isRemark && hasPassed) continue;
       const kind = complaint.about === "signal" ? interruption : isRemark ? remark : failure;
       found.add(log.file, kind, () => {
-        const { text, lines } = explained(complaint, statementsBefore(log, line, clusters));
-        const name =
-          isRemark || failed?.name == null ? "" : `${shownText(failed.name)} has failed. `;
+        const { lines, ...texts } = explained(complaint, statementsBefore(log, line, clusters));
+        const test = isRemark ? undefined : failed?.name;
+        const { text } = explainedFact(texts.fact, texts.explanation);
         return {
           range: lineRange(log, line),
-          text: `${name}${text}`,
+          ...(test == null ? texts : { fact: `${shownText(test)} has failed.`, explanation: text }),
           because: lines
             .slice(-mostLines)
             .map((each) => related(each, statementText(each.said, shownText(each.node), null))),
@@ -105,7 +112,8 @@ function statementsBefore(
 const mostLines = 8;
 
 interface Explained {
-  readonly text: string;
+  readonly fact: string;
+  readonly explanation?: string;
   readonly lines: readonly NodeStatement[];
 }
 
@@ -121,12 +129,16 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
         nodes.length === 0
           ? "No line that was understood says who led: print a line with the term when a node becomes leader."
           : `The lines show that ${listed(nodes)} won it${nodes.length === 1 ? ", but not who else led" : ""}.`;
-      return { text: `The tester found more than one leader in term ${term}. ${shown}`, lines };
+      return {
+        fact: `The tester found more than one leader in term ${term}.`,
+        explanation: shown,
+        lines,
+      };
     }
     case "agreement": {
-      const { text, lines } = wayOf(complaint.command, statements);
+      const { explanation, lines } = wayOf(complaint.command, statements);
       const command = shownText(complaint.command, 40);
-      return { text: `The tester found no agreement on command ${command}. ${text}`, lines };
+      return { fact: `The tester found no agreement on command ${command}.`, explanation, lines };
     }
     case "applied": {
       const { index } = complaint;
@@ -134,24 +146,28 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
         ({ said }) => said.kind === "applies" && said.index === index,
       );
       return {
-        text: `The tester found that nodes apply different commands at index ${index}.`,
+        fact: `The tester found that nodes apply different commands at index ${index}.`,
         lines,
       };
     }
     case "signal":
       return {
-        text: `The tests were ended from outside ("${complaint.text}"), so they have not passed. If they hung, the lines above show where.`,
+        fact: `The tests were ended from outside ("${complaint.text}"), so they have not passed.`,
+        explanation: "If they hung, the lines above show where.",
         lines: [],
       };
     case "other":
-      return { text: `The tester says: "${shownText(complaint.text.trim(), 200)}".`, lines: [] };
+      return { fact: `The tester says: "${shownText(complaint.text.trim(), 200)}".`, lines: [] };
     default:
       return complaint satisfies never;
   }
 }
 
 /** How far a command came: stored on some nodes, committed, applied. */
-function wayOf(command: string, statements: readonly NodeStatement[]): Explained {
+function wayOf(
+  command: string,
+  statements: readonly NodeStatement[],
+): Required<Omit<Explained, "fact">> {
   // A test may submit the same command again. The last time is the one that failed.
   const start = statements.findLastIndex(
     ({ said }) => said.kind === "appends" && said.command === command,
@@ -159,7 +175,7 @@ function wayOf(command: string, statements: readonly NodeStatement[]): Explained
   const first = statements[start];
   if (first?.said.kind !== "appends") {
     return {
-      text: "No line that was understood says that a node stored it.",
+      explanation: "No line that was understood says that a node stored it.",
       lines: [],
     };
   }
@@ -179,5 +195,5 @@ function wayOf(command: string, statements: readonly NodeStatement[]): Explained
     applied.length > 0 ? `${nodesOf(applied)} applied it.` : "",
   ];
   const lines = [...stored, ...committed.slice(0, 3), ...applied];
-  return { text: text.filter((each) => each !== "").join(" "), lines };
+  return { explanation: text.filter((each) => each !== "").join(" "), lines };
 }

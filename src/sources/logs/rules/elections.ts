@@ -53,7 +53,8 @@ export function* judgeElections(cluster: LoggedCluster, found: Findings): Genera
     if (statement.said.kind !== "losesQuorum" || afterPauses.has(statement)) continue;
     found.add(statement.log.file, quorum, () => ({
       range: placeOfLine(statement).range,
-      text: `${statement.node} no longer leads, because it does not hear from a majority. Look for a cut network or stopped nodes at this time.`,
+      fact: `${statement.node} no longer leads, because it does not hear from a majority.`,
+      explanation: "Look for a cut network or stopped nodes at this time.",
     }));
   }
   yield;
@@ -156,7 +157,9 @@ function tellStorm(series: LeaderStorm, found: Findings): void {
   if (first === undefined || last === undefined) return;
   found.add(first.log.file, isFault ? storm : excusableStorm, () => ({
     range: placeOfLine(first).range,
-    text: `A leader is elected ${stormPaceText(series)} from here to ${lineReference(last, first)}: ${claims.length} in ${lengthText(millis)}. If no node is stopped or cut off, heartbeats come too late for the election timeout, or do not reset it.`,
+    fact: `A leader is elected ${stormPaceText(series)} from here to ${lineReference(last, first)}: ${claims.length} in ${lengthText(millis)}.`,
+    explanation:
+      "If no node is stopped or cut off, heartbeats come too late for the election timeout, or do not reset it.",
     because: someOf(claims).map(({ leader, term, first: { at } }) =>
       related(at, `${shownText(leader)} leads${term === null ? "" : ` in term ${term}`}.`),
     ),
@@ -182,7 +185,9 @@ function tellWithoutLeader(
         : `none of these ${elections.length} elections has a winner`;
     return {
       range: placeOfLine(first.at).range,
-      text: `An election${every}${length} from here to ${lineReference(last.at, first.at)}, and ${none}. If a majority of the nodes is up and connected, their election timeouts are too much alike, or votes are not counted.`,
+      fact: `An election${every}${length} from here to ${lineReference(last.at, first.at)}, and ${none}.`,
+      explanation:
+        "If a majority of the nodes is up and connected, their election timeouts are too much alike, or votes are not counted.",
       because: someOf(elections).map(({ at, term }) =>
         related(at, `${shownText(at.node)} is a candidate in term ${term}.`),
       ),
@@ -193,9 +198,13 @@ function tellWithoutLeader(
 function tellSpell(spell: LeaderlessSpell, found: Findings): void {
   const { first, last, endsWith } = spell;
   const text = spellText(spell, first.offset);
+  // The text about a single node begins with its name, which keeps its case.
+  const sentence = spell.nodes.length === 1 ? text : text.charAt(0).toUpperCase() + text.slice(1);
   found.add(first.log.file, noLeader, () => ({
     range: placeOfLine(first).range,
-    text: `${text.replace(/^no node/, "No node")}. Nodes whose logs are missing may have had one. Check whether a majority of the nodes is up and connected.`,
+    fact: `${sentence}.`,
+    explanation:
+      "Nodes whose logs are missing may have had one. Check whether a majority of the nodes is up and connected.",
     because: [
       related(
         last,

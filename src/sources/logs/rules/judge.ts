@@ -31,7 +31,7 @@ export function* judgeLabLogs(
     if (program === null) continue;
     found.add(file, unread, () => ({
       range: lineRange(document, 0),
-      text: `This is a log of ${program}, which Raft Lab does not read, so it was not checked.`,
+      fact: `This is a log of ${program}, which Raft Lab does not read, so it was not checked.`,
     }));
   }
   tellOfSeveralClusters(clusters, found);

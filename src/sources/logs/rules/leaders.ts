@@ -122,7 +122,11 @@ function breachByTwo(
   const details = () => {
     const twice = culprit === undefined ? votedForBoth(votes, first, second) : undefined;
     return {
-      text: `${claim}. ${culprit === undefined ? twiceText(twice, at) : `${at.node} ${oldVotesText(culprit, term)}`}`,
+      fact: `${claim}.`,
+      explanation:
+        culprit === undefined
+          ? twiceText(twice, at)
+          : `${at.node} ${oldVotesText(culprit, term)} ${oldVotesExplanation(culprit, term)}`,
       because: [
         related(other, `${other.node} leads in term ${term}, too.`),
         ...(culprit === undefined ? [] : proofOf(culprit)),
@@ -149,7 +153,8 @@ function breachByOldVotes(leader: Leader, term: Term, candidacies: Candidacies):
       claim: `${at.node} leads in term ${term} with the votes of term ${stood.term}`,
       doubt: isConfirmed ? null : `no line confirms its vote for ${candidate} in term ${term}`,
       details: () => ({
-        text: `${at.node} leads in term ${term}, but ${oldVotesText(leader, term)}`,
+        fact: `${at.node} leads in term ${term}, but ${oldVotesText(leader, term)}`,
+        explanation: oldVotesExplanation(leader, term),
         because: proofOf(leader),
       }),
     },
@@ -174,10 +179,12 @@ function oldVotesText({ statement, before: { stood, since } }: Leader, term: Ter
     since?.said.kind === "votes"
       ? `, and came to term ${term} when it voted for ${since.said.candidate} (${lineReference(since, statement)})`
       : "";
-  return (
-    `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineReference(stood.at, statement)})${came}. ` +
-    `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`
-  );
+  return `was never a candidate in term ${term}: it was a candidate in term ${stood.term} (${lineReference(stood.at, statement)})${came}.`;
+}
+
+function oldVotesExplanation({ before: { stood } }: Leader, term: Term): string {
+  if (stood === null) return "";
+  return `So it counted votes of term ${stood.term} as votes of term ${term}, but a vote counts only in the term for which a node asked.`;
 }
 
 function proofOf({ statement: { node }, before: { stood, since } }: Leader) {

@@ -76,7 +76,8 @@ export function judgeLonelyCandidates(
           : "gets no majority";
       return {
         range: placeOfLine(first).range,
-        text: `${first.node} tries ${tries.length} times to become leader from here to ${lineReference(last, first)}${every}, and ${series.hasWon === true ? "then wins" : failure}. ${reasonIn(refusals, first, isAlone, areLate)}`,
+        fact: `${first.node} tries ${tries.length} times to become leader from here to ${lineReference(last, first)}${every}, and ${series.hasWon === true ? "then wins" : failure}.`,
+        explanation: reasonIn(refusals, first, isAlone, areLate),
         because: refusals
           .slice(0, mostRefusals)
           .map((each) => related(each, `${shownText(each.node)} refuses it.`)),

@@ -25,7 +25,9 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
       const { committed, last } = statement.said;
       found.add(log.file, lost, () => ({
         range: placeOfLine(statement).range,
-        text: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}. Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.`,
+        fact: `${node} has lost entries: its log ends at index ${last}, but it had confirmed all entries up to ${committed}.`,
+        explanation:
+          "Its files were deleted, restored from an old copy, or not yet on the disk when it stopped. Remove it from the cluster, and add it again as a new member without data.",
       }));
     }
     // Every node of a new run starts without data.
@@ -36,7 +38,9 @@ export function* judgeLostEntries(cluster: LoggedCluster, found: Findings): Gene
     told.add(node);
     found.add(log.file, empty, () => ({
       range: placeOfLine(statement).range,
-      text: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on. It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.`,
+      fact: `${node} starts without data, though it was in term ${term} before (${lineReference(since, statement)}), and the others go on.`,
+      explanation:
+        "It may now vote a second time in an old term. Remove it from the cluster, and add it again as a new member.",
       because: [related(since, `${node} is in term ${term}.`)],
     }));
   });

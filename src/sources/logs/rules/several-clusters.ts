@@ -24,7 +24,9 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       isTold = true;
       found.add(at.log.file, kind, () => ({
         range: placeOfLine(at).range,
-        text: `These logs are of clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}. If they should be one cluster, it was started twice: each new node must join the first one.`,
+        fact: `These logs are of clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}.`,
+        explanation:
+          "If they should be one cluster, it was started twice: each new node must join the first one.",
         because: [related(other.at, `${other.at.node} leads in term ${term}, too.`)],
       }));
     });

@@ -30,7 +30,8 @@ export function judgeSlowness({ statements }: LoggedCluster, found: Findings): v
         : `Within 10 s of such a line, ${counted(caused, "election", "elections")} followed.`;
     found.add(first.log.file, caused === 0 ? slow : slowWithElections, () => ({
       range: placeOfLine(first).range,
-      text: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk. ${effect} Give its data a faster disk that no other program uses.`,
+      fact: `${node} says ${lines.length} times, up to ${lineReference(last, first)}, that it was too slow, most likely because of its disk.`,
+      explanation: `${effect} Give its data a faster disk that no other program uses.`,
     }));
   }
 }

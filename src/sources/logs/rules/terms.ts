@@ -32,7 +32,9 @@ export function* judgeTerms(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
         claim: `the term of ${node} falls from ${before} to ${ownTerm}`,
         doubt: "no later line confirms it",
         details: () => ({
-          text: `The term of ${node} falls from ${before} to ${ownTerm}, but a term never goes back. Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.`,
+          fact: `The term of ${node} falls from ${before} to ${ownTerm}, but a term never goes back.`,
+          explanation:
+            "Is it saved before the node stops? If it is, this line may be printed without the lock, with an old value.",
           because: [related(since, `${node} is in term ${before}.`)],
         }),
       });

@@ -97,7 +97,7 @@ export class LogVerdicts {
       const { at, others } = hint.breach;
       this.#found.add(at.log.file, hint.kind, () => ({
         range: placeOfLine(at).range,
-        text: hintText(hint),
+        ...hintTexts(hint),
         because: others.map((each) => related(each, readingText(each))),
       }));
     }
@@ -127,10 +127,13 @@ function doubtAboutNodes({ at, others }: Breach, unidentified: ReadonlySet<strin
   return line === undefined ? null : `no line shows which node ${shownText(line.node)} is`;
 }
 
-function hintText({ breach, doubt, more }: Hint): string {
+function hintTexts({ breach, doubt, more }: Hint): Pick<Details, "fact" | "explanation"> {
   const elsewhere = more === 0 ? "" : ` (and ${counted(more, "more case", "more cases")})`;
   const advice = breach.at.isGuess ? " If that is wrong, describe it in raft-lines.json." : "";
-  return `It seems that ${breach.claim}${elsewhere}, but ${doubt}. ${readingText(breach.at)}${advice}`;
+  return {
+    fact: `It seems that ${breach.claim}${elsewhere}, but ${doubt}.`,
+    explanation: `${readingText(breach.at)}${advice}`,
+  };
 }
 
 function readingText(statement: NodeStatement): string {

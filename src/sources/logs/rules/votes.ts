@@ -44,7 +44,8 @@ export function* judgeVotes(cluster: LoggedCluster, verdicts: LogVerdicts): Gene
         doubtAbout(before, term, candidacies) ??
         candidacies.doubtAboutRun(before, vote),
       details: () => ({
-        text: `${claim} (${lineReference(before, vote)}). A node votes once in a term, or two candidates could both get a majority.`,
+        fact: `${claim} (${lineReference(before, vote)}).`,
+        explanation: "A node votes once in a term, or two candidates could both get a majority.",
         because: [related(before, "Its first vote in this term.")],
       }),
     };

@@ -1,5 +1,5 @@
 import { statementsInStep, type NodeStatement } from "./node-statement.ts";
-import type { StatementContent } from "../lines/statement.ts";
+import { newerTermReason, type StatementContent } from "../lines/statement.ts";
 
 /** For names that lines have, the name that the node has instead. */
 export type NewNames = ReadonlyMap<string, string>;
@@ -49,9 +49,13 @@ function changesIn(
   if (said.kind === "starts" && said.members) changes.members = said.members.map(nameOf);
   if (said.isNickname === true && isExact(nameOf(said.leader ?? ""))) changes.isNickname = false;
   if (said.former !== undefined) {
-    const why = said.former.why?.replace(/^.{1,100}(?= had a newer term$)/, nameOf);
+    const { deposedBy } = said.former;
     const leader = said.former.leader && nameOf(said.former.leader);
-    changes.former = { ...said.former, leader, ...(why !== undefined && { why }) };
+    changes.former = {
+      ...said.former,
+      leader,
+      ...(deposedBy !== undefined && newerTermReason(nameOf(deposedBy))),
+    };
   }
   return Object.keys(changes).length === 0 ? null : changes;
 }

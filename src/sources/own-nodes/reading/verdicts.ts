@@ -1,11 +1,11 @@
-import { counted } from "../../../cluster/index.ts";
 import type { Millis, NodeId, Term } from "../../../raft/index.ts";
 import {
   exportedFinding,
+  hindranceText,
+  unreadMessagesText,
   type BookRuleId,
   type Diagnosis,
   type Finding,
-  type Hindrance,
 } from "../../../rules/index.ts";
 import {
   firstCause,
@@ -102,15 +102,16 @@ export class MessageVerdicts {
   /** What was not read, and what the rules could not judge or had nothing to judge, as sentences for the user. */
   get sentences(): readonly string[] {
     const { unread, unjudged, exercised } = this.coverage;
-    const said = ({ text, advice }: Hindrance) => [text, advice ?? []].flat().join(" ");
-    const counts = unread.map((each) => {
-      const messages = `${counted(each.count, "message")} ${each.count === 1 ? "was" : "were"}`;
-      return `${messages} not judged. ${said(each)}`;
-    });
+    const counts = unread.map(unreadMessagesText);
     const others = unjudged.filter(({ text }) => {
       return text !== backlog && unread.every((each) => each.text !== text);
     });
-    const all = [...counts, ...this.#gaps.sentences, ...others.map(said), ...this.#idle(exercised)];
+    const all = [
+      ...counts,
+      ...this.#gaps.sentences,
+      ...others.map(hindranceText),
+      ...this.#idle(exercised),
+    ];
     return [...new Set(all)];
   }
 

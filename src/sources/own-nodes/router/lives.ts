@@ -201,7 +201,7 @@ export class NodeProcesses {
     }
     const [first = warning] = this.#earlyExits.values();
     this.#untold.length = 0;
-    onFailure(new StartFailure(failureText(first, this.#obstacle)));
+    onFailure(startFailureOf(first, this.#obstacle));
   }
 
   #tellEarlyExits(): void {
@@ -223,8 +223,8 @@ export class NodeProcesses {
   }
 }
 
-function failureText({ text, lastLines }: OwnNodesWarning, obstacle?: LibraryError): string {
-  if (obstacle !== undefined) return `None of the nodes keeps running. ${obstacle.text}`;
-  const lines = lastLines.map((line) => `\n  ${line}`).join("");
-  return `None of the nodes keeps running. ${text}${lines === "" ? "" : ` Its last lines:${lines}`}`;
+function startFailureOf(warning: OwnNodesWarning, obstacle?: LibraryError): StartFailure {
+  const { text } = obstacle ?? warning;
+  const lastLines = obstacle === undefined ? warning.lastLines : [];
+  return new StartFailure(`None of the nodes keeps running. ${text}`, { lastLines });
 }

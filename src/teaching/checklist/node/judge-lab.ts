@@ -95,7 +95,7 @@ function fileErrorIn(lab: LabFolder, edited: readonly string[]): FileError | und
   const problems = [...condensedProblems(lab).values()].flat();
   const errors = problems.filter(({ severity }) => severity === "error");
   const error = errors.find(({ at }) => edited.includes(at.file)) ?? errors[0];
-  return error && { file: error.at.file, line: error.at.range.start.line + 1, text: error.text };
+  return error && { file: error.at.file, line: error.at.range.start.line + 1, text: error.fact };
 }
 
 async function practiceIn(

@@ -65,7 +65,7 @@ export function rulesIn(view: FolderView, problems: FolderProblems): Requirement
   });
   if (hint !== undefined) {
     const { file, range } = hint.at;
-    return untold(`${file}: ${hint.text}`, { file, line: range.start.line + 1 });
+    return untold(`${file}: ${hint.fact}`, { file, line: range.start.line + 1 });
   }
   if (leaderHistoriesIn(view.labLogs).length > 0)
     return met("No line shows that a rule was broken.");
@@ -86,8 +86,8 @@ export function uncountedIn(
     (cause) => cause.severity === "error" && !(arePointsLost && explains(cause, costsPoints)),
   );
   const codes = new Map(left.map((each) => [`${each.code} ${each.at.file}`, each]));
-  return [...codes.values()].map(({ code, text, at }) => {
-    return `${at.file}, line ${at.range.start.line + 1}, costs no points (${code}): ${text}`;
+  return [...codes.values()].map(({ code, fact, at }) => {
+    return `${at.file}, line ${at.range.start.line + 1}, costs no points (${code}): ${fact}`;
   });
 }
 
@@ -100,8 +100,8 @@ function countedIn(
     isCounted(view, problem) && countedProblems[problem.rule]?.against === against;
   const finding = findings.find(costsPoints);
   if (finding === undefined) return undefined;
-  const { at, text } = causes.find((cause) => explains(cause, costsPoints)) ?? finding;
-  return missed(`${at.file}: ${text}`, { file: at.file, line: at.range.start.line + 1 });
+  const { at, fact } = causes.find((cause) => explains(cause, costsPoints)) ?? finding;
+  return missed(`${at.file}: ${fact}`, { file: at.file, line: at.range.start.line + 1 });
 }
 
 /** Whether the cause is such a problem, or has one as a consequence. */

@@ -8,7 +8,7 @@ export function majorityFound(
   named: (node: NodeId) => string,
 ): RequirementEvidence {
   if (outage === undefined) {
-    return missed("The saved run shows no election that failed because too many nodes were down.");
+    return missed("The run shows no election that failed because too many nodes were down.");
   }
   const failed = `Without a majority, ${named(outage.node)} could not be elected`;
   if (outage.recovery !== null) {

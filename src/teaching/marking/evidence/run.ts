@@ -1,3 +1,4 @@
+import { firstSentence } from "../../../platform/index.ts";
 import { isSubmitted } from "../../../cluster/index.ts";
 import { emptyLog, entryAt, lastIndex, type NodeId } from "../../../raft/index.ts";
 import { hasRaftosViolation, type BookRuleId } from "../../../rules/index.ts";
@@ -44,15 +45,16 @@ export function foundInRuns(
     otherwise: RequirementEvidence,
   ): RequirementEvidence => {
     const found = broken.find(({ id }) => isAbout(id));
+    // A saved run has only the whole text of a finding, which is too long for a table.
     return found === undefined
       ? { ...otherwise, place: placeOf() }
-      : missed(found.text, found.place);
+      : missed(firstSentence(found.text), found.place);
   };
   return {
     leader:
       leaders.first === null
         ? missed(noLeaderText(run), placeOf())
-        : met(`${named(leaders.first)} was leader in the saved run.`, placeOf(leaders.ledIn)),
+        : met(`${named(leaders.first)} was leader in the run.`, placeOf(leaders.ledIn)),
     crash: crashFound(leaders, named, placeOf(leaders.crashedIn)),
     majority: { ...majorityFound(outage, named), place: placeOf(withOutage) },
     partition: { ...partitionIn(histories), place: placeOf(parted) },
@@ -72,8 +74,8 @@ function noLeaderText(run: Run): string {
   const [why] = run.run.description.missing ?? [];
   const isSilent =
     isRunOfOwnNodes(run) && nodesAtEnd(run).every(({ currentTerm }) => currentTerm === 0);
-  const text = "No leader was elected in the saved run";
-  return isSilent && why !== undefined ? `${text}: ${why}` : `${text}.`;
+  const text = "No leader was elected in the run";
+  return isSilent && why !== undefined ? `${text}: ${firstSentence(why)}` : `${text}.`;
 }
 
 function isExcused({ about, history }: Run): boolean {
@@ -96,18 +98,18 @@ function brokenIn(run: Run): readonly { readonly id: string; readonly text: stri
 }
 
 function unbrokenAgreement(run: Run): RequirementEvidence {
-  if (!isRunOfOwnNodes(run)) return met("The logs agree in the saved run.");
+  if (!isRunOfOwnNodes(run)) return met("The logs agree in the run.");
   return nodesAtEnd(run).filter(({ log }) => lastIndex(log) > 0).length < 2
-    ? untold("The messages of the saved run show fewer than two logs to compare.")
-    : met("The logs agree, as far as the messages of the saved run show them.");
+    ? untold("The messages of the run show fewer than two logs to compare.")
+    : met("The logs agree, as far as the messages of the run show them.");
 }
 
 function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
-  if (!isRunOfOwnNodes(run)) return met("The saved run breaks no rule.");
+  if (!isRunOfOwnNodes(run)) return met("The run breaks no rule.");
   if (isExcused(run)) return met("raftos itself broke a rule, which costs no points.");
   return first === null
-    ? untold("No leader was seen in the saved run, so the rules cannot be judged.")
-    : met("The messages of the saved run show no broken rule.");
+    ? untold("No leader was seen in the run, so the rules cannot be judged.")
+    : met("The messages of the run show no broken rule.");
 }
 
 function nodesAtEnd({ history }: Run): readonly NodeView[] {
@@ -179,14 +181,14 @@ function crashFound(
 ): RequirementEvidence {
   if (crashed !== null) {
     const how = isScriptEnd === true ? "finished its script" : "crashed";
-    const begins = `${named(crashed)} ${how} as leader in the saved run`;
+    const begins = `${named(crashed)} ${how} as leader in the run`;
     if (next !== null) return met(`${begins}, and ${named(next)} was elected next.`, place);
     return partly(1 / 2, `${begins}, but no other node became leader after it.`, place);
   }
   if (first === null || other === null) {
-    return missed("No leader crashed in the saved run.", place);
+    return missed("No leader crashed in the run.", place);
   }
-  const change = `${named(other)} became leader after ${named(first)} in the saved run`;
+  const change = `${named(other)} became leader after ${named(first)} in the run`;
   return partly(1 / 2, `${change}, but no node crashed while it was leader.`, place);
 }
 
@@ -201,7 +203,7 @@ function entriesFound(
     return untold("A recorded test does not show the whole log of each node.", place);
   }
   if (nodes.length < least) {
-    const reason = `The saved run has only ${nodes.length} of ${least} nodes.`;
+    const reason = `The run has only ${nodes.length} of ${least} nodes.`;
     return { ...missed(reason, place), shortfall: { kind: "fewNodes" } };
   }
   const [log = emptyLog, ...others] = nodes.map((node) => node.log);
@@ -217,7 +219,7 @@ function entriesFound(
   }
   // The nodes may store entries in messages that we cannot read.
   if (count === 0 && isRunOfOwnNodes(run)) {
-    return untold("The messages of the saved run show no entry that every node holds.", place);
+    return untold("The messages of the run show no entry that every node holds.", place);
   }
   // The leader of another program may never commit an entry that every node holds.
   const state = isRunOfOwnNodes(run) ? "stored" : "committed";

@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { book, importedFinding, type SourcePlace } from "../../../rules/index.ts";
+import { book, ruleOfExported, type SourcePlace } from "../../../rules/index.ts";
 import {
   causeKeyOf,
   harmOfBug,
@@ -131,7 +131,7 @@ function riskText(bug: Bug, say: Say): string {
     reach === "fails" ||
     harmOfBug(bug) !== undefined ||
     (bug.kind === "course" && bug.failure.isRefused && !isEarlier);
-  const rule = cause === null || hasDoneHarm ? null : importedFinding(cause, null, []).rule;
+  const rule = cause === null || hasDoneHarm ? null : ruleOfExported(cause);
   return rule === null
     ? ""
     : say("No failure was traced to it. Why the rule matters: {0}", book[rule].otherwise);

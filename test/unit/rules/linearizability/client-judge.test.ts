@@ -161,10 +161,10 @@ test("if nothing can be judged, the last reply of a leader is quoted, and not th
       (node) => node === 0,
     );
     if (question !== write) judge.asked(0, write)({ kind: "ok" }, at);
-    judge.asked(0, question)({ kind: "refused", reason: "The node answered: not ready" }, at);
-    judge.asked(0, question)({ kind: "unknown", reason: "The node answered: no amount" }, at);
-    judge.asked(1, question)({ kind: "refused", reason: "The node answered: ask n0" }, at);
-    judge.asked(0, question)({ kind: "unknown", reason: "The node did not answer." }, at);
+    judge.asked(0, question)({ kind: "refused", reply: "answered: not ready" }, at);
+    judge.asked(0, question)({ kind: "unknown", reply: "answered: no amount" }, at);
+    judge.asked(1, question)({ kind: "refused", reply: "answered: ask n0" }, at);
+    judge.asked(0, question)({ kind: "unknown" }, at);
     const [, quote] = judge.end().missing.join().split(". ");
     assert.equal(quote, `To a ${question.kind}, n0 answered: no amount`);
   }

@@ -65,7 +65,7 @@ test("the marks say why no node could lead", async () => {
   const missing = ["No rule can be judged, because raftos does not start."];
   assert.equal(
     (await lost({ entries: 0, isSilent: true, missing }))[0],
-    "leader missed: No leader was elected in the saved run: No rule can be judged, because raftos does not start.",
+    "leader missed: No leader was elected in the run: No rule can be judged, because raftos does not start.",
   );
 });
 

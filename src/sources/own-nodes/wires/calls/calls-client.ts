@@ -90,25 +90,24 @@ export class CallsClient implements WireClient {
     signal: AbortSignal,
   ): Promise<ClientOutcome> {
     const call = this.learning.callFor(operation.kind);
-    if (call === undefined) return { kind: "refused", reason: "The nodes have no call for that." };
+    if (call === undefined) return { kind: "refused" };
     const { key } = operation;
     const value = operation.kind === "write" ? operation.value : "";
     const callsBefore = this.#callees.callsBy(node);
     const result = await this.#ask(node, call, { key, value }, signal);
-    if (result.kind === "notSent") return { kind: "refused", reason: result.reason };
-    if (result.kind === "unanswered")
-      return { kind: "unknown", reason: "The node did not answer." };
+    if (result.kind === "notSent") return { kind: "refused" };
+    if (result.kind === "unanswered") return { kind: "unknown" };
     const { answer } = result;
     const success = successIn(answer, call);
     const leader = this.#leaderIn(answer, node);
-    const reason = `The node ${answerWithStatus(answer)}`;
+    const reply = answerWithStatus(answer);
     const { found } = this.learning;
     const form = found && formOf(answer, { key, value }, this.#callees.ids);
     const isKnownRefusal = form !== undefined && form === found?.refusal;
     const isSentAway =
       isKnownRefusal || (success !== true && (saysNotLeader(answer) || leader !== undefined));
     const isRefusal = isKnownRefusal || (isSentAway && success === false);
-    const refusal = { kind: "refused", reason, ...(leader !== undefined && { leader }) } as const;
+    const refusal = { kind: "refused", reply, ...(leader !== undefined && { leader }) } as const;
     const isUnseen = !this.#areGiven && found?.isInAppends === false;
     const doubt = isUnseen && { guess: unseenWriteGuessOf(found.write) };
     const isUnclear = answer.status !== "failed" && success !== false && !isSentAway;
@@ -117,7 +116,7 @@ export class CallsClient implements WireClient {
       const read = this.#valueRead(key, answer, call, isSentAway ? false : success, form);
       if (read !== undefined) return { kind: "ok", value: read, ...doubt };
       if (isUnclear && this.#hidesWrittenValue(key, answer)) this.learning.notePuzzlingReply();
-      return { kind: "unknown", reason };
+      return { kind: "unknown", reply };
     }
     const confirmation = this.#confirmationIn(answer, call, form);
     if (confirmation !== undefined) return { ...confirmation, ...doubt };
@@ -125,7 +124,7 @@ export class CallsClient implements WireClient {
     // A leader that is deposed while it waits also says "not the leader", and its entry may still be committed.
     // Such a node has called others meanwhile, and so has a node that forwards the write.
     const wasSilent = this.#callees.callsBy(node) === callsBefore;
-    return isRefusal && wasSilent ? refusal : { kind: "unknown", reason };
+    return isRefusal && wasSilent ? refusal : { kind: "unknown", reply };
   }
 
   /** Undefined if the answer does not confirm the write. */

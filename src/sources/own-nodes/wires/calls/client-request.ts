@@ -19,10 +19,10 @@ export interface KeyAndValue {
 
 export type ClientResult =
   | { readonly kind: "answered"; readonly answer: WireAnswer }
-  | { readonly kind: "notSent"; readonly reason: string }
+  | { readonly kind: "notSent" }
   | { readonly kind: "unanswered" };
 
-export const notListening: ClientResult = { kind: "notSent", reason: "The node does not listen." };
+export const notListening: ClientResult = { kind: "notSent" };
 
 export async function askByHttp(
   place: { readonly host: string; readonly port: number },
@@ -88,10 +88,7 @@ export async function askByGrpc(
   const values = filled(request, words);
   const bytes = isJsonObject(values) ? method.request.encode(values) : undefined;
   if (bytes === undefined || !fitsNumbers(method, values)) {
-    return {
-      kind: "notSent",
-      reason: `The key or the value does not fit the fields of ${method.name}.`,
-    };
+    return { kind: "notSent" };
   }
   const headers = {
     ":method": "POST",

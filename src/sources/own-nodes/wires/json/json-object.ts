@@ -20,6 +20,6 @@ export function quotedStartOf(text: string): string {
 /** The sentences for a text that we did not read because of its depth. Undefined for any other text. */
 export function tooDeepText(text: string): string | undefined {
   const json = readJson(text, messageBytesLimit);
-  if (json.kind === "json" || !json.reason.startsWith("nested")) return undefined;
+  if (json.kind === "json" || json.isTooDeep !== true) return undefined;
   return `It was not delivered, because its JSON is ${json.reason}. Check whether your nodes forward a message in a circle.`;
 }

@@ -32,7 +32,7 @@ export class OpenQuestions<Question> {
       };
       signal.addEventListener("abort", giveUp);
       this.#open.set(client, { question, end });
-      if (!send(client)) end({ kind: "refused", reason: "The node is not ready for clients." });
+      if (!send(client)) end({ kind: "refused" });
     });
   }
 
@@ -49,4 +49,4 @@ export class OpenQuestions<Question> {
   }
 }
 
-const unanswered: ClientOutcome = { kind: "unknown", reason: "No node has answered." };
+const unanswered: ClientOutcome = { kind: "unknown" };

@@ -71,12 +71,11 @@ function outcomeOf(kind: OperationName, { name: type, body }: Envelope): ClientO
   if (type === `${kind}_ok`) {
     return kind === "read" ? { kind: "ok", value: storedText(body["value"]) } : { kind: "ok" };
   }
-  if (type !== "error")
-    return { kind: "unknown", reason: `The node answered ${quotedStartOf(type)}.` };
+  if (type !== "error") return { kind: "unknown", reply: `answered ${quotedStartOf(type)}.` };
   const { code, text } = body;
   if (kind === "read" && code === keyDoesNotExist) return { kind: "ok", value: null };
   if (kind === "cas" && code === preconditionFailed) return { kind: "differs" };
   const error = typeof code === "number" ? `error ${code}` : "an error";
-  const reason = `The node answered with ${error}${typeof text === "string" ? `: ${quotedStartOf(text)}` : ""}.`;
-  return { kind: definiteErrors.has(code) ? "refused" : "unknown", reason };
+  const reply = `answered with ${error}${typeof text === "string" ? `: ${quotedStartOf(text)}` : ""}.`;
+  return { kind: definiteErrors.has(code) ? "refused" : "unknown", reply };
 }

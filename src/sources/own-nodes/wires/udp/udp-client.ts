@@ -38,7 +38,8 @@ export class UdpClient implements WireClient {
   perform(node: number, operation: ClientOperation, signal: AbortSignal): Promise<ClientOutcome> {
     const { kind, key } = operation;
     if (kind === "write" && operation.value === "") {
-      return refusal("In the course's protocol, an empty value means that the key has none.");
+      // In the course's protocol, an empty value means that the key has none.
+      return refusal();
     }
     // It must differ from the requests of earlier runs, which a node may have saved.
     const mid = randomBytes(8).toString("hex").toUpperCase();
@@ -47,7 +48,7 @@ export class UdpClient implements WireClient {
     const bytesFrom = (src: string): Buffer =>
       Buffer.from(JSON.stringify({ src, dst, leader: everybody, MID: mid, key, ...request }));
     if (bytesFrom(everybody).length > requestBytesLimit) {
-      return refusal(`A request must fit into a datagram of ${requestBytesLimit} bytes.`);
+      return refusal();
     }
     const question = { node, mid, kind, mayBeLogged: this.#leaders.has(node) };
     return this.#questions.ask(question, signal, (client) =>
@@ -86,21 +87,21 @@ export class UdpClient implements WireClient {
     const isRead = question.kind === "read";
     if (type === "ok") {
       if (!isRead) return { kind: "ok" };
-      if (!("value" in values)) return { kind: "unknown", reason: "The answer has no value." };
+      if (!("value" in values)) return { kind: "unknown" };
       const { value } = values;
       // The course asks for an empty text if the key has no value, but its tests never read such a key. So
       // programs also answer [], null or -1. Clients write only texts.
       return { kind: "ok", value: typeof value === "string" && value !== "" ? value : null };
     }
-    const reason = `The node answered ${quotedStartOf(type)}.`;
+    const reply = `answered ${quotedStartOf(type)}.`;
     const isUntouched = type === "redirect" && node === question.node && !question.mayBeLogged;
     // The course lets a node answer `fail` for a write that is committed later.
-    if (!isUntouched && !isRead) return { kind: "unknown", reason };
+    if (!isUntouched && !isRead) return { kind: "unknown", reply };
     const leader = this.#ids.findIndex((id) => id === values["leader"]);
-    return { kind: "refused", reason, ...(leader < 0 || leader === node ? {} : { leader }) };
+    return { kind: "refused", reply, ...(leader < 0 || leader === node ? {} : { leader }) };
   }
 }
 
-function refusal(reason: string): Promise<ClientOutcome> {
-  return Promise.resolve({ kind: "refused", reason });
+function refusal(): Promise<ClientOutcome> {
+  return Promise.resolve({ kind: "refused" });
 }

@@ -264,7 +264,10 @@ test("a log that is too long after a request with the placeholder is blamed on n
     call(0, 1, { kind: "AppendEntries", term: 1, entries, ...places }, {}),
   ];
   const longer = vote(1, 2, 2, [2, 1]);
-  assert.match(sentences([...sent, longer]).join(), /^node 0 sends its placeholder .* nextIndex/);
+  assert.match(
+    sentences([...sent, longer]).join(),
+    /^node 1 gets the placeholder at index 0 from node 0, .* nextIndex/,
+  );
   const harmless: Facts = [{ kind: "applied", node: 1, index: 1, command: "1.1" }];
   assert.match(sentences([...sent, harmless, longer]).join(), /^node 1 .* with LastLogIndex 2/);
 });

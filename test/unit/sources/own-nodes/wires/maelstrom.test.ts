@@ -203,14 +203,14 @@ test("only an error that promises it counts as an operation that has not happene
     [read, { type: "read_ok", value: "a" }, { kind: "ok", value: "a" }],
     [read, { type: "read_ok", value: null }, { kind: "ok", value: null }],
     [read, error(20), { kind: "ok", value: null }],
-    [write, error(20), { kind: "refused", reason: "The node answered with error 20." }],
-    [write, error(22), { kind: "refused", reason: "The node answered with error 22." }],
-    [write, error(11), { kind: "refused", reason: "The node answered with error 11." }],
-    [write, error(0), { kind: "unknown", reason: "The node answered with error 0." }],
-    [write, error(13), { kind: "unknown", reason: "The node answered with error 13." }],
-    [write, error(1000), { kind: "unknown", reason: "The node answered with error 1000." }],
-    [write, error("11"), { kind: "unknown", reason: "The node answered with an error." }],
-    [write, { type: "read_ok" }, { kind: "unknown", reason: "The node answered “read_ok”." }],
+    [write, error(20), { kind: "refused", reply: "answered with error 20." }],
+    [write, error(22), { kind: "refused", reply: "answered with error 22." }],
+    [write, error(11), { kind: "refused", reply: "answered with error 11." }],
+    [write, error(0), { kind: "unknown", reply: "answered with error 0." }],
+    [write, error(13), { kind: "unknown", reply: "answered with error 13." }],
+    [write, error(1000), { kind: "unknown", reply: "answered with error 1000." }],
+    [write, error("11"), { kind: "unknown", reply: "answered with an error." }],
+    [write, { type: "read_ok" }, { kind: "unknown", reply: "answered “read_ok”." }],
   ];
   for (const [operation, body, expected] of cases) {
     const { outcome, answer } = ask(operation);

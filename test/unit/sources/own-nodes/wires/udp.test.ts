@@ -149,8 +149,8 @@ test("a client of the course puts and gets, and an empty value means none", asyn
 test("a follower's redirect refuses a write, and names the leader", async (t) => {
   const { ask } = await cluster(t);
   const outcome = await (await ask(write)).answer("redirect", { leader: "0002" });
-  const reason = "The node answered “redirect”.";
-  assert.deepEqual(outcome, { kind: "refused", leader: 2, reason });
+  const reply = "answered “redirect”.";
+  assert.deepEqual(outcome, { kind: "refused", leader: 2, reply });
 });
 
 test("a write may still happen after fail, or after a redirect by a node that has led", async (t) => {

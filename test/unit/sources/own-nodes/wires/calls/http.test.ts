@@ -356,7 +356,7 @@ const client = {
 const write = { kind: "write", key: "a b", value: "7" } as const;
 const brief = (outcome: ClientOutcome) =>
   Object.entries(outcome)
-    .flatMap(([name, value]) => (name === "reason" ? [] : [String(value)]))
+    .flatMap(([name, value]) => (name === "reply" ? [] : [String(value)]))
     .join(" ");
 
 test("a client is told ok or refused only by an answer that leaves no doubt", async (context) => {

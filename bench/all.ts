@@ -242,7 +242,7 @@ async function liveElections(): Promise<void> {
 }
 
 async function linearizability(): Promise<void> {
-  console.log("milliseconds of the processor to judge what ten clients were told of one key");
+  console.log("milliseconds of CPU time to check the replies to ten clients for one key");
   const measured = measureLinearizability();
   for (const { name, operations, millis, misjudged } of measured) {
     tell(`linearizability_${name}_${operations}`, millis);

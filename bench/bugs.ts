@@ -33,7 +33,8 @@ const { values, positionals } = parseArgs({
   },
 });
 const [times, timeoutSeconds] = [Number(values.times), Number(values.timeout)];
-if (positionals.length === 0) throw new Error("name a FOLDER that holds the tests of a solution");
+if (positionals.length === 0)
+  throw new Error("name a FOLDER that contains the tests of a solution");
 if (![times, timeoutSeconds].every((each) => Number.isInteger(each) && each > 0)) {
   throw new Error("--times and --timeout must be whole numbers above 0");
 }

@@ -35,7 +35,7 @@ const { values, positionals } = parseArgs({
 });
 const run = values.run ?? refuse("name the tests: --run TestBasicAgree");
 if (!/^[1-9]\d{0,3}$/.test(values.rounds)) refuse("--rounds needs a whole number above 0");
-const lab = await labIn(positionals[0] ?? refuse("name the FOLDER that holds the tests"));
+const lab = await labIn(positionals[0] ?? refuse("name the FOLDER that contains the tests"));
 const found = await goFor(lab);
 const go = found.kind === "found" ? found.go.path : refuse("there is no Go that builds this lab");
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
@@ -71,7 +71,8 @@ try {
 }
 
 async function labIn(folder: string): Promise<GoLab> {
-  const named = (await findLab(resolve(folder))) ?? refuse(`${folder} holds no tests of the lab`);
+  const named =
+    (await findLab(resolve(folder))) ?? refuse(`${folder} contains no tests of the lab`);
   // For such a lab, the recorder needs Go's flag -exec itself.
   if (named.shape === "processes") refuse("a lab with a process for each server is not measured");
   return named;

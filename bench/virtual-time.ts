@@ -59,7 +59,7 @@ const { values, positionals } = parseArgs({
 const [seconds, runs] = [countIn(values.seconds), countIn(values.runs)];
 const [suites, withChurn] = [countIn(values.suites), countIn(values.churn)];
 const run = values.run ?? (values.failures ? "" : "Figure8Unreliable");
-if (positionals.length === 0) refuse("name a FOLDER that holds the tests of a solution");
+if (positionals.length === 0) refuse("name a FOLDER that contains the tests of a solution");
 const scratch = await mkdtemp(join(tmpdir(), "raft-lab-bench-"));
 const environment = { GOTOOLCHAIN: "local", TMPDIR: scratch };
 const { signal } = new AbortController();
@@ -96,7 +96,7 @@ async function compare(solutions: readonly Solution[]): Promise<void> {
       addToGroup(ratios, name, ratio);
       const judged = outcomes.filter(({ isJudged }) => isJudged).length;
       const failed = outcomes.filter(({ hasFailed }) => hasFailed).length;
-      const counts = `${outcomes.length} seeds in ${spent.toFixed(1)} s, ${judged} judged by the rules, ${failed} failed`;
+      const counts = `${outcomes.length} seeds in ${spent.toFixed(1)} s, ${judged} checked by the rules, ${failed} failed`;
       console.log(`  ${name.padEnd(14)}${ratio.toFixed(1).padStart(5)} times: ${counts}`);
     }
   }
@@ -147,7 +147,7 @@ async function listFailures({ number, lab, own }: Solution): Promise<void> {
 
 async function built(named: string, number: number) {
   const lab: GoLab =
-    (await findLab(resolve(named))) ?? refuse(`${named} holds no tests of the lab`);
+    (await findLab(resolve(named))) ?? refuse(`${named} contains no tests of the lab`);
   const found = await goFor(lab);
   const go = found.kind === "found" ? found.go.path : refuse(`no Go builds ${named}`);
   const options = { folder: lab.folder, run, go, environment };

@@ -68,7 +68,7 @@ export async function webPage(): Promise<string> {
 <body>
 <p id="unready">Raft Lab is loading. If this text stays, the file is damaged or incomplete, or this browser cannot run it.
 Raft Lab needs JavaScript, and at least Chrome 123, Firefox 128 or Safari 17.5.
-If you see it inside another page, open it in a tab of its own.</p>
+If you see it inside another page, open it in its own tab.</p>
 ${inert.join("\n")}
 <script>${inScript(script)}</script>
 </body>
@@ -133,6 +133,6 @@ function hashOf(text: string): string {
 
 /** HTML ends a script at its closing tag. After an opening tag in a comment, it may overlook that end. */
 function inScript(text: string): string {
-  if (/<\/?script/i.test(text)) throw new Error("a part of the web page holds a script tag");
+  if (/<\/?script/i.test(text)) throw new Error("a part of the web page contains a script tag");
   return text;
 }

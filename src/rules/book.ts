@@ -40,7 +40,7 @@ const safety = {
     claim: "Each term has at most one leader.",
     section: "§5.2",
     otherwise:
-      "Two leaders would give clients different answers, and commands that one of them confirmed could be lost.",
+      "Two leaders would give clients different replies, and commands that one of them confirmed could be lost.",
     foundIn: ["trace", "observed", "files"],
     printedAs: { observed: { code: "one-leader-per-term" } },
   },
@@ -79,7 +79,7 @@ const safety = {
     claim: "No two nodes commit different entries at the same index.",
     section: "§5.4.3",
     otherwise:
-      "A committed entry is final. With two final entries in one place, the same seat could be sold to two people.",
+      "A committed entry is final. If two different entries were committed at one index, the same seat could be sold to two people.",
     foundIn: ["trace"],
   },
   "one-vote-per-term": {
@@ -165,7 +165,7 @@ const safety = {
   },
   "progress-in-order": {
     claim:
-      "A follower acknowledges only entries that its leader has, and the leader continues after them.",
+      "A follower acknowledges only entries that are in the leader's log, and the leader resumes sending after the last acknowledged entry.",
     section: "§5.3",
     otherwise:
       "A leader counts the replicas of an entry from its followers' replies. If it miscounts, it sends the same entries forever, or commits an entry that too few nodes hold.",
@@ -179,7 +179,8 @@ const safety = {
     foundIn: ["trace"],
   },
   "acknowledged-is-committed": {
-    claim: "A client is told that its command is committed at an index only if that is true.",
+    claim:
+      "A client is told that its command is committed only after the command has been committed at the reported index.",
     section: "§8",
     otherwise:
       "A client would believe that its command is done, and the command could still be lost: a ticket for a seat that was never booked.",
@@ -201,7 +202,8 @@ const safety = {
     foundIn: ["trace"],
   },
   "answers-are-linearizable": {
-    claim: "Clients get only answers that a single copy of the data could have given.",
+    claim:
+      "Clients see the same results as they would from a single copy of the data (linearizability).",
     section: "§8",
     otherwise:
       "A client reads a value that was already replaced, or a confirmed write disappears. A leader that is cut off does this if it answers reads without asking a majority.",
@@ -211,7 +213,7 @@ const safety = {
     claim: "Nodes that have applied the same entries have the same state.",
     section: "§5.4.3",
     otherwise:
-      "Two nodes would give different answers to the same question. After the next crash, only the wrong answer may be left.",
+      "Two nodes would return different values for the same read. If the correct node then crashes, only the wrong value is left.",
     foundIn: ["trace"],
   },
   "snapshot-is-committed": {
@@ -233,7 +235,7 @@ const safety = {
     claim: "A command that its client retries takes effect only once.",
     section: "§8",
     otherwise:
-      "The answer to a payment gets lost, so the client sends it again and is charged twice.",
+      "The reply to a payment gets lost, so the client sends it again and is charged twice.",
     foundIn: ["trace"],
   },
   "no-contradiction": {
@@ -263,7 +265,7 @@ const conduct = {
     claim: "While a node is running, it never lowers its currentTerm.",
     section: "Figure 2",
     otherwise:
-      "The node enters a term for the second time, and votes or follows as if it had never been there.",
+      "The node would re-enter an earlier term without remembering its vote or its leader in that term.",
     foundIn: ["observed"],
   },
   "vote-for-up-to-date-log": {
@@ -277,7 +279,8 @@ const conduct = {
     claim:
       "A voter compares the terms of the last entries first, and the lengths only if these terms are equal.",
     section: "§5.4.1",
-    otherwise: "The nodes that have the newest log are refused, so no candidate gets a majority.",
+    otherwise:
+      "Candidates with the most up-to-date log are denied votes, so no candidate gets a majority.",
     foundIn: ["observed"],
   },
   "candidate-votes-for-itself": {
@@ -316,26 +319,26 @@ const conduct = {
     foundIn: ["observed"],
   },
   "request-describes-own-log": {
-    claim: "The indexes and terms in a request are those of the sender's log.",
+    claim: "The indexes and terms in a request match the sender's log.",
     section: "Figure 2",
     otherwise:
-      "The receiver compares its log with one that does not exist. It refuses a good request, votes for a stale log, or stores entries in the wrong place.",
+      "The receiver compares its log with one that does not exist. It rejects a valid request, votes for a stale log, or stores entries at the wrong index.",
     foundIn: ["observed"],
   },
   "previous-entry-is-checked": {
     claim:
-      "A follower accepts a request of its leader exactly if its log has the entry at prevLogIndex with prevLogTerm.",
+      "A follower accepts AppendEntries from its leader if and only if its entry at prevLogIndex has the term prevLogTerm.",
     section: "§5.3",
     otherwise:
-      "A wrong success makes the leader believe that two different logs are equal. A wrong refusal keeps the follower behind forever.",
+      "If the follower wrongly accepts, the leader believes that their logs match. If it wrongly rejects, it never catches up.",
     foundIn: ["observed"],
   },
   "log-is-what-was-accepted": {
     claim:
-      "A follower's log holds the entries that it has accepted, each once, at its index and with its term.",
+      "A follower stores each accepted entry exactly once, with the index and term that the leader sent.",
     section: "§5.3",
     otherwise:
-      "The leader counts a copy that does not exist, and the follower applies other commands than the rest of the cluster.",
+      "The leader counts a replica that does not exist, and the follower applies different commands from the rest of the cluster.",
     foundIn: ["observed"],
   },
   "log-survives-restart": {
@@ -346,8 +349,7 @@ const conduct = {
     foundIn: ["observed"],
   },
   "follower-commits-what-matches": {
-    claim:
-      "A follower commits only up to the last entry that an accepted request has shown to match.",
+    claim: "A follower commits only up to the last entry that is known to match the leader's log.",
     section: "Figure 2",
     otherwise:
       "The entries after that may be left over from an old leader. The follower applies them, although they were never committed.",
@@ -361,21 +363,20 @@ const conduct = {
   },
   "match-index-is-acknowledged": {
     claim:
-      "A leader's matchIndex names no uncommitted entry that the follower has not acknowledged in this term.",
+      "A leader advances matchIndex to an uncommitted entry only after the follower has acknowledged that entry in the current term.",
     section: "Figure 2",
     otherwise:
-      "The leader counts a copy that may not exist, and may never send the entry that the follower lacks.",
+      "The leader counts a replica that may not exist, and may never send the entry that the follower lacks.",
     foundIn: ["observed"],
   },
   "index-is-in-log": {
-    claim: "A node reads its log only at indexes that the log has.",
+    claim: "A node never reads its log at an index that is out of range.",
     section: "",
-    otherwise: "The node panics, often far from the line that has computed the index.",
+    otherwise: "The node panics, often far from the line that computed the index.",
     foundIn: ["observed"],
   },
   "only-success-is-counted": {
-    claim:
-      "A leader counts as copied only the entries of a request to which the follower has said success.",
+    claim: "A leader counts entries as replicated only if the follower replied with success.",
     section: "§5.3",
     otherwise:
       "The leader commits an entry that too few nodes hold, and the next leader may lack it.",
@@ -385,7 +386,7 @@ const conduct = {
     claim: "A leader ignores a reply to a request that it sent in an earlier term.",
     section: "§5.3",
     otherwise:
-      "The entries of that request may have been replaced since. The leader counts copies that do not exist, or reads beyond the end of its log.",
+      "The entries of that request may have been replaced since. The leader counts replicas that do not exist, or reads beyond the end of its log.",
     foundIn: ["observed"],
   },
   "late-request-keeps-log": {
@@ -409,10 +410,9 @@ const conduct = {
     foundIn: ["observed"],
   },
   "snapshot-matches-index": {
-    claim: "A snapshot holds the state as of the index with which it is sent and applied.",
+    claim: "A snapshot contains the state at exactly its last included index.",
     section: "§7",
-    otherwise:
-      "The service continues from a wrong state, and lacks the commands in between for good.",
+    otherwise: "The service continues from the wrong state, and permanently misses some commands.",
     foundIn: ["observed"],
   },
   "received-snapshot-is-applied": {
@@ -420,11 +420,12 @@ const conduct = {
       "A node that installs a snapshot applies that snapshot, and not the one that it had before.",
     section: "§7",
     otherwise:
-      "The service stays at an old state, and lacks the commands up to the new snapshot for good.",
+      "The service stays at an old state, and permanently misses the commands up to the new snapshot.",
     foundIn: ["observed"],
   },
   "snapshot-is-newer": {
-    claim: "A node applies a snapshot only if it is newer than all that the node has applied.",
+    claim:
+      "A node applies a snapshot only if it goes beyond the last entry that the node has applied.",
     section: "§7",
     otherwise: "A delayed snapshot would take the service back to an earlier state.",
     foundIn: ["observed"],
@@ -464,7 +465,7 @@ const conduct = {
   "state-not-from-log": {
     claim: "A node's state is the result of applying its log from the first entry on.",
     section: "§5.3",
-    otherwise: "The node gives answers that no sequence of committed commands explains.",
+    otherwise: "The node returns values that no sequence of committed commands explains.",
     foundIn: ["files"],
   },
   "entries-lost": {
@@ -472,7 +473,7 @@ const conduct = {
       "A node keeps the entries that it has acknowledged, unless a later leader replaces them.",
     section: "Figure 2",
     otherwise:
-      "The leader still counts the lost copies, so a committed entry may no longer be on a majority.",
+      "The leader still counts the lost replicas, so a committed entry may no longer be on a majority.",
     foundIn: ["files"],
   },
   "began-empty": {
@@ -488,15 +489,15 @@ const progress = {
     claim: "A command reaches a majority of the nodes, and they apply it.",
     section: "§5.3",
     otherwise:
-      "The client never gets an answer, and the tester reports that the nodes failed to reach agreement.",
+      "The client never gets a reply, and the tester reports that the nodes failed to reach agreement.",
     foundIn: ["observed"],
   },
   "calls-return": {
     claim:
-      "A service ends each call of a client when its entry is applied, or can no longer be committed.",
+      "A service replies to each client call once its entry is applied, or can no longer be committed.",
     section: "§8",
     otherwise:
-      "The client waits for ever, although it could have its answer or ask the new leader.",
+      "The client waits forever instead of getting its result or retrying at the new leader.",
     foundIn: ["clients"],
   },
   "elections-are-apart": {
@@ -506,7 +507,8 @@ const progress = {
     foundIn: ["observed"],
   },
   "refusal-has-reason": {
-    claim: "A node grants its vote unless its term, its earlier vote or its log forbids that.",
+    claim:
+      "A node grants its vote unless the request's term is stale, it has already voted for another candidate, or its own log is more up-to-date.",
     section: "§5.2",
     otherwise: "No candidate gets a majority, although enough nodes are running.",
     foundIn: ["observed"],
@@ -514,24 +516,24 @@ const progress = {
   "votes-are-asked-at-once": {
     claim: "A candidate asks all nodes for their votes in parallel.",
     section: "§5.2",
-    otherwise: "One node that does not answer keeps the candidate from asking the others.",
+    otherwise: "One node that does not reply keeps the candidate from asking the others.",
     foundIn: ["observed"],
   },
   "majority-makes-leader": {
-    claim: "A candidate leads as soon as a majority has voted for it.",
+    claim: "A candidate becomes leader as soon as a majority has voted for it.",
     section: "§5.2",
-    otherwise: "No leader is elected while one node is down, or none at all.",
+    otherwise: "No leader is ever elected, or none is elected while one node is down.",
     foundIn: ["observed"],
   },
   "leader-says-so": {
-    claim: "GetState and Start of a leader say that it leads.",
+    claim: "On the leader, GetState and Start report that the node is the leader.",
     section: "",
     otherwise: "The tester and the service find no leader, although there is one.",
     foundIn: ["observed"],
   },
   "newer-term-is-adopted": {
     claim:
-      "A node that sees a newer term in a request or a reply takes it over, and becomes a follower.",
+      "A node that sees a newer term in a request or a reply adopts that term and becomes a follower.",
     section: "§5.1",
     otherwise:
       "The other nodes reject all its requests. If it has the newest log, no node can win an election.",
@@ -551,36 +553,36 @@ const progress = {
     foundIn: ["observed"],
   },
   "lost-calls-are-not-awaited": {
-    claim: "A leader or a candidate goes on while one of its calls does not return.",
+    claim: "A leader or candidate does not block on an RPC that gets no reply.",
     section: "§5.2",
     otherwise: "One node that is down or cut off stops the whole cluster.",
     foundIn: ["observed"],
   },
   "leader-sends-heartbeats": {
     claim:
-      "A leader sends to each follower several times within an election timeout, whatever the others do.",
+      "A leader sends each follower several heartbeats per election timeout, even if other followers do not reply.",
     section: "§5.2",
     otherwise:
       "Followers start elections although the leader is running, and no leader lasts long enough to commit.",
     foundIn: ["observed"],
   },
   "heartbeat-resets-timer": {
-    claim: "Each request of the current leader resets the follower's election timer.",
+    claim: "Each request from the current leader resets the follower's election timer.",
     section: "§5.2",
     otherwise:
-      "Followers start elections although they hear the leader, and no leader lasts long enough to commit.",
+      "Followers start elections although they hear from the leader, and no leader lasts long enough to commit.",
     foundIn: ["observed"],
   },
   "snapshot-reaches-follower": {
     claim:
-      "A follower that needs entries from before the leader's log gets the snapshot, and then the entries after it.",
+      "If a follower needs entries that the leader has discarded, the leader sends its snapshot and then the later entries.",
     section: "§7",
     otherwise: "A follower that has fallen behind never catches up.",
     foundIn: ["observed"],
   },
   "next-index-finds-match": {
     claim:
-      "After a follower has refused AppendEntries, the leader soon finds the last entry at which both logs match.",
+      "After a follower rejects AppendEntries, the leader soon finds the last entry at which both logs match.",
     section: "§5.3",
     otherwise: "The follower gets no new entries, or gets them only after the tester has given up.",
     foundIn: ["observed"],
@@ -611,10 +613,10 @@ const progress = {
     foundIn: ["observed"],
   },
   "no-deadlock": {
-    claim: "A node releases its lock, and waits for nothing else while it holds the lock.",
+    claim: "A node always releases its lock, and never blocks while holding it.",
     section: "",
     otherwise:
-      "The node answers neither the other nodes nor the tester, and the test may never end.",
+      "The node responds to neither the other nodes nor the tester, and the test may never end.",
     foundIn: ["observed"],
   },
   "no-panic": {
@@ -627,11 +629,11 @@ const progress = {
     claim: "The process of a node does not die of an error.",
     section: "",
     otherwise:
-      "Raft hides the loss of one node. But all nodes run the same program, so the error soon ends a majority.",
+      "Raft tolerates the loss of one node. But all nodes run the same program, so the same error may soon take down a majority.",
     foundIn: ["processes"],
   },
   "snapshot-entries-are-not-read": {
-    claim: "A node reads no entry that its snapshot has replaced.",
+    claim: "A node never reads an entry that its snapshot has replaced.",
     section: "§7",
     otherwise:
       "The entry is no longer in the log, so the node panics. It must send or apply the snapshot instead.",
@@ -651,7 +653,7 @@ const progress = {
     foundIn: ["observed"],
   },
   "no-data-race": {
-    claim: "Goroutines hold the lock while they use a variable that one of them changes.",
+    claim: "Goroutines hold the lock whenever they access a shared variable that can change.",
     section: "",
     otherwise:
       "A goroutine may act on a term or a log that has changed meanwhile, and Go's race detector fails the test.",
@@ -690,9 +692,9 @@ const progress = {
     foundIn: ["files"],
   },
   "tester-complaint": {
-    claim: "The tester of the lab finds nothing to complain about.",
+    claim: "The lab's tester reports no failure.",
     section: "",
-    otherwise: "The test fails. The finding names the lines that belong to the complaint.",
+    otherwise: "The test fails. The finding points to the related log lines.",
     foundIn: ["files"],
   },
   scenario: {
@@ -708,19 +710,19 @@ const form = {
     claim: "Every line of a log file is one entry in JSON.",
     section: "",
     otherwise:
-      "Raftos does not start from the file, and the entries after the line cannot be compared with other nodes.",
+      "Raftos cannot load the file, and the entries after the line cannot be compared with other nodes.",
     foundIn: ["files"],
   },
   "torn-line": {
     claim: "The last line of a log file is complete.",
     section: "",
-    otherwise: "Raftos does not start from the file.",
+    otherwise: "Raftos cannot load the file.",
     foundIn: ["files"],
   },
   "blank-last-line": {
     claim: "A log file does not end with a blank line.",
     section: "",
-    otherwise: "Raftos does not start from the file. Its entries are still checked.",
+    otherwise: "Raftos cannot load the file. Its entries are still checked.",
     foundIn: ["files"],
     printedAs: { files: { code: "malformed-line" } },
   },
@@ -758,7 +760,7 @@ const form = {
   },
   "malformed-file": {
     claim:
-      "A storage, a state machine and cluster.json each hold one JSON object of the expected form.",
+      "Each .storage, .state_machine and cluster.json file contains one JSON object of the expected form.",
     section: "",
     otherwise: "The file cannot be compared with the other files.",
     foundIn: ["files"],
@@ -778,7 +780,7 @@ const form = {
     printedAs: { files: { code: "empty-file" } },
   },
   "unknown-lines": {
-    claim: "Node output is in a form that Raft Lab knows.",
+    claim: "Node output is in a format that Raft Lab knows.",
     section: "",
     otherwise: "The lines are not checked, so a broken rule would not be reported.",
     foundIn: ["files"],
@@ -807,10 +809,10 @@ const form = {
 
 /** The rules by subject, as docs/checks.md lists them. */
 export const chapters = {
-  "What every cluster must keep": safety,
-  "What a single node must do": conduct,
-  "Why a cluster makes no progress, or a test fails": progress,
-  "The form of files": form,
+  "Cluster-wide safety rules": safety,
+  "Rules for a single node": conduct,
+  "Liveness and test failures": progress,
+  "File format rules": form,
 };
 
 /** Every rule that Raft Lab reports, by its id. */

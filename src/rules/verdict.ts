@@ -49,7 +49,7 @@ export function withGuesses(text: string, guesses: readonly StatedReading[]): st
 export function guessesRemark(guesses: readonly StatedReading[]): string {
   const shown = guesses.flatMap((guess) => [guess.text, guess.advice ?? []].flat()).join(" ");
   // A finding's text has no full stop at its end.
-  return `This rests on a guess: ${shown.replace(/\.$/, "")}`;
+  return `This depends on a guess: ${shown.replace(/\.$/, "")}`;
 }
 
 /** The sentences with which a run lists this hindrance as `missing`. */
@@ -60,5 +60,5 @@ export function hindranceText({ text, advice }: Hindrance): string {
 /** The same for messages that were not read, with their number. */
 export function unreadMessagesText(unread: Hindrance & { readonly count: number }): string {
   const messages = unread.count === 1 ? "1 message was" : `${unread.count} messages were`;
-  return `${messages} not judged. ${hindranceText(unread)}`;
+  return `${messages} not checked. ${hindranceText(unread)}`;
 }

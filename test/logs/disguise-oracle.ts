@@ -172,7 +172,7 @@ class Truth {
   falseFinding({ severity, code, text, at, because }: Problem): readonly string[] {
     if (severity !== "warning") return severity === "error" ? [`error: ${code} ${text}`] : [];
     const isAboutLines =
-      /no line (?:that was understood )?shows (?:a winner of these|that one|anything)|lines are missing/.test(
+      /no (?:recognised )?line shows (?:a winner of these|that one|anything)|lines are missing/.test(
         text,
       );
     if (code === "election-storm" || isAboutLines) return [];

@@ -49,5 +49,5 @@ export const unseen: Readonly<Record<string, string>> = {
     "the files come from a simulation, which has no wal",
   "after a failed sync a node goes on saving": "the files come from a simulation, which has no wal",
   "a snapshot names the newest members, though the entry that brought them comes after it":
-    "the runs that are written out take no snapshots, and no file that is judged holds one",
+    "the runs that are written out take no snapshots, and no file that is checked holds one",
 };

@@ -83,7 +83,7 @@ const cases: readonly Case[] = [
     verify(text, ended) {
       assert.ok(!isBroken(ended));
       assert.match(text, /^Elects a leader +yes .*\nReplicates +not tested .* "client" in /m);
-      assert.doesNotMatch(text, /Not judged|save and apply/);
+      assert.doesNotMatch(text, /Not checked|save and apply/);
     },
   },
   {

@@ -22,7 +22,7 @@ for (const wire of disguisedWires) {
     const { errors, hints, gaps } = verdictOnTalk(messageRun(seed), wire, disguise);
     const [finding] = [...errors, ...hints];
     if (finding !== undefined) say(`${finding.certainty}: ${finding.text}`);
-    if (values.gaps === true && gaps.length > 0) say(`not judged: ${gaps[0]}`);
+    if (values.gaps === true && gaps.length > 0) say(`not checked: ${gaps[0]}`);
     const { bug, steps } = plantedRun(seed);
     const found = verdictOnTalk(steps, wire, disguise);
     const isProved = found.errors.some(({ rule }) => rule === bug);
@@ -35,7 +35,7 @@ for (const wire of disguisedWires) {
     total.proved += Number(isProved);
   }
   console.log(
-    `${count} disguises of ${wire}. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unjudged} not judged in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
+    `${count} disguises of ${wire}. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unjudged} not checked in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
   );
   if (total.errors > 0) process.exitCode = 1;
 }

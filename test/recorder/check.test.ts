@@ -147,6 +147,6 @@ test("the lab is found from a folder above it and from a test file, and several 
   }
   await cp(lab, join(root, "raft2"), { recursive: true });
   const { code, out } = await command(root);
-  assert.match(out, /holds 2 labs\. Name one of them: .*raft, .*raft2/);
+  assert.match(out, /holds 2 labs\. Specify one of them: .*raft, .*raft2/);
   assert.equal(code, 2);
 });

@@ -62,7 +62,7 @@ test("record prints the output of go test, then the findings, and returns the ex
   assert.match(wrong.out, /^--- FAIL: TestRejoin2B/);
   assert.match(
     wrong.out,
-    /\nerror {2}node \d says that it took entry .*\.\n(?: {7}.*\n)* {7}\(.*AppendEntries; TestRejoin2B at/,
+    /\nerror {2}node \d says that it accepted entry .*\.\n(?: {7}.*\n)* {7}\(.*AppendEntries; TestRejoin2B at/,
   );
   assert.match(
     wrong.out,
@@ -226,7 +226,7 @@ test("record says what is wrong with its arguments", async (t) => {
     [[], /name the FOLDER/],
     [[lab], /name the tests/],
     [[join(folder, "none"), "--run", "."], /none does not exist/],
-    [[folder, "--run", "."], /holds no tests of the Raft lab/],
+    [[folder, "--run", "."], /contains no tests of the Raft lab/],
     [[lab, "--run", ".", "--until-failure", "0"], /needs a whole number above 0/],
     [[lab, "--run", ".", "--seed", "7"], /--seed needs --virtual/],
     [[lab, "--virtual", "--seed", "seven"], /--seed needs a number, or a seed such as/],

@@ -210,7 +210,7 @@ test("the last write leads from a value to its line, and a value set by hand or 
   const driver = await session(t, placeOfGrant());
   const { node } = driver.stop;
   await assert.rejects(driver.lastWrite("args.Term"), /needs a field of your Raft/);
-  await assert.rejects(driver.value("rf.last()"), /calls no function/);
+  await assert.rejects(driver.value("rf.last()"), /cannot call functions/);
   // The node has restarted, and has read its log from the disk.
   assert.equal(textOf(await driver.lastWrite("(*rf).log[1].Term")), "d.Decode(&rf.log)");
   assert.equal(textOf(await driver.lastWrite("log")), "rf.log = nil");

@@ -98,7 +98,7 @@ export function verdictOn(run: LabRun, disguise?: Disguise) {
     ...unjudged.filter(({ rules }) => rules.some((rule) => isAboutSafety({ rule }))),
     ...guesses,
   ].map(({ text }) => text);
-  gaps.push(...reader.missing.filter((sentence) => sentence.includes("cannot judge")));
+  gaps.push(...reader.missing.filter((sentence) => sentence.includes("cannot be checked")));
   if (exercised.leaderships === 0) gaps.push("No leader was seen.");
   const errors = findings.filter(({ certainty }) => certainty === "proved");
   return { errors, hints: findings.filter((each) => !errors.includes(each)), gaps };

@@ -23,7 +23,7 @@ for (let seed = first; seed < first + count; seed++) {
   const { errors, hints, gaps } = verdictOn(run, disguise);
   const [finding] = [...errors, ...hints];
   if (finding !== undefined) say(`${run.test}: ${finding.certainty}: ${finding.text}`);
-  if (values.gaps === true && gaps.length > 0) say(`not judged: ${gaps[0]}`);
+  if (values.gaps === true && gaps.length > 0) say(`not checked: ${gaps[0]}`);
   const found = verdictOn(planted, disguise);
   const isProved = found.errors.some(({ code }) => code === planted.bug);
   const isSeen = isProved || found.hints.some(({ code }) => code === planted.bug);
@@ -36,6 +36,6 @@ for (let seed = first; seed < first + count; seed++) {
 }
 
 console.log(
-  `${count} disguises. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unjudged} not judged in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
+  `${count} disguises. Correct Raft: ${total.errors} with an error, ${total.hints} with a hint, ${total.unjudged} not checked in full. Planted bug: ${total.seen} seen, ${total.proved} as an error.`,
 );
 if (total.errors > 0) process.exitCode = 1;

@@ -42,12 +42,12 @@ test(
     const command = "go install github.com/go-delve/delve/cmd/dlv@v1.24";
     assert.equal(
       await found("nowhere"),
-      `Debugging needs Go's debugger Delve, which you get with: ${command}`,
+      `Debugging needs Go's debugger Delve. Install it with: ${command}`,
     );
     await delve("path/dlv", "1.20.2");
     assert.equal(
       await found(),
-      `Delve 1.20.2 does not fit Go 1.24.1, but you get one that does with: ${command}`,
+      `Delve 1.20.2 does not support Go 1.24.1. Install a compatible version with: ${command}`,
     );
     for (const name of ["GOPATH/bin/dlv", "GOBIN/dlv", "path/dlv"]) {
       assert.equal(await delve(name, "1.26.0"), await found());

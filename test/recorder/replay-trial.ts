@@ -45,7 +45,8 @@ const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { count: { type: "string", default: "8" } },
 });
-if (positionals.length === 0) throw new Error("name a FOLDER that holds the tests of a solution");
+if (positionals.length === 0)
+  throw new Error("name a FOLDER that contains the tests of a solution");
 const { path: go = "go" } = (await findGo()) ?? {};
 const worker = new CheckWorker({
   module: join(import.meta.dirname, "../../dist/worker.cjs"),

@@ -158,7 +158,7 @@ test("with long delays, a lost call fails only after seconds", async () => {
 
 test("a Raft that may be correct under its own tester is not accused", async () => {
   for (const [variant, why] of [
-    ["takes-only-numbers", /no strings/],
+    ["takes-only-numbers", /does not accept strings/],
     ["has-own-messages", /neither a command nor a snapshot/],
     ["needs-its-tester", /nil pointer/],
   ] as const) {

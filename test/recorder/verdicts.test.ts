@@ -122,7 +122,7 @@ const replayed: Readonly<Record<string, Replay>> = {
 const scripted: Readonly<Record<string, readonly [script: string, text: RegExp, place: string]>> = {
   "wrong-tail-behind-a-snapshot-begins-too-early": [
     "N3E4wS2aP4S9cS2cHS1a",
-    /^(?!.*on its way).* Perhaps its log keeps the wrong entries behind the snapshot/,
+    /^(?!.*on its way).* Perhaps its log keeps the wrong entries after the snapshot/,
     "InstallSnapshot: rf.log = append(rf.log[:1], tail...)",
   ],
   "wrong-entry-overtakes-a-snapshot": [
@@ -341,7 +341,10 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
       assert(!told?.findings.some(({ text }) => text.includes("never waits")));
       assert.deepEqual([begun, about], [[election], { kind: "recording", test: election }]);
       assert.equal(told?.virtual?.seed, null);
-      assert.match(remarks.join(), /that of one run in real time\. Seed 1-.* endless in rare runs/);
+      assert.match(
+        remarks.join(),
+        /that of one run in real time\. Seed 1-.* may sometimes run forever/,
+      );
     });
   });
 });

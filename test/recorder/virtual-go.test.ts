@@ -62,7 +62,7 @@ async function whyNot(how: Parameters<typeof pretendedGo>[0]): Promise<string> {
 }
 
 const unavailable = "Virtual time is not available with Go 1.22.4";
-const newest = "(the newest Go that fits is 1.27)";
+const newest = "(the newest supported Go is 1.27)";
 
 test("a Go before 1.19 is too old", async () => {
   assert.equal(

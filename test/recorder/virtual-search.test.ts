@@ -237,7 +237,10 @@ test("under harsh faults, a tester that gives up has found no failure", async ()
   const { recorded, virtual } = await ran("GivesUp", "", seedOf("1h"));
   assert.deepEqual([isWrong(recorded), recorded.diagnoses], [false, []]);
   assert.deepEqual(aboutOf(virtual), ["harsh", "firstRun", "seedPassed"]);
-  assert.match(virtual.notices[0]?.text ?? "", /The tester has given up, and that does not count/);
+  assert.match(
+    virtual.notices[0]?.text ?? "",
+    /The tester gave up, which does not count as a failure/,
+  );
 });
 
 test("under harsh faults, a panic is a failure of the test", async () => {

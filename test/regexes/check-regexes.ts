@@ -59,7 +59,7 @@ async function look(same: readonly Pattern[]): Promise<void> {
   }
   const what =
     judgement.kind === "unknown"
-      ? `cannot be judged (${judgement.why})`
+      ? `cannot be checked (${judgement.why})`
       : `${judgement.complexity}, with ${judgement.attack}`;
   for (const { where, source } of same) {
     const file = where.split(/[: ]/, 1)[0] ?? where;

@@ -91,10 +91,10 @@ suite(`Check My Lab in VS Code ${version}`, () => {
     const path = join(workbench.workspace, raftFile);
     assert.notEqual(await readFile(path, "utf8"), raftWith(left));
     await writeFile(path, raftWith(left));
-    await (await workbench.labAnswer()).getByText("This result is old").waitFor();
+    await (await workbench.labAnswer()).getByText("This result is out of date").waitFor();
     await workbench.reload();
     const answer = await workbench.labAnswer();
-    await answer.getByText("This result is old").waitFor();
+    await answer.getByText("This result is out of date").waitFor();
     await workbench.picture(`answer-old-${left.length}`);
     await answer.getByRole("button", { name: "Check Again" }).click();
     await answer

@@ -75,7 +75,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     await findFailure();
     await (await offer("This lab needs Go 1.99")).click();
     await choose(workbench.workspace);
-    await (await offer("workspace holds no Go")).click();
+    await (await offer("workspace contains no working Go")).click();
     await choose(dirname(go.path));
     const confirmation = await told(`now run with Go ${go.version}`);
 
@@ -91,7 +91,7 @@ suite(`the folder of Go in VS Code ${version}`, () => {
     await link.waitFor({ state: "hidden" });
     await workbench.reload();
     await findFailure();
-    await (await offer("the newest Go that fits is")).waitFor();
+    await (await offer("the newest supported Go is")).waitFor();
     await workbench.picture("go-unfit");
   });
 });

@@ -18,11 +18,11 @@ export function differenceText(difference: Difference, { say, nameOf }: Words): 
     case "otherVote": {
       const { term, votedFor } = difference;
       return votedFor === null
-        ? say("should hold term {0} and no vote.", term)
-        : say("should hold term {0} and a vote for {1}.", term, votedFor);
+        ? say("should contain term {0} and no vote.", term)
+        : say("should contain term {0} and a vote for {1}.", term, votedFor);
     }
     case "noState":
-      return say("holds values that do not come from the log.");
+      return say("contains values that do not come from the log.");
     case "oldState":
       return say("does not match the entries that the node has applied.");
     case "lacksEntry":

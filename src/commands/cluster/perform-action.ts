@@ -80,8 +80,8 @@ export function refusedBy(
     case "unanswered":
       return host.refuse(
         history.isObserved
-          ? host.say("{0} has not answered.", words.nameOf(outcome.node))
-          : host.say("{0} stopped before it could answer.", words.nameOf(outcome.node)),
+          ? host.say("{0} has not replied.", words.nameOf(outcome.node))
+          : host.say("{0} stopped before it could reply.", words.nameOf(outcome.node)),
       );
     default:
       return unreachable(outcome);

@@ -239,12 +239,12 @@ function answer(
       return { node, index, term };
     }
     case "confirmed":
-      host.sayDone(host.say("{0} says that the value is written.", words.nameOf(submitted.node)));
+      host.sayDone(host.say("{0} confirmed the write.", words.nameOf(submitted.node)));
       return { node: submitted.node };
     case "unknown":
       return host.refuse(
         host.say(
-          "{0} has not said whether the value is written. Look at the logs before you submit it again.",
+          "{0} has not confirmed the write. Look at the logs before you submit it again.",
           words.nameOf(submitted.node),
         ),
       );
@@ -280,7 +280,7 @@ function answer(
     case "unanswered":
       return host.refuse(
         host.say(
-          "{0} stopped before it could answer, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
+          "{0} stopped before it could reply, and there is no new leader yet. The entry may or may not be committed later. Look at the logs before you submit it again.",
           words.nameOf(submitted.node),
         ),
         { label: host.say("Open Replicated Log"), command: "raftLab.openReplicatedLog" },

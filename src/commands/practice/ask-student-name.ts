@@ -14,7 +14,9 @@ export async function askStudentName(
     prompt:
       why ??
       (known === ""
-        ? say("Your questions are made from your name. Use the same name as on your other work.")
+        ? say(
+            "Your questions are generated from your name. Use the same name as on your other work.",
+          )
         : say("Use the same name as on your other work. Your answers so far are kept.")),
     placeholder: say("First name and last name"),
     value: known,

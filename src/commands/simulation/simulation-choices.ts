@@ -105,7 +105,7 @@ async function askMore(
   const title = host.say("Start Simulation");
   const seed = await host.askText({
     title,
-    prompt: host.say("The same seed and the same actions give the same run."),
+    prompt: host.say("The same seed and the same actions reproduce the run."),
     placeholder: host.say("A whole number"),
     value: String(drawnSeed()),
     judge: (text) => ({ isAcceptable: isSeed(numberIn(text)), message: undefined }),

@@ -30,4 +30,4 @@ export const pastLimitText = "there is no result, because the input exceeds a li
 
 /** Ends the output if the logs have exceeded their `LineBudget`. A notice before it names the limit. */
 export const tooManyLinesText =
-  "the logs do not fit into the memory. NODE_OPTIONS=--max-old-space-size=MEGABYTES gives the command more";
+  "the logs do not fit in memory. NODE_OPTIONS=--max-old-space-size=MEGABYTES gives the command more";

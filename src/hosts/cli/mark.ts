@@ -41,7 +41,7 @@ A file in place of FOLDER is marked as one submission, with the lab.jsonc beside
 If the task has practice, mark plays the moves and answers in raft-practice.json again.
 
   --task FILE  the task: what students must show, and the points for it. The default is
-               lab.jsonc in FOLDER, or else the usual lab: a leader commits an entry and
+               lab.jsonc in FOLDER, or else the default lab: a leader commits an entry and
                crashes, and another node takes over
   --example    print a task that you can edit
   --out FILE   also write the marks to FILE, which ends in .csv, .json or .md. If FILE
@@ -52,7 +52,7 @@ If the task has practice, mark plays the moves and answers in raft-practice.json
                results.json, for Gradescope, or result.json, for Classroom 50
 
 The exit code is 0 if everybody has full marks, and 1 if not. It is 2 if the command is
-wrong, a file cannot be written, or no submission can be judged. It is 3 if FOLDER has no
+wrong, a file cannot be written, or no submission can be marked. It is 3 if FOLDER has no
 submissions. With results.json or result.json it is 0 once that file is written.
 `;
 
@@ -84,7 +84,7 @@ export const markSubcommand = subcommand({
     const { single: isSingle, out: marks = [], answers } = values;
     const what = isSingle
       ? "SUBMISSION: a folder, a zip or a report"
-      : "FOLDER that holds the submissions";
+      : "FOLDER that contains the submissions";
     const path = onlyPath(positionals, `name the ${what}`, "name one folder only");
     for (const file of marks) checkForm(file, isSingle);
     if (answers !== undefined) checkAnswersFile(answers, marks);
@@ -132,7 +132,7 @@ async function refuseZippedClass(path: string): Promise<void> {
   const [first, second] = await peopleInZip(path);
   if (second === undefined) return;
   throw new UsageError(
-    `${path} may hold several submissions, such as ${first} and ${second}. Unpack it and mark the folder, or add --single if it is one submission`,
+    `${path} may contain several submissions, such as ${first} and ${second}. Unpack it and mark the folder, or add --single if it is one submission`,
   );
 }
 

@@ -3,18 +3,18 @@ export const overview = `Usage: raft-lab COMMAND [OPTIONS]
 
 Logs and node files
   check     find problems in the files or logs of a Raft cluster
-  checks    say for each property of Raft whether a cluster's files keep it
+  checks    show which properties of Raft a cluster's files satisfy
   leaders   show who was leader when, from the logs of etcd and others
-  teach     learn how your own program prints its lines
+  teach     teach Raft Lab the log format of your own program
 
 Your own Raft
   record    run the tests of MIT 6.5840, and report the rules that are broken
-  run       start your nodes, in any language, and report the same
+  run       start your nodes, in any language, and report broken rules
 
 Courses
-  mark      give points to each submission of a class
+  mark      mark the submissions of a class
   report    write a lab report from a saved run or from node files
-  page      write Raft Lab as one web page, which can hold a run or a task
+  page      write Raft Lab as one web page, which can include a run or a task
 
 raft-lab COMMAND --help describes a command, its options and its exit codes.
 raft-lab --version shows the version.

@@ -20,7 +20,8 @@ const nothingFound = 3;
 export async function runAt(paths: readonly string[], terminal: Terminal): Promise<Run | number> {
   for (const path of paths) {
     if (!(await mayHoldRunAt(path))) continue;
-    if (paths.length > 1) throw new UsageError(`a page holds one run: name ${path} alone`);
+    if (paths.length > 1)
+      throw new UsageError(`a page can contain only one run: name ${path} alone`);
     return await savedRunAt(path, terminal);
   }
   return await runOfLogs(paths, terminal);
@@ -35,7 +36,7 @@ async function savedRunAt(path: string, terminal: Terminal): Promise<Run | numbe
   const { run, problem, otherRuns = 0 } = opened;
   if (problem !== null) remark(terminal, path, problem.text);
   if (otherRuns > 0) {
-    remark(terminal, path, `It carries ${otherRuns + 1} saved runs. The page holds the first.`);
+    remark(terminal, path, `It contains ${otherRuns + 1} saved runs. The page contains the first.`);
   }
   return run;
 }

@@ -21,7 +21,7 @@ export async function courseAt(
   }
   if (!isPracticeAlone(whole)) {
     out(
-      "The page holds only the task's puzzles and questions. For the cluster, students need VS Code.\n",
+      "The page contains only the task's puzzles and questions. For the cluster, students need VS Code.\n",
     );
   }
   const puzzles = whole.practice.puzzles.map((puzzle) =>

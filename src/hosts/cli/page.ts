@@ -25,14 +25,14 @@ import type { Terminal } from "./terminal.ts";
 const help = `Usage: raft-lab page [RUN] --out FILE.html [--task FILE] [--force]
 
 page writes Raft Lab as one web page. It opens in any browser, from a disk or from a web
-site, and asks the network for nothing.
+site, and makes no network requests.
 
 With RUN, the page opens on that run, so you can send it to anybody. RUN is a saved run (a
 .rafttrace file), an HTML report, such a page, or logs: one or more files, or a folder. If
 the page will contain lines of your code or your prints, the command says so first.
 
   --out FILE    the page to write
-  --task FILE   put in the puzzles and questions of this task, without their solutions;
+  --task FILE   include the puzzles and questions of this task, without their solutions;
                 students download their answers, and raft-lab mark marks them
   --force       replace FILE
 

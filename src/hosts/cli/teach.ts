@@ -229,7 +229,7 @@ function writtenText(
     sure < lines.length &&
       "The guesses that the logs do not confirm are comments there. Uncomment those that are right.",
     !isUsed &&
-      `Raft Lab uses the file only if it is called ${linesFileName}, and lies beside the logs or above them.`,
+      `Raft Lab uses the file only if it is called ${linesFileName}, and is in the folder of the logs or in a parent folder.`,
   ];
   return `\n${sentences.filter((each) => each !== false).join("\n")}\n`;
 }

@@ -120,12 +120,12 @@ export class ClientJudge {
   #whyNothing(): string {
     const reason =
       this.#ticks === 0
-        ? "no client asked anything"
+        ? "no client sent a request"
         : this.#counts.writes === 0
           ? "no write was confirmed"
           : "no read of a written key was answered";
     const complaint = this.#complaints[this.#counts.writes === 0 ? "write" : "read"];
-    return `What clients are told cannot be judged, because ${reason}.${complaint}`;
+    return `The replies to clients cannot be checked, because ${reason}.${complaint}`;
   }
 
   #recordOf(key: string): KeyRecord | undefined {
@@ -212,8 +212,8 @@ function wrongAnswersIn(
 
 const gapTexts = {
   guessed:
-    "Some answers to clients look wrong, but that rests on a guess about what a reply means.",
-  tooMuch: "Some answers to clients cannot be judged, because there were too many about one key.",
+    "Some replies to clients look wrong, but this depends on a guess about what a reply means.",
+  tooMuch: "Some replies to clients cannot be checked, because one key had too many requests.",
   foreignValue:
-    "Some reads cannot be judged, because they returned a value that no client wrote in this run.",
+    "Some reads cannot be checked, because they returned a value that no client wrote in this run.",
 };

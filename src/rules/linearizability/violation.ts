@@ -94,12 +94,12 @@ export function violationText(key: string, operations: readonly Operation[]): st
   const more = operations.length - deeds.length;
   if (more > 0) deeds.push(`and ${more} more`);
   const what = operations.length === 1 ? "Nothing that had been written" : "No order";
-  return `${what} explains what clients were told of ${shortText(key)}: ${deeds.join(", ")}.`;
+  return `${what} explains the replies to clients about ${shortText(key)}: ${deeds.join(", ")}.`;
 }
 
 function deedOf(operation: Operation): string {
   const { client, op, value, ret, result } = operation;
-  const unknown = ret === null ? ", without an answer" : "";
+  const unknown = ret === null ? ", without a reply" : "";
   switch (op) {
     case "get":
       return `${client} read ${shortText(result)}`;

@@ -35,7 +35,7 @@ export function wrongReadOf(
   const listed = answered.slice(-listedLimit);
   const answers = listed.map((each) => `${nameOf(each.node)} ${deedOf(each)} ${timeOf(each)}`);
   return {
-    text: `no order of the writes explains the answers about the key ${quoted(last.question.key)}: ${answers.join("; ")}`,
+    text: `no order of the writes explains the replies for the key ${quoted(last.question.key)}: ${answers.join("; ")}`,
     at: last.answer.at,
     because: listed.filter((each) => each !== last).map(({ answer }) => answer.at),
   };
@@ -66,7 +66,7 @@ function staleText(read: Answered, newer: Answered, nameOf: NameOf, hasLed: bool
   const did = newer.question.kind === "read" ? "returned" : "confirmed the write of";
   const how = hasLed
     ? "without asking a majority whether it still leads"
-    : "from its own data although it is no leader";
+    : "from its own data although it is not the leader";
   const why =
     read.node === newer.node
       ? "A node may confirm a write only when it is committed, and must apply it before the next read"

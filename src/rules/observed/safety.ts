@@ -79,5 +79,5 @@ export function isAboutSafety({ rule }: Pick<Finding, "rule">): boolean {
 
 /** Why the other rules do not judge. */
 export const harshFaults: Hindrance = {
-  text: "The rules about progress do not judge a seed with harsh faults.",
+  text: "The rules about progress are not checked for a seed with harsh faults.",
 };

@@ -80,9 +80,7 @@ function entryText(entry: ProposedEntry, tried: RequestTry, end: Millis): string
 function replyText({ time, reply, returned, life }: RequestTry, end: Millis): string {
   const { until = Infinity } = life ?? {};
   if (reply === undefined || reply.time > Math.min(end, until)) {
-    return until <= end
-      ? `the node was shut down at ${testTimeText(until)}`
-      : "it has not answered";
+    return until <= end ? `the node was shut down at ${testTimeText(until)}` : "it has not replied";
   }
   const when = reply.time - time > slowReply ? ` at ${testTimeText(reply.time)}` : "";
   const answered = `it answered${when} with {${reply.fields}}`;

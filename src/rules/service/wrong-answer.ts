@@ -87,7 +87,7 @@ function retriedPut(part: Part): Insight | undefined {
       wrong,
       cause: `try ${earlier.tried.number} of this Put was committed as ${entriesText([earlier])}, and the clerk got the answer to try ${tried.number}`,
       advice:
-        "After a try that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
+        "After an attempt that may have taken effect, the clerk must turn ErrVersion into ErrMaybe",
       exit: wrong.answer?.exit,
       isOfClerk: true,
     };
@@ -208,7 +208,7 @@ function unbacked(request: ServiceRequest, history: ServiceHistory) {
     };
   return {
     cause: `${node} answered this ${method}, although another leader had replaced its entry ${entry.index}`,
-    advice: "Before it answers, the service must check that the entry at that index is its own",
+    advice: "Before it replies, the service must check that the entry at that index is its own",
   };
 }
 

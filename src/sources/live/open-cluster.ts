@@ -300,7 +300,7 @@ async function prepare({ folder, size }: OpenOptions): Promise<Prepared> {
     throw new RangeError(`a cluster has 1 to ${largestSize} nodes, not ${size}`);
   }
   if (held !== size) {
-    const reason = `the folder holds a cluster of ${held} nodes, not of ${size}`;
+    const reason = `the folder contains a cluster of ${held} nodes, not of ${size}`;
     throw new OpenFailure([{ file: folder, line: null, reason }]);
   }
   if (contents.kind === "cluster") return { file: contents.file, imported: false };

@@ -82,10 +82,10 @@ export class FileKeeper {
     const limit = `The limit for a run is ${limits.files} files and ${limits.megabytes} MB, and it was reached`;
     const more = leftOut.length > 1 ? ` and ${leftOut.length - 1} more` : "";
     const problems = [
-      leftOut.length > 0 && `${limit}. Not kept, or not to the end: ${leftOut[0]}${more}.`,
+      leftOut.length > 0 && `${limit}. Not saved, or saved only in part: ${leftOut[0]}${more}.`,
       this.#isCutShort &&
         `A node's folder has more than ${limits.entries} files. Raft Lab has not looked at the rest.`,
-      failure !== undefined && `Not all that the nodes wrote could be kept (${failure}).`,
+      failure !== undefined && `Some of the nodes' files could not be saved (${failure}).`,
     ].filter((text) => text !== false);
     if (folder === undefined && problems.length === 0) return undefined;
     const shown = folder === undefined ? null : relative(this.#setup.project, folder);

@@ -478,5 +478,5 @@ function isCrowded(letters: readonly Letter[]): boolean {
 }
 
 function unreadable({ problem }: Line): Obstacle {
-  return { kind: "unreadable", text: problem?.text ?? "this line is no move" };
+  return { kind: "unreadable", text: problem?.text ?? "this line is not a move" };
 }

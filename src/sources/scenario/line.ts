@@ -25,7 +25,7 @@ export class Line {
     this.#words = words;
     this.#end = end;
     if (unclosed !== undefined) {
-      this.#problem = { line: number, column: unclosed, text: 'this quote has no second "' };
+      this.#problem = { line: number, column: unclosed, text: 'this quote has no closing "' };
     }
   }
 

@@ -75,7 +75,7 @@ export class Setting {
   }
 
   /** As `members`, but any other value than an object is refused. */
-  requireMembers(sentence = "An object in braces must stand here."): readonly Setting[] {
+  requireMembers(sentence = "An object in braces is expected here."): readonly Setting[] {
     if (this.isGiven && !this.isObject) this.refuse(sentence);
     return this.members;
   }

@@ -45,7 +45,7 @@ export class CallForm implements Inquiry {
       describe: () => ({
         text:
           this.term.strength === "missing"
-            ? `The field ${field} of ${method} does not behave like the sender's term, so the rules cannot judge.`
+            ? `The field ${field} of ${method} does not behave like the sender's term, so the rules cannot be checked.`
             : `The field ${field} of ${method} is the sender's term.`,
         advice: adviceFor(method, { request: { term: field ?? null } }),
       }),

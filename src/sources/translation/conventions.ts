@@ -99,7 +99,7 @@ export class Conventions {
   get missing(): readonly string[] {
     const unread = [...this.#unread].map(([method, count]) => {
       const calls = count === 1 ? `1 call of ${method} was` : `${count} calls of ${method} were`;
-      return `${calls} not checked: the method does not look like a message of the paper with a term. Say what it is in ${correctionsPlace}.`;
+      return `${calls} not checked: the method does not look like a Raft message with a term. Declare its kind in ${correctionsPlace}.`;
     });
     const { mistakes } = this.#corrections;
     return [...new Set([...mistakes, ...unread, ...this.#missing, ...this.#readings.missing])];
@@ -344,8 +344,8 @@ export class Conventions {
       name: method,
       mayBe: [...subjects, "otherMessage"],
       example: exampleOf(method, values),
-      text: `${method} does not look like a message of the paper with a term.`,
-      advice: `Say what it is in ${correctionsPlace}, such as "methods": { "${method}": { "is": "other" } }.`,
+      text: `${method} does not look like a Raft message with a term.`,
+      advice: `Declare its kind in ${correctionsPlace}, such as "methods": { "${method}": { "is": "other" } }.`,
     });
     return undefined;
   }
@@ -360,7 +360,7 @@ export class Conventions {
     if (meanings.length === 0) return;
     const struct = `${part} of ${method}`;
     const fields = Object.fromEntries(meanings.map((meaning) => [meaning, "YourField"]));
-    const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot judge.`;
+    const text = `The ${struct} has no field that looks like ${meanings.join(" or ")}, so the rules that need one cannot be checked.`;
     const advice = `If it has one, name it in ${placeAndLineFor(method, { [part]: fields })}.`;
     this.#missing.add(`${text} ${advice}`);
     for (const name of readings) {

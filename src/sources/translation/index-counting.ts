@@ -141,7 +141,7 @@ export class IndexCounting {
           const text =
             isEstablished || isOpen
               ? `Your first entry has the index ${first}.`
-              : "The recording does not show whether your first entry has the index 0 or 1, so the rules about logs cannot judge.";
+              : "The recording does not show whether your first entry has the index 0 or 1, so the rules about logs cannot be checked.";
           return { text, advice };
         },
       });
@@ -218,7 +218,7 @@ export class IndexCounting {
     const advice = isHidden
       ? "The tester's indexes seem to leave out your empty entries."
       : `If CommandIndex is right, set "firstIndex" in ${correctionsPlace}.`;
-    const text = `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot judge.`;
+    const text = `Node ${node} applies ${command} as entry ${index}, but the messages seem to make it entry ${place}, so the rules about logs cannot be checked.`;
     this.#doubt ??= { text, advice };
   }
 
@@ -255,7 +255,7 @@ export class IndexCounting {
   #append({ from, method }: Route, request: Append): CountedRequest {
     const { prevLogIndex: value, entries } = request;
     if (value === undefined && entries.length > 0) {
-      const text = `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot judge.`;
+      const text = `${method} carries entries whose indexes or terms are not clear, so the rules about logs cannot be checked.`;
       this.#doubt ??= { text, advice: `Name the fields in ${correctionsPlace}.` };
     }
     if (value !== undefined && !this.#isFinal) this.#learn(value, request);

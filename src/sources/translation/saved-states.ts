@@ -108,14 +108,14 @@ export class SavedStates {
     this.#hasSeveralLogs ||= other !== undefined;
     if (log === undefined) {
       const text =
-        "No saved value looks like a list of entries, so the rules about saved entries cannot judge.";
+        "No saved value looks like a list of entries, so the rules about saved entries cannot be checked.";
       if (hasOthers) this.#stateLog("missing", text);
       return undefined;
     }
     // Such a solution removes entries by lowering a number. They stay in the list, and look like the others.
     this.#isPadded = log.length > 1 && isBlank(log.at(-1)?.entry);
     if (this.#isPadded) {
-      const text = `The saved log has ${log.length} places, and does not show how many are in use, so the rules about saved entries cannot judge.`;
+      const text = `The saved log has ${log.length} places, and does not show how many are in use, so the rules about saved entries cannot be checked.`;
       this.#stateLog("missing", text);
       return undefined;
     }

@@ -63,7 +63,7 @@ export class UnnamedField implements Inquiry {
     const meaning = this.reading === "lastLog" ? "LastLogIndex" : "LeaderCommit";
     const text =
       this.strength === "missing"
-        ? `No field of ${method} behaves like ${meaning}, so the rules that need one cannot judge.`
+        ? `No field of ${method} behaves like ${meaning}, so the rules that need one cannot be checked.`
         : `The field ${field} of ${method} is ${meaning}.`;
     return { text, advice: adviceFor(method, { request: this.#names }) };
   }

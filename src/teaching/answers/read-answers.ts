@@ -34,7 +34,7 @@ export function readAnswers(content: Uint8Array | string): ReadAnswers {
   if (text.replaceAll("\0", "").trim() === "") return unreadable("is empty");
   const sides = sidesOf(text);
   const reader = new AnswersReader();
-  if (sides.length > 1) reader.note("has the marks of a git conflict. Both sides were read");
+  if (sides.length > 1) reader.note("contains git conflict markers. Both sides were read");
   for (const side of sides) {
     const refusal = reader.read(side);
     if (refusal !== undefined) return unreadable(refusal);

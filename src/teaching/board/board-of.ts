@@ -75,7 +75,7 @@ function answerWords({ errand, answer }: GameRequest, say: Say): string | null {
     case "superseded":
       return say("not committed");
     case "unanswered":
-      return say("no answer: the node crashed");
+      return say("no reply: the node crashed");
     default:
       return say("refused");
   }

@@ -68,7 +68,7 @@ function lifeRemarks(event: TraceEvent, nodes: readonly GameNode[], say: Say): r
       return [remark(restartText(event, say), "Figure 2")];
     case "failed": {
       const text = say(
-        "{0} stops: it has met a state that cannot occur in Raft.",
+        "{0} stops: it has reached a state that cannot occur in Raft.",
         nodeName(event.node),
       );
       return [turningPoint(text, "")];

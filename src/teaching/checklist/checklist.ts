@@ -125,7 +125,7 @@ function noteOf(
     const text = say("{0} of {1} points for the task in {2}", points, most, name);
     return { text, isProblem: false, button: null };
   }
-  const text = say("{0} This list shows the usual lab instead.", problem);
+  const text = say("{0} This list shows the default lab instead.", problem);
   return { text, isProblem: true, button: buttonOf({ kind: "openTask", path }) };
 }
 
@@ -142,7 +142,7 @@ function standingOf(
     return situation.isTourTaken ? done : { state: "open", text: "", move: { kind: "takeTour" } };
   }
   const requirement = progress.requirements.find((each) => each.id === id);
-  invariant(requirement !== undefined, "each requirement of the task is judged");
+  invariant(requirement !== undefined, "each requirement of the task is checked");
   const ofFiles = id === "agree" ? filesStanding(progress, situation, say) : undefined;
   return ofFiles ?? requirementStanding(requirement, progress, situation, say);
 }

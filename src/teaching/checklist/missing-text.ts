@@ -43,7 +43,7 @@ function majorityText(
   if (cluster.hasMajority) return say("Waiting for the next election…");
   if (cluster.running === 0) return say("No node is running.");
   return shortfall?.kind === "noRecovery"
-    ? say("The election has failed, and so will each further one. Now bring a majority back.")
+    ? say("The election has failed, and so will the next ones. Now bring a majority back.")
     : say("Too few nodes are left. Watch the next election…");
 }
 

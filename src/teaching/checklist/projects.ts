@@ -22,7 +22,7 @@ export function offerFor(
   }
   return {
     title: say("Your Raft in Go"),
-    text: say("See which parts hold, and which bugs are left."),
+    text: say("See which parts pass, and which bugs remain."),
     moves: [{ kind: "checkLab" }, { kind: "recordTest" }],
   };
 }

@@ -118,7 +118,7 @@ function foundInFiles(
     found: {
       leader: leaderEvidenceIn(view),
       crash: crashIn(view),
-      majority: untold("Raft Lab judges a lost majority only by a report or a saved run."),
+      majority: untold("Raft Lab needs a report or a saved run to check for a lost majority."),
       partition: untold(
         "The nodes' files do not show a partition: only a report or a saved run does.",
       ),

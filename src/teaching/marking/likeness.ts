@@ -142,7 +142,7 @@ export function commonRunNotes(
   const count = Math.max(0, ...Array.from(byRun.values(), ({ length }) => length));
   if (count <= mostAlike(submissions.size)) return [];
   return [
-    `${count} of ${submissions.size} submissions hold the same run. If you handed it out, name it under "handout" in the task.`,
+    `${count} of ${submissions.size} submissions contain the same run. If you handed it out, name it under "handout" in the task.`,
   ];
 }
 

@@ -81,7 +81,7 @@ export function problemText(error: unknown): string {
   return `Raft Lab failed while it read this submission (${cause.slice(0, 200)}).`;
 }
 
-export const unaskedPractice = "The submission holds practice, but the task asks for none.";
+export const unaskedPractice = "The submission contains practice, but the task asks for none.";
 
 async function markListed(
   handIn: HandIn,

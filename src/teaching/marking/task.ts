@@ -66,7 +66,7 @@ export function requirementText(id: RequirementId, { entries }: Task): string {
     case "leader":
       return "A leader was elected";
     case "crash":
-      return "The leader crashed, and another node followed it";
+      return "The leader crashed, and another node took over";
     case "majority":
       return "Without a majority no leader was elected, and after a restart one was";
     case "partition":
@@ -98,7 +98,7 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
   // Points for each requirement, as whole numbers. Leave out what you do not ask for.
   "points": {
     "leader": 2, // a leader was elected
-    "crash": 2, // the leader crashed, and another node followed it; half for one of the two
+    "crash": 2, // the leader crashed, and another node took over; half for one of the two
     // "majority": 2, // so many nodes crashed that an election failed; half if no leader came back
     // "partition": 2, // the network was partitioned and then healed; half if it was never healed
     "entries": 2, // that many entries are committed on every node; fewer give a part of the points
@@ -107,7 +107,7 @@ export const exampleTask = `// What a Raft lab has to show, for raft-lab mark an
   },
 
   // Puzzles with their points, and kinds of questions with a point for each right answer, up to that number.
-  // A puzzle of your own lies beside this file. For practice alone, remove nodes, entries and points.
+  // A puzzle of your own goes beside this file. For practice alone, remove nodes, entries and points.
   // "practice": {
   //   "puzzles": { "two-leaders": 2, "./own.raft": 3 },
   //   "questions": { "election": 3, "safe": 2 }

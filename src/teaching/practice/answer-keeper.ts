@@ -151,7 +151,7 @@ function warningsOfFile(say: Say): PlaceWarnings {
         problem,
       ),
     damaged: (damage) =>
-      say("{0} With your next answer, Raft Lab keeps a copy and writes the file anew.", damage),
+      say("{0} With your next answer, Raft Lab keeps a copy and rewrites the file.", damage),
     copied: (copy) => say("{0} was damaged. The old file is kept as {1}.", answersFileName, copy),
     unwritten: (reason) =>
       say(

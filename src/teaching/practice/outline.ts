@@ -114,7 +114,7 @@ function nameRow(name: string, say: Say): OutlineRow {
     key: "name",
     label: name,
     description: say("Change…"),
-    ...tooltipOf(say("Your questions are made from the name {0}. Click to correct it.", name)),
+    ...tooltipOf(say("Your questions are generated from the name {0}. Click to correct it.", name)),
     icon: { id: "account", colour: null },
     argument: { changesName: true },
   };
@@ -168,7 +168,7 @@ function wordsFor(item: CourseItem, standing: CourseStanding, say: Say) {
       return { kind: say("puzzle"), state: isDone ? say("solved") : say("not solved"), about };
     }
     case "questions": {
-      const about = say("A wrong answer costs nothing, and brings a new question.");
+      const about = say("A wrong answer costs nothing, and you get a new question.");
       return { kind: say("questions"), state: standing.tally(item.id, say), about };
     }
     default:

@@ -62,7 +62,7 @@ function roleText({ without, kept }: RuleOutcomes<BoardNode>, say: Say): string 
     if (role === "leader") return say("{0} stays leader.", name);
     if (role === "follower") return say("{0} becomes a follower.", name);
     return without.role === "leader"
-      ? say("{0} does not become leader, but goes on waiting for votes.", name)
+      ? say("{0} does not become leader, but keeps waiting for votes.", name)
       : say("{0} stays a candidate.", name);
   }
   if (votedFor === without.votedFor) return undefined;
@@ -151,7 +151,7 @@ function answerDifference(
   if (request === undefined) return undefined;
   const text =
     request.told === null
-      ? say("The client gets no answer yet.")
+      ? say("The client gets no reply yet.")
       : say("The client is told: {0}.", request.told);
   return { text, spots: [] };
 }

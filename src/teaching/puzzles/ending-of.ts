@@ -45,7 +45,7 @@ function sparedText(feat: Feat, { won, kept }: TwoGames, say: Say): string | und
   if (feat.kind === "appliedTwice") return say("No command is applied twice.");
   if (feat.kind === "staleRead") {
     return kept.requests.some(({ errand, answer }) => errand.kind === "read" && answer === null)
-      ? say("No read returns an old value: the client goes on waiting for its answer.")
+      ? say("No read returns an old value: the client keeps waiting for its reply.")
       : say("No read returns an old value.");
   }
   const stake = stakeOf(feat, won);

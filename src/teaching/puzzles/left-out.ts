@@ -35,7 +35,7 @@ const instead: Record<RuleId, (say: Say) => string> = {
   "newer-terms-are-adopted": (say) => say("Here a node ignores every message from a newer term."),
   "previous-entry-matches": (say) =>
     say(
-      "Here a follower accepts new entries even if its entry just before them is from another term than the leader's.",
+      "Here a follower accepts new entries even if its entry just before them is from a different term than the leader's.",
     ),
   "conflicts-are-replaced": (say) =>
     say("Here a follower keeps an entry that conflicts with the leader's."),

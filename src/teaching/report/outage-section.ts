@@ -81,6 +81,6 @@ function timeOf({ part, seq }: PartMoment, { words }: Telling): string {
 
 function inStory({ history, seq }: HistoryMoment, { parts }: Story): PartMoment {
   const part = parts.find((each) => each.history === history);
-  invariant(part !== undefined, "an outage lies in the story in which it was found");
+  invariant(part !== undefined, "an outage is part of the history in which it was found");
   return { part, seq };
 }

@@ -85,7 +85,7 @@ function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say):
   const garbled = given.find(({ name }, at) => isGarbledName(name) && judged[at]?.isRight !== true);
   if (garbled !== undefined) {
     const text = say(
-      "The name “{0}” seems damaged, so these answers cannot be judged. The questions are made from the name: correct it in {1}.",
+      "The name “{0}” seems damaged, so these answers cannot be marked. The questions are generated from the name: correct it in {1}.",
       visible(garbled.name),
       answersFileName,
     );

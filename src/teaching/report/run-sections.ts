@@ -89,13 +89,13 @@ export function clusterSection(
 function sourceText(run: TraceAbout["run"], { test }: Story, { say }: Words): string {
   if (run?.kind === "ownNodes" && run.wire === "raftos") {
     return say(
-      "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab concluded their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
+      "The nodes are the scripts of “{0}”, with the library raftos. Raft Lab inferred their roles, terms and logs from their messages. The lines of node output are the scripts' own; Raft Lab added the time, the term and the role.",
       run.name,
     );
   }
   if (run?.kind === "ownNodes") {
     return say(
-      "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are concluded from the messages, and the tables of node output tell them in Raft Lab's words.",
+      "The nodes are the program “{0}”, on the wire {1}. Raft Lab saw only their messages and their output: roles, terms and logs are inferred from the messages, and the tables of node output describe them in Raft Lab's words.",
       run.name,
       run.wire,
     );
@@ -158,7 +158,7 @@ export function firstElectionSection(telling: Telling): Section {
     const text =
       story.gaps === 0
         ? say("No leader was elected in this run.")
-        : say("No leader is elected in the part of the cluster's past that was kept.");
+        : say("No leader is elected in the part of the cluster's history that was kept.");
     return { heading, blocks: [paragraph(text)] };
   }
   const figures = electionFigures(telling, first);
@@ -166,7 +166,9 @@ export function firstElectionSection(telling: Telling): Section {
   const text =
     leadsAlready(first) && story.parts.length === 1
       ? say("The beginning of the run was not kept, so the first election is missing.")
-      : say("An earlier part of the cluster's past is missing, and it may have had other leaders.");
+      : say(
+          "An earlier part of the cluster's history is missing, and it may have had other leaders.",
+        );
   return { heading: say("The earliest known leader"), blocks: [paragraph(text), ...figures] };
 }
 
@@ -257,7 +259,7 @@ function withoutSuccession(telling: Telling): Section {
   if (fall === undefined) {
     const text =
       story.gaps > 0
-        ? say("The part of the cluster's past that was kept shows no other leader.")
+        ? say("The part of the cluster's history that was kept shows no other leader.")
         : story.last.namesRun
           ? say("No other leader is elected after that.")
           : say("The leader does not change for the rest of the run.");

@@ -112,7 +112,7 @@ export function storyOf(runs: readonly RunPart[], lacksEnd: boolean): Story {
     };
   });
   const last = parts.at(-1);
-  invariant(last !== undefined, "a story has a part");
+  invariant(last !== undefined, "a cluster history has at least one part");
   const { history, from, to } = last;
   const reader = new Reader(parts[0] ?? last);
   for (const part of parts) reader.read(part);

@@ -26,10 +26,10 @@ export function summaryOf(
     ...leaderTexts(story, words),
     ...entryTexts(story, words),
     ...ruleTexts(story, hasRaftosViolation(about, story.history.findings), words),
-    ...(story.gaps > 0 ? [words.say("A part of the cluster's past is missing.")] : []),
+    ...(story.gaps > 0 ? [words.say("A part of the cluster's history is missing.")] : []),
     ...(missing.every((each) => each === raftosExcuse)
       ? []
-      : [words.say("Not everything could be judged.")]),
+      : [words.say("Not everything could be checked.")]),
   ].join(" ");
 }
 

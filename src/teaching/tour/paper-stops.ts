@@ -146,7 +146,7 @@ const pages: Readonly<Record<StopId, Page>> = {
         size,
       ),
       say(
-        "Each row is one node's log, and the term stands above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
+        "Each row is one node's log, and the term is shown above its entries. The entry is dashed because it is not committed yet: it could still be lost.",
       ),
     ],
     section: "§5.3",
@@ -157,7 +157,7 @@ const pages: Readonly<Record<StopId, Page>> = {
     title: say("Entry {0} is committed", entry),
     text: [
       say(
-        "{0} now knows that {1} of {2} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. {0} applies it, x becomes 1, and the client gets its answer.",
+        "{0} now knows that {1} of {2} nodes have stored the entry. That is a majority, and the entry is from the leader's own term, so it is committed and will never be lost. {0} applies it, x becomes 1, and the client gets its reply.",
         first,
         majority,
         size,

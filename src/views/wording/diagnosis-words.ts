@@ -33,7 +33,7 @@ export function causeHeading(diagnosis: Diagnosis, say: Say): string {
   if (sound[0] !== undefined) return sound[0];
   if (service?.raft === "broken") return say("Look at your Raft first:");
   if (service?.raft === "brokenToo")
-    return say("Your Raft broke a rule, too, but this is in the service:");
+    return say("Your Raft broke a rule, too, but this bug is in the service:");
   if (cause.isHint) return say("A hint:");
   return earlier === undefined ? say("The first mistake:") : say("A mistake:");
 }
@@ -63,7 +63,7 @@ export function serviceTexts({ service }: Diagnosis): readonly string[] {
 
 export function serviceHeading({ service }: Diagnosis, say: Say): string {
   const count = service?.requests.length ?? 0;
-  if (count === 0) return say("What was judged");
+  if (count === 0) return say("What was checked");
   return count === 1 ? say("The call") : say("The {0} calls", count);
 }
 
@@ -182,7 +182,7 @@ function actText(did: NonNullable<SourcePlace["did"]>, at: string, name: string,
     case "setLog":
       return say("set the log at {0}, in {1}", at, name);
     case "reached":
-      return say("came as far as {0}, in {1}", at, name);
+      return say("got as far as {0}, in {1}", at, name);
     default:
       return unreachable(did);
   }

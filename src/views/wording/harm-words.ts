@@ -76,7 +76,7 @@ export function harmTitle({ kind }: Harm, say: Say): string {
     case "hang":
       return say("Your Raft can hang.");
     case "wrongIndex":
-      return say("Your Raft can apply a command at another index than Start returned.");
+      return say("Your Raft can apply a command at a different index than Start returned.");
     default:
       return unreachable(kind);
   }

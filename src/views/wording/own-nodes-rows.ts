@@ -140,9 +140,9 @@ function survivesFaults(nodes: SummedNodes, say: Say): RowResult {
   if (!progress.worksAfterKill) return notTested(say("No commit was seen after the last fault."));
   if (!areLogsChecked(nodes))
     return notTested(
-      say("The nodes went on after the faults, but their logs could not be checked."),
+      say("The nodes kept working after the faults, but their logs could not be checked."),
     );
-  const evidence = say("The nodes went on after cuts, lost messages and a killed leader.");
+  const evidence = say("The nodes kept working after cuts, lost messages and a killed leader.");
   if (clients.verdict === "linearizable") return yes(evidence);
   return yes(`${evidence} ${say("Their reads may still be wrong.")}`);
 }
@@ -195,7 +195,7 @@ function howToGetEntries(nodes: SummedNodes, say: Say): string {
     );
   if (series === undefined && !wasAsked) return say("Submit an entry.");
   if (wire === "grpc" || wire === "http")
-    return say('If your nodes take writes, describe one under "client" in raft-nodes.jsonc.');
+    return say('If your nodes accept writes, describe one under "client" in raft-nodes.jsonc.');
   return wasAsked
     ? say("No write was confirmed, or seen in an entry. Check how your leader handles a write.")
     : say("The run ended before the first write.");

@@ -70,15 +70,15 @@ function resultText(nodes: SummedNodes, rows: readonly SummaryRow[], say: Say): 
   if (errors > 0 && nodes.wire === "raftos")
     return say("raftos itself broke a rule of Raft: {0}.", counts);
   if (errors > 0) return say("Your nodes broke a rule of Raft: {0}.", counts);
-  if (!hasLed) return say("No node was seen to lead, so little could be checked: {0}.", counts);
+  if (!hasLed) return say("No leader was seen, so little could be checked: {0}.", counts);
   if (result.clients.writes > 0 && result.coverage.exercised.entries === 0)
     return say("Writes were confirmed, but no entry was seen to reach another node: {0}.", counts);
   if (findings.length > 0) return say("Your nodes may have broken a rule of Raft: {0}.", counts);
   if (rows.some(({ status }) => status === "no"))
     return say("Not everything works yet: {0}.", counts);
   if (rows.some(({ status }) => status === "notTested"))
-    return say("No rule was seen to be broken, but not everything was tested: {0}.", counts);
-  return say("No rule was seen to be broken in this run: {0}.", counts);
+    return say("No broken rule was found, but not everything was tested: {0}.", counts);
+  return say("No broken rule was found in this run: {0}.", counts);
 }
 
 function exercisedBy(nodes: SummedNodes, say: Say): readonly string[] {

@@ -111,9 +111,9 @@ function searchResult(search: SummedSearch, say: Say): string {
 /** What has judged how many seeds. */
 function judgesText({ seeds, judged, withVariables }: SummedSearch, say: Say): string {
   return withVariables === 0
-    ? say("The tester judged {0}, and the rules {1}.", seeds, judged)
+    ? say("The tester checked {0}, and the rules {1}.", seeds, judged)
     : say(
-        "The tester judged {0}, and the rules {1} ({2} with your variables).",
+        "The tester checked {0}, and the rules {1} ({2} with your variables).",
         seeds,
         judged,
         withVariables,
@@ -126,17 +126,17 @@ function searchGaps(
 ): readonly VerdictGap[] {
   const cutShort = seeds - judged - unread;
   const skipped = {
-    head: say("Not judged by the rules: {0}.", seedCountText(unread, say)),
+    head: say("Not checked by the rules: {0}.", seedCountText(unread, say)),
     text: say(
       "To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
     ),
   };
   const cut = {
-    head: say("Not judged by the rules: the end of {0}.", seedCountText(cutShort, say)),
-    text: say("The recording was too long or empty, so only the tester judged it."),
+    head: say("Not checked by the rules: the end of {0}.", seedCountText(cutShort, say)),
+    text: say("The recording was too long or empty, so only the tester checked it."),
   };
   const progress = {
-    head: say("Not judged: progress in {0} with harsh faults.", seedCountText(harsh, say)),
+    head: say("Progress was not checked in {0} with harsh faults.", seedCountText(harsh, say)),
   };
   return [
     ...(unread === 0 ? [] : [skipped]),

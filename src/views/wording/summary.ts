@@ -97,11 +97,11 @@ export function verdictGapsIn(
   const names = [...new Set(unread.map(({ name }) => name))].join(", ");
   const ofUnread = unjudged.filter(({ text }) => unread.some((each) => each.text === text));
   const rulesText = (rules: number) =>
-    rules === 1 ? say("Not judged: 1 rule.") : say("Not judged: {0} rules.", rules);
+    rules === 1 ? say("Not checked: 1 rule.") : say("Not checked: {0} rules.", rules);
   const sinceRestartText = (rules: number) =>
     rules === 1
-      ? say("Not judged from the restart on: 1 rule.")
-      : say("Not judged from the restart on: {0} rules.", rules);
+      ? say("Not checked after the restart: 1 rule.")
+      : say("Not checked after the restart: {0} rules.", rules);
   const hindered = ofUnread.flatMap(({ rules }) => rules).length;
   const head = [
     count === 1
@@ -121,7 +121,7 @@ export function verdictGapsIn(
         advice,
       })),
     ...guesses.map(({ text, advice }) => ({
-      head: say("Not certain: some rules rest on a guess."),
+      head: say("Not certain: some rules depend on a guess."),
       text,
       advice,
     })),

@@ -62,7 +62,7 @@ for (const [name, pack] of Object.entries(packers)) {
     ];
     const { printed } = await commandOn(t, { [name]: pack([...others, ...logs]) }, "leaders", name);
     assert.match(printed, withUnreadFile);
-    assert.match(printed, /old\.zip .*lies in another one/);
+    assert.match(printed, /old\.zip .*is inside another archive/);
     assert.match(printed, /\.\.\/n4\.log was not read, because its path leads out of the archive/);
     assert.match(printed, /were not read: __MACOSX\/n1\.log and raft\.db\./);
     assert.match(printed, /n5\.log .*is empty/);
@@ -199,7 +199,7 @@ test("an archive under another name is not read as one log, and a password is na
   assert.match((await commandOn(t, files, "leaders", "b.zip")).printed, /n1\.log .*password/);
 });
 
-const refusal = /^\S+ information unreadable This archive holds more than 20,000 files/;
+const refusal = /^\S+ information unreadable This archive contains more than 20,000 files/;
 
 test("a file that says it is too large is named, and not unpacked", async (t) => {
   const files = {

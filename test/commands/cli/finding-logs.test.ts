@@ -175,7 +175,7 @@ test("check says what it has read, between the findings and the summary", async 
     "Read 1 log. Understood 4 of 8 lines about Raft, all by guessing from the wording.",
     "Not checked, because the wording is unknown: @/b.log.",
     "Skipped, with no known line about Raft: @/web.log.",
-    'For a full answer, describe your wording: run "raft-lab teach FILES", which suggests a raft-lines.json.',
+    'For a complete result, describe your wording: run "raft-lab teach FILES", which suggests a raft-lines.json.',
     "",
   ].join("\n");
   const answer = "Leaders: S1 and S2, guessed from the wording. There may be more.\n";
@@ -346,7 +346,7 @@ test("two leaders of one term are an error, also if the second election begins a
 test("two leaders that may be of two runs are no error, and leaders says where the doubt is", async (t) => {
   const files = { "out.log": `${wins(1, 1)}S2 applies index 1 cmd x\n${wins(2, 1)}` };
   const { out } = await ran(t, files, "leaders @");
-  assert.match(out, /^Leaders: .*certainty: the borders of a run are unsure\.$/m);
+  assert.match(out, /^Leaders: .*certainty: the boundaries of a run are uncertain\.$/m);
   assert.match(out, /Another run may begin at @\/out\.log:4\./);
   assert.equal((await ran(t, files, "check @")).code, 0);
 });
@@ -358,7 +358,7 @@ test("the pieces of a log without a clock and without terms are said to be perha
       .join("");
   const files = { xaa: wins(1, 1) + commits(30), xab: commits(32), xac: commits(34) + wins(2, 5) };
   const { out } = await ran(t, files, "leaders @");
-  assert.match(out, /^Leaders: S1, .*the borders of a run are unsure\.$/m);
+  assert.match(out, /^Leaders: S1, .*the boundaries of a run are uncertain\.$/m);
   assert.match(out, /This may be the same run as at the end of @\/xa[ab]\./);
   assert.equal((await ran(t, files, "check @")).code, 0);
 });

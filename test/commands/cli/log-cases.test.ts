@@ -59,5 +59,5 @@ test("an excerpt that begins with the loss of a leader has had an election, and 
     .join("");
   const { printed } = await commandOn(t, { "elm.log": log }, "leaders", "elm.log");
   assert.match(printed, /oak leads/);
-  assert.doesNotMatch(printed, /Elections: 0|no line shows such a time/);
+  assert.doesNotMatch(printed, /Elections: 0|no line shows such a period/);
 });

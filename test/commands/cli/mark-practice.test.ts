@@ -77,7 +77,7 @@ Mia Roth       ½          7/8
 Nils Sand                 0/8
     raft-practice.json has version 2, which only a newer Raft Lab can read.
 Ole Thal                  0/8
-    The submission has no raft-practice.json. It holds notes.txt.
+    The submission has no raft-practice.json. It contains notes.txt.
 Pia Voss       ✓          8/8
     The same name is in the answers of Jon Novak. (Pia Voss.zip)
 Quinn Wolf     ✓          8/8
@@ -87,7 +87,7 @@ Rita Zorn             by hand
 Sven Adler     ✓          8/8
     Some answers were given under "Tom Bauer".
 
-19 submissions: 7 with full marks, 1 to be marked by hand, 2 that cannot be judged.
+19 submissions: 7 with full marks, 1 to be marked by hand, 2 that cannot be checked.
 `;
 
 test("a class with right, wrong, edited and damaged files gets what its moves and answers reach", async (t) => {
@@ -144,7 +144,7 @@ Anna          ✓       ✓       ✓        12/12
 Ben           ✓       ✓       –         4/12
     The submission has no raft-practice.json.
 Cem           –       –       ½         5/12
-    The submission has no node files, such as 127.0.0.1_8000.log. It holds
+    The submission has no node files, such as 127.0.0.1_8000.log. It contains
     raft-practice.json.
     ./puzzles/own.raft: No moves were handed in.
 Dora                          ✓      by hand
@@ -241,7 +241,7 @@ test("a teacher who has forgotten the task is told that the practice was not mar
     "Ben/notes.txt": "I forgot.",
   });
   const { out } = await run("mark", folder);
-  assert.equal(out.split("holds practice, but the task asks for none").length, 2);
+  assert.equal(out.split("contains practice, but the task asks for none").length, 2);
   assert.match(out, /This folder has no lab\.jsonc/);
 });
 
@@ -370,6 +370,6 @@ test("answers under a name that has lost letters are not called wrong", async (t
     assert(said.includes(`election: The name "${lost}" seems damaged.`), said);
     const out = join(folder, "r.md");
     await run("report", join(folder, "Jo Wei", file), "--out", out);
-    assert.match(await readFile(out, "utf8"), /seems damaged, so these answers cannot be judged/);
+    assert.match(await readFile(out, "utf8"), /seems damaged, so these answers cannot be marked/);
   }
 });

@@ -76,7 +76,7 @@ test("a single file is marked, with the task beside it, unless it may be a whole
   }
   const { code, err } = await run(join(folder, "class.zip"));
   assert.equal(code, 2);
-  assert.match(err, /may hold several submissions, such as anna and ben\S* Unpack it/);
+  assert.match(err, /may contain several submissions, such as anna and ben\S* Unpack it/);
 });
 
 test("a requirement with 0 points is not needed for full marks, unless no other has any", async (t) => {
@@ -147,7 +147,7 @@ test("the task in the folder of the class counts, and its mistakes are told by l
 test("a wrong command says what is missing", async (t) => {
   const folder = await classWith(t, good);
   const cases: readonly (readonly [readonly string[], RegExp])[] = [
-    [[], /name the FOLDER that holds the submissions/],
+    [[], /name the FOLDER that contains the submissions/],
     [[folder, folder], /name one folder only/],
     [[folder, "--out", "marks.xls"], /marks\.xls must end in \.csv, \.json or \.md/],
     [[folder, "--out", "results.json"], /results\.json is about one submission: add --single/],

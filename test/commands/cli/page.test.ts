@@ -124,7 +124,7 @@ test("a wrong command gets a sentence, and writes nothing", async () => {
     ["no.html", [at("gone.rafttrace")], 2, /gone\.rafttrace does not exist/],
     ["no.html", [at("new.rafttrace")], 2, /cannot be opened as a run\. Line 1 begins/],
     ["no.html", [at("raft-lab.html")], 2, /cannot be opened as a run\. It is not/],
-    ["no.html", [at("notes.txt"), failure], 2, /a page holds one run/],
+    ["no.html", [at("notes.txt"), failure], 2, /a page can contain only one run/],
     ["no.html", [at("notes.txt")], 3, /no saved run, and no log/],
   ];
   for (const [name, words, exitCode, sentence] of cases) {

@@ -203,8 +203,8 @@ test("of each check it is said whether it holds, is broken, or cannot be judged"
   const files = { "127.0.0.1_1.log": good, "127.0.0.1_2.log": good };
   const { out, err, code } = await run("checks", await folderWith(t, files));
   assert.match(out, /^holds +log-matching +If two logs .* \(Raft §5\.3\)$/m);
-  assert.match(out, /^cannot be judged +one-vote-per-term +It needs .*: sent\.$/m);
-  assert.match(out, /\nholds: 1, broken: 0, cannot be judged: \d\d\.\n$/);
+  assert.match(out, /^cannot be checked +one-vote-per-term +It needs .*: sent\.$/m);
+  assert.match(out, /\nholds: 1, broken: 0, cannot be checked: \d\d\.\n$/);
   assert.deepEqual([err, code], ["", 0]);
   const broken = await run("checks", await folderWith(t, { ...files, "127.0.0.1_2.log": other }));
   assert.match(broken.out, /^broken +log-matching +Entry 1 is .*“\{"x": 2\}”.* \(Raft §5\.3\)$/m);
@@ -248,7 +248,7 @@ test("compressed logs and older parts of a log are read, but not those of an old
   const { out } = await run("check", folder);
   assert.match(
     out,
-    /^\S+etcd\.log\.2\.gz:3:1 error election-safety .*\n.*\n\S+out\.log\.1 information not-compared .*\nRead 3 logs.*\nLeaders: .*\n.*\nStands out: .*\nFor a full answer.*\n3 files in 1 folder: 1 error/,
+    /^\S+etcd\.log\.2\.gz:3:1 error election-safety .*\n.*\n\S+out\.log\.1 information not-compared .*\nRead 3 logs.*\nLeaders: .*\n.*\nStands out: .*\nFor a complete result.*\n3 files in 1 folder: 1 error/,
   );
 });
 

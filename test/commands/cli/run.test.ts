@@ -58,7 +58,7 @@ test("the nodes of raft-nodes.jsonc run, and their saved run becomes a report", 
     out,
     /^Writes were confirmed, but no entry .*: 0 errors, .*\nExercised: .* \d+ writes? confirmed/m,
   );
-  assert.match(out, /^What the nodes save and apply is not seen.*\n$/m);
+  assert.match(out, /^Raft Lab cannot see what the nodes save and apply.*\n$/m);
   assert.match(out, /^Elects a leader +yes .*\n.*\nSurvives faults +not tested .* --faults\.$/m);
   assert.equal((await raftLab(folder, ["report", "a.rafttrace", "--out", "a.md"])).code, 0);
   assert.match(await readFile(join(folder, "a.md"), "utf8"), /on the wire maelstrom/);
@@ -86,7 +86,7 @@ test("a win on refusals alone is a hint that shows its guess, because the flag m
   const { findings } = v.parse(v.object({ findings: v.array(v.looseObject({})) }), JSON.parse(out));
   const found = findings.find(({ check }) => check === "leader-has-majority");
   assert.deepEqual([code, found?.["isHint"]], [0, true], out);
-  assert.match(JSON.stringify(found), /with 1 vote.*This rests on a guess/);
+  assert.match(JSON.stringify(found), /with 1 vote.*This depends on a guess/);
 });
 
 test(
@@ -143,7 +143,7 @@ test("a run in which no node has led is no all-clear", async (t) => {
   const { code, out } = await raftLab(await emptyFolder(t), [...flags, ...node, "exiting"]);
   assert.equal(code, 3);
   assert.match(out, /^ +\| process \d+$/m);
-  assert.match(out, /^No node was seen to lead, [^]*^The run ended early, /m);
+  assert.match(out, /^No leader was seen, [^]*^The run ended early, /m);
   assert.match(
     out,
     /^The run ended [^]*^What the messages seem to be.*\n {2}request_vote +RequestVote +\d+ messages?$/m,
@@ -192,7 +192,7 @@ test("the course's lab keeps its files, and check, report and mark read them", a
   assert.equal(code, 0, out);
   assert.match(out, /^What the nodes wrote is kept in raft-lab-runs.run-1: 12 files\.$/m);
   assert.equal(out.match(/The script of node1 has ended/g)?.length, 1);
-  assert.doesNotMatch(out, /must keep running|no client asked/);
+  assert.doesNotMatch(out, /must keep running|no client sent/);
   assert.match(out, /^The nodes started without 2 files of an earlier run\./m);
   assert.match(out, /node1 listens on port 8000, and not at 127\.0\.0\.1:8001\./);
   const trace = await readFile(join(folder, "a.rafttrace"), "utf8");

@@ -49,7 +49,7 @@ test("a report that still has its run gets its points under any name", async (t)
     "ben: 10",
     "cem: 10",
     "dee: 10",
-    "eve: The submission has no node files, such as 127.0.0.1_8000.log. It holds report.html.bak.",
+    "eve: The submission has no node files, such as 127.0.0.1_8000.log. It contains report.html.bak.",
   ]);
   for (const name of ["anna.html.txt", "cem/report.mhtml"]) {
     assert.equal((await openRun(join(folder, name))).kind, "run", name);
@@ -69,7 +69,7 @@ test("a report that a browser saved without its run is marked by hand, with the 
     "dee/report.txt": text.replaceAll("VS Code", "VS\r\n  Code"),
   });
   const { submissions } = await markClass(folder, usualTask);
-  const single = "as one file, which drops what a report carries";
+  const single = "as one file, which drops the data embedded in the report";
   assert.deepEqual(
     submissions.map(({ byHand, remarks }) => [byHand, remarks.join().split(". ")[0]]),
     [

@@ -46,7 +46,7 @@ test("teach shows each guess with its result, and after Enter the leaders are re
   );
   assert.match(
     text,
-    /3 such lines\.\n +It comes once in a term[^]*?\n {2}with this: +3 leaderships in 1 run/,
+    /3 such lines\.\n +It appears once per term[^]*?\n {2}with this: +3 leaderships in 1 run/,
   );
   assert.match(text, /Added 2 lines/);
   assert.match((await raftLab(["leaders", folder])).text, /node 2 leads +term 2/);

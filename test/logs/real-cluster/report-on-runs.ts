@@ -29,7 +29,7 @@ export async function reportOnRuns(
     const name = basename(resolve(folder));
     console.log(`${name}: ${truth.leaderships.length} true leaderships`);
     const disagreements = disagreementsWithApi(run, truth.leaderships);
-    for (const text of disagreements) console.log(`  not judged, the truth is in doubt: ${text}`);
+    for (const text of disagreements) console.log(`  not checked, the truth is in doubt: ${text}`);
     if (disagreements.length > 0) {
       hasTruth = false;
       continue;

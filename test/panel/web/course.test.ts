@@ -259,7 +259,7 @@ test("in a sandbox, the page says before any work that it cannot run, or later t
   const sandboxed = page.frameLocator("iframe");
   // The sentence also stands there before the script has run.
   await sandboxed.locator("iframe").first().waitFor({ state: "attached" });
-  await sandboxed.getByText("open it in a tab of its own").waitFor();
+  await sandboxed.getByText("open it in its own tab").waitFor();
 
   const frameWith = (flags: string) =>
     page.setContent(

@@ -114,7 +114,7 @@ test("the address of an exported run holds its moment, and a dropped run has no 
   await drop(tab, "other.rafttrace", trace);
   await page.waitForURL(addressOf("disk", "failure.html"));
   await page.getByRole("button", { name: "Copy Link", exact: true }).click();
-  await page.getByText("A link cannot hold what comes from a file of yours.").waitFor();
+  await page.getByText("A link cannot include the contents of your own file.").waitFor();
   await page.goBack();
   await titled(tab, "failure.rafttrace");
   assert.equal(await page.getByText("This is not the picture").count(), 0);

@@ -160,7 +160,7 @@ test("a stale read is told with who wrote what", () => {
   assert(verdict.kind === "violation");
   assert.equal(
     verdict.text,
-    "No order explains what clients were told of x: a put 1, then b put 2, then r read 1.",
+    "No order explains the replies to clients about x: a put 1, then b put 2, then r read 1.",
   );
 });
 

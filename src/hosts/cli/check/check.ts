@@ -31,7 +31,7 @@ their names. You can name single files instead, or - for standard input.
   --recursive    also check each folder below, separately, unless folders side
                  by side each hold one node; skips node_modules and hidden ones
   --format FORM  text (one line for each finding) or json (a list of findings)
-  --all          do not fold long series of one finding in the text
+  --all          do not collapse repeated findings in the text output
   --help         show this help
   --version      show the version
 

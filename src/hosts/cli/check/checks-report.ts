@@ -1,7 +1,7 @@
 import type { JudgedCheck } from "../../../sources/files/index.ts";
 import { oneLine } from "../../../sources/files/node/index.ts";
 
-const words = { holds: "holds", broken: "broken", notJudged: "cannot be judged" } as const;
+const words = { holds: "holds", broken: "broken", notJudged: "cannot be checked" } as const;
 
 /**
  * Prints a line for each check: first the broken ones, then those that hold, then those that cannot be

@@ -65,7 +65,7 @@ export function readingText({ read, skipped }: LogsRead): string {
     logs > 0 && read.leaderships === 0 && noLeaderText(missed + read.guesses > 0),
     read.isGuessed &&
       read.leaderships > 0 &&
-      `For a full answer, describe your wording: run ${teaching}`,
+      `For a complete result, describe your wording: run ${teaching}`,
   ];
   return lines.flatMap((line) => (line === false ? [] : `${line}\n`)).join("");
 }

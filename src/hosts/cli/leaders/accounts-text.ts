@@ -75,7 +75,7 @@ function tableText(account: ClusterAccount, mostRows: number): string {
   if (!isEmpty || account.spells.some(({ isListed }) => isListed)) {
     return leaderHistoryText(account.history, account, mostRows);
   }
-  return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No line that was understood shows a candidate or a leader.\n`;
+  return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;
 }
 
 /** `others` has the most important one first. Their lines are printed in the order of `all`. */
@@ -100,7 +100,9 @@ function doubtsText(accounts: readonly ClusterAccount[]): string {
   const unsure = accounts.filter(({ history }) => history.runDoubt !== undefined).length;
   const doubts = [
     ...(gaps === 0 ? [] : [counted(gaps, "gap")]),
-    ...(unsure === 0 ? [] : [counted(unsure, "unsure border of a run", "unsure borders of runs")]),
+    ...(unsure === 0
+      ? []
+      : [counted(unsure, "uncertain run boundary", "uncertain run boundaries")]),
   ];
   return doubts.length === 0 ? "" : `, with ${listed(doubts)}`;
 }

@@ -38,11 +38,11 @@ export function leaderHistoryText(
   });
   const all = [
     ...(name === "" ? [] : [oneLine(name)]),
-    ...(leaderships.length === 0 ? ["No line that was understood shows a leader."] : []),
+    ...(leaderships.length === 0 ? ["No recognised line shows a leader."] : []),
     ...tableOf(told, remarks, mostRows),
     ...guessText(leaderships),
     elections === 0
-      ? "Elections: none in the lines that were understood"
+      ? "Elections: none in the recognised lines"
       : `Elections: ${isAtLeast.elections ? "at least " : ""}${elections}${rate}`,
     ...why,
     ...clocks.map((text) => `Times were corrected: ${text}`),
@@ -194,7 +194,7 @@ function endText({ basis, from, end }: Leadership, ending: Ending | null, offset
     const when = isKnown
       ? `after ${lasted}`
       : `by ${logTimeText(Math.min(latest, noticed), offset)}`;
-    return `${endingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a start" : ""}`;
+    return `${endingTexts[kind]} ${when}${kind === "silent" ? ", and came back without a restart" : ""}`;
   }
   if (ending !== null && (end.kind === "leadsOn" || end.kind === "unread"))
     return `was no longer followed at ${logTimeText(ending.noticed, offset)}`;

@@ -50,7 +50,7 @@ standard input:
 
   kubectl logs --prefix --tail=-1 -l component=etcd | raft-lab leaders -
 
-  --all          print every row; without it, long series of rows, runs and groups are folded
+  --all          print every row; without it, long lists of rows, runs and groups are collapsed
   --format FORM  text or json; with json, the remarks on what was read go to stderr
 
 The exit code is 0 on success, 2 if the command is wrong, nothing can be read or the input is

@@ -38,7 +38,8 @@ export function isCheckPassed(answer: LabAnswer, { isOld = false, chosen }: Chec
   return chosen === undefined ? isLabSound(answer) : areTestsSound(chosen, answer);
 }
 
-const oldSentence = "Your code has changed during the check, so this result is old. Check again.";
+const oldSentence =
+  "Your code has changed during the check, so this result is out of date. Check again.";
 
 /** The result of `raft-lab record --check`, as text. `folder` is as the user has typed it. */
 export function labAnswerText(check: LabCheck, folder: string, call: CheckCall = {}): string {

@@ -88,7 +88,7 @@ function testPatternIn(text: string): TestPattern {
 }
 
 function folderIn({ positionals }: RecordWords): string {
-  return onlyPath(positionals, "name the FOLDER that holds the tests", "name one FOLDER only");
+  return onlyPath(positionals, "name the FOLDER that contains the tests", "name one FOLDER only");
 }
 
 export function readRecordArguments(parsed: RecordWords): RecordAsked {

@@ -40,7 +40,7 @@ the nodes break. FOLDER is the folder with the tests, such as 6.5840/src/raft, o
 a key/value lab on top of Raft. You may also name a test file, or a folder above the lab.
 The command changes no file in FOLDER, and nothing leaves this machine.
 
-  --check            say which parts of the lab pass, and show each kind of failure. After
+  --check            show which parts of the lab pass, and each kind of failure. After
                      an edit, the earlier failures are replayed first. Then short tests of
                      our own run, and then the course's tests, seed after seed, in virtual
                      time. The result is saved, and another check adds to it
@@ -51,9 +51,9 @@ The command changes no file in FOLDER, and nothing leaves this machine.
                      names, |, ^ and $ count, and the other tests keep their results
   --race             use Go's race detector
   --until-failure N  repeat the tests up to N times, until a test fails or a rule is broken
-  --virtual          run in virtual time: nobody waits, and a seed gives the same run again.
+  --virtual          run in virtual time: sleeps take no time, and a seed reproduces its run.
                      Each test runs once, and its seed is printed. With --until-failure,
-                     up to N seeds run side by side, and the tests take turns. The first
+                     up to N seeds run in parallel, and the tests take turns. The first
                      seed that fails is recorded. Without --run, all tests are chosen.
                      Some bugs are much rarer in virtual time, so use real time, too
   --seed SEED        with --virtual, run this seed again. A plain number needs --run with
@@ -90,7 +90,7 @@ async function withLabFolder<Asked extends CheckAsked | RecordAsked>(asked: Aske
   const folders = await labFoldersAt(asked.folder);
   if (folders.length > 1) {
     throw new UsageError(
-      `${asked.folder} holds ${folders.length} labs. Name one of them: ${folders.join(", ")}`,
+      `${asked.folder} holds ${folders.length} labs. Specify one of them: ${folders.join(", ")}`,
     );
   }
   return { ...asked, folder: folders[0] ?? asked.folder };
@@ -139,7 +139,7 @@ async function goIn({ folder, group }: Pick<RecordAsked, "folder" | "group">): P
     if (cause !== undefined)
       throw new UsageError(`the tests in ${folder} cannot be recorded: ${cause}`);
     throw new UsageError(
-      `${folder} holds no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`,
+      `${folder} contains no tests of the Raft lab. Name the folder with the tests, such as 6.5840/src/raft`,
     );
   }
   if (group !== undefined && lab.groups.length === 0) {

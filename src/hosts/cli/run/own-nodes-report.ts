@@ -114,7 +114,10 @@ function learnedLines({ result }: EndedNodes): readonly string[] {
   if (learned === undefined) return [];
   // With a problem, the summary offers the lines.
   const offered = problem === undefined ? lines : [];
-  return [oneLine(learned), ...section(`These lines in ${setupName} save the trials:`, offered)];
+  return [
+    oneLine(learned),
+    ...section(`These lines in ${setupName} make the trial calls unnecessary:`, offered),
+  ];
 }
 
 function findingParts({ run, findings }: EndedNodes): readonly (readonly string[])[] {

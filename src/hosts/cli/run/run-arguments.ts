@@ -34,7 +34,7 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
   const command = words.includes("--") ? words.slice(words.indexOf("--") + 1) : undefined;
   if (positionals.length > (command?.length ?? 0)) {
     throw new UsageError(
-      "run takes no folder, and a COMMAND stands after --, as in: raft-lab run -- python3 node.py",
+      "run takes no folder, and a COMMAND goes after --, as in: raft-lab run -- python3 node.py",
     );
   }
   if (command?.length === 0) throw new UsageError("name a COMMAND after --");

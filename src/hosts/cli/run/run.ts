@@ -52,12 +52,12 @@ What the nodes write in their copies of the project is kept in raft-lab-runs.
                  raft-lab mark. If FILE exists, it is kept under another name
   --format FORM  text or json; with json, the progress goes to stderr
   --verbose      also list what was not read, checked or reached
-  -- COMMAND…    the program that is one node, and its arguments. No shell reads them.
+  -- COMMAND…    the program that is one node, and its arguments. No shell is used.
                  {id}, {port} and {peers} are replaced for each node
 
---wire, --nodes and COMMAND take the place of what the file says.
+--wire, --nodes and COMMAND override the file.
 
-The exit code is 0 if no rule is seen to be broken, and 1 if one is, or if a node
+The exit code is 0 if no broken rule is found, and 1 if one is, or if a node
 dies of an error. It is 2 if the command or the file is wrong, if the nodes cannot start,
 or if FILE cannot be written. It is 3 if there was too little to check, because no node was
 seen to lead. It is 130 if you stop the command; it then ends all nodes, and still reports
@@ -97,7 +97,8 @@ async function runOwnNodes(asked: OwnNodesAsked, terminal: Terminal): Promise<nu
   terminal.out(asked.isJson ? ownNodesJson(ended) : ownNodesText(ended, asked.isVerbose));
   const { all = [], chosen = 0 } = setup.tasks ?? {};
   const next = all.find((task) => task > chosen);
-  if (next !== undefined) say(`This was task ${chosen}. Go on with: raft-lab run --task ${next}\n`);
+  if (next !== undefined)
+    say(`This was task ${chosen}. Continue with: raft-lab run --task ${next}\n`);
   const folder = ended.result.kept?.folder;
   // With the run beside them, the files of raftos are all that a report needs.
   if (setup.wire === "raftos" && folder != null)
@@ -123,7 +124,7 @@ async function setupFor(
   if (isEmpty) reading = undefined;
   if (reading === undefined && flags.command !== undefined) {
     if (flags.wire === undefined) {
-      throw new UsageError(`say how the nodes talk: --wire ${wireNames.join("|")}`);
+      throw new UsageError(`specify how the nodes communicate: --wire ${wireNames.join("|")}`);
     }
     reading = setupOfFlags(project, flags);
   }
@@ -132,8 +133,8 @@ async function setupFor(
   const { text } = await proposeSetup(project, findRaftosPythons);
   terminal.err(
     isEmpty
-      ? `raft-lab: ${setupName} was empty, so nothing was started, and a guess at it is printed.\nCheck that guess in the file, and run the command again.\n`
-      : `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a guess at it.\nCheck it, save it under that name, and run the command again.\n\n`,
+      ? `raft-lab: ${setupName} was empty, so nothing was started, and a suggested file is printed.\nCheck the suggestion in the file, and run the command again.\n`
+      : `raft-lab: this folder has no ${setupName}, so nothing was started. Here is a suggested file.\nCheck it, save it under that name, and run the command again.\n\n`,
   );
   (isJson ? terminal.err : terminal.out)(shownJsonText(text));
   return exitCodes.wrong;

@@ -31,7 +31,7 @@ export async function checkLogs(
   ];
   if (files === 0) {
     const text = l10n.t(
-      "Nothing was checked: {0} has no node files, and no log in which Raft Lab understands a line of a node.",
+      "Nothing was checked: {0} has no node files, and no log with node output that Raft Lab understands.",
       name,
     );
     return refuse([text, ...reading].join(" "), teach);

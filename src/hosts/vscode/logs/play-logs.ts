@@ -139,7 +139,7 @@ async function logsAt(
     ...notices
       .slice(0, mostNotices)
       .map(({ name, notice }) => `${named(name)}: ${fileNoticeText(notice)}`),
-    ...(more > 0 ? [l10n.t("Other files that were not read whole: {0}.", more)] : []),
+    ...(more > 0 ? [l10n.t("Other files that were only partly read: {0}.", more)] : []),
     ...skippedSentence(isFolder ? read.found.skipped.map(({ file }) => file) : []),
   ];
   return { logs, remarks };

@@ -56,7 +56,7 @@ async function marksOf(
   const { marked, task } = marking;
   if (marked.submissions.length === 0) {
     const text = l10n.t(
-      "{0} has no submissions. Choose the folder that holds a report, a folder or a zip for each student.",
+      "{0} has no submissions. Choose the folder that contains a report, a folder or a zip for each student.",
       name,
     );
     return refuse([text, ...marked.notes].join(" "));

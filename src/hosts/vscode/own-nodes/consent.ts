@@ -25,7 +25,7 @@ export async function consentTo(
     { label: l10n.t("Start"), answer: "start" },
     { label: l10n.t("Edit {0}", setupName), answer: "edit" },
   ] as const;
-  const detail = `${text}\n\n${l10n.t("These programs can do all that you can do on this computer.")}`;
+  const detail = `${text}\n\n${l10n.t("These programs run with your permissions on this computer.")}`;
   const chosen = await choose("information", question, buttons, { modal: true, detail });
   if (chosen?.answer === "start") await memento.update(key, text);
   return chosen?.answer;

@@ -100,7 +100,7 @@ async function chosenPython(
   if (chosen !== other) return chosen?.program;
   const typed = await askText({
     title,
-    prompt: l10n.t("The whole path of the program. It is saved in {0}.", setupName),
+    prompt: l10n.t("The full path of the program. It is saved in {0}.", setupName),
     placeholder: "/home/me/raftos-env/bin/python",
     value: "",
     judge: (text) => ({ isAcceptable: text.trim() !== "", message: undefined }),
@@ -113,7 +113,7 @@ async function showHelp(): Promise<void> {
   const command = "conda create -n raftos -c conda-forge python=3.7";
   const detail = [
     l10n.t("1. Install Miniforge or another conda, and run: {0}", command),
-    l10n.t("If conda has no Python 3.7 for your computer, take 3.8."),
+    l10n.t("If conda has no Python 3.7 for your computer, use 3.8."),
     l10n.t("2. Run “conda activate raftos”, and install raftos as your course describes."),
     l10n.t("3. Start your scripts here again. Raft Lab finds the new Python."),
   ].join("\n\n");

@@ -28,8 +28,7 @@ export async function runFaultSeries(
     nodes.runSeries(drawSeed(), (step) => tell(seriesStepText(step, running.words.nameOf)), signal),
   );
   if (result.ending === "cancelled") {
-    if (running.run.isGoingOn)
-      sayDone(l10n.t("The test is cancelled. The network is whole again."));
+    if (running.run.isGoingOn) sayDone(l10n.t("The test is cancelled. All links are healed."));
     return undefined;
   }
   // Only the end of the run judges all that the clients were told, and finds the first cause.
@@ -42,7 +41,7 @@ export async function runFaultSeries(
     const cause = diagnosis?.cause;
     const text = [
       ...summary.rows.map((row) => `${row.title}: ${rowStatusText(row, say)}.`),
-      l10n.t("The panel says why."),
+      l10n.t("The panel shows why."),
       ...(cause ? [causeHeading(diagnosis, say), headlineOf(diagnosis, say)] : []),
       l10n.t("Your nodes are stopped."),
     ];

@@ -41,7 +41,7 @@ type Answer = Promise<OwnNodesStarted | Refused | undefined>;
 export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
   if (!workspace.isTrusted) {
     return refuseUntrusted(
-      l10n.t("Your nodes are programs of this workspace. They start when you trust it."),
+      l10n.t("Your nodes run code from this workspace. Trust the workspace to start them."),
       () => commands.executeCommand("raftLab.startOwnNodes", raw),
     );
   }
@@ -65,7 +65,7 @@ export async function startOwnNodes(raw: unknown, parts: Parts): Answer {
   if (isAgain || tasks.length < 2) return await startFrom(file, last, parts);
   const chosen = await pickOne({
     title: l10n.t("Start My Own Nodes"),
-    placeholder: l10n.t("Which task? One report shows all that you have run."),
+    placeholder: l10n.t("Which task? One report covers all the tasks that you have run."),
     items: tasks.map((number) => ({ label: l10n.t("Task {0}", number), number })),
     active: undefined,
   });

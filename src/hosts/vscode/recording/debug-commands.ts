@@ -113,13 +113,15 @@ function refuseWithoutOrigin({ description: { about } }: Run): Refused {
   const seed = virtualSeedOf(about);
   if (seed === undefined) {
     return refuse(
-      l10n.t("Only a Go test in virtual time can be debugged, because its seed repeats the run."),
+      l10n.t(
+        "Only a Go test in virtual time can be debugged, because its seed reproduces the run.",
+      ),
       ...(about?.kind === "recording" ? [offerSearch({ test: about.test })] : []),
     );
   }
   return refuse(
     l10n.t(
-      "A saved run does not have its code. Open its lab, run its seed again, and debug the new run.",
+      "A saved run does not include the source code. Open its lab, run its seed again, and debug the new run.",
     ),
     offerAgain({ seed }),
   );

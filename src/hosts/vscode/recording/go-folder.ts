@@ -28,7 +28,7 @@ export async function chooseGoFolder(): Promise<GoChosen | Refused | undefined> 
   if (go === undefined) {
     return refuse(
       l10n.t(
-        "{0} holds no Go that runs. Choose the folder that holds bin/go, or bin\\go.exe on Windows.",
+        "{0} contains no working Go installation. Choose the folder that contains bin/go, or bin\\go.exe on Windows.",
         folder,
       ),
       offerGoFolder(),
@@ -49,7 +49,7 @@ export async function chosenGo(): Promise<Go | Refused | undefined> {
   // Another Go would give every seed another run, so we do not take one unasked.
   return refuse(
     l10n.t(
-      "{0} holds no Go that runs. Choose another folder, or clear the setting raftLab.goFolder.",
+      "{0} contains no working Go installation. Choose another folder, or clear the setting raftLab.goFolder.",
       folder,
     ),
     offerGoFolder(),

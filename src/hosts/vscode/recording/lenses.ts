@@ -37,7 +37,7 @@ function commandsForLab(
     command: "raftLab.checkLab",
     title: l10n.t("Check My Lab"),
     tooltip: l10n.t(
-      "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and says which parts hold and which bugs are left",
+      "Runs all tests in virtual time, seed after seed, for up to {0} minutes, and shows which parts pass and which bugs remain",
       checkMinutes,
     ),
     arguments: [{ folder }],
@@ -45,7 +45,7 @@ function commandsForLab(
   const sentence = checked?.result?.worded.sentence;
   if (sentence === undefined) return [check];
   const title = checked?.isOld === true ? l10n.t("Before your edit: {0}", sentence) : sentence;
-  const tooltip = l10n.t("Shows the whole answer");
+  const tooltip = l10n.t("Shows the full result");
   return [check, { ...check, title, tooltip, arguments: [{ folder, isShown: true }] }];
 }
 
@@ -83,16 +83,13 @@ function commandsForSeed(failing: LabSeed): readonly OurCommand[] {
     {
       command: "raftLab.runSeedAgain",
       title: l10n.t("Run This Seed Again"),
-      tooltip: l10n.t(
-        "Makes the run that has failed again, with your new prints: seed {0}",
-        failing.seed,
-      ),
+      tooltip: l10n.t("Reproduces the failed run, with your new prints: seed {0}", failing.seed),
       arguments: [failing],
     },
     {
       command: "raftLab.debugSeed",
       title: l10n.t("Debug"),
-      tooltip: l10n.t("Debugs the run that has failed from its start: seed {0}", failing.seed),
+      tooltip: l10n.t("Debugs the failed run from its start: seed {0}", failing.seed),
       arguments: [failing],
     },
   ];

@@ -133,7 +133,8 @@ export class Recordings implements Disposable {
     const obstacle = await this.#lookFor({ folder });
     if (obstacle !== undefined) return refuse(obstacle);
     const named = testsNamed({ folder }, this.tests);
-    if (named?.length === 0) return refuse(l10n.t("This folder holds no tests of the Raft lab."));
+    if (named?.length === 0)
+      return refuse(l10n.t("This folder contains no tests of the Raft lab."));
     const lab = await chosenLab(named ?? this.tests, l10n.t("Check My Lab"));
     if (lab === undefined) return undefined;
     return await (isShown === true ? this.#checks.showAnswer(lab) : this.#checks.check(lab, mode));
@@ -279,7 +280,7 @@ export class Recordings implements Disposable {
     }
     if (this.tests.length > 0) return undefined;
     return l10n.t(
-      "No tests of the Raft lab of MIT 6.5840 were found. Open the folder that holds its src/raft.",
+      "No tests of the Raft lab of MIT 6.5840 were found. Open the folder that contains its src/raft.",
     );
   }
 

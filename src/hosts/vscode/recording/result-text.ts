@@ -48,7 +48,7 @@ export function tellResult(told: RecordingResultText): void {
   // The status bar has no room for the summary.
   sayDone(
     hasGaps(summaryOfTests(recorded))
-      ? l10n.t("{0} passed; the test output says what was not checked", name)
+      ? l10n.t("{0} passed; the test output shows what was not checked", name)
       : l10n.t("{0} passed", name),
   );
 }
@@ -59,7 +59,7 @@ export function summaryOfTests(recorded: TestRecorded): VerdictSummary {
 }
 
 export function briefOfTests(recorded: TestRecorded): string {
-  const where = l10n.t("The test output says what was not judged.");
+  const where = l10n.t("The test output shows what was not checked.");
   return verdictBrief(summaryOfTests(recorded), where, say);
 }
 

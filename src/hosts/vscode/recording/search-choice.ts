@@ -13,7 +13,7 @@ export function searchNamed(raw: unknown): Search | Refused {
   const { seeds, minutes } = fieldsOf(raw);
   if (seeds === undefined && minutes === undefined) return usualSearch;
   if (!isLimit(seeds) || !isLimit(minutes)) {
-    return refuse(l10n.t("To limit a search, name a whole number of seeds or minutes."));
+    return refuse(l10n.t("To limit a search, specify a whole number of seeds or minutes."));
   }
   return { seeds: seeds ?? Infinity, millis: (minutes ?? Infinity) * 60_000 };
 }

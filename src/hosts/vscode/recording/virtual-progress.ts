@@ -79,9 +79,12 @@ export function buildingText({ step, fraction }: News<"building">): string {
   const percent = Math.floor(100 * fraction);
   switch (step) {
     case "building":
-      return l10n.t("preparing virtual time, {0}%. This is done only once for your Go.", percent);
+      return l10n.t(
+        "preparing virtual time, {0}%. This is needed only once for each Go installation.",
+        percent,
+      );
     case "proving":
-      return l10n.t("checking that one seed gives the same run twice");
+      return l10n.t("checking that a seed reproduces its run");
     case "tests":
       return l10n.t("Go is building the test");
     default:

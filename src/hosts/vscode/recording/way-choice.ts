@@ -111,7 +111,7 @@ export async function wayNamed(raw: unknown): Promise<TestMode | Refused | undef
   if (repeat === "ask") return await askedWay(isRace);
   const named = repeatNamed(repeat);
   if (named !== undefined) return { isRace, repeat: named };
-  return refuse(l10n.t("To repeat a test, name a whole number of times or minutes."));
+  return refuse(l10n.t("To repeat a test, specify a whole number of times or minutes."));
 }
 
 /** Reads `{ isRace, seeds, minutes }` from the arguments of a command. */

@@ -96,7 +96,7 @@ export class AnswersFile {
     this.#inFile = withLoaded(this.#inFile, read.answers, isWon);
     const [damage] = read.problems;
     if (damage === undefined) host.sayDone(host.say("The answers in {0} are loaded.", file.name));
-    else host.notify("warning", host.say("{0} What could be read is loaded.", damage), []);
+    else host.notify("warning", host.say("{0} The readable answers were loaded.", damage), []);
     await host.execute("raftLab.practise");
   }
 

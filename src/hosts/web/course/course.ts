@@ -164,7 +164,7 @@ export class WebCourse {
             "This browser cannot store your answers. Choose Download My Answers before you leave.",
           )
         : host.say(
-            "Your answers cannot be stored here. Open this page in a tab of its own before you begin, or choose Download My Answers before you leave.",
+            "Your answers cannot be stored here. Open this page in its own tab before you begin, or choose Download My Answers before you leave.",
           ),
     );
   }

@@ -74,7 +74,7 @@ async function copyLink(
     host.refuse(
       link === "tooLarge"
         ? host.say("This run is too large for a link. Save the run, and send that file.")
-        : host.say("A link cannot hold what comes from a file of yours. Send that file instead."),
+        : host.say("A link cannot include the contents of your own file. Send that file instead."),
     );
     return;
   }
@@ -82,7 +82,9 @@ async function copyLink(
   if (!(await host.copied(whole))) {
     await host.askText({
       title: host.say("Copy Link"),
-      prompt: host.say("The browser does not let this page copy. Copy the link from here."),
+      prompt: host.say(
+        "The browser does not let this page use the clipboard. Copy the link from here.",
+      ),
       placeholder: "",
       value: whole,
       judge: () => ({ isAcceptable: true, message: undefined }),
@@ -93,7 +95,7 @@ async function copyLink(
   host.sayDone(
     location.protocol === "file:"
       ? host.say(
-          "Link copied. It names a file on this computer. For others, put the page on a site.",
+          "Link copied. It points to a file on this computer. To share it, publish the page on a website.",
         )
       : host.say("Link copied."),
   );

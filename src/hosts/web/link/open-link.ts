@@ -124,7 +124,9 @@ async function showWatched({ lesson, tour, beat }: Link, parts: LinkParts): Prom
     return "made";
   }
   if (await parts.showPacked()) return "made";
-  host.refuse(host.say("This link is for a page that holds a run, and this page holds none."));
+  host.refuse(
+    host.say("This link is for a page that contains a run, and this page contains none."),
+  );
   return "failed";
 }
 

@@ -20,11 +20,14 @@ export function download(
   if (parent === window) return true;
   const text =
     outcome === "forbidden"
-      ? say("{0} was not downloaded, because the site around this page forbids downloads.", name)
-      : say("If {0} was not downloaded, the site around this page forbids downloads.", name);
+      ? say(
+          "{0} was not downloaded, because the site that embeds this page blocks downloads.",
+          name,
+        )
+      : say("If {0} was not downloaded, the site that embeds this page blocks downloads.", name);
   const advice =
     otherWays.length === 0
-      ? say("Open this page in a tab of its own.")
+      ? say("Open this page in its own tab.")
       : say("You can copy the text, and save it under that name.");
   showNotice(outcome === "forbidden" ? "warning" : "information", `${text} ${advice}`, otherWays);
   return false;

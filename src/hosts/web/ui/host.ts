@@ -98,7 +98,9 @@ export class WebHost implements Host {
 
   async copy(text: string): Promise<void> {
     if (await this.copied(text)) return;
-    const title = this.say("The browser does not let this page copy. Copy the text from here.");
+    const title = this.say(
+      "The browser does not let this page use the clipboard. Copy the text from here.",
+    );
     void showDialog(title, () => html`<pre tabindex="0" autofocus>${text}</pre>`);
   }
 

@@ -147,7 +147,7 @@ export const roleFollowsVotes: ObservedDetector = {
 
 /** It is a hint, because the test may have ended just before the role would have changed. */
 function stayedLeader(node: NodeNumber, { term, at, clue }: KeptLead): ObservedFinding {
-  const text = `node ${node} takes over term ${term} and stays leader, although it was not elected in this term`;
+  const text = `node ${node} adopts term ${term} and stays leader, although it was not elected in this term`;
   const blame = { about: `${node} ${term}`, call: null, node, at, clues: [clue] };
   return { ...blame, text, advice: mustStepDown, certainty: "likely" };
 }
@@ -254,7 +254,7 @@ function withoutElection(
     const readsTerm = callerClue(call);
     const possibleCauses = [
       maybe(unchecked, readsTerm),
-      maybe("it stays leader when it takes over a newer term"),
+      maybe("it stays leader when it adopts a newer term"),
     ];
     return { text, possibleCauses };
   }
@@ -289,5 +289,5 @@ function withoutMajority(
     ...(refusals >= lacking ? [refused] : []),
   ];
   if (miscounts.length === 0) return { text, clues: [replyClue({ method })] };
-  return { text, possibleCauses: [...miscounts, maybe("it is content with too few votes")] };
+  return { text, possibleCauses: [...miscounts, maybe("it becomes leader with too few votes")] };
 }

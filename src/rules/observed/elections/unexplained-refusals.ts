@@ -86,7 +86,7 @@ function causesOf(
   const remembers = handlerClue(call);
   const vote = hasVoted
     ? maybe("it does not reset votedFor in a new term", remembers)
-    : maybe("it takes the first value of votedFor for a vote", remembers);
+    : maybe("it treats the initial value of votedFor as a vote", remembers);
   const isLongerButOlder = own.index > lastLogIndex && own.term < lastLogTerm;
   if (isLongerButOlder)
     return [maybe("it compares the lengths before the last terms", compares), vote];

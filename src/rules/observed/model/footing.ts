@@ -88,7 +88,7 @@ export class Footing {
   #read(reading: ClusterReading, isRevised: boolean): void {
     this.#readings.set(`${reading.name} ${reading.subject ?? ""}`, reading);
     if (!isRevised) return;
-    const text = `Raft Lab has corrected its reading during a test. ${reading.text}`;
+    const text = `Raft Lab changed how it interprets the messages during a test. ${reading.text}`;
     this.#revised.set(reading.name, { ...reading, text });
   }
 

@@ -193,7 +193,7 @@ export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): Lo
     ? `its log ${logEndText({ index: log.most })}`
     : `its entry ${index} is of term ${log.termAt(index)}`;
   const request = isEmpty ? "a heartbeat" : call.method;
-  const text = `node ${node} says success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
+  const text = `node ${node} replies with success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
   const wrong = wrongCheck(node, call, { text, advice: "It must refuse" });
   // Only a duplicate of the same term can pass for the previous entry.
   const mayBeRepeated = isShort && log.termAt(log.most) === previous.term;
@@ -241,7 +241,7 @@ export function missedEntry(
   const lost = lostEntry(suspect, index, shown);
   if (lost === undefined) return undefined;
   if (hadConflict) {
-    const text = `node ${call.to} says success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
+    const text = `node ${call.to} replies with success to entry ${replaced.index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
     return { ...lost, text, cause: "it has not replaced its entries with the new ones" };
   }
   const mayBeStampedAnew = call.request.term !== previous.term;
@@ -344,7 +344,7 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
   if (extended === undefined) return undefined;
   const { call, first, index: last } = extended;
   const entries = first === last ? `entry ${last}` : `entries ${first} to ${last}`;
-  const text = `node ${call.to} says success to ${entries} from node ${call.from}, but later ${shown}`;
+  const text = `node ${call.to} replies with success to ${entries} from node ${call.from}, but later ${shown}`;
   const cause = `it has not stored entry ${index}`;
   if (!mayBeEmptied) return wrongStore(call, { text, cause });
   const cut = maybe("a heartbeat has cut its log although no entry conflicts");
@@ -420,7 +420,7 @@ export function appliedButLost(call: Call, applied: LogIndex): LogMistake {
 }
 
 function conflictKept({ call, index }: Handled, shown: string): LogMistake {
-  const text = `node ${call.to} says success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
+  const text = `node ${call.to} replies with success to entry ${index} from node ${call.from}, which conflicts with its own entry there, but later ${shown}`;
   const advice = "It must remove the conflicting entry and all that follow it";
   return wrongStore(call, { text, advice });
 }

@@ -24,7 +24,7 @@ export const noDeadlock: ObservedDetector = {
         if (!isCertain && !isFailedTest(fact)) continue;
         const { text, details, lines } = explained(blockage, past.lastAnswerOf(node));
         const suspicion =
-          blockage.kind === "twice" ? "seems to hang" : "does not answer for seconds";
+          blockage.kind === "twice" ? "seems to hang" : "does not respond for several seconds";
         found({
           about: "hang",
           text: `${faultyNodeText(node)} ${isCertain ? "hangs" : suspicion}: ${text}`,
@@ -37,7 +37,7 @@ export const noDeadlock: ObservedDetector = {
       for (const { node, at } of faultsIn(fact, "endlessLoop")) {
         found({
           about: "loop",
-          text: `${faultyNodeText(node)} never waits: ${functionText(at)} runs on and on without a sleep, a lock or a channel, so virtual time stands still`,
+          text: `${faultyNodeText(node)} never waits: ${functionText(at)} keeps running without a sleep, a lock or a channel, so virtual time stands still`,
           // In real time, the loop may end when the clock or another goroutine has moved on.
           certainty: "likely",
           because: past.eventsOf(node),

@@ -78,7 +78,7 @@ function flawText({ kind, fields, at }: RestartFlaw): string {
   const mistake =
     kind === "unsaved"
       ? `does not save ${names}: the last index and term of the snapshot must be saved and restored with the log`
-      : `overwrites the restored ${names}: it must set first values before it reads the saved state`;
+      : `overwrites the restored ${names}: it must set initial values before it reads the saved state`;
   return `the node has just restarted, and ${at.name} ${mistake}`;
 }
 

@@ -47,7 +47,7 @@ export const newerTermIsAdopted = stallDetector(
         : ([`${method} of node ${from}`, "a request, even if it refuses the request"] as const);
     const goesOn = isLeader ? "goes on leading" : "later starts an election for";
     const text = `node ${node} sees term ${seenTerm.term} in ${source}, but ${goesOn} term ${term}`;
-    const advice = `A node must first take over the newer term of ${message}`;
+    const advice = `A node must first adopt the newer term of ${message}`;
     return { text, advice, call, node, at: call.replyEvent };
   },
 );

@@ -57,7 +57,7 @@ export const electionsAreApart: ObservedDetector = {
       const behind = `in ${refusedEarly.size} terms, a voter refused while it was still in an older term`;
       const text = `in ${split} of the last ${candidates.size} terms, several nodes asked for votes, and none of them sent a heartbeat`;
       const keepsVote = maybe(
-        "a voter does not take over the newer term of a request, and so keeps its old vote",
+        "a voter does not adopt the newer term of a request, and so keeps its old vote",
         handlerClue(last),
       );
       const timeouts = callerClue(last);

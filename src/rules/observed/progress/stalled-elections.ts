@@ -127,7 +127,7 @@ export const votesAreAskedAtOnce = stallDetector(
     if (first === undefined || mayBeChance(blocked.length, first.waited)) return undefined;
     const { call, left, waited } = first;
     const text = `in term ${call.request.term}, node ${call.from} waits ${durationText(waited)} for the vote of node ${call.to}, which the tester has cut off, and does not ask ${observedNodesText(left)} meanwhile`;
-    const advice = `Each call of ${call.method} needs a goroutine of its own`;
+    const advice = `Each call of ${call.method} needs its own goroutine`;
     return { text, advice, call, node: call.from, at: call.requestEvent };
   },
 );

@@ -121,7 +121,7 @@ export const majorityCommits = stallDetector(
       const advice = `Each ${method} must carry the leader's commitIndex`;
       return { ...blame, text, advice, clues: [callerClue(call, ["commitIndex"])] };
     }
-    const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has heard so, but ${stays}`;
+    const text = `${observedNodesText(holders)} hold entry ${index}, and their leader, node ${node}, has their replies, but ${stays}`;
     return { ...blame, text, possibleCauses: whyUncommitted(stuck, cluster) };
   },
 );

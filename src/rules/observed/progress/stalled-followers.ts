@@ -114,7 +114,7 @@ function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
   const tells = handlerClue({ method });
   const possibleCauses = [
     maybe("the leader does not lower nextIndex after a refusal", replies),
-    maybe("the follower's reply names a wrong place to go on from", tells),
+    maybe("the follower's reply reports the wrong index to continue from", tells),
   ];
   const [first = 0, last = 0] = [indexes[0], indexes.at(-1)];
   const steps = indexes.slice(1).map((index, at) => index - (indexes[at] ?? index));
@@ -138,7 +138,7 @@ function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
       possibleCauses: [
         maybe("the leader raises nextIndex again before the logs match", replies),
         maybe(
-          "the follower refuses a place that matches, as after a restart from a snapshot",
+          "the follower refuses an index that matches, as after a restart from a snapshot",
           tells,
         ),
       ],
@@ -148,7 +148,7 @@ function courseOf(indexes: readonly LogIndex[], method: string): Allegation {
   return {
     text: `goes from ${first} to ${last}, by about ${step} for each reply`,
     advice:
-      "The follower must tell the leader where the conflicting term begins, or where its log ends, and the leader must go on from there",
+      "The follower must tell the leader where the conflicting term begins, or where its log ends, and the leader must continue from there",
     clues: [replies, tells],
   };
 }

@@ -57,7 +57,7 @@ function repeated(
     return { ...blame, text, advice, node: follower, clues: [{ kind: "handler", method }] };
   }
   const text = `${again}, but never the entries after it`;
-  const advice = `After the reply, node ${from} must go on with entry ${index + 1}`;
+  const advice = `After the reply, node ${from} must continue with entry ${index + 1}`;
   const clues = [{ kind: "reply", method, variables: ["nextIndex", "matchIndex"] }] as const;
   return { ...blame, text, advice, node: from, clues };
 }

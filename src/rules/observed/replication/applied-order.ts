@@ -222,7 +222,7 @@ function breakOf(
   if (index <= lastApplied) {
     return {
       text: after,
-      possibleCauses: [maybe("lastApplied goes back or stands still", applies), overtakes],
+      possibleCauses: [maybe("lastApplied decreases or does not advance", applies), overtakes],
     };
   }
   if (cluster.logOf(node)?.entryAt(lastApplied + 1)?.kind === "noOp") {
@@ -245,7 +245,7 @@ function breakAfterSnapshot(
     ...handler,
     variables: ["lastApplied"],
   });
-  const wrongTail = maybe("its log keeps the wrong entries behind the snapshot", {
+  const wrongTail = maybe("its log keeps the wrong entries after the snapshot", {
     ...handler,
     log: "set",
   });
@@ -284,7 +284,7 @@ function firstBreakOf(
       }),
       maybe("it has not read that index back"),
     ];
-    return { text, possibleCauses, advice: `It must go on with entry ${saved + 1}` };
+    return { text, possibleCauses, advice: `It must continue with entry ${saved + 1}` };
   }
   const text = `node ${node} applies entry ${index} first, but must begin with entry 1`;
   const begins = maybe("lastApplied begins at another value", {

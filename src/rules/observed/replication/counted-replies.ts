@@ -112,7 +112,7 @@ function whatWasCounted(
   const text =
     answers.accepted === 0
       ? ""
-      : `; node ${node} has said success only up to entry ${answers.accepted}`;
+      : `; node ${node} has replied with success only up to entry ${answers.accepted}`;
   if (!showsCounting) {
     const advice = "A leader must wait until a majority has the entry";
     return { text, advice, clues: [...count.clues, ...high.clues] };

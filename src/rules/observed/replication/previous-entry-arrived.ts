@@ -44,7 +44,7 @@ export const previousEntryHasArrived: ObservedDetector = {
       if (nodes === undefined) return;
       const hasGotEntry = (nodes & (1 << to)) !== 0;
       if (hasGotEntry || unknown.has(to)) return;
-      const text = `node ${to} says success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it has never got that entry`;
+      const text = `node ${to} replies with success to ${method} from node ${from}, whose entries follow entry ${index} of term ${term}, but it never received that entry`;
       const advice = "It must check prevLogIndex and prevLogTerm, and refuse";
       const clues = [handlerClue(call)];
       const because = [call.requestEvent];

@@ -134,7 +134,7 @@ function conflictIn({ call, logs, last }: AcceptedAppend): Conflict | undefined 
 }
 
 function conflictFinding({ call, index, old, taken, memory }: SettledConflict): ObservedFinding {
-  const took = `node ${call.to} says that it took entry ${index} of term ${taken.term} from node ${call.from}`;
+  const took = `node ${call.to} says that it accepted entry ${index} of term ${taken.term} from node ${call.from}`;
   const place = { about: `${call.to} ${index}`, at: call.replyEvent };
   if (memory === "old") {
     const text = `${took}, but it has kept an entry of term ${old.term} there`;
@@ -188,7 +188,7 @@ export const entriesAreSaved: ObservedDetector = {
       if (!isShortThroughout || mayBeMisplaced) return;
       const saved = lastIndexOf(last) === 0 ? "an empty log" : `up to entry ${lastIndexOf(last)}`;
       const text = `node ${to} says that it holds entry ${index} from node ${from}, but it has saved only ${saved}`;
-      const advice = "A follower must store and save the entries before it says success";
+      const advice = "A follower must store and save the entries before it replies with success";
       found({ about: `${to} ${index}`, text, advice, ...inHandler(call) });
     };
   },

@@ -89,7 +89,7 @@ function mismatch(
   const wasSentWrong = request.size === snapshot?.size && request.size !== rightSize;
   if (wasSentWrong) {
     const text = `node ${from} sends ${method} with ${sentFieldText(call, "lastIncludedIndex")}, but with ${data}, and node ${node} applies it`;
-    const advice = "The index and the data must be of the same snapshot, also after a restart";
+    const advice = "The index and the data must come from the same snapshot, even after a restart";
     return { ...blame, text, advice, node: from, clues: [callerClue(call), { kind: "trim" }] };
   }
   const isOwn = own !== undefined && own <= cluster.services.of(node).snapshotIndex;

@@ -35,7 +35,11 @@ export const commitIndexNeverFalls: ObservedDetector = {
         if (to >= (falls.get(node)?.from ?? Infinity)) falls.delete(node);
         if (to > from || falls.has(node)) return;
         const text = `node ${node} commits entry ${from}, then lowers ${commit.text}, and does not commit entry ${from} again`;
-        const hint = { text, advice: "commitIndex must only rise", certainty: "likely" } as const;
+        const hint = {
+          text,
+          advice: "commitIndex must never decrease",
+          certainty: "likely",
+        } as const;
         const blame = { about: "fall", call: null, node, at, clues: [writeClue(name, at)] };
         falls.set(node, { from, time: fact.time, finding: { ...hint, ...blame } });
       }

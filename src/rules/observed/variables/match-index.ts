@@ -81,7 +81,7 @@ function reasonFor(index: LogIndex, term: Term, reply: Call | undefined): Omit<A
   }
   return {
     advice:
-      "matchIndex begins anew in each term, and rises only to the last entry of a request that the follower has accepted",
+      "matchIndex is reset in each term, and advances only to the last entry of a request that the follower has accepted",
   };
 }
 

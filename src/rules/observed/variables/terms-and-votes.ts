@@ -31,7 +31,7 @@ export const termNeverFalls: ObservedDetector = {
       if (!hasNamedHigherTerm) return;
       const name = now.currentTerm?.name ?? "";
       const text = `node ${node} lowers its ${name} from ${from} to ${to}`;
-      const advice = "A node takes over a term only if it is higher than its own";
+      const advice = "A node adopts a term only if it is higher than its own";
       const clues = [writeClue(name, at)];
       falls.set(node, { about: `${node}`, text, advice, call: null, node, at, clues });
     };

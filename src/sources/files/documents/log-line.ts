@@ -203,7 +203,7 @@ function badLine(text: string, from: number, to: number, at: number): BrokenLine
 function moreOnLine(text: string, from: number, to: number, at: number): BrokenLine {
   const reason =
     text[at] === "{"
-      ? "holds more than one record: a newline is missing between them"
+      ? "contains more than one record: a newline is missing between them"
       : "has extra text after its entry";
   return broken("malformed", reason, at - from, to - from, to - from);
 }

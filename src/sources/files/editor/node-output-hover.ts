@@ -94,7 +94,7 @@ function meaningOf(
     case "wrote":
       return [
         [
-          text("The entry that set this value is committed, and the client has its answer. "),
+          text("The entry that set this value is committed, and the client has its reply. "),
           section("5.3"),
         ],
       ];

@@ -156,7 +156,7 @@ export function fileNoticeText(notice: FileNotice): string {
     case "changedOnDisk":
       return 'This file has changed on disk since you began to edit it, so your unsaved text is not checked. "Revert File" drops your edits, and shows the new text.';
     case "torn":
-      return "This compressed file is incomplete. It was read up to the point where it breaks off.";
+      return "This compressed file is incomplete. It was read up to the point where it is cut off.";
     case "damaged":
       return "This compressed file is damaged. It was read as far as possible, but lines may be missing or wrong.";
     case "packed":
@@ -164,7 +164,7 @@ export function fileNoticeText(notice: FileNotice): string {
     case "archive":
       return aboutArchives[notice.why];
     case "manyMembers":
-      return `This archive holds more than ${withCommas(inputLimits.maxArchiveFiles)} files, so it was not read. Unpack the logs that you need.`;
+      return `This archive contains more than ${withCommas(inputLimits.maxArchiveFiles)} files, so it was not read. Unpack the logs that you need.`;
     case "leadsOut":
       return `${oneLine(notice.member)} was not read, because its path leads out of the archive.`;
     case "otherFiles": {
@@ -176,7 +176,7 @@ export function fileNoticeText(notice: FileNotice): string {
     case "largeExport": {
       const { limit, of } = notice;
       const size = of === "bytes" ? byteLimitText(limit) : `${withCommas(limit)} ${of}`;
-      return `This export has more than ${size}. More cannot be sorted in the memory, so it was not read. Export a shorter time, or the plain lines of each node.`;
+      return `This export has more than ${size}. That is too much to sort in memory, so it was not read. Export a shorter time range, or the plain lines of each node.`;
     }
     case "unknownColumns":
       return `This export was not read, because its columns are unknown: ${columnList(notice.names)}. Call the column with the lines "message", that with the node "host", and that with the time "time".`;
@@ -199,9 +199,9 @@ export function fileNoticeText(notice: FileNotice): string {
     case "openQuote":
       return `A quote in line ${notice.line} is not closed in its row, so ${notice.count} lines were not read. Remove or close that quote.`;
     case "unfitRows":
-      return `The reading left out ${counted(notice.count, "row")} with more or fewer cells than the header, first in line ${notice.line}.`;
+      return `Raft Lab skipped ${counted(notice.count, "row")} with more or fewer cells than the header, first in line ${notice.line}.`;
     case "looseLines":
-      return `The reading left out ${counted(notice.count, "line")} without the export's time in front, first line ${notice.line}. Such a line may continue the row above it.`;
+      return `Raft Lab skipped ${counted(notice.count, "line")} without the export's time in front, first line ${notice.line}. Such a line may continue the row above it.`;
     case "several":
       return notice.notices.map(fileNoticeText).join(" ");
     case "empty":
@@ -211,7 +211,7 @@ export function fileNoticeText(notice: FileNotice): string {
     case "earlierRun":
       return 'This file seems to be from an earlier run, so it was left out. In a terminal, "raft-lab check FILE" checks it by itself.';
     case "tooManyLines":
-      return `With this file, the logs have more than ${withCommas(notice.limit)} lines about Raft. More do not fit into the memory, so its cluster was not judged, and no further log was read. Choose fewer logs, or a shorter time.`;
+      return `With this file, the logs have more than ${withCommas(notice.limit)} lines about Raft. More do not fit in memory, so its cluster was not checked, and no further log was read. Choose fewer logs, or a shorter time range.`;
     case "longLines": {
       const { line, count } = notice;
       const limit = byteLimitText(inputLimits.maxLineBytes);
@@ -238,7 +238,7 @@ function columnList(names: readonly string[]): string {
   return listed(names.map((name) => `"${oneLine(shownText(name, 30))}"`));
 }
 
-const raiseLimit = "Raise the limit, or export a shorter time.";
+const raiseLimit = "Raise the limit, or export a shorter time range.";
 
 const whats: Readonly<Record<"folder" | "special", string>> = {
   folder: "a folder",
@@ -246,27 +246,27 @@ const whats: Readonly<Record<"folder" | "special", string>> = {
 };
 
 const aboutArchives = {
-  large: `This archive holds more than ${byteLimitText(inputLimits.maxArchiveBytes)} of logs, so it was not read. Unpack the logs that you need.`,
+  large: `This archive contains more than ${byteLimitText(inputLimits.maxArchiveBytes)} of logs, so it was not read. Unpack the logs that you need.`,
   damaged:
     "This archive is damaged or incomplete. It was read as far as possible, so logs or lines may be missing.",
-  nested: "This archive lies in another one, so it was not read. Unpack the outer one first.",
+  nested: "This archive is inside another archive, so it was not read. Unpack the outer one first.",
   password: "This file is encrypted with a password, so it was not read. Unpack it first.",
   method: "Raft Lab cannot read the compression method of this file. Unpack it first.",
   link: 'This is a link or a device, so it was not read. "tar -h --hard-dereference" packs the file that a link points to.',
   largeMember: `This file has more than ${byteLimitText(inputLimits.maxArchivedLogBytes)}, so it was not read. If it is a log, unpack the archive first.`,
   unnamed:
-    "This is an archive, so it was not read as a log. Save it with the ending .tar.gz, .tar or .zip, and name that file.",
+    "This is an archive, so it was not read as a log. Save it with the extension .tar.gz, .tar or .zip, and name that file.",
   beside:
     "This archive was not read, because the folder has logs of its own. Name the archive itself to read it.",
   several:
-    'This archive holds logs that do not belong together, so none was used. "raft-lab leaders" and "raft-lab check --recursive" on its folder read each cluster by itself.',
+    'This archive contains logs that do not belong together, so none was used. "raft-lab leaders" and "raft-lab check --recursive" on its folder read each cluster by itself.',
 } as const;
 
 const aboutExports = {
   longRow: `A row of this export has more than ${byteLimitText(inputLimits.maxRowBytes)}. The export was read only up to that row.`,
   tornRow:
     "This export is damaged or incomplete. It ends in the middle of a row, which was not read.",
-  broken: "This export is damaged or incomplete. It was read up to the point where it breaks off.",
+  broken: "This export is damaged or incomplete. It was read up to the point where it is cut off.",
   awsText:
     'This is the output of "aws logs" with "--output text", which cannot be read. Run that command again with "--output json".',
   nextPage:

@@ -69,7 +69,7 @@ class Tape {
     while (this.position < end) {
       if (this.#rest.length === 0) {
         const next = await this.#pieces.next();
-        if (next.done === true) throw new Error("The archive breaks off.");
+        if (next.done === true) throw new Error("The archive is truncated.");
         this.#rest = next.value;
       }
       const piece = this.#rest.subarray(0, end - this.position);

@@ -48,7 +48,7 @@ function entriesOf(suggested: readonly SuggestedLine[]): string {
   });
   if (open.length > 0) {
     entries.push(
-      "    // These lines are not sure. Uncomment the ones that matter, and correct them.",
+      "    // These lines are uncertain. Uncomment the ones that matter, and correct them.",
     );
   }
   for (const each of open) {

@@ -35,7 +35,7 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
     found.add(file, kinds.emptyStorage, () => ({
       range: wholeRange(text),
       ...(view.isOfRaftLab
-        ? { fact: "This file is empty, but it should hold the node's term and vote." }
+        ? { fact: "This file is empty, but it should contain the node's term and vote." }
         : {
             fact: "This file is empty, so the term and the vote are lost: the node restarts in term 0 and may vote twice in one term.",
             explanation:
@@ -44,13 +44,13 @@ export function judgeStorage(document: StorageDocument, view: FolderView, found:
     }));
     return;
   }
-  judgeObject(document, 'It should hold {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
+  judgeObject(document, 'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}.', found);
   if (object.kind === "object" && storage === undefined) {
     found.add(file, kinds.malformed, () => ({
       range: wholeRange(text),
       fact: "This file has no valid term and vote.",
       explanation:
-        'It should hold {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
+        'It should contain {"term": 1, "voted_for": "HOST:PORT" or null}, with a term of 0 or more.',
     }));
   }
   const log = view.logOf.get(document.node);
@@ -113,14 +113,14 @@ export function* judgeState(
     judgeEmptyState(document, view, commitment, found);
     return;
   }
-  judgeObject(document, 'It should hold {"NAME": VALUE, …}.', found);
+  judgeObject(document, 'It should contain {"NAME": VALUE, …}.', found);
   const isJudged = explanations.has(file) && explanations.get(file) === undefined;
   if (object.kind !== "object" || log === undefined || !isJudged || !log.shape.isWhole) return;
 
   if (isReplay(object.members, log.shape.entries)) {
     found.add(file, kinds.replay, () => ({
       range: wholeRange(text),
-      fact: "Applying this node's log from the start never gives this state.",
+      fact: "Applying this node's log from the start never produces this state.",
       explanation:
         "Raftos passes through such a state after a restart, because it replays the log on top of its old state: some keys are back at earlier values, and others are not.",
     }));
@@ -143,7 +143,7 @@ export function* judgeState(
   );
   found.add(file, kinds.notFromLog, () => ({
     range: wholeRange(text),
-    fact: `Applying this node's log (${entries}) from the start never gives this state.`,
+    fact: `Applying this node's log (${entries}) from the start never produces this state.`,
     explanation: `A node applies only entries from its log, so either the log has lost entries, or one of the two files was edited or comes from another run.${others}`,
     because: related,
   }));
@@ -152,7 +152,7 @@ export function* judgeState(
 function otherLogsText(logs: readonly LogDocument[], view: FolderView): string {
   if (logs.length === 0) return "";
   const [those, verb] = logs.length === 1 ? ["The log", "does"] : ["The logs", "do"];
-  return ` ${those} of ${listed(logs.map((log) => nodeOfFileText(view, log)))} ${verb} give this state, so this node seems to have applied entries that are now missing from its log.`;
+  return ` ${those} of ${listed(logs.map((log) => nodeOfFileText(view, log)))} ${verb} produce this state, so this node seems to have applied entries that are now missing from its log.`;
 }
 
 function judgeEmptyState(
@@ -256,8 +256,8 @@ function explanation(log: LogDocument, { least, most }: StateOrigin, view: Folde
   const node = nodeOfFileText(view, log);
   const last = log.shape.firstIndex + most - 1;
   return least === most
-    ? `Applying the log of ${node} up to entry ${last} gives this state.`
-    : `Applying the log of ${node} up to any entry from ${least} to ${last} gives this state.`;
+    ? `Applying the log of ${node} up to entry ${last} produces this state.`
+    : `Applying the log of ${node} up to any entry from ${least} to ${last} produces this state.`;
 }
 
 function lineOf(log: LogDocument, line: number, message: string): RelatedPlace {

@@ -169,4 +169,4 @@ export async function testsInSource(folder: string): Promise<readonly string[]> 
 }
 
 const plainNote =
-  "In real time only the tester judges this lab, because each server is a process of its own.";
+  "In real time only the tester checks this lab, because each server is a separate process.";

@@ -125,7 +125,7 @@ function fromVersion1(old: v.InferOutput<typeof version1>): Version2 {
   const read = old.tests
     .flatMap(({ judged }) => Object.values(judged))
     .reduce((sum, each) => sum + each, 0);
-  const text = "An earlier version of Raft Lab did not note which rules could judge.";
+  const text = "An earlier version of Raft Lab did not record which rules were checked.";
   const unjudged = read === 0 ? [] : [{ rules: [], text, runs: read }];
   return { ...old, version: 2, unread: [], unjudged, short: null };
 }

@@ -145,7 +145,7 @@ function withStuckNote(check: LabCheck, loop: string, seed: string): LabCheck {
   const { notedLoops = [] } = check;
   if (notedLoops.includes(loop)) return check;
   return withNotes({ ...check, notedLoops: [...notedLoops, loop] }, [
-    `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that meets this loop runs once in real time. Even if that passes, the loop may be endless in rare runs.`,
+    `Virtual time stands still in seed ${seed}, because ${loop} never waits. Each test that reaches this loop runs once in real time. Even if that passes, the loop may sometimes run forever.`,
   ]);
 }
 

@@ -75,7 +75,7 @@ export async function mismatchOf(
     // Such a run may take seconds, so it is repeated only once.
     if (round.misfit !== "" && round.misfit === why) break;
     const how = round.story.end === "open" ? "The program ends." : sentencesOf(round.story).at(-1);
-    why = round.misfit || `even their plainest run always fails ("${how}")`;
+    why = round.misfit || `even their simplest run always fails ("${how}")`;
   }
   return why;
 }

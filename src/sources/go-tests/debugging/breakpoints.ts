@@ -56,7 +56,7 @@ export class StudentBreakpoints {
       if (logMessage !== "") {
         return {
           verified: false,
-          message: "Add a print in place of a logpoint: it changes no run.",
+          message: "Add a print instead of a logpoint: a print does not change the run.",
         };
       }
       placed.push({ site, condition: condition.trim() });

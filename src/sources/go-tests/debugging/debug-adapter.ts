@@ -47,7 +47,7 @@ const differenceTexts: Readonly<Record<SeedDifference, string>> = {
   valueSet: "You have set a value, so this is no longer the same run. Going back undoes that.",
   codeEdited:
     "Your code was edited, so this is no longer the same run. Run the seed again, and debug that run.",
-  otherGo: "The seed was made with another Go, system or Raft Lab, so this may be another run.",
+  otherGo: "The seed was made with another Go, system or Raft Lab, so this may be a different run.",
   otherRun: "This is not the run that was recorded. Run the seed again, and debug that run.",
 };
 
@@ -213,7 +213,7 @@ class SeedSession implements DebugAdapter {
   }
 
   async #build(signal: AbortSignal): Promise<void> {
-    if (this.#folder !== undefined) throw new Error("The test is launched already.");
+    if (this.#folder !== undefined) throw new Error("The test has already been launched.");
     const path = await makeTemporaryFolder("debug");
     this.#folder = { path, release: guardFolder(path) };
     const program = await buildForDebugger(this.#launch, path, signal, ({ step, fraction }) => {
@@ -225,7 +225,7 @@ class SeedSession implements DebugAdapter {
   /** Does work that can be cancelled. With a title, the client sees its progress if it takes long. */
   async #alone<Result>(title: string | undefined, work: (signal: AbortSignal) => Promise<Result>) {
     if (this.#closing !== undefined) throw new Error("The session has ended.");
-    if (this.#work !== undefined) throw new Error("The debugger is still on its way.");
+    if (this.#work !== undefined) throw new Error("The debugger has not reached its target yet.");
     const cancel = new AbortController();
     const endProgress = title === undefined ? undefined : this.#client.beginProgress(title);
     const done = work(cancel.signal);
@@ -246,7 +246,7 @@ class SeedSession implements DebugAdapter {
     respond: DapRequest["respond"],
     move: (signal: AbortSignal) => Promise<MoveResult>,
   ): Promise<void> {
-    if (this.#work !== undefined) throw new Error("The debugger is still on its way.");
+    if (this.#work !== undefined) throw new Error("The debugger has not reached its target yet.");
     respond();
     try {
       await this.#arrive(await this.#alone(title, (signal) => this.#tidily(move(signal))));

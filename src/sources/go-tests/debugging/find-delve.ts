@@ -22,10 +22,10 @@ export async function findDelve(go: Go, hint?: string): Promise<FoundDelve> {
   // Delve 1.20 is the last one that was made for Go 1.19.
   const command = `go install github.com/go-delve/delve/cmd/dlv@v1.${Math.max(minorOf(go.version), 20)}`;
   if (unfit === undefined) {
-    const text = `Debugging needs Go's debugger Delve, which you get with: ${command}`;
+    const text = `Debugging needs Go's debugger Delve. Install it with: ${command}`;
     return { kind: "missing", text, command };
   }
-  const text = `Delve ${unfit} does not fit Go ${go.version}, but you get one that does with: ${command}`;
+  const text = `Delve ${unfit} does not support Go ${go.version}. Install a compatible version with: ${command}`;
   return { kind: "unfit", text, command };
 }
 

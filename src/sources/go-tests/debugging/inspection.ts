@@ -29,7 +29,7 @@ const variablesSchema = v.object({
 
 type ShownVariable = v.InferOutput<typeof variablesSchema>["variables"][number];
 
-const noCalls = "The debugger calls no function, because that would change the run.";
+const noCalls = "The debugger cannot call functions, because that would change the run.";
 
 /** Answers DAP's questions about one stop. Delve's numbers for frames and variables hold only that long. */
 export class Inspection {

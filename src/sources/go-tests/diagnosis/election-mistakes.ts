@@ -56,7 +56,7 @@ export const electionMistakes: readonly Mistake[] = [
   {
     rule: "refusal-has-reason",
     symptoms: ["noLeader"],
-    text: "takes over a newer term, but keeps the vote of the old term",
+    text: "adopts a newer term, but keeps the vote of the old term",
     find: (code) =>
       adoptionsWithout(/vote\w{0,4}[=,(]/, code).filter((each) => {
         const isCleared =
@@ -70,7 +70,7 @@ export const electionMistakes: readonly Mistake[] = [
   {
     rule: "leader-elected-by-quorum",
     symptoms: ["election-safety", "newer-term-is-adopted", "leaderChanges"],
-    text: "takes over a newer term, but does not become a follower",
+    text: "adopts a newer term, but does not become a follower",
     find: (code) =>
       adoptionsWithout(stepsDown, code).filter((each) => {
         // Code that only a follower runs has no role to change.

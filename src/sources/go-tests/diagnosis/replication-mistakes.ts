@@ -64,7 +64,7 @@ export const replicationMistakes: readonly Mistake[] = [
       "old-terms-are-refused",
       "follower-commits-what-matches",
     ],
-    text: "refuses a request, but does not return, so it goes on as if it had accepted it",
+    text: "refuses a request, but does not return, so it continues as if it had accepted it",
     find: (code) =>
       goStatementsIn(code).filter((each) => {
         if (!each.target.endsWith(".success") || each.value !== "false") return false;

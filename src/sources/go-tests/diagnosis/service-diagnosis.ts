@@ -153,8 +153,8 @@ function judgedTexts({ ledger, coverage }: ServiceEvidence): readonly string[] {
   ];
   const gaps = unjudgedIn(coverage).slice(0, 1);
   return [
-    `Raft was judged on ${new Intl.ListFormat("en-GB").format(judged)}: on its safety, but not on its speed.`,
-    ...gaps.map(({ text }) => `Some rules could not judge. ${text}`),
+    `Raft was checked on ${new Intl.ListFormat("en-GB").format(judged)}, for safety but not for speed.`,
+    ...gaps.map(({ text }) => `Some rules could not be checked. ${text}`),
   ];
 }
 

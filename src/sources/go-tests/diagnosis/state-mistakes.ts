@@ -63,7 +63,7 @@ export const stateMistakes: readonly Mistake[] = [
     rule: "log-survives-restart",
     symptoms: [...ofLostVote, ...ofLostLog, "noAgreement", "badIndex"],
     needs: ["restart"],
-    text: "overwrites what readPersist has restored. First values must be set before the saved state is read",
+    text: "overwrites what readPersist has restored. Initial values must be set before the saved state is read",
     find(code) {
       const read = readsState(code);
       return (read === undefined ? [] : statementsAfter(read)).filter((each) => {
@@ -105,7 +105,7 @@ export const stateMistakes: readonly Mistake[] = [
       "up-to-date-log-gets-vote",
     ],
     needs: ["snapshot"],
-    text: "takes a position in the slice of the log for an index, but after a snapshot they differ",
+    text: "uses a position in the log slice as a log index, but after a snapshot they differ",
     find: withoutOffset,
   },
   {

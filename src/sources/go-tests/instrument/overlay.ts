@@ -86,7 +86,7 @@ async function addService(patched: Map<string, Patched>, lab: GoLab): Promise<re
   }
   const missing = all.flatMap((each) => each.missing);
   if (!has("RaftLabMake")) {
-    missing.push("Applied entries and hangs are not recorded: no struct Raft has a persister.");
+    missing.push("Applied entries and hangs are not recorded: no Raft struct has a persister.");
   } else if (!has("RaftLabReceive")) {
     missing.push(
       "Applied entries are not recorded: Raft Lab does not find where your service reads applyCh.",
@@ -167,12 +167,12 @@ function told(patched: ReadonlyMap<string, Patched>): readonly string[] {
   }
   if (!has("RaftLabStart")) {
     missing.push(
-      "Calls of Start are not recorded: no struct Raft has both a persister and the lab's method Start.",
+      "Calls of Start are not recorded: no Raft struct has both a persister and the lab's method Start.",
     );
   }
   if (!has("RaftLabMade")) {
     missing.push(
-      "Make is not recorded, so a node that hangs may go unnoticed: no function Make has the lab's parameters and makes a struct Raft with a persister.",
+      "Make is not recorded, so a node that hangs may go unnoticed: no function Make has the lab's parameters and makes a Raft struct with a persister.",
     );
   }
   return missing;

@@ -37,7 +37,7 @@ export async function findLab(folder: string): Promise<GoLab | undefined> {
 /** The lab in a folder that is known to hold one. */
 export async function labIn(folder: string): Promise<GoLab> {
   const lab = await findLab(folder);
-  if (lab === undefined) throw new Error(`${folder} holds no tests of the Raft lab`);
+  if (lab === undefined) throw new Error(`${folder} contains no tests of the Raft lab`);
   return lab;
 }
 

@@ -15,7 +15,7 @@ import { RecordingReader, type ReaderOptions } from "./recording-reader.ts";
 import type { RawRecord } from "../records/records.ts";
 
 const limits =
-  "In a lab on top of Raft, Raft Lab judges your Raft, and notices if your service hangs or panics. Only the tester judges what your service answers.";
+  "In a lab on top of Raft, Raft Lab checks your Raft, and notices if your service hangs or panics. Only the tester checks the replies of your service.";
 
 /** The reader that fits the lab. In a sharded lab, `group` makes the trace; the first one by default. */
 export function readerFor(

@@ -22,13 +22,13 @@ export function replayNotice(before: PastRun | undefined, now: PastRun): Virtual
           ? "at its very beginning"
           : `at ${to} s`;
     const causes =
-      "A print changes no run, unless it takes a lock or draws a random number. Any other change of the code may.";
+      "A print does not change the run, unless it takes a lock or draws a random number. Any other edit may change it.";
     return { about: "otherRun", text: `This run first differs from ${earlier} ${when}. ${causes}` };
   }
   if (before.hasFailed === now.hasFailed) {
     return { about: "sameRun", text: `This is the same run as ${earlier}.` };
   }
-  const text = `The goroutines took the same turns as in ${earlier}, but the result differs.`;
+  const text = `The goroutines ran in the same order as in ${earlier}, but the result differs.`;
   return { about: "otherRun", text };
 }
 

@@ -27,8 +27,8 @@ export function neverWaitsNotice(
     `Virtual time cannot run ${names}: ${loop} never waits, so the clock stands still.`,
     isRun
       ? "So the result is that of one run in real time."
-      : "Only a run in real time can judge that.",
-    `Seed ${seedText(seed)} has met the loop. Even if real time passes, the loop may be endless in rare runs.`,
+      : "Only a run in real time can check this code.",
+    `Seed ${seedText(seed)} reached the loop. Even if the test passes in real time, the loop may sometimes run forever.`,
     "Add a time.Sleep if the loop waits for something; otherwise check that it always ends.",
   ];
   return { about: "neverWaits", text: sentences.join(" ") };
@@ -36,19 +36,19 @@ export function neverWaitsNotice(
 
 export const otherGoNotice: VirtualNotice = {
   about: "otherGo",
-  text: "This seed was made with another version of Go or of Raft Lab, or on another system. So it may give another run here.",
+  text: "This seed was made with another version of Go or of Raft Lab, or on another system. So it may not reproduce the same run here.",
 };
 
 export function harshNotice(hasGivenUp: boolean): VirtualNotice {
   const faults =
-    "This seed loses, delays and reorders more messages than the tester does. A correct Raft may then make no progress, so only safety is judged.";
-  const tester = " The tester has given up, and that does not count.";
+    "This seed loses, delays and reorders more messages than the tester does. A correct Raft may then make no progress, so only safety is checked.";
+  const tester = " The tester gave up, which does not count as a failure.";
   return { about: "harsh", text: hasGivenUp ? faults + tester : faults };
 }
 
 export const shortTestNotice: VirtualNotice = {
   about: "harsh",
-  text: "This is a short test of Raft Lab, and not one of the course. It has only faults that the paper allows, and only safety is judged.",
+  text: "This is one of Raft Lab's short tests, not a course test. It injects only faults that the paper allows, and only safety is checked.",
 };
 
 export const brokenRuleNotice: VirtualNotice = {
@@ -68,8 +68,8 @@ export function countedNotice(complaint: string): VirtualNotice | undefined {
 
 export function seedPassedNotice(hadFailed: boolean): VirtualNotice {
   const text = hadFailed
-    ? "This seed failed before, and passes now. One passing seed proves nothing: changed code gives another run, which may simply miss the bug. Search many seeds."
-    : "This seed passes. One passing seed proves nothing, because a bug may show in only one run of many. Search many seeds.";
+    ? "This seed failed before, and passes now. One passing seed proves nothing: changed code leads to a different run, which may simply miss the bug. Search many seeds."
+    : "This seed passes. One passing seed proves nothing, because a bug may appear in only one run of many. Search many seeds.";
   return { about: "seedPassed", text };
 }
 
@@ -96,7 +96,7 @@ export function nothingFoundNotice(
 }
 
 function hintedText({ seeds, first }: Hinted): string {
-  return `${seedsText(seeds)} had a hint, which alone is no failure: run seed ${seedText(first)} to read it.`;
+  return `${seedsText(seeds)} had a hint, which is not a failure by itself: run seed ${seedText(first)} to read it.`;
 }
 
 function seedsText(seeds: number): string {

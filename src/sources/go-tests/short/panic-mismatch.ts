@@ -3,7 +3,7 @@ import type { RoundStory } from "./story.ts";
 /** Why a panic may come from a difference between the short test and the student's tester; empty if it cannot. */
 export function panicMismatch({ lines }: RoundStory, output: string): string {
   if (output.includes("panic: interface conversion: interface {} is string, not "))
-    return "your Raft takes no strings as commands";
+    return "your Raft does not accept strings as commands";
   const hasNothingHappened = lines.every(({ kind }) => kind === "round" || kind === "wait");
   return hasNothingHappened && output.includes("nil pointer dereference")
     ? "your Raft uses a nil pointer before it has a leader, perhaps one that only your tester sets"

@@ -112,7 +112,7 @@ function unavailable(where: string, reason: string): Extract<VirtualGo, { readon
 }
 
 function unfit(where: string, reason: string): VirtualGo {
-  const advice = `(the newest Go that fits is 1.${newestMinor})`;
+  const advice = `(the newest supported Go is 1.${newestMinor})`;
   return { ...unavailable(`${where} ${advice}`, reason), needsOtherGo: true };
 }
 
@@ -127,7 +127,7 @@ async function factsOf(
   const answers = output.split(/\r?\n/).slice(-names.length - 1);
   const [fullVersion = "", os, processor, root = "", moduleCache = ""] = answers;
   const version = /go(\d{1,3}\.[\w.]{1,20})/.exec(fullVersion)?.[1];
-  if (!isOk || version === undefined) throw new Error(`${go} does not tell its version`);
+  if (!isOk || version === undefined) throw new Error(`${go} does not report its version`);
   return { version, system: `${os}-${processor}`, root, moduleCache };
 }
 

@@ -442,7 +442,7 @@ function storm(facts: Facts): Remarkable {
 function nobodyWins({ history: { leaderships, elections } }: Facts): Remarkable {
   if (leaderships.length > 0 || elections < 2) return null;
   return {
-    text: `no line that was understood shows a winner of the ${elections} elections`,
+    text: `no recognised line shows a winner of the ${elections} elections`,
     size: elections,
     row: null,
   };

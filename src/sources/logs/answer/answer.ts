@@ -54,7 +54,7 @@ function guessedLeadersText(accounts: readonly ClusterAccount[]): string {
   const why = `cannot be read with certainty: ${doubt}.`;
   if (leaders.size === 0) {
     return doubt === undefined
-      ? "unknown, because no line that was understood shows one."
+      ? "unknown, because no recognised line shows one."
       : `unknown, because the logs ${why}`;
   }
   const found = `${nodeNamesText([...leaders])}, guessed from the wording. There may be more.`;
@@ -158,8 +158,8 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   const saysLittle = (spell?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
   if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
     if (accounts.every(({ history }) => history.span === null))
-      return "unknown, because the lines have no time that Raft Lab can read";
-    if (!mayHide && spell === undefined) return "no line shows such a time";
+      return "unknown, because the lines have no timestamp that Raft Lab can read";
+    if (!mayHide && spell === undefined) return "no line shows such a period";
     return accounts.some(({ history }) => history.gaps.length > 0)
       ? "unknown, because the history has a gap"
       : "unknown, because the lines do not show when each leader was lost and the next one was found";
@@ -192,7 +192,7 @@ function standsOutText(accounts: readonly ClusterAccount[]): string {
   const [first, ...others] = accounts
     .filter(({ standsOut }) => standsOut !== null)
     .toSorted(byImportance);
-  if (first?.standsOut == null) return "nothing in the lines that were understood";
+  if (first?.standsOut == null) return "nothing in the recognised lines";
   if (accounts.length === 1) return first.standsOut.text;
   const alike = others.filter(({ standsOut }) => standsOut?.rank === first.standsOut?.rank);
   const more = alike.length === 0 ? "" : `. It is similar in ${clustersText(alike, "more ")}`;

@@ -18,7 +18,7 @@ export function historyGapText({
     outcome: `no line shows how the ${terms?.from === terms?.to ? "election" : "elections"} in ${which ?? "this place"} ended`,
     leader: `${shownText(node)} may have led${which === null ? "" : ` in ${which}`}, but no line confirms it`,
     secondWin: `${shownText(node)} wins again, and no line shows that it lost in between`,
-    unread: "a line seems to tell of a win, but was not understood",
+    unread: "a line seems to report a win, but was not understood",
     nobody: "a node wins, and nothing shows which one",
     level: "the lines about Raft are only warnings, which do not show a win",
   };

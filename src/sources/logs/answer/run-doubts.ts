@@ -30,7 +30,7 @@ export function runDoubtsOf(
   if (cluster.doubt !== undefined) {
     doubts.push({
       kind: "border",
-      summary: "the borders of a run are unsure",
+      summary: "the boundaries of a run are uncertain",
       detail: cluster.doubt,
     });
   }

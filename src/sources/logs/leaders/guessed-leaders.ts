@@ -89,7 +89,7 @@ function flawInRun({ contradiction, doubt }: LoggedCluster): Flaw | null {
     const { text, at } = contradiction;
     return { text, at: { file: at.log.file, line: at.line } };
   }
-  return doubt === undefined ? null : { text: "the borders of a run are unsure" };
+  return doubt === undefined ? null : { text: "the boundaries of a run are uncertain" };
 }
 
 /** Each leader has a higher term than the one before, and nobody leads in term 0. */

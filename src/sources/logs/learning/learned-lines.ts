@@ -129,7 +129,7 @@ function lettersOf(texts: readonly string[]): string {
 
 const reasonTexts: Readonly<Record<GuessReason, string>> = {
   words: "The words suggest it.",
-  onceInTerm: "It comes once in a term.",
+  onceInTerm: "It appears once per term.",
   heartbeatsFollow: "Lines like heartbeats follow it.",
   severalNodes: "Sometimes several nodes print it together.",
   afterElection: "Its node has started an election before.",

@@ -77,7 +77,7 @@ function conflictOf(known: Applied, at: Applied, doubt: string | null): Breach {
     at,
     others: [known],
     claim,
-    doubt: known.node === at.node ? "the lines may be of different runs" : doubt,
+    doubt: known.node === at.node ? "the lines may be from different runs" : doubt,
     details: () => ({
       fact: `${claim} (${lineReference(known, at)}).`,
       explanation:

@@ -49,9 +49,9 @@ export class Candidacies {
     if (node !== undefined) return `the terms of ${node} go back, as if this log had several runs`;
     const again = [one.node, other.node].find((each) => (this.#startCounts.get(each) ?? 0) > 1);
     if (again !== undefined)
-      return `${again} starts more than once, so the lines may be of several runs`;
+      return `${again} starts more than once, so the lines may be from several runs`;
     const apart = one.time === null || other.time === null ? 0 : Math.abs(one.time - other.time);
-    return apart > mostApart ? "the lines are too far apart to be of one election" : null;
+    return apart > mostApart ? "the lines are too far apart to be from one election" : null;
   }
 }
 

@@ -38,7 +38,7 @@ export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
       range: placeOfLine(statement).range,
       fact: `The clocks of ${node} and ${shownText(said.other)} differ by ${secondsText(said.seconds)}.`,
       explanation:
-        "Raft does not need equal clocks, but you compare these logs by their times. Check whether both hosts synchronise their clocks (NTP).",
+        "Raft does not need synchronised clocks, but comparing these logs by timestamp does. Check whether both hosts synchronise their clocks (NTP).",
     }));
   }
 }

@@ -36,7 +36,7 @@ export function explainComplaints(
       found.add(log.file, failure, () => ({
         range: lineRange(log, failed.line),
         fact: `The tester says that ${shownText(failed.name ?? "a test")} has failed.`,
-        explanation: "No line that was understood says why.",
+        explanation: "No recognised line shows why.",
       }));
     }
     // `t.Logf` prints a remark in the same form as a complaint. `t.Fatalf` ends the test, so its line comes last.
@@ -127,7 +127,7 @@ function explained(complaint: Complaint, statements: readonly NodeStatement[]): 
       const nodes = [...new Set(lines.map(({ node }) => node))];
       const shown =
         nodes.length === 0
-          ? "No line that was understood says who led: print a line with the term when a node becomes leader."
+          ? "No recognised line shows who led: print a line with the term when a node becomes leader."
           : `The lines show that ${listed(nodes)} won it${nodes.length === 1 ? ", but not who else led" : ""}.`;
       return {
         fact: `The tester found more than one leader in term ${term}.`,
@@ -175,7 +175,7 @@ function wayOf(
   const first = statements[start];
   if (first?.said.kind !== "appends") {
     return {
-      explanation: "No line that was understood says that a node stored it.",
+      explanation: "No recognised line shows that a node stored it.",
       lines: [],
     };
   }
@@ -189,7 +189,7 @@ function wayOf(
   const text = [
     `It is entry ${index}, stored by ${nodesOf(stored)}.`,
     committed.length === 0
-      ? "No line that was understood says that it was committed: check whether a majority stored it, and whether the leader received their replies."
+      ? "No recognised line shows that it was committed: check whether a majority stored it, and whether the leader received their replies."
       : `${nodesOf(committed)} committed it.`,
     committed.length > 0 && applied.length === 0 ? "No line says that it was applied." : "",
     applied.length > 0 ? `${nodesOf(applied)} applied it.` : "",

@@ -181,13 +181,13 @@ function tellWithoutLeader(
     const length = millis < longSpell ? "" : ` for ${lengthText(millis)},`;
     const none =
       mayHideWin || elections.some(({ at }) => at.isGuess)
-        ? `no line that was understood shows a winner of these ${elections.length} elections`
+        ? `no recognised line shows a winner of these ${elections.length} elections`
         : `none of these ${elections.length} elections has a winner`;
     return {
       range: placeOfLine(first.at).range,
       fact: `An election${every}${length} from here to ${lineReference(last.at, first.at)}, and ${none}.`,
       explanation:
-        "If a majority of the nodes is up and connected, their election timeouts are too much alike, or votes are not counted.",
+        "If a majority of the nodes is up and connected, their election timeouts are too similar, or votes are not counted.",
       because: someOf(elections).map(({ at, term }) =>
         related(at, `${shownText(at.node)} is a candidate in term ${term}.`),
       ),
@@ -208,7 +208,9 @@ function tellSpell(spell: LeaderlessSpell, found: Findings): void {
     because: [
       related(
         last,
-        endsWith === "leader" ? "Here is a leader again." : "The last line that shows it.",
+        endsWith === "leader"
+          ? "The cluster has a leader again here."
+          : "The last line that shows it.",
       ),
     ],
   }));

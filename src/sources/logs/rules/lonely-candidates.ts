@@ -72,7 +72,7 @@ export function judgeLonelyCandidates(
       const refusals = areLate ? [] : answers;
       const failure =
         first.isGuess || mayHideWin
-          ? "no line that was understood shows that one of these tries wins"
+          ? "no recognised line shows that one of these tries wins"
           : "gets no majority";
       return {
         range: placeOfLine(first).range,
@@ -164,5 +164,5 @@ function reasonIn(
   const advice = `Check whether ${node} reaches the others, and whether a majority of them is up.`;
   return isGuess
     ? advice
-    : `No line shows an answer${areAnsweredLate ? " before the last tries" : ""}. ${advice}`;
+    : `No line shows a reply${areAnsweredLate ? " before the last tries" : ""}. ${advice}`;
 }

@@ -24,7 +24,7 @@ export function tellOfSeveralClusters(clusters: readonly LoggedCluster[], found:
       isTold = true;
       found.add(at.log.file, kind, () => ({
         range: placeOfLine(at).range,
-        fact: `These logs are of clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}.`,
+        fact: `These logs are from clusters that have no node in common, so they were checked separately: ${shownText(other.group, 100)}; ${shownText(group, 100)}.`,
         explanation:
           "If they should be one cluster, it was started twice: each new node must join the first one.",
         because: [related(other.at, `${other.at.node} leads in term ${term}, too.`)],

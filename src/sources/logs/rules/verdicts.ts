@@ -75,7 +75,7 @@ export class LogVerdicts {
         cluster.mayBeSeveralRuns ||
         (cluster.test === null && this.#mixed.has(breach.at.log));
       const doubt = mayBeMixed
-        ? (cluster.contradiction?.text ?? "these lines may be of different runs")
+        ? (cluster.contradiction?.text ?? "these lines may be from different runs")
         : (doubtAbout(breach, kind, cluster, isMisread) ?? doubtAboutNodes(breach, unidentified));
       const { file, range } = placeOfLine(breach.at);
       if (doubt === null) {

@@ -108,7 +108,7 @@ function fallingTerm([run = []]: readonly Statements[]): Doubt | undefined {
     // A student's nodes often share a clock, and a bug may make a leader from votes that are seconds old.
     const isTooLate = isGuess ? at.log !== led?.log && later > 10 * moment : later > moment;
     if (said.kind !== "leads" || term === ledTerm || !isTooLate) continue;
-    const text = `${shownText(node)} wins term ${term} when term ${ledTerm} has had a leader for ${lengthText(later)}, so clocks differ, or the nodes are of different clusters`;
+    const text = `${shownText(node)} wins term ${term} when term ${ledTerm} has had a leader for ${lengthText(later)}, so clocks differ, or the nodes belong to different clusters`;
     return { at, text };
   }
   return undefined;

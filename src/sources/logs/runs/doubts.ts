@@ -36,7 +36,7 @@ export function withDoubtsBetween<Run extends RunStatements>(
     const older = begun.has(log) ? undefined : mayFollow.get(log);
     begun.add(log);
     if (older !== undefined && !statements.some((each) => each.log === older)) {
-      const doubt = `This may be the same run as at the end of ${older.file}. The lines do not decide it.`;
+      const doubt = `This may be the same run as at the end of ${older.file}. The lines are inconclusive.`;
       return { ...run, doubt: run.doubt ?? doubt };
     }
     const win = statements.find(({ said }) => said.kind === "leads");

@@ -41,7 +41,7 @@ export function* zonesOf(clocks: readonly (readonly NodeStatement[])[], areWhole
   );
   const zones = clocks.map((_, clock) => found.get(clock));
   const at = clocks[zones.indexOf("unsure")]?.[0];
-  const text = "one log has no time in common with the others, and may be in another time zone";
+  const text = "one log does not overlap the others in time, and may be in another time zone";
   return {
     zones: zones.map((shift) => (typeof shift === "number" ? shift - usual : 0)),
     contradiction: at && { at, text },

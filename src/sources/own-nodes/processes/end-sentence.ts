@@ -21,7 +21,7 @@ export async function sentenceOfFailure(failure: string, launch: Launch): Promis
   if (file === undefined && failure === "ENOENT") {
     return isPath
       ? `The program "${program}" was not found in ${launch.folder}. Build it first, or correct the command.`
-      : `The program "${program}" was not found. Install it, or give its whole path in the command.`;
+      : `The program "${program}" was not found. Install it, or give its full path in the command.`;
   }
   if (failure !== "ENOENT")
     return `"${program}" could not start (${failure}). If it is a script, ${interpreter}.`;

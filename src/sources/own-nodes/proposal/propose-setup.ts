@@ -63,8 +63,8 @@ function blankProposal(): SetupProposal {
 const wireReasons: Readonly<Record<WireName, string>> = {
   maelstrom: "The code answers Maelstrom's messages.",
   udp: "The code has the messages of Northeastern's course. The port and the ids are added to the command.",
-  grpc: "The code starts a server of gRPC.",
-  http: "The code starts a server of HTTP.",
+  grpc: "The code starts a gRPC server.",
+  http: "The code starts an HTTP server.",
   raftos: "The code uses raftos.",
 };
 
@@ -106,7 +106,7 @@ async function proposalFor(
       ? `It is not clear how a node finds the others. Pass {peers} to it, or add "address".`
       : undefined,
     fixed && !told.hasPeers && obstacle !== undefined
-      ? `The nodes may call each other past Raft Lab. ${obstacle} Give them their addresses with {peers} or {all}, in the command or in "files".`
+      ? `The nodes may call each other directly, bypassing Raft Lab. ${obstacle} Give them their addresses with {peers} or {all}, in the command or in "files".`
       : undefined,
   ].filter((sentence) => sentence !== undefined);
   const writes = !usesFolder && program.code.some(({ text }) => writesFiles.test(text));
@@ -153,7 +153,7 @@ function othersText({ code }: NodeProgram, others: readonly NodeProgram[]): stri
 function setupTextOf(advice: readonly string[], keys: readonly ProposedKey[]): string {
   const lines = [
     commentOf("How Raft Lab starts your nodes. This is a guess: check it, and correct it."),
-    commentOf("Point at a key to see what it means, and which {placeholders} it may have."),
+    commentOf("Hover over a key to see what it means, and which {placeholders} it may have."),
     ...advice.map((sentence) => commentOf(`To do: ${sentence}`)),
     "{",
     `  "version": 1,`,

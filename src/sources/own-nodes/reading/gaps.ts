@@ -3,7 +3,7 @@ import type { MethodCorrection } from "../../translation/index.ts";
 import { setupName } from "../setup/index.ts";
 
 const correct = `under "messages" in ${setupName}`;
-const aboutLogs = "so the rules about logs and commits cannot judge";
+const aboutLogs = "so the rules about logs and commits cannot be checked";
 
 // Each sentence gets the name of a message or a node.
 
@@ -12,25 +12,25 @@ const lostEntries = {
   unplacedEntries: (name: string) =>
     `${name} carries entries, but no field shows where they belong, ${aboutLogs}. If a field has the index of the entry before them, name it as prevLogIndex ${correct}. The index of the first entry that is sent does not fit.`,
   unsureIndex: (name: string) =>
-    `The field that is taken for prevLogIndex in ${name} may be the index of the first entry that is sent, ${aboutLogs}.`,
+    `The field that is read as prevLogIndex in ${name} may be the index of the first entry that is sent, ${aboutLogs}.`,
   termlessEntries: (name: string) =>
     `The entries in ${name} do not show their terms, ${aboutLogs}. If they have terms, name the field ${correct}.`,
   movedEntries: (name: string) =>
-    `A leader seems to send one entry at two indexes in ${name}. Its prevLogIndex is wrong, or means something else than in the paper, ${aboutLogs}.`,
+    `A leader seems to send one entry at two indexes in ${name}. Its prevLogIndex is wrong, or does not mean what it means in the paper, ${aboutLogs}.`,
   lowIndex: (name: string) =>
     `A leader sends ${name} with a prevLogIndex before the beginning of the log, ${aboutLogs}. Its nextIndex may have gone too low.`,
-  longLog: () => "A log has more than 100,000 entries. Later entries and commits were not judged.",
+  longLog: () => "A log has more than 100,000 entries. Later entries and commits were not checked.",
 };
 
 /** No later message is judged. */
 const cuts = {
-  manyTerms: () => "The nodes have used more than 10,000 terms. Later messages were not judged.",
+  manyTerms: () => "The nodes have used more than 10,000 terms. Later messages were not checked.",
   unelected: (name: string) =>
-    `A node that has never asked for votes sends ${name} in another leader's term. Raft Lab has probably misread a message, so later messages were not judged. Check the guesses, and correct them ${correct}.`,
+    `A node that has never asked for votes sends ${name} in another leader's term. Raft Lab has probably misread a message, so later messages were not checked. Check the guesses, and correct them ${correct}.`,
   lostTerm: (node: string) =>
-    `${node} has restarted without its term. Many courses do not ask you to save it. Raft promises nothing after such a restart, so later messages and answers were not judged.`,
+    `${node} has restarted without its term. Many courses do not ask you to save it. Raft guarantees nothing after such a restart, so later messages and replies were not checked.`,
   forgetful: (node: string) =>
-    `At a restart, ${node} has forgotten its state. Raft promises nothing after that, so later messages were not judged.`,
+    `At a restart, ${node} has forgotten its state. Raft guarantees nothing after that, so later messages were not checked.`,
 };
 
 const guessedAnswer = (name: string) =>
@@ -40,29 +40,29 @@ const guessedAnswer = (name: string) =>
 const leftOut = {
   oldLogs: {
     sentence: () =>
-      "Some entries have a term in which no node was seen to lead. They may be entries from an earlier run, or a node may append without leading. They are shown only if they were sent, and their commits were not judged.",
+      "Some entries have a term in which no node was seen to lead. They may be entries from an earlier run, or a node may append without leading. They are shown only if they were sent, and their commits were not checked.",
     mayBe: [],
     readings: ["leaderCommit"],
   },
   commitAhead: {
     sentence: (name: string) =>
-      `The commit index in ${name} seems to be one more than a majority holds. It is taken for a count of entries. If it is an index, the leader commits too early.`,
+      `The commit index in ${name} seems to be one more than a majority holds. It is read as a count of entries. If it is an index, the leader commits too early.`,
     mayBe: [],
     readings: ["leaderCommit"],
   },
   unreadEntries: {
     sentence: (name: string) =>
-      `${name} may carry entries that were not read, so the rules about who holds an entry cannot judge.`,
+      `${name} may carry entries that were not read, so the rules about who holds an entry cannot be checked.`,
     mayBe: ["entries"],
   },
   undecoded: {
     sentence: (name: string) =>
-      `Some requests ${name} could not be read, so the rules about majorities cannot judge.`,
+      `Some requests ${name} could not be read, so the rules about majorities cannot be checked.`,
     mayBe: ["votes", "entries"],
   },
   relayed: {
     sentence: (name: string) =>
-      `Nodes pass on ${name} for another node. These copies are not shown and not judged, and replies may be for them.`,
+      `Nodes pass on ${name} for another node. These copies are not shown and not checked, and replies may be for them.`,
     mayBe: ["otherMessage"],
   },
   unsureLogs: {
@@ -72,39 +72,39 @@ const leftOut = {
   },
   unseenVotes: {
     sentence: () =>
-      "Answers to requests for votes were not seen, so a leader's majority could not be judged. They may go past Raft Lab, such as to an address in the request.",
+      "Replies to vote requests were not seen, so a leader's majority could not be checked. They may bypass Raft Lab, such as to an address in the request.",
     mayBe: ["votes"],
   },
   unseenCopies: {
     sentence: () =>
-      "Answers to appends were not seen, so the rules about who holds an entry could not judge. They may go past Raft Lab, such as to an address in the request.",
+      "Replies to appends were not seen, so the rules about who holds an entry could not be checked. They may bypass Raft Lab, such as to an address in the request.",
     mayBe: ["successes"],
   },
   unreadVotes: {
     sentence: (name: string) =>
-      `A candidate has got ${name}, which may be a vote that was not read, so its majority was not judged.`,
+      `A candidate received ${name}, which may be a vote that was not read, so its majority was not checked.`,
     mayBe: ["votes"],
   },
   unreadCandidacy: {
     sentence: (name: string) =>
-      `A leader has sent ${name}, which may be a request for votes that was not read, so its majority was not judged.`,
+      `A leader has sent ${name}, which may be a request for votes that was not read, so its majority was not checked.`,
     mayBe: ["votes"],
   },
   givenLeader: {
     sentence: (node: string) =>
-      `${node} has led before any node asked for votes. The program may begin with a given leader, so its majority was not judged.`,
+      `${node} has led before any node asked for votes. The program may begin with a given leader, so its majority was not checked.`,
     mayBe: ["votes"],
   },
   unknownMembers: {
     sentence: (node: string) =>
-      `Majorities were not judged while no node had sent anything to ${node}, because the program might have counted fewer nodes than were started.`,
+      `Majorities were not checked while no node had sent anything to ${node}, because the program might have counted fewer nodes than were started.`,
     mayBe: ["votes", "successes"],
   },
   guessedVote: { sentence: guessedAnswer, mayBe: [], readings: ["voteGranted"] },
   guessedSuccess: { sentence: guessedAnswer, mayBe: [], readings: ["success"] },
   noLastEntry: {
     sentence: (name: string) =>
-      `${name} names no last entry, so votes were compared only with the entries that the candidate has got. If it names one, say where ${correct}.`,
+      `${name} names no last entry, so votes were compared only with the entries that the candidate received. If it names one, say where ${correct}.`,
     mayBe: [],
     readings: ["lastLog"],
   },

@@ -347,7 +347,7 @@ export class MessageReader {
     const mayBeForUnread = this.#gaps.has("relayed") || (own === undefined && this.#hasUnread);
     const tie = mayBeForUnread ? "unsure" : pair.tie;
     if (tie === "unsure") {
-      const text = `A reply ${name} could not be tied to one request.`;
+      const text = `A reply ${name} could not be matched to one request.`;
       const reading = pair.asked.shown.kind.endsWith("Vote") ? "voteGranted" : "success";
       this.#stateUnread(message, { text, mayBe: [], readings: [reading] });
     }
@@ -438,7 +438,7 @@ export class MessageReader {
       const hasFlag = Object.values(fields.payload).some((value) => typeof value === "boolean");
       const mayBeSuccess = isAwaited && (isReply || hasFlag || fields.answers.size > 0);
       this.#stateUnread(message, {
-        text: `Raft Lab does not see which message of the paper ${name} is, and does not show it.`,
+        text: `Raft Lab cannot tell which Raft message ${name} is, and does not show it.`,
         advice: `If it is one, say so under "messages" in ${setupName}.`,
         mayBe: mayBeSuccess ? ["otherMessage", "successes"] : ["otherMessage"],
       });

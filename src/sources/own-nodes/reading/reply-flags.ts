@@ -170,7 +170,7 @@ export class ReplyFlags {
     const act = meaning === "success" ? "accepts the request" : "grants the vote";
     const condition = unnamed
       ? `it has ${unnamed.join(", ")}: ${yes}`
-      : `its answer seems to say ${yes === "true" ? "yes" : "no"}`;
+      : `its reply seems to say ${yes === "true" ? "yes" : "no"}`;
     const [field, other] = unnamed ?? [];
     const named = { [yes === "true" ? meaning : "refusal"]: field ?? "YOUR FIELD" };
     const advice = other === undefined ? { advice: messageAdvice(name, { reply: named }) } : {};

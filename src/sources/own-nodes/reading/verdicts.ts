@@ -175,7 +175,7 @@ export class MessageVerdicts {
     this.#miss(
       "message",
       name &&
-        `The name of ${name} and its fields suggest different messages, so no rule can judge. Say what it is ${correct}.`,
+        `The name of ${name} and its fields suggest different messages, so no rule can be checked. Declare its kind ${correct}.`,
       name,
     );
   }
@@ -224,11 +224,11 @@ export class MessageVerdicts {
   }
 
   #idle({ requests, leaderships }: Coverage["exercised"]): readonly string[] {
-    if (requests === 0) return ["No message of Raft was seen, so no rule could judge."];
+    if (requests === 0) return ["No message of Raft was seen, so no rule could be checked."];
     if (leaderships === 0)
-      return ["No node was seen to lead, so only the rules about votes could judge."];
+      return ["No leader was seen, so only the rules about votes could be checked."];
     if (this.#hasEntries || this.#missing.get("entries") !== undefined) return [];
-    return ["No entry was sent, so the rules about logs and commits had nothing to judge."];
+    return ["No entry was sent, so the rules about logs and commits had nothing to check."];
   }
 
   #keep(give: () => void): void {
@@ -239,8 +239,8 @@ export class MessageVerdicts {
     const { append, entryField, commit, unread } = this.#seen;
     if (append === "") return;
     const mayHideEntries = !entryField || unread || this.#gaps.has("unreadEntries");
-    const noEntries = `No entry could be read in ${append}, so the rules about logs and commits cannot judge. If it carries entries, name their field ${correct}.`;
-    const noCommit = `${append} has no field that looks like leaderCommit, so the rules about commits cannot judge.`;
+    const noEntries = `No entry could be read in ${append}, so the rules about logs and commits cannot be checked. If it carries entries, name their field ${correct}.`;
+    const noCommit = `${append} has no field that looks like leaderCommit, so the rules about commits cannot be checked.`;
     this.#miss("entries", !this.#hasEntries && mayHideEntries ? noEntries : undefined, append);
     this.#miss("leaderCommit", this.#hasEntries && !commit ? noCommit : undefined, append);
   }

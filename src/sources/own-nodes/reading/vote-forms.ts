@@ -139,7 +139,7 @@ export class VoteForms {
 }
 
 function readingOf({ key, name, kind, isGuess, basis }: VoteForm, isRevised: boolean): ReadingFact {
-  const text = `${key} asks for a ${kind === "PreVote" ? "trial vote, which binds nobody" : "real vote, and not for a trial one"}.`;
+  const text = `${key} asks for a ${kind === "PreVote" ? "pre-vote, which is not binding" : "real vote, and not for a pre-vote"}.`;
   // The file can only say what all messages of a name are.
   const advice =
     key === name && basis !== "mixed" ? { advice: messageAdvice(name, { is: kind }) } : {};

@@ -47,7 +47,7 @@ export class Backlog {
     if (messages === 0)
       return "The nodes printed faster than Raft Lab could read, so some lines are missing in their output.";
     const count = messages.toLocaleString("en");
-    return `The nodes sent messages faster than Raft Lab could read them. It routed all of them, but did not read ${count}, so it cannot judge the messages after ${(since / 1000).toFixed(1)} s. Look for a loop that sends without waiting.`;
+    return `The nodes sent messages faster than Raft Lab could read them. It routed all of them, but did not read ${count}, so it cannot check the messages after ${(since / 1000).toFixed(1)} s. Look for a loop that sends without waiting.`;
   }
 
   /** Everything before this time has been read. */

@@ -114,7 +114,7 @@ export class NodeProcesses {
     if (this.#isClosed) return;
     if (hasSavedNothing) {
       const { id = null, name = "" } = members[node] ?? {};
-      const text = `${name} seems to save nothing: no file in its folder has changed. If so, it restarts without its term, its vote and its log, and Raft is no longer safe (§5.2, §5.4). A node must save these before it answers.`;
+      const text = `${name} seems to save nothing: no file in its folder has changed. If so, it restarts without its term, its vote and its log, and Raft is no longer safe (§5.2, §5.4). A node must save these before it replies.`;
       warnings.tellOnce("", { kind: "forgetful", node: id, text });
     }
     this.#start(node, action);
@@ -180,7 +180,7 @@ export class NodeProcesses {
     this.#tracebacks.get(node)?.forget();
     if (wire.isScripted === true && kind === "exited" && death === undefined && hasBegun()) {
       this.#down(node, scriptEndAction);
-      const text = `The script of ${name} has ended. The other nodes go on without it.`;
+      const text = `The script of ${name} has ended. The other nodes continue without it.`;
       return warnings.tell({ kind, node: id, text, lastLines: [], isPlanned: true });
     }
     // A saved run has no warnings, so the node's output keeps the reason.
@@ -212,7 +212,7 @@ export class NodeProcesses {
 
   #tellTraceback(node: number, lines: readonly string[]): void {
     const { id = null, name = "" } = this.#options.members[node] ?? {};
-    const text = `${name} has printed an error with its stack, and its process went on. If the error has ended a thread, the node may no longer do its work.`;
+    const text = `${name} has printed an error with a stack trace, and its process kept running. If the error has ended a thread, the node may no longer do its work.`;
     this.#options.warnings.tellOnce("", { kind: "traceback", node: id, text }, lines);
   }
 

@@ -156,7 +156,7 @@ export class Router implements Switchboard, OwnNodesControl {
     const [text] = this.#otherProtocols.values();
     const isMajority = this.#otherProtocols.size > this.#ids.length / 2;
     if (text === undefined || !isMajority) return undefined;
-    return { text, prevents: "Raft Lab cannot carry the protocol of the nodes" };
+    return { text, prevents: "Raft Lab cannot forward the protocol of the nodes" };
   }
 
   get offered(): readonly Action["kind"][] {
@@ -445,7 +445,7 @@ export class Router implements Switchboard, OwnNodesControl {
     const silence = this.#obstacle?.prevents ?? "no node has sent a message to another";
     const aboutMessages =
       this.#network.count === 0
-        ? [`No rule can be judged, because ${silence}.`]
+        ? [`No rule can be checked, because ${silence}.`]
         : this.#writer.reader.missing;
     const missing = [gap ?? [], aboutMessages, aboutClients, this.#blame?.excuses ?? []].flat();
     this.#into?.describe({ missing });

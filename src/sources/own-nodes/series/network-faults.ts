@@ -19,7 +19,7 @@ const loneWrites = 4;
 export async function cutLeader(stage: SeriesStage): Promise<NodeId | undefined> {
   const { clients, messages, reached } = stage;
   if (!stage.canSpareNode) {
-    stage.remarks.add("No leader was cut off, because the other running nodes are no majority.");
+    stage.remarks.add("No leader was cut off, because the other running nodes are not a majority.");
     return undefined;
   }
   clients.hush();

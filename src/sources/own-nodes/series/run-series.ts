@@ -124,7 +124,7 @@ async function runFaults(stage: SeriesStage, seconds: number | undefined): Promi
     if (stage.isOver) return false;
     // A slow later round must not cost the restarts.
     if (left() > 0 || rounds > 1) return true;
-    stage.remarks.add(`The ${seconds} s were over before the last steps of the series.`);
+    stage.remarks.add(`The ${seconds} s ran out before the last steps of the test with faults.`);
     return false;
   };
   // Chance must not decide whether a script stores its first entry before the first fault.

@@ -139,7 +139,8 @@ export class SeriesStage {
     const hasLed = this.control.guesses().some(({ kind }) => kind === "AppendEntries");
     this.#isStuck = this.#isWhole;
     if (old !== undefined) this.remarks.add(`No other node became leader within ${time}.`);
-    else if (hasLed) this.remarks.add(`A node has led, but no lasting leader came in ${time}.`);
+    else if (hasLed)
+      this.remarks.add(`A node became leader, but no stable leader emerged in ${time}.`);
     else this.remarks.add(this.#unseenLeaderText(time));
   }
 

@@ -36,11 +36,11 @@ export function commandLineOf(words: readonly string[]): string {
 /** Why these words would need a shell, as a sentence. */
 export function shellMistakeIn(words: readonly string[]): string | undefined {
   const [program = ""] = words;
-  if (program === "cd") return `No shell reads the command. Use "folder" in place of cd.`;
+  if (program === "cd") return `The command does not run in a shell. Use "folder" in place of cd.`;
   if (/^\w+=/.test(program))
-    return `No shell reads the command. Put ${program} into "environment".`;
+    return `The command does not run in a shell. Put ${program} into "environment".`;
   const operator = words.find((word) => /^(?:&&?|\|\|?|<|[12]?>>?|2>&1)$/.test(word));
   return operator === undefined
     ? undefined
-    : `No shell reads the command, so ${operator} does not work. Name one program and its arguments.`;
+    : `The command does not run in a shell, so ${operator} does not work. Name one program and its arguments.`;
 }

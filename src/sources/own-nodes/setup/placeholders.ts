@@ -115,7 +115,7 @@ function partOf(word: string, rest: string, isInList: boolean): Part {
     const known = placeholderNames.map((each) => `{${each}}`).join(", ");
     return mistake(`{${word}} is not a placeholder. Use one of ${known}.`);
   }
-  if (isInList) return mistake(`{${word}} cannot stand inside another list.`);
+  if (isInList) return mistake(`{${word}} cannot be used inside another list.`);
   const bar = rest.lastIndexOf("|");
   const form = bar < 0 ? rest : rest.slice(0, bar);
   if (form !== "" && !form.startsWith(":")) {

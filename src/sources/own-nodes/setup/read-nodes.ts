@@ -62,7 +62,7 @@ function addressIn(setting: Setting, index: number): NodeAddress | undefined {
 function idIn(setting: Setting, index: number, address?: NodeAddress): string | undefined {
   const id = earlyTextIn(setting, "id", { index, ...address });
   if (id === undefined || /^[\w.:@[\]-]{1,40}$/.test(id)) return id;
-  return setting.refuse(`An id has 1 to 40 letters, digits or signs such as "-", and no space.`);
+  return setting.refuse(`An id has 1 to 40 letters, digits or symbols such as "-", and no space.`);
 }
 
 /** A text that is filled in before the wire has chosen anything. */

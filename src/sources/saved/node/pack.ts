@@ -44,13 +44,15 @@ async function packedRun(text: Iterable<string>): Promise<PackedBytes> {
   if (packed.bytes <= pageLimits.runBytes && packed.gzip.length <= pageLimits.packedBytes) {
     return packed;
   }
-  throw new TooLargeForPage("A web page holds a run of at most 200 MB, or 40 MB after packing.");
+  throw new TooLargeForPage(
+    "A web page can contain a run of at most 200 MB, or 40 MB after packing.",
+  );
 }
 
 async function packedCourse(course: CourseTexts): Promise<PackedBytes> {
   const packed = await packBytes([JSON.stringify([...course])]);
   if (packed.bytes <= pageLimits.courseBytes) return packed;
-  throw new TooLargeForPage("A web page holds a course of at most 4 MB.");
+  throw new TooLargeForPage("A web page can contain a course of at most 4 MB.");
 }
 
 /** A file as a hidden element of a report. */

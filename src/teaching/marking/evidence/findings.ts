@@ -70,7 +70,7 @@ export function rulesIn(view: FolderView, problems: FolderProblems): Requirement
   if (leaderHistoriesIn(view.labLogs).length > 0)
     return met("No line shows that a rule was broken.");
   if (view.logs.every(({ shape }) => shape.entries.length === 0)) {
-    return untold("No log holds an entry, so nothing shows whether a rule was broken.");
+    return untold("No log contains an entry, so nothing shows whether a rule was broken.");
   }
   return met("No file shows that a rule was broken.");
 }

@@ -101,7 +101,7 @@ function markedQuestions(
   }
   const garbled = wrong.find(({ name }) => isGarbledName(name));
   if (right < count && garbled !== undefined) {
-    const reason = `The name "${garbled.name}" seems damaged. The questions are made from the name, so correct it in ${answersFileName}, or ask for the original file.`;
+    const reason = `The name "${garbled.name}" seems damaged. The questions are generated from the name, so correct it in ${answersFileName}, or ask for the original file.`;
     return { ...item, verdict: "notJudged", reason };
   }
   const tally = `${right} right of ${given.length} answered`;

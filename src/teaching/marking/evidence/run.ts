@@ -108,7 +108,7 @@ function unbrokenRules(run: Run, { first }: Leaders): RequirementEvidence {
   if (!isRunOfOwnNodes(run)) return met("The run breaks no rule.");
   if (isExcused(run)) return met("raftos itself broke a rule, which costs no points.");
   return first === null
-    ? untold("No leader was seen in the run, so the rules cannot be judged.")
+    ? untold("No leader was seen in the run, so the rules cannot be checked.")
     : met("The messages of the run show no broken rule.");
 }
 

@@ -89,7 +89,7 @@ export async function markSubmission(
 ): Promise<MarkedSubmission> {
   const { forms, problems } = await teacherLines(dirname(resolve(path)), options.taskFolder);
   const [marked] = await markEach([await handInAt(path)], { task, forms }, options);
-  invariant(marked !== undefined, "every hand-in gets a result");
+  invariant(marked !== undefined, "every submission gets a result");
   const { submission } = marked;
   const remarks = [...submission.remarks, ...remarksOnNames(submission, null), ...problems];
   return { ...submission, remarks };

@@ -36,14 +36,14 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
   try {
     bytes = await readRegular(await realpath(path), mostPuzzleBytes);
   } catch (error) {
-    if (isAbsence(error)) return "is missing. Its path starts in the folder of the task.";
+    if (isAbsence(error)) return "is missing. Its path is relative to the folder of the task.";
     return error instanceof NotAFile ? "is not a file." : `cannot be read (${errorName(error)}).`;
   }
   if (bytes === undefined) return "is larger than 100 KB.";
   const text = textOfUserFile(bytes);
   const read = readLevel(text);
   if (read.kind === "level") return { text };
-  if (read.kind === "noGoal") return "has no goal, so it is a scenario and no puzzle.";
+  if (read.kind === "noGoal") return "has no goal, so it is a scenario, not a puzzle.";
   const mistakes = read.problems.slice(0, mostMistakes).map((each) => {
     return `in line ${each.line} (${each.text})`;
   });

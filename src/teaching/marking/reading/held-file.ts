@@ -73,10 +73,10 @@ export class Budget {
   /** `holder` is the zip or folder with these files. */
   takeFiles(holder: string, count: number): void {
     if (count > limits.files) {
-      throw new UnreadableSubmission(`${holder} holds more than ${limits.files} files.`);
+      throw new UnreadableSubmission(`${holder} contains more than ${limits.files} files.`);
     }
     if (this.#files + count > limits.files) {
-      throw new TooManyFiles(`The submission holds more than ${limits.files} files.`);
+      throw new TooManyFiles(`The submission contains more than ${limits.files} files.`);
     }
     this.#files += count;
   }

@@ -85,7 +85,7 @@ class OpenListing implements Listing {
     const inside: HeldFile[] = [];
     for (const zip of zips) {
       if (this.#triedZips++ === limits.packs) {
-        this.problems.unshift(`The submission holds more than ${limits.packs} zips.`);
+        this.problems.unshift(`The submission contains more than ${limits.packs} zips.`);
       }
       if (this.#triedZips > limits.packs) break;
       try {

@@ -188,8 +188,10 @@ function together(
 function choiceText(path: string, count: number): string {
   const place = path === "" ? "those at the top" : `those in ${path}`;
   const hint =
-    count < severalSubmissions ? "" : " If each is a submission, mark the folder that holds them.";
-  return `${count} folders hold node files. Only ${place} were judged.${hint}`;
+    count < severalSubmissions
+      ? ""
+      : " If each is a submission, mark the folder that contains them.";
+  return `${count} folders contain node files. Only ${place} were checked.${hint}`;
 }
 
 /**

@@ -38,11 +38,11 @@ export function whyNothing(
   const link = passedOver.find(({ why }) => why === "link");
   const problem =
     paths.length > 0
-      ? `The submission has no ${example}. It holds ${someOf(paths)}.`
+      ? `The submission has no ${example}. It contains ${someOf(paths)}.`
       : link !== undefined
         ? linkText(link.path)
         : passedOver.length > 0
-          ? `The submission holds only files that Raft Lab skips: ${someOf(passedOver.map(({ path }) => path))}.`
+          ? `The submission contains only files that Raft Lab skips: ${someOf(passedOver.map(({ path }) => path))}.`
           : "The submission is empty.";
   return { problem, byHand: false, remarks };
 }
@@ -59,7 +59,9 @@ export function linkProblems({ passedOver }: Listing): readonly string[] {
 function howRunWasLost({ path, reportForm }: HeldFile): readonly string[] {
   const advice = "Ask for the .html file that Raft Lab wrote.";
   if (reportForm === "mhtml") {
-    return [`A browser saved ${path} as one file, which drops what a report carries. ${advice}`];
+    return [
+      `A browser saved ${path} as one file, which drops the data embedded in the report. ${advice}`,
+    ];
   }
   return reportForm === "text" ? [`${path} has only the text of a report. ${advice}`] : [];
 }

@@ -57,7 +57,7 @@ export function countsText({ submissions }: MarkedClass): string {
   const counts = [
     `${full} with full marks`,
     ...(byHand === 0 ? [] : [`${byHand} to be marked by hand`]),
-    ...(unread === 0 ? [] : [`${unread} that cannot be judged`]),
+    ...(unread === 0 ? [] : [`${unread} that cannot be checked`]),
   ];
   return `${all} ${all === 1 ? "submission" : "submissions"}: ${counts.join(", ")}.`;
 }

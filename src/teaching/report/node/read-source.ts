@@ -177,7 +177,7 @@ export function readCarried(html: string, options: ReadingOptions): Promise<Repo
   return orUnreadable(options, async () => {
     const carried = carriedFiles(Buffer.from(html));
     if (carried.length === 0) {
-      return { kind: "unreadable", reason: "The report carries no run and no node files." };
+      return { kind: "unreadable", reason: "The report contains no run and no node files." };
     }
     const files = new Map<string, string>();
     const parts = carried.filter((file) => isCarriedRun(file) && file.name !== carriedRun);

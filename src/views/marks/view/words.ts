@@ -63,7 +63,7 @@ export function verdictOf(cell: MarkedCell, say: Say): string {
     case "missed":
       return say("not met");
     case "notJudged":
-      return say("cannot be judged from these files");
+      return say("cannot be checked from these files");
     default:
       return unreachable(verdict);
   }

@@ -73,7 +73,7 @@ export class ClosedView implements View {
     const [start, text] = model.hadOwnNodes
       ? ([
           "startOwnNodes",
-          say("Your nodes are programs of this workspace, so they only run if you trust it."),
+          say("Your nodes run code from this workspace, so you must trust it first."),
         ] as const)
       : ([
           "startCluster",
@@ -136,7 +136,7 @@ function textOf(why: WhyTrusted, hadCluster: boolean, isReal: boolean, say: Say)
             "The nodes' files are still there. Start the cluster again, and the nodes continue where they left off.",
           )
         : isReal
-          ? say("The list Your Lab in the side bar leads you through the lab.")
+          ? say("The list Your Lab in the side bar guides you through the lab.")
           : say("Start one, or take the guided tour first.");
     case "starting":
       return say("The nodes are reading their files and opening their sockets.");

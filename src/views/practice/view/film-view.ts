@@ -70,7 +70,7 @@ function playerView(film: Film, isOver: boolean, { say, state, change }: Desk): 
       min="0"
       max=${last}
       .value=${String(frame)}
-      aria-label=${say("Place in the run")}
+      aria-label=${say("Position in the run")}
       aria-valuetext=${place}
       @input=${({ target }: Event) => target instanceof HTMLInputElement && go(target.valueAsNumber)}
     />
@@ -94,7 +94,9 @@ function stopView(
     : pageButton(playOn, () => change(playingFrom(film, state.frame + 1), "play"));
   return html`<section class="ending" aria-labelledby="conclusion">
     <div class="ending-head">
-      <h2 id="conclusion">${isOver ? say("What this shows") : say("Here the rule steps in")}</h2>
+      <h2 id="conclusion">
+        ${isOver ? say("What this shows") : say("Here the rule takes effect")}
+      </h2>
       <div class="buttons">${onward}</div>
     </div>
     <div class="ending-words" tabindex="0">${paragraphsView(words, say)}</div>

@@ -116,7 +116,7 @@ function clientsView(requests: readonly BoardRequest[], say: Say): TemplateResul
       ${iconView("account")}
       <span
         >${asked}:
-        ${told === null ? html`<span class="muted">${say("no answer yet")}</span>` : html`<b>${told}</b>`}</span
+        ${told === null ? html`<span class="muted">${say("no reply yet")}</span>` : html`<b>${told}</b>`}</span
       >
     </li>`;
   return html`<section class="clients" tabindex="0" aria-label=${say("Clients")}>

@@ -27,7 +27,7 @@ function briefView(puzzle: PuzzleScreen, desk: Desk): TemplateResult {
   const task = html`<div class="task">
     <p class="goal">${say("Goal: {0}", goal)}</p>
     <p class="rule">
-      ${without === null ? say("The nodes keep every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without, say)}`}
+      ${without === null ? say("The nodes follow every rule.") : html`<b>${say("A rule is left out.")}</b> ${sentenceView(without, say)}`}
     </p>
   </div>`;
   return html`<div class="brief">

@@ -99,7 +99,7 @@ function doubtText(bug: Bug, say: Say): string {
   if (bug.kind === "short" && bug.failure.stage === "seen" && bug.cause === null)
     return say("This run is not shortened or diagnosed yet.");
   if (!hasFact(bug.cause)) return say("The cause is not known.");
-  return bug.cause?.isHint === true ? say("Its cause is only a hint.") : "";
+  return bug.cause?.isHint === true ? say("The suggested cause is not certain.") : "";
 }
 
 /** In a test of the course, a certain earlier mistake has a row of its own. */
@@ -146,7 +146,7 @@ function headingOf({ kind, reach, tests }: Bug, say: Say): string {
     case "hidden":
       return say("Breaks a rule, which the tester does not notice");
     case "harsh":
-      return say("Shows only under harsh faults, which the course does not grade");
+      return say("Appears only under harsh faults, which the course does not grade");
     default:
       return unreachable(reach);
   }
@@ -173,6 +173,6 @@ function oftenText(bug: Bug, say: Say): string {
         );
   }
   const often = say("In {0} of {1} runs of {2}.", shown, runs, joined(names, say));
-  if (failure.seed === null) return `${often} ${say("It has shown only in real time.")}`;
+  if (failure.seed === null) return `${often} ${say("It has appeared only in real time.")}`;
   return `${often} ${say("Shortest seed: {0} ({1}\u00A0s).", failure.seed, failure.seconds.toFixed(1))}`;
 }

@@ -38,7 +38,7 @@ function excuseTexts(test: TestAnswer, say: Say): readonly string[] {
   const { runs, doubtful } = sumOfCounts([own, harsh, race]);
   if (doubtful === 0 || state === "fails") return [];
   const excuse = say(
-    "Excused: the tester failed {0} of {1} seeds of {2}, but no rule was broken in them, and a seed's own delays can cause its complaint.",
+    "Excused: the tester failed {0} of {1} seeds of {2}, but no rule was broken in them, and the delays that a seed adds can cause such a failure.",
     doubtful,
     runs,
     name,
@@ -61,12 +61,12 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
   const [least, usual] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
   if (least === undefined || usual === undefined) return [];
   if (usual < fewSeeds) {
-    return [say("Most tests that passed had only a few runs, so even a frequent bug may be left.")];
+    return [say("Most tests that passed had only a few runs, so even a frequent bug may remain.")];
   }
   // In n runs, a bug that shows in 3 of n runs is missed with a chance of 5 %.
   return [
     say(
-      "A test that passed had about {0} runs, and at least {1}. That most likely finds a bug that shows once in {2} runs, but may miss a rarer one.",
+      "A test that passed had about {0} runs, and at least {1}. That most likely finds a bug that appears once in {2} runs, but may miss a rarer one.",
       usual,
       least,
       Math.floor(usual / 3),

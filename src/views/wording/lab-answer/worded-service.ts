@@ -36,7 +36,7 @@ function whoseText({ raft }: ServiceDiagnosis, say: Say): string {
     case "broken":
       return say("Look at your Raft first:");
     case "brokenToo":
-      return say("Your Raft broke a rule, too, but this is in the service:");
+      return say("Your Raft broke a rule, too, but this bug is in the service:");
     default:
       return unreachable(raft);
   }

@@ -26,7 +26,7 @@ export function answerText(answer: Answer, words: Words): string {
       return words.say("The value was read as of entry {0}.", answer.index);
     case "confirmed":
       return answer.value === undefined
-        ? words.say("The node says that the value is written.")
+        ? words.say("The node confirmed the write.")
         : words.say("The node has answered the read.");
     case "readRefused":
       return answer.leaderId === null
@@ -78,7 +78,7 @@ export function membershipText(outcome: MembershipOutcome, words: Words): string
         "The leader changed in the meantime. The new leader may still finish the change. Look at the nodes, then try again.",
       );
     case "timedOut":
-      return words.say("{0} did not answer, so it was not added.", words.nameOf(outcome.node));
+      return words.say("{0} did not respond, so it was not added.", words.nameOf(outcome.node));
     case "busy":
       return words.say("Another change is in progress. Try again when it has finished.");
     case "noVoters":

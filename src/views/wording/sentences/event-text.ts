@@ -222,7 +222,7 @@ function nodeEventText(event: NodeEvent, node: string, words: Words): string {
         ? words.say("{0} confirms a write", node)
         : words.say("{0} answers a read: {1}", node, event.answer.value ?? words.say("not set"));
     case "unanswered":
-      return words.say("{0} leaves a client without an answer", node);
+      return words.say("{0} leaves a client without a reply", node);
     case "readRequested":
       return event.reads.length === 1
         ? words.say("{0} is asked to read 1 value", node)

@@ -56,7 +56,7 @@ test("of several files the first is named, and how many others there are", () =>
   const { text, labels } = summary([], vote, edited, edited);
   assert.match(
     text,
-    /^node2: 127\.0\.0\.1_8001\.storage should hold term 2 and no vote\. \(And 2 /,
+    /^node2: 127\.0\.0\.1_8001\.storage should contain term 2 and no vote\. \(And 2 /,
   );
   assert.deepEqual(labels, ["Show Output"]);
 });

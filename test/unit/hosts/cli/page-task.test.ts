@@ -42,7 +42,7 @@ test("the page has the puzzles and questions, and neither solutions nor comments
   });
   const { code, out } = await page(folder);
   assert.equal(code, 0);
-  assert.match(out, /^The page holds only the task's puzzles and questions/);
+  assert.match(out, /^The page contains only the task's puzzles and questions/);
   const files = await packedIn(folder);
   assert.doesNotMatch(JSON.stringify([...files]), /secret|solution|deliver n1|"leader"/);
   const text = `story Seat #4 is free.\n${ownPuzzle.trim()}`;

@@ -166,7 +166,7 @@ test("a check holds until it finds something, and is then broken by the first th
   const events = trace(n1.starts(), n1.leads(1), n2.leads(1), n1.leads(2), n2.leads(2));
   for (const event of events.slice(0, 2)) checker.take(event);
   assert.equal(checker.verdicts.get("election-safety")?.kind, "holds");
-  assert(!kinds().has("notJudged"), "a source that tells everything can be judged by all");
+  assert(!kinds().has("notJudged"), "a source that tells everything can be checked by all");
   for (const event of events.slice(2)) checker.take(event);
   const [finding] = checker.findings.filter(({ code }) => code === "election-safety");
   assert.deepEqual(checker.verdicts.get("election-safety"), { kind: "broken", finding });

@@ -132,7 +132,11 @@ test("a failure with only a hint, or without a cause, comes after those with a c
   const { bugs } = worded(checked([failing(b, stall), failing(c, null), failing(d, cutLog)]));
   assert.deepEqual(
     bugs.map(({ heading, doubt }) => `${heading}. ${doubt}`),
-    ["Fails 3D. ", "Fails 3B. Its cause is only a hint.", "Fails 3C. The cause is not known."],
+    [
+      "Fails 3D. ",
+      "Fails 3B. The suggested cause is not certain.",
+      "Fails 3C. The cause is not known.",
+    ],
   );
 });
 

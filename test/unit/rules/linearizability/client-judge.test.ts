@@ -144,7 +144,7 @@ test("without clients, confirmed writes or reads, nothing can be judged", () => 
   assert.deepEqual(
     ends.map(({ missing }) => missing.join().split("because ")[1]),
     [
-      "no client asked anything.",
+      "no client sent a request.",
       "no write was confirmed.",
       "no read of a written key was answered.",
     ],
@@ -197,7 +197,7 @@ test("a node that has never led is not asked whether it still leads", () => {
   read(1, "1");
   assert.match(
     findings[0]?.text ?? "",
-    /Either n1 answered from its own data although it is no leader,/,
+    /Either n1 answered from its own data although it is not the leader,/,
   );
 });
 
@@ -266,7 +266,7 @@ test("a write whose reply may only mean accepted gives a hint, and reads that co
     findings.map(({ certainty }) => certainty),
     ["likely"],
   );
-  assert.match(findings[0]?.text ?? "", /rests on a guess: It may mean accepted$/);
+  assert.match(findings[0]?.text ?? "", /depends on a guess: It may mean accepted$/);
   read(2, "1");
   assert.equal(findings[1]?.certainty, "proved");
 });

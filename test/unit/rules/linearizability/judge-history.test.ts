@@ -92,14 +92,14 @@ const wrong: readonly Wrong[] = [
     story: "a put 1, then a put 2, then b changed 1 to 3",
   },
   {
-    name: "a write without an answer takes effect, and is then forgotten",
+    name: "a write without a reply takes effect, and is then forgotten",
     lines: ["a  [put 1?                         ", "b           [get 1]  [get -]       "],
     story: "b read 1, then b read no value",
   },
   {
-    name: "a write without an answer takes effect twice",
+    name: "a write without a reply takes effect twice",
     lines: ["a  [append 1?                      ", "b              [get 1]  [get 11]   "],
-    story: "a appended 1, without an answer, then b read 11",
+    story: "a appended 1, without a reply, then b read 11",
   },
   {
     name: "two clients see two writes in different orders",
@@ -173,23 +173,23 @@ const right: readonly Pick<Wrong, "name" | "lines">[] = [
     ],
   },
   {
-    name: "a write without an answer took effect",
+    name: "a write without a reply took effect",
     lines: ["a  [put 1]  [put 2?                ", "b                    [get 2]       "],
   },
   {
-    name: "a write without an answer took effect, but late",
+    name: "a write without a reply took effect, but late",
     lines: ["a  [put 1]  [put 2?                ", "b                    [get 1] [get 2]"],
   },
   {
-    name: "a write without an answer never took effect",
+    name: "a write without a reply never took effect",
     lines: ["a  [put 1]  [put 2?                ", "b                    [get 1] [get 1]"],
   },
   {
-    name: "a cas fails because of a write without an answer that nobody read",
+    name: "a cas fails because of a write without a reply that nobody read",
     lines: ["a  [put 1]  [put 2?                ", "b                    [cas 1>3 no]  "],
   },
   {
-    name: "a cas without an answer made another one fail, and a third succeed",
+    name: "a cas without a reply made another one fail, and a third succeed",
     lines: ["a  [put 1]  [cas 1>2?              ", "b        [cas 1>3 no] [cas 2>4 yes]"],
   },
   {
@@ -251,7 +251,7 @@ test("each key is judged by itself, and a violation is told with its key", () =>
   assert.deepEqual(verdict.operations, y);
   assert.equal(
     verdict.text,
-    "No order explains what clients were told of y: a put 1, then b read no value.",
+    "No order explains the replies to clients about y: a put 1, then b read no value.",
   );
 });
 

@@ -37,7 +37,7 @@ const cases: readonly (readonly [name: string, lines: readonly string[], part?: 
     ["put 1-4 maybe b 0", "other 2-3 written c 0", "get 5-6 read c 1"],
   ],
   [
-    "a put without an answer may take effect late",
+    "a put without a reply may take effect late",
     [first, "put 3 maybe b 1", "old 5-6 read a 1", "new 7-8 read b 2"],
   ],
   ["a refused put is never read", [first, "put 3-4 refused b 1", "get 5-6 read b 2"], "put get"],

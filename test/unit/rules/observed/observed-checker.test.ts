@@ -72,7 +72,7 @@ test("a finding on a guess waits, and becomes an error when the guess is confirm
 test("a guess that stays one gives a hint that shows it", () => {
   const { told, findings, coverage } = judged(flag("guessed"), ...twoVotes, ended);
   assert.deepEqual(told(), hint);
-  assert.match(findings[0]?.text ?? "", /rests on a guess: Ok means yes\. Write "voteGranted"/);
+  assert.match(findings[0]?.text ?? "", /depends on a guess: Ok means yes\. Write "voteGranted"/);
   assert.equal(coverage.guesses[0]?.text, "Ok means yes.");
 });
 
@@ -88,7 +88,7 @@ test("a revised reading drops what waits, and its rules judge again only in the 
   assert.deepEqual(judged(...first).told(), []);
   const { told, coverage } = judged(...first, ...began, ...twoVotes);
   assert.deepEqual(told(), error);
-  assert.match(whyNot(coverage) ?? "", /has corrected its reading/);
+  assert.match(whyNot(coverage) ?? "", /changed how it interprets/);
 });
 
 test("a missing reading stops the rules that need it, and no other", () => {

@@ -6,7 +6,7 @@ import { isAboutSafety, observedDetectors } from "../../../../src/rules/observed
 const rules = observedDetectors.map(({ id }) => id);
 
 test("under harsh faults, every rule counts that each cluster must keep", () => {
-  const kept = rules.filter((rule) => rule in chapters["What every cluster must keep"]);
+  const kept = rules.filter((rule) => rule in chapters["Cluster-wide safety rules"]);
   assert.ok(kept.length > 0);
   assert.deepEqual(
     kept.filter((rule) => !isAboutSafety({ rule })),
@@ -15,7 +15,7 @@ test("under harsh faults, every rule counts that each cluster must keep", () => 
 });
 
 test("under harsh faults, only faults of the program count among the reasons for no progress", () => {
-  const progress = chapters["Why a cluster makes no progress, or a test fails"];
+  const progress = chapters["Liveness and test failures"];
   assert.deepEqual(
     rules.filter((rule) => rule in progress && isAboutSafety({ rule })),
     [

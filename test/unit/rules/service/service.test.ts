@@ -130,8 +130,8 @@ test("a story says that a try has made no entry only if no other call of Start m
     const request = put([led], undefined, { entries: [], ...more });
     return requestStoryOf(request, historyOf(request)).steps[0]?.text;
   };
-  assert.equal(stepOf({}), "at 1.000 s: node 0 got it, and made no entry; it has not answered");
-  assert.equal(stepOf({ mayHaveEntry: true }), "at 1.000 s: node 0 got it; it has not answered");
+  assert.equal(stepOf({}), "at 1.000 s: node 0 got it, and made no entry; it has not replied");
+  assert.equal(stepOf({ mayHaveEntry: true }), "at 1.000 s: node 0 got it; it has not replied");
 });
 
 test("the groups that have served a key are named in their order", () => {

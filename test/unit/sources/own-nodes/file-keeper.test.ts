@@ -90,7 +90,7 @@ test("the limit is told, with a file that it has left out", async (t) => {
   await truncate(await write(at(1, "film")), 50_000_000);
   await write(at(2, "b.storage"));
   assert.deepEqual((await keeper.close())?.problems, [
-    "The limit for a run is 500 files and 50 MB, and it was reached. Not kept, or not to the end: node1/film.",
+    "The limit for a run is 500 files and 50 MB, and it was reached. Not saved, or saved only in part: node1/film.",
   ]);
   assert.deepEqual(await namesIn(kept), ["b.storage"]);
 });

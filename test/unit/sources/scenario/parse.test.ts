@@ -311,7 +311,7 @@ const wrong: readonly [string, string][] = [
   ],
   ["submit 1 commands", '4:10 command is expected here, but there is "commands"'],
   ["submit 2 commands of 5 kB", '4:24 bytes is expected here, but there is "kB"'],
-  ['submit "x=1', '4:8 this quote has no second "'],
+  ['submit "x=1', '4:8 this quote has no closing "'],
   ['submit ""', "4:8 a command must set a value, like x=1"],
   [`submit "x=${"[".repeat(5000)}"`, "4:8 this command is too long"],
   [`submit "${"x".repeat(70_000)}"`, "4:8 this command is too long"],

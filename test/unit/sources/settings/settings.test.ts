@@ -34,7 +34,7 @@ test("every unknown key and every wrong value is told with its line", () => {
     '4: "__proto__" is not known here. Use one of count.',
     '3: "count" must be a digit.',
   ]);
-  assert.deepEqual(outcome("\n[]", count), [undefined, "2: An object in braces must stand here."]);
+  assert.deepEqual(outcome("\n[]", count), [undefined, "2: An object in braces is expected here."]);
   assert.match(outcome('{ "count": 1\n"a": 1 }', count).join(), /2: This is not valid JSON/);
 });
 

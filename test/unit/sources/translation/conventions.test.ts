@@ -215,7 +215,7 @@ test("a saved log with unused places is not judged, and the result says so", () 
   const { conventions, missing } = solution();
   const log = Array.from({ length: 10_000 }, () => ({ Term: 0, Command: null }));
   assert.equal(conventions.state(0, [1, 0, log], "save").log, undefined);
-  assert.match(missing(), /has 10000 places.*cannot judge/);
+  assert.match(missing(), /has 10000 places.*cannot be checked/);
 });
 
 test("if the tester contradicts our count, no index is given to the rules", () => {

@@ -118,7 +118,7 @@ test("both sides of a git conflict are read", () => {
   const { answers, problems } = read(stored.replace(ours, marked));
   assert.deepEqual(numbersIn(answers, "safe"), [1, 2]);
   assert.deepEqual(problems, [
-    "raft-practice.json has the marks of a git conflict. Both sides were read.",
+    "raft-practice.json contains git conflict markers. Both sides were read.",
   ]);
 });
 

@@ -282,7 +282,7 @@ test("a task with a mistake is not passed over in silence", async () => {
   const one = await student({ "lab.jsonc": '{\n"nodes": "three" }' });
   assert.equal(
     (await one.sees()).lines[0],
-    'note: lab.jsonc, line 2: "nodes" must be a whole number from 1 to 100. This list shows the usual lab instead. [Open the Task]',
+    'note: lab.jsonc, line 2: "nodes" must be a whole number from 1 to 100. This list shows the default lab instead. [Open the Task]',
   );
 });
 

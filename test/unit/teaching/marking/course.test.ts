@@ -166,7 +166,7 @@ longTest("a run that most of the class has gets a note, unless it was handed out
   );
   assert.match(
     (await markClass(folder, usualTask)).notes.join(),
-    /^5 of 5 submissions hold the same run/,
+    /^5 of 5 submissions contain the same run/,
   );
   assert.deepEqual((await markClass(folder, { ...usualTask, handout: ["1.html"] })).notes, []);
 });

@@ -39,7 +39,7 @@ test("too many lines are refused, and the other files still count", async (t) =>
 longTest("only so many zips are opened", async (t) => {
   const zips = zipWith(copies(120, ".zip", zipWith({ "a.txt": "" })));
   const { problem } = await rowWith(t, { "lab.zip": zips });
-  assert.equal(problem, "The submission holds more than 100 zips.");
+  assert.equal(problem, "The submission contains more than 100 zips.");
 });
 
 longTest("the files of all zips count together, before they are listed", async (t) => {
@@ -49,7 +49,7 @@ longTest("the files of all zips count together, before they are listed", async (
   const { problem } = await rowWith(t, {
     "lab.zip": zipWith({ "1.zip": half, "2.zip": unlisted }),
   });
-  assert.equal(problem, "The submission holds more than 20000 files.");
+  assert.equal(problem, "The submission contains more than 20000 files.");
 });
 
 test("a submission with files that are not read is not called empty", async (t) => {
@@ -60,7 +60,7 @@ test("a submission with files that are not read is not called empty", async (t) 
     /d was not read: it is more than 16 folders deep\.$/,
   );
   const hidden = await rowWith(t, prefixed(".lab/", fullMarks));
-  assert.equal(hidden.problem, "The submission holds only files that Raft Lab skips: .lab.");
+  assert.equal(hidden.problem, "The submission contains only files that Raft Lab skips: .lab.");
 });
 
 test("a row stays short, however many files cannot be read", async (t) => {

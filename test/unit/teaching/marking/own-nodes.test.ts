@@ -62,10 +62,10 @@ test("a run of release 0.5.0 in which raftos broke a rule keeps its points", asy
 });
 
 test("the marks say why no node could lead", async () => {
-  const missing = ["No rule can be judged, because raftos does not start."];
+  const missing = ["No rule can be checked, because raftos does not start."];
   assert.equal(
     (await lost({ entries: 0, isSilent: true, missing }))[0],
-    "leader missed: No leader was elected in the run: No rule can be judged, because raftos does not start.",
+    "leader missed: No leader was elected in the run: No rule can be checked, because raftos does not start.",
   );
 });
 

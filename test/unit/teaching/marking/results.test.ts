@@ -144,7 +144,7 @@ test("Classroom 50 gets what its contract asks for", () => {
     "max-score": 10,
   });
   assert.deepEqual(tests[1], {
-    "test-name": "The leader crashed, and another node followed it",
+    "test-name": "The leader crashed, and another node took over",
     passed: true,
     score: 2,
     "max-score": 2,

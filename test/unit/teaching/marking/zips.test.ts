@@ -63,7 +63,7 @@ longTest("a zip cannot fill the memory", async (t) => {
   for (const place of [14, 12]) many.writeUInt16LE(limits.files + 1, many.length - place);
   await writeFile(path, many);
   const { problem } = await markSubmission(path, usualTask);
-  assert.equal(problem, "The zip holds more than 20000 files.");
+  assert.equal(problem, "The zip contains more than 20000 files.");
 });
 
 test("zips in zips are opened, but not for ever", async (t) => {

@@ -114,11 +114,11 @@ test("the sentences explain a picture in which one index has two committed entri
     attemptAfter(levelOf(id), solutionOf(levelOf(id)).slice(0, count))
       .screen.frame.effects.map(({ text }) => text)
       .join(" ");
-  assert.match(saidAfter("seat-sold-twice", 2), /our leader's way, and no rule of Raft/);
+  assert.match(saidAfter("seat-sold-twice", 2), /our implementation, not a rule of Raft/);
   assert.match(
     saidAfter("seat-sold-twice", 4),
     /^node2 keeps seat="alice" as entry 2, and does not store seat="bob"/,
   );
   assert.match(saidAfter("seat-sold-twice", 5), /counted 2 of 3 nodes, but the entry is on only 1/);
-  assert.match(saidAfter("old-leader", 5), /takes entry 2 of term 1 \(price=10\) for committed/);
+  assert.match(saidAfter("old-leader", 5), /treats entry 2 of term 1 \(price=10\) as committed/);
 });

@@ -31,13 +31,13 @@ const stops: Record<
   "hasty-leader": [
     1,
     "entry n1 2",
-    "node1 does not commit entry 2 yet. The client gets no answer yet.",
+    "node1 does not commit entry 2 yet. The client gets no reply yet.",
     "node2 still wins term 2. No node commits entry 2 of term 1 (alice=100), so nothing that was committed is lost.",
   ],
   "seat-sold-twice": [
     1,
     "node n3",
-    "node3 does not become leader, but goes on waiting for votes.",
+    "node3 does not become leader, but keeps waiting for votes.",
     'node3 does not win term 1. No node commits entry 2 of term 1 (seat="bob"), so no node applies it.',
   ],
   "empty-handed-leader": [
@@ -55,7 +55,7 @@ const stops: Record<
   "wrong-history": [
     6,
     "node n1, message n1 n2 5",
-    "node1 does not append entry 3. node1 replies to node2: “Rejected: my entry 2 is from term 1”. The client gets no answer yet.",
+    "node1 does not append entry 3. node1 replies to node2: “Rejected: my entry 2 is from term 1”. The client gets no reply yet.",
     "node2 still wins term 4. No node commits entry 2 of term 1 (alice=100), so no node applies it.",
   ],
   "late-request": [
@@ -67,14 +67,14 @@ const stops: Record<
   "stale-read": [
     8,
     "node n1, message n1 n2 5",
-    "node1 sends a request to node2: “I still lead term 1”. The client gets no answer yet.",
-    "node2 still wins term 2. No read returns an old value: the client goes on waiting for its answer.",
+    "node1 sends a request to node2: “I still lead term 1”. The client gets no reply yet.",
+    "node2 still wins term 2. No read returns an old value: the client keeps waiting for its reply.",
   ],
   "majority-is-not-enough": null,
   "figure-8": [
     17,
     "entry n1 2",
-    "node1 does not commit entry 2 yet. The client gets no answer yet.",
+    "node1 does not commit entry 2 yet. The client gets no reply yet.",
     "node1 still wins term 4. node5 still wins term 5. No node commits entry 2 of term 2 (alice=100), so nothing that was committed is lost.",
   ],
 };

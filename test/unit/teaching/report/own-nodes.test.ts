@@ -17,7 +17,7 @@ async function reportOf(plan: OwnRunPlan) {
 
 test("the report of own nodes names the program, and says what was not judged", async () => {
   const { summary, sections } = await reportOf({ entries: 1, missing: ["No client asked."] });
-  assert.match(summary, /n0 crashes as leader, and n1 .* Not everything could be judged\.$/);
+  assert.match(summary, /n0 crashes as leader, and n1 .* Not everything could be checked\.$/);
   assert.match(JSON.stringify(sections[1]), /the program “my-raft”, on the wire udp/);
   const leftOut = sections.find(({ heading }) => heading === "What this report leaves out");
   assert.deepEqual(leftOut?.blocks, [
@@ -27,7 +27,7 @@ test("the report of own nodes names the program, and says what was not judged", 
 
 test("a good run says what is never seen, and its summary has no warning", async () => {
   const { summary, sections } = await reportOf({ entries: 1 });
-  assert.match(JSON.stringify(sections), /What the nodes save and apply is not seen/);
+  assert.match(JSON.stringify(sections), /Raft Lab cannot see what the nodes save and apply/);
   assert.match(summary, /found no broken rule\.$/);
 });
 

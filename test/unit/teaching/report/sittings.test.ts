@@ -463,7 +463,7 @@ longTest(
       const points = await pointsOf(lab);
       if (story.parts.length === 0) continue;
       assert.equal(
-        report.summary.includes("past is missing"),
+        report.summary.includes("history is missing"),
         isHarmed,
         `seed ${seed}: ${report.summary}`,
       );
@@ -549,7 +549,7 @@ for (const isCutOff of [false, true]) {
     await lab.elect();
     await lab.stop();
     const { report } = await lab.report();
-    assert.equal(report.summary.includes("past is missing"), isCutOff);
+    assert.equal(report.summary.includes("history is missing"), isCutOff);
     const { rows = [] } =
       blocksOf(report, "table").find(({ caption }) => caption === "Elections") ?? {};
     const shown = rows.flatMap(([run, term, names = ""]) =>

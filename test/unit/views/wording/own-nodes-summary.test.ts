@@ -92,7 +92,7 @@ const replicationOf = (...changes: Parameters<typeof summaryOf>) =>
 test("a run without an error says what was exercised, and on request what its faults have reached", () => {
   assert.equal(statusOf({}), "yes yes yes yes yes");
   assert.deepEqual(linesOf({}), [
-    "No rule was seen to be broken in this run: 0 errors, 0 hints.",
+    "No broken rule was found in this run: 0 errors, 0 hints.",
     "Exercised: 50 messages, 2 elections, 8 commits, no restart, no snapshot, 8 writes confirmed, 1 read answered.",
   ]);
   assert.deepEqual(summaryOf({}, { series: seriesWithout("restart-all") }).details.slice(0, 2), [
@@ -229,7 +229,7 @@ test("a run without a leader or without a message is no all-clear", () => {
     { missing: ["A field is unknown."] },
     { hasLed: false, series },
   );
-  assert.match(result[0] ?? "", /^No node was seen to lead, so little could be checked/);
+  assert.match(result[0] ?? "", /^No leader was seen, so little could be checked/);
   assert.deepEqual(
     [rows[1]?.text, notes, details[0]],
     [...series.remarks, [], "A field is unknown."],

@@ -49,7 +49,7 @@ const hindered: Coverage = {
 test("no error stands with what was exercised, and with what was not", () => {
   assert.deepEqual(linesOf({}), ["TestA passed: 0 errors, 0 hints.", usualLine]);
   assert.deepEqual(linesOf({}, {}), [
-    "No failure in 200 seeds (12.3 s). The tester judged 200, and the rules 200.",
+    "No failure in 200 seeds (12.3 s). The tester checked 200, and the rules 200.",
     usualLine,
   ]);
 });
@@ -101,10 +101,10 @@ test("the result says only what the tester and the rules have said", () => {
 
 test("what was not read comes with its count, one example and the line for the user's file", () => {
   assert.deepEqual(linesOf({ coverage: hindered, missing: [unread.text, "No room."] }).slice(2), [
-    "Not read: 5 messages (Ping, Sync). Not judged: 2 rules. Raft Lab does not know Sync.",
+    "Not read: 5 messages (Ping, Sync). Not checked: 2 rules. Raft Lab does not know Sync.",
     "  For example: Sync{T: 1}",
     '  Add "Sync": "AppendEntries".',
-    "Not judged: 1 rule. No field is the vote.",
+    "Not checked: 1 rule. No field is the vote.",
     "  Name it.",
     "No room.",
   ]);
@@ -114,7 +114,7 @@ test("a note is not lost if its gap is one too many to be shown whole", () => {
   const texts = ["One.", "Two.", "Three.", "Four.", "The recording is full."];
   const unjudged = texts.map((text) => ({ text, rules: ["log-matching"] as const }));
   const lines = linesOf({ coverage: { ...noCoverage, unjudged }, missing: texts.slice(3) });
-  assert.deepEqual(lines.slice(-2), ["Not judged: 1 rule.", "The recording is full."]);
+  assert.deepEqual(lines.slice(-2), ["Not checked: 1 rule.", "The recording is full."]);
 });
 
 test("a search whose rules could not judge says so, and claims nothing else", () => {
@@ -124,26 +124,26 @@ test("a search whose rules could not judge says so, and claims nothing else", ()
 
 test("a search says how many seeds only the tester judged, and how many had harsh faults", () => {
   assert.deepEqual(linesOf({}, { judged: 150, harsh: 1 }).slice(2), [
-    "Not judged by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester judged it.",
-    "Not judged: progress in 1 seed with harsh faults.",
+    "Not checked by the rules: the end of 50 seeds. The recording was too long or empty, so only the tester checked it.",
+    "Progress was not checked in 1 seed with harsh faults.",
   ]);
 });
 
 test("a search says what has judged how many seeds, and keeps unread seeds apart from cut ones", () => {
   assert.deepEqual(linesOf({}, { judged: 60, unread: 139, withVariables: 20 }), [
-    "No failure in 200 seeds (12.3 s). The tester judged 200, and the rules 60 (20 with your variables).",
+    "No failure in 200 seeds (12.3 s). The tester checked 200, and the rules 60 (20 with your variables).",
     usualLine,
-    "Not judged by the rules: 139 seeds. To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
-    "Not judged by the rules: the end of 1 seed. The recording was too long or empty, so only the tester judged it.",
+    "Not checked by the rules: 139 seeds. To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
+    "Not checked by the rules: the end of 1 seed. The recording was too long or empty, so only the tester checked it.",
   ]);
 });
 
 test("one seed and a search both name harsh faults once", () => {
   const unjudged = [{ ...harshFaults, rules: ["majority-commits" as const] }];
   const recorded = { coverage: { ...noCoverage, unjudged } };
-  assert.deepEqual(linesOf(recorded).slice(2), [`Not judged: 1 rule. ${harshFaults.text}`]);
+  assert.deepEqual(linesOf(recorded).slice(2), [`Not checked: 1 rule. ${harshFaults.text}`]);
   assert.deepEqual(linesOf(recorded, { harsh: 1 }).slice(2), [
-    "Not judged: progress in 1 seed with harsh faults.",
+    "Progress was not checked in 1 seed with harsh faults.",
   ]);
 });
 

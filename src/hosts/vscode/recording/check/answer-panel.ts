@@ -117,11 +117,11 @@ function statusOf(
     return l10n.t("Your code does not build yet. The next save tries again.");
   if (output !== "" && !isReplay) {
     return isOld
-      ? l10n.t("Go could not build the tests, so this result is old.")
+      ? l10n.t("Go could not build the tests, so this result is out of date.")
       : l10n.t("Go could not build the tests.");
   }
   if (result === null) return l10n.t("Your lab is not checked yet.");
-  if (isOld) return l10n.t("This result is old: your code has changed.");
+  if (isOld) return l10n.t("This result is out of date: your code has changed.");
   return canReplay ? l10n.t("Each save replays the failures while this tab is open.") : "";
 }
 

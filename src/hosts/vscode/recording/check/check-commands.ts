@@ -37,9 +37,9 @@ export const usualCheck: CheckMode = { way: "own", millis: checkMinutes * 60_000
 export function checkNamed(raw: unknown): CheckMode | Refused {
   const { way = "own", minutes = checkMinutes } = fieldsOf(raw);
   if (way !== "own" && way !== "race" && way !== "real")
-    return refuse(l10n.t('The way of a check is "own", "race" or "real".'));
+    return refuse(l10n.t('The argument "way" must be "own", "race" or "real".'));
   if (typeof minutes !== "number" || !Number.isFinite(minutes) || minutes <= 0)
-    return refuse(l10n.t("To limit a check, name a number of minutes above 0."));
+    return refuse(l10n.t("To limit a check, specify a number of minutes above 0."));
   return { way, millis: minutes * 60_000 };
 }
 

@@ -148,6 +148,6 @@ async function wiredNode(
 function silenceAdviceFor({ wire }: CallsSetup, obstacle: string | undefined): string {
   const protocol = wire === "grpc" ? "gRPC" : "HTTP";
   return obstacle === undefined
-    ? `Check that the nodes call each other with ${protocol}, and that "address" has the ports on which they listen. If they do reach each other, their calls go past Raft Lab: let your library use the proxy in the variable http_proxy.`
-    : `The nodes may be calling each other past Raft Lab. ${obstacle} Give them their peers' addresses with {peers} or {all}: in the command, in "environment", or in a file of "files".`;
+    ? `Check that the nodes call each other with ${protocol}, and that "address" has the ports on which they listen. If they do reach each other, their calls bypass Raft Lab: let your library use the proxy in the variable http_proxy.`
+    : `The nodes may be calling each other directly, bypassing Raft Lab. ${obstacle} Give them their peers' addresses with {peers} or {all}: in the command, in "environment", or in a file of "files".`;
 }

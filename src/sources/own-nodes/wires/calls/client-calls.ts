@@ -96,7 +96,7 @@ function namedCall(
   if (method === undefined || other !== undefined) {
     const known = methods.map((each) => each.path.slice(1)).join(", ");
     throw new StartFailure(
-      `In "client", write a call of HTTP as in "PUT /kv/{key}"${known && `, or one of ${known}`}. "${call}" is not such a call.`,
+      `In "client", write an HTTP call as in "PUT /kv/{key}"${known && `, or one of ${known}`}. "${call}" is not such a call.`,
     );
   }
   const request = rest.request ?? plainRequest(method, isWrite);

@@ -60,7 +60,7 @@ export function unseenWriteGuessOf({ name }: ClientCall): StatedReading {
   return {
     name: "write",
     strength: "guessed",
-    text: `Raft Lab takes ${name} for a write through Raft, but has not seen its value in an append.`,
+    text: `Raft Lab assumes that ${name} is a write through Raft, but has not seen its value in an append.`,
     advice: `If it is one, name it under "client" in ${setupName}.`,
   };
 }
@@ -71,9 +71,10 @@ export const noLikelyCall: ClientReading = {
 };
 
 function guessText({ write, answer, isInAppends }: FoundCalls): string {
-  if (!isInAppends) return `${unseenWriteGuessOf(write).text} So a wrong answer gives only a hint.`;
+  if (!isInAppends)
+    return `${unseenWriteGuessOf(write).text} So a wrong reply is reported only as a hint.`;
   const reply = answer === undefined ? "The leader's reply" : `The reply ${replyText(answer)}`;
-  return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write gives only a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
+  return `${reply} may only mean "accepted", because the leader did not always wait until a majority had the entry. So a lost or late write is reported only as a hint. If the reply does promise a commit, put the lines for "client" into ${setupName}.`;
 }
 
 function okOf({ call, answer }: TrialReply): string | undefined {

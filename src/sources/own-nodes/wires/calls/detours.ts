@@ -5,7 +5,7 @@ import type { WireName } from "../../setup/index.ts";
 import { bareHost, isOwnLoopback, localHosts, type ListeningPort } from "./places.ts";
 
 /** Python runs a module of this name at its start. Its `http.client`, `xmlrpc` and aiohttp use no proxy. */
-const forPython = `# Raft Lab leads this node's connections to the other nodes through its router.
+const forPython = `# Raft Lab routes this node's connections to the other nodes through its router.
 import importlib.machinery, json, os, socket, sys
 
 doors = json.loads(os.environ.get("RAFT_LAB_DOORS", "{}"))
@@ -31,7 +31,7 @@ if hidden and hidden.loader:
 `;
 
 /** Node's `http` and `fetch` use no proxy. All their connections begin in this one method. */
-const forNode = `// Raft Lab leads this node's connections to the other nodes through its router.
+const forNode = `// Raft Lab routes this node's connections to the other nodes through its router.
 const { Socket } = require("node:net");
 const doors = JSON.parse(process.env.RAFT_LAB_DOORS || "{}");
 const { connect } = Socket.prototype;
@@ -70,7 +70,7 @@ export function whyNoDetour(
   }
   const script = command.findIndex((word) => word === "-m" || word.endsWith(".py"));
   const option = command.slice(0, script + 1).find((word) => /^-[bBdOPqsuv]{0,9}[IES]/.test(word));
-  return option && `With ${option}, Python skips the file that leads its calls to Raft Lab.`;
+  return option && `With ${option}, Python skips the file that routes its calls through Raft Lab.`;
 }
 
 export interface CodeText {

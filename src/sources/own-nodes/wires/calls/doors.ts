@@ -201,7 +201,7 @@ export class Doors {
     this.#switchboard.warn(
       from,
       otherProtocolTopic,
-      `${this.#callees.ids[from]} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot carry TLS, WebSockets or a protocol of your own.`,
+      `${this.#callees.ids[from]} sent something that is neither plain gRPC nor plain HTTP. Raft Lab cannot forward TLS, WebSockets or a protocol of your own.`,
     );
   }
 

@@ -205,7 +205,7 @@ class GrpcCall {
     this.#route.switchboard.warn(
       null,
       `unread ${this.#name}`,
-      `The calls of ${this.#name} are carried, but Raft Lab cannot read them. ${why}`,
+      `The calls of ${this.#name} are forwarded, but Raft Lab cannot read them. ${why}`,
     );
     return {};
   }
@@ -219,7 +219,7 @@ class GrpcCall {
     const expected: readonly unknown[] = Object.values(statuses);
     if (!expected.includes(status)) {
       const text = unescape(String(this.#trailers["grpc-message"] ?? ""));
-      warnOfFailure(this.#route, this.#name, `the status ${String(status)} of gRPC: “${text}”`);
+      warnOfFailure(this.#route, this.#name, `the gRPC status ${String(status)}: “${text}”`);
     }
     this.#finish(this.#trailers);
   }

@@ -61,7 +61,7 @@ export async function readHttpReply(
   // Some programs refuse a vote or an entry with a status such as 400, and still send their term.
   const hasTerm = isJsonObject(values) && Object.keys(values).some((name) => /term/i.test(name));
   if (!hasTerm && (status >= 500 || [404, 405, 415, 422].includes(status))) {
-    return { kind: "failure", text: `the status ${status} of HTTP` };
+    return { kind: "failure", text: `the HTTP status ${status}` };
   }
   const fields = isJsonObject(values) ? values : { body: values };
   return { kind: "reply", values: { ...fields, httpStatus: status } };

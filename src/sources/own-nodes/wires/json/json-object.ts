@@ -21,5 +21,5 @@ export function quotedStartOf(text: string): string {
 export function tooDeepText(text: string): string | undefined {
   const json = readJson(text, messageBytesLimit);
   if (json.kind === "json" || json.isTooDeep !== true) return undefined;
-  return `It was not delivered, because its JSON is ${json.reason}. Check whether your nodes forward a message in a circle.`;
+  return `It was not delivered, because its JSON is ${json.reason}. Check whether your nodes forward a message in a loop.`;
 }

@@ -174,11 +174,7 @@ class RaftosWire implements Wire {
   #read(from: Shim, line: string): void {
     const sending = shimSendingOf(line);
     if (sending === undefined) {
-      this.#warn(
-        from,
-        "garbage",
-        `sent ${quotedStartOf(line)}, and that is not a message of raftos.`,
-      );
+      this.#warn(from, "garbage", `sent ${quotedStartOf(line)}, and that is not a raftos message.`);
       return;
     }
     const { host, port, packed, replyTo } = sending;

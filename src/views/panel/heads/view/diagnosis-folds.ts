@@ -154,7 +154,7 @@ const notJudged: FoldOf = (_, { picture: { source }, say }) => {
   }
   const all = [...(source.missing ?? []), ...(isOfOwnNodes(source) ? [unseenText(say)] : [])];
   if (all.length === 0) return undefined;
-  const title = say("Not judged ({0})", all.length);
+  const title = say("Not checked ({0})", all.length);
   return { name: "missing", title, content: paragraphs([...new Set(all)]) };
 };
 

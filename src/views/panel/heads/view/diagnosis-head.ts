@@ -75,7 +75,7 @@ function momentLine(diagnosis: Diagnosis, scene: DiagnosisScene): TemplateResult
   const text =
     finding === undefined
       ? say("Begin at the last message of the test, and step back")
-      : say("Begin where it first shows: {0}", finding.text);
+      : say("Start where the bug first appears: {0}", finding.text);
   return html`<p class="diagnosis-place">${momentLink(diagnosis, text, scene)}</p>`;
 }
 

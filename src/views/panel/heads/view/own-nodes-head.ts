@@ -107,7 +107,7 @@ export function guessList(guesses: readonly GuessPicture[], say: Say): TemplateR
 export function missingPart(missing: readonly string[], say: Say): TemplateResult | typeof nothing {
   if (missing.length === 0) return nothing;
   return html`<details class="head-fold missing">
-    <summary>${say("What is not judged ({0})", missing.length)}</summary>
+    <summary>${say("What is not checked ({0})", missing.length)}</summary>
     <ul>
       ${missing.map((sentence) => html`<li>${sentence}</li>`)}
     </ul>

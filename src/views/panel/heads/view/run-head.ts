@@ -130,7 +130,7 @@ function headOf({ label, name, words, close }: Head, { send }: ViewContext): Tem
 export function seedPart(of: About | null, say: Say): TemplateResult | null {
   const seed = virtualSeedOf(of);
   if (seed === undefined) return null;
-  const why = say("The times are those of a virtual clock. The same seed gives the same run.");
+  const why = say("The times are those of a virtual clock. The same seed reproduces the run.");
   return html` ·
     <span title=${why}>${say("virtual time, seed")} <span class="seed mono">${seed}</span></span>`;
 }
@@ -149,7 +149,7 @@ export function againButton(
   if (virtualSeedOf(source.about) === undefined || !hostHas(source, "runSeedAgain")) return null;
   return html`<button
     class="link-button seed-again"
-    title=${say("Saves your files, and makes this run again with your new prints")}
+    title=${say("Saves your files, and reproduces this run with your new prints")}
     @click=${() => send({ kind: "run", command: "runSeedAgain" })}
   >
     <i class="codicon codicon-debug-restart" aria-hidden="true"></i>${say("Run This Seed Again")}

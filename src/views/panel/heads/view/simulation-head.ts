@@ -26,7 +26,7 @@ export function simulationHead(
         branch === undefined
           ? html`<h2>${say("Simulation")}</h2>
               <p>
-                ${say("It uses no files or ports. Seed {0} and the same actions always give the same run.", seed)}
+                ${say("It uses no files or ports. Seed {0} and the same actions always reproduce this run.", seed)}
               </p>`
           : html`<p>${branchText(branch, runs, say)}</p>
               ${differenceLine(runs, say, surroundings)}`

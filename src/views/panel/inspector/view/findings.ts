@@ -9,7 +9,7 @@ export function findingsPart(chosen: number | null, scene: InspectorScene): Temp
   const { picture, say } = scene;
   if (picture.findings.length === 0 && picture.source.isObserved) {
     return html`<h2>${say("No findings")}</h2>
-      ${hint(say("The recorded events break no rule of the paper. Raft Lab cannot judge events that were not recorded."))}`;
+      ${hint(say("The recorded events break no rule of the paper. Raft Lab cannot check events that were not recorded."))}`;
   }
   if (picture.findings.length === 0) {
     return html`<h2>${say("No findings")}</h2>

@@ -112,8 +112,8 @@ function loggedPart(
   return html`<h2>
       ${nameOf(node.id)} <span class="lighter">${shownRoleText(node, picture, say)}</span>
     </h2>
-    ${logged.isHearsay ? hint(say("The log of this node is missing. Only other nodes' lines tell of it.")) : nothing}
-    <h3>${say("As the lines last gave it")}</h3>
+    ${logged.isHearsay ? hint(say("The log of this node is missing. It is known only from the logs of other nodes.")) : nothing}
+    <h3>${say("As last logged")}</h3>
     ${factList([...values, ...follows])} ${logTable(detail, scene)}`;
 }
 

@@ -144,7 +144,7 @@ class BracketMark {
 const emptySize = "12px";
 
 function emptyText(source: Source, say: Say): string {
-  if (isPlayedLog(source)) return say("Each value is the last one that a played line gave.");
+  if (isPlayedLog(source)) return say("Each value is the last one logged up to this moment.");
   return isOnlyWatched(source)
     ? say("The logs are empty.")
     : say("The logs are empty. Submitted entries appear here.");

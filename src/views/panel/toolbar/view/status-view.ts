@@ -234,7 +234,7 @@ function chip(icon: string, text: string, look = "chip"): TemplateResult {
 /** Says that there is no finding. That is no good news while no node is known to have a term. */
 function quietChip({ source, nodes }: Picture, say: Say): TemplateResult {
   if (isOfOwnNodes(source) && nodes.every(({ currentTerm }) => currentTerm === 0)) {
-    return chip("question", say("nothing to judge yet"));
+    return chip("question", say("nothing to check yet"));
   }
   // A guessed reading that fails its test shows no node.
   if (isPlayedLog(source) && nodes.length === 0) return chip("question", say("nothing known"));

@@ -128,7 +128,7 @@ export function explainProposal({ before, after }: NodeStep): readonly Explanati
   const { id, role, log } = before;
   if (after.log !== log) {
     const entries = indexesText(lastIndex(log) + 1, lastIndex(after.log));
-    const text = `${id} appends ${entries} to its log. The client gets its answer only after the commit.`;
+    const text = `${id} appends ${entries} to its log. The client gets its reply only after the commit.`;
     return [bySection("§5.3", text)];
   }
   if (role.kind !== "leader") {

@@ -155,7 +155,7 @@ export function explainPreVoteReply(
   const section = "dissertation §9.6";
   if (role.kind !== "follower" || role.preVotes === undefined) {
     return [
-      bySection(section, `The answer from ${from} changes nothing: ${id}'s pre-vote is over.`),
+      bySection(section, `The reply from ${from} changes nothing: ${id}'s pre-vote is over.`),
     ];
   }
   const configuration = newestConfiguration(before);

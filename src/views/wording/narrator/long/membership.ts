@@ -89,7 +89,7 @@ function leadersStep({ before, after }: NodeStep, index: LogIndex): Explanation 
   const gone = old.learners.filter((node) => !isMember(next)(node));
   const isSilent = before.role.kind === "leader" && before.role.change !== null;
   const isGivenUp = isSilent && after.role.kind === "leader" && after.role.change === null;
-  const why = isGivenUp ? "which did not answer" : "which had no vote";
+  const why = isGivenUp ? "which did not respond" : "which had no vote";
   return bySection("§6", `${id} removes ${listed(gone)}, ${why}.`);
 }
 

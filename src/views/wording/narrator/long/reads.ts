@@ -112,7 +112,7 @@ export function explainReadReply(
   if (term > currentTerm) return [];
   if (!forwarded.some((read) => read.id === reply.id)) {
     return [
-      bySection(section, `The answer from ${from} comes too late: ${id} has given up on the read.`),
+      bySection(section, `The reply from ${from} comes too late: ${id} has given up on the read.`),
     ];
   }
   const text =

@@ -213,7 +213,7 @@ function mistakenRemarks(
       const own = entryAt(log, index);
       if (own?.term !== entry.term || sameEntry(own, entry)) return [];
       const text = say(
-        "{0} keeps {1} as entry {2}, and does not store {3}. Index and term are the same, so it takes them for one entry.",
+        "{0} keeps {1} as entry {2}, and does not store {3}. Index and term are the same, so it treats them as one entry.",
         nodeName(id),
         entryWords(own, index),
         index,
@@ -233,7 +233,7 @@ function inheritedCommitRemarks(
   const entry = entryAt(after.log, index);
   if (entry === undefined || Math.min(before.commitIndex, after.commitIndex) < index) return [];
   const text = say(
-    "A commit index never goes back, so {0} now takes {1} for committed.",
+    "A commit index never goes back, so {0} now treats {1} as committed.",
     nodeName(after.id),
     placedWords({ index, entry }, say),
   );

@@ -38,7 +38,7 @@ export function appendReplyRemarks(
   const range = sent && ownRangeWords(step, sent.first, sent.last, say);
   if (!outcome.success) {
     return range === undefined
-      ? [aside(say("{0} takes the rejection for an old one, and sends nothing new.", node), "§5.3")]
+      ? [aside(say("{0} treats the rejection as outdated, and sends nothing new.", node), "§5.3")]
       : [remark(say("{0} goes back in its log, and sends {1} to {2}.", node, range, peer), "§5.3")];
   }
   const more =
@@ -192,7 +192,7 @@ export function proposalRemarks(
     .map(({ peer }) => nodeName(peer));
   if (names.length === 0) return [appended];
   const text = say(
-    "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. That is our leader's way, and no rule of Raft.",
+    "{0} has not sent it to {1} yet: it waits for a reply, or for its next heartbeat. This is a choice of our implementation, not a rule of Raft.",
     node,
     joined(names, say),
   );
@@ -236,7 +236,7 @@ export function readRemarks(
     role.kind === "leader" && role.reading.pending.some(({ index }) => index === null);
   if (isUnplaced(after)) {
     const text = say(
-      "{0} lets the read wait until it has committed an entry of term {1}.",
+      "{0} delays the read until it has committed an entry of term {1}.",
       node,
       currentTerm,
     );

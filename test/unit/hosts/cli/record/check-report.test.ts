@@ -123,7 +123,7 @@ test("a bug in a key/value lab says whose it is and lists the tries, but an earl
   const [first = "", second = assert.fail("one row")] = labAnswerText(ofService, "kvraft").split(
     "Breaks a rule",
   );
-  assert.match(first, /this is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
+  assert.match(first, /this bug is in the service:\n[^]*clerk 1's Put\n +- try 1 was lost\n/);
   assert.doesNotMatch(second, /service|clerk/);
   assert.deepEqual(JSON.parse(JSON.stringify(labAnswerJson(ofService))).bugs[0].service, service);
 });

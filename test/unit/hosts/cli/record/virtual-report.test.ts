@@ -66,7 +66,10 @@ test("a test that passed says so if the rules have not judged all of it", () => 
     schedule: "",
   };
   assert.equal(seedLine({ ...tried, isJudged: true }), "passed  TestA, seed 7r-k3f9-A\n");
-  assert.match(seedLine({ ...tried, isJudged: false }), /\(only the tester judged it to the end\)/);
+  assert.match(
+    seedLine({ ...tried, isJudged: false }),
+    /\(only the tester checked it to the end\)/,
+  );
 });
 
 test("progress overwrites its line on a screen, and does not flood a file", (t) => {

@@ -50,7 +50,7 @@ test("a wrong argument gets a sentence that names it", async () => {
     ["--out run.txt", /\.rafttrace file$/],
     ["--format xml", /text or json, not xml$/],
     ["--fault", /^Unknown option '--fault'$/],
-    ["python3 node.py", /a COMMAND stands after --/],
+    ["python3 node.py", /a COMMAND goes after --/],
     ["--faults --", /^name a COMMAND after --$/],
   ] as const;
   for (const [line, sentence] of cases) {

@@ -69,7 +69,7 @@ test("nothing runs in a workspace that is not trusted, or from a file outside th
     calls.shown.map(({ text }) => text),
     [
       "Nodes are started from a raft-nodes.jsonc in a folder of this workspace.",
-      "Your nodes are programs of this workspace. They start when you trust it.",
+      "Your nodes run code from this workspace. Trust the workspace to start them.",
     ],
   );
   assert.equal(lab.latest, undefined);

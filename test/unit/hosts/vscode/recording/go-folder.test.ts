@@ -49,7 +49,7 @@ test("a folder with a Go, or its bin, takes the place of the last choice", { ski
 test("a folder without a Go is refused, and the last choice stays", async () => {
   const { stored, told } = windowWith({ stored: folder, picked: root });
   await chooseGoFolder();
-  assert.match(told(), /holds no Go that runs\. .* \| Choose Go's Folder$/);
+  assert.match(told(), /contains no working Go installation\. .* \| Choose Go's Folder$/);
   assert.equal(stored(), folder);
 });
 

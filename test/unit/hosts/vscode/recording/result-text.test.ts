@@ -105,5 +105,5 @@ test("a test that passes with unchecked calls does not simply pass", () => {
   };
   const told = { ...recorded, findings: [], diagnoses: [] };
   tellResult({ name: "TestRejoin3B", recorded: told, isRepeated: false, isShown: true });
-  assert.match(calls.texts.join(), /passed; the test output says what was not checked/);
+  assert.match(calls.texts.join(), /passed; the test output shows what was not checked/);
 });

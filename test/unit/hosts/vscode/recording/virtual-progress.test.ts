@@ -28,7 +28,7 @@ test("the progress shows the first build, then the count and the rate, then the 
     { kind: "seed", seed },
   );
   assert.deepEqual(messages, [
-    "preparing virtual time, 42%. This is done only once for your Go.",
+    "preparing virtual time, 42%. This is needed only once for each Go installation.",
     "the first seeds are running",
     "1 seed, 0.053 per second",
     "340 seeds, 127 per second",

@@ -77,7 +77,7 @@ test("a search without a failure leads to a real run", async () => {
   const clean = passedWith({ seed: null, search: countOf(9), notices: noticesOf("nothingFound") });
   assert.deepEqual(await told(() => tellVirtualResult(withoutSeed, clean, false)), {
     said: [
-      "src/raft: No failure in 9 seeds (1.0 s). The tester judged 9, and the rules 9. Exercised: 9 messages, no election, no commit, no restart, no snapshot. <nothingFound> | Run in Real Time",
+      "src/raft: No failure in 9 seeds (1.0 s). The tester checked 9, and the rules 9. Exercised: 9 messages, no election, no commit, no restart, no snapshot. <nothingFound> | Run in Real Time",
     ],
     called: ["raftLab.recordTest", same],
   });

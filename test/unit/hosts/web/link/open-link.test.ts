@@ -188,7 +188,7 @@ test("a link beyond a limit, or with a start that does not exist, gets a sentenc
     ["timing=fast", /“timing” must be one of these: watch, raftos, paper/],
     ["seed=1&without=everything", /“without” must be .*no-op-first/],
     ["v=2&anything", /newer Raft Lab/],
-    ["at=5", /this page holds none/],
+    ["at=5", /this page contains none/],
     ["lesson=commit&branch=999999&seed=1", /“branch” must be/],
     ["tour=99", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],
     ["tour=abc", /“tour” must be a whole number from 1 to ([2-9]|\d\d)\./],

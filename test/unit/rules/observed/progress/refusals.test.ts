@@ -16,7 +16,7 @@ function savedEntry(node: NodeNumber): UntimedFact {
 
 test("if no node leads in the end, a vote that was refused without a reason is named", () => {
   assert.deepEqual(said([...vote(0, 1, 2), ...vote(0, 1, 3)]), [
-    "node 1 refuses its vote to node 0 in term 3, although it has not voted in this term, and its own log is not newer. Perhaps it refuses a log that is equal to its own, or it takes the first value of votedFor for a vote",
+    "node 1 refuses its vote to node 0 in term 3, although it has not voted in this term, and its own log is not newer. Perhaps it refuses a log that is equal to its own, or it treats the initial value of votedFor as a vote",
   ]);
 });
 

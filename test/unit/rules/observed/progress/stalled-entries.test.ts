@@ -140,7 +140,7 @@ test("a snapshot that is sent again and again is blamed on the side that does no
       rounds(() => install(1, 19), {}),
       ...more,
     );
-  assert.match(found(), /^0: .* node 0 must go on with entry 20$/);
+  assert.match(found(), /^0: .* node 0 must continue with entry 20$/);
   assert.match(
     found(rounds(() => append(1, 19, 1), no, 150)),
     /^1: .* still refuses PrevLogIndex 19/,

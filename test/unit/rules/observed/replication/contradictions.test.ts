@@ -101,7 +101,7 @@ test("a node may repeat its vote after the candidate has won and sent entries", 
 test("a follower that says success and then lacks the entries is named, but only if the test fails", () => {
   const steps = [...begin, append([0, 1], 1, [2, 1], [], refused)];
   assert.deepEqual(sentences(steps), [
-    "node 1 says success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1. Perhaps it has not stored entry 2, or it checks the previous entry wrongly",
+    "node 1 replies with success to entries 1 to 2 from node 0, but later it refuses PrevLogIndex 2 and PrevLogTerm 1. Perhaps it has not stored entry 2, or it checks the previous entry wrongly",
   ]);
   assert.deepEqual(sentences(steps, false), []);
 });

@@ -182,7 +182,7 @@ const excused: readonly (readonly [string, readonly Steps[]])[] = [
     [oldEntries(0), success.returned, oldEntries(4)],
   ],
   [
-    "a commit is not judged once a node has contradicted its log",
+    "a commit is not checked once a node has contradicted its log",
     [contradiction, lost(0), success.returned, commitOfFour],
   ],
 ];

@@ -121,7 +121,7 @@ function order(index: number, ...stories: readonly Story[]): string {
 test("after a restart, a node must go on from its saved snapshot", () => {
   assert.match(
     order(1, restart(30, 1)),
-    /^1: .* lastApplied does not begin .* go on with entry 10$/,
+    /^1: .* lastApplied does not begin .* continue with entry 10$/,
   );
   assert.match(order(10, erased, restart(30, 1)), /its disk has no snapshot/);
   assert.equal(order(10, restart(30, 1)), "");
@@ -132,7 +132,7 @@ test("a lastApplied of 0 after a restart is also named if the tester only sees a
   const again = at(100, applied(1, 1, "110"));
   assert.match(
     said("applied-in-order", complaint, restart(30, 1), again),
-    /must go on with entry 10$/,
+    /must continue with entry 10$/,
   );
   assert.equal(said("applied-in-order", complaint, again), "");
 });
@@ -141,7 +141,7 @@ test("an entry that is applied twice, after a gap, or on the wrong side of a sna
   const received = exchange(20, [0, 1], install(1, 19), {});
   assert.match(
     order(9),
-    /^1: node 1 applies entry 9 right after entry 9\. Perhaps lastApplied goes back/,
+    /^1: node 1 applies entry 9 right after entry 9\. Perhaps lastApplied decreases/,
   );
   assert.match(order(11), /right after entry 9, without entry 10/);
   assert.match(order(20, received), /before the snapshot up to entry 19 that it has received/);

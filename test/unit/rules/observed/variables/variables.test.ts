@@ -187,7 +187,7 @@ const ofElection = (finding: Finding) => finding.rule === "leader-elected-by-quo
 test("a leader that keeps its role in a newer term is a hint if the test fails, and wrong once it sends", () => {
   const stays = [...leads(1), set(0, { currentTerm: 2 })];
   const hint = findingsIn(stays, { waitsInVain: true }).find(ofElection);
-  assert.match(hint?.text ?? "", /^node 0 takes over term 2 and stays leader/);
+  assert.match(hint?.text ?? "", /^node 0 adopts term 2 and stays leader/);
   const error = findingsIn([...stays, send(1, append(2))]).find(ofElection);
   assert.deepEqual(
     [hint, error].map((each) => `${each?.certainty} ${each?.clues?.[0]?.kind}`),
@@ -268,7 +268,7 @@ judge("match-index-is-acknowledged", "proved", [
     null,
   ],
   [
-    "nothing is judged while it is open how the program counts",
+    "nothing is checked while it is open how the program counts",
     [...leads(1), matches(3)],
     null,
     { first: { indexShift: undefined } },

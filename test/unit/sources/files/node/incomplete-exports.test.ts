@@ -70,7 +70,7 @@ const incomplete: Readonly<Record<string, readonly [string, RegExp]>> = {
   ],
   "a short row and a torn end": [
     `${header}${row}${row}a\n${time},n1,"cut`,
-    /breaks off.*left out 1 row/,
+    /is cut off.*skipped 1 row/,
   ],
   "an unknown label for the node": [
     `time,member,message\n${time},a,${leads(1)}\n${time},b,${leads(2)}\n`,

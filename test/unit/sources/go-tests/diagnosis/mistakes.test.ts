@@ -86,7 +86,7 @@ func Make() *Raft {
   ],
   [
     "noAgreement",
-    "a position in the slice",
+    "a position in the log slice",
     `func (n *Raft) Snapshot(index int) {
 	n.logs = n.logs[index-n.base:]
 }

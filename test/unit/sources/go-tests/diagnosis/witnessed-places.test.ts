@@ -143,14 +143,14 @@ test("a send that may still be blocked is not said to have reached the service",
   const at = { kind: "sent", id: 1, message, arrival: null, seq: 9, time: 0, node: "n0" } as const;
   assert.equal(
     placesOf("committed-is-applied", { ...applying[1], at }),
-    "came as far as <counted>, in commit",
+    "got as far as <counted>, in commit",
   );
 });
 
 test("an election that never starts has the condition before it, even in a caller", () => {
   assert.equal(
     runWithout("electing", "ask").placesOf("timeout-starts-election"),
-    "came as far as <late>, in tick; but never reached <electing>",
+    "got as far as <late>, in tick; but never reached <electing>",
   );
   assert.equal(runWithout().placesOf("timeout-starts-election"), "");
 });
@@ -158,7 +158,7 @@ test("an election that never starts has the condition before it, even in a calle
 test("a leader that never commits has the condition before its commit", () => {
   assert.equal(
     runWithout("committing").placesOf("majority-commits", { clues: [{ kind: "commit" }] }),
-    "came as far as <majority>, in count; but never reached <committing>",
+    "got as far as <majority>, in count; but never reached <committing>",
   );
 });
 
@@ -170,7 +170,7 @@ test("a call has the lines that built its request and read its reply, if they ha
   );
   assert.equal(
     runWithout("read").placesOf("next-index-finds-match", { clues: clues.slice(1) }),
-    "came as far as <call>, in send; but never reached <read>",
+    "got as far as <call>, in send; but never reached <read>",
   );
 });
 

@@ -301,7 +301,10 @@ test("a wait under the lock is the likely cause if the tester fails the test for
     stack(2, "sleep", ["time.Sleep", "ticker.func1 sleep"]),
   ];
   const { isHopeless, texts, certainty } = judged(looks(8, stacks));
-  assert.match(texts.join(), /^node 1 does not answer for seconds: ticker \(@sleep\) sleeps with/);
+  assert.match(
+    texts.join(),
+    /^node 1 does not respond for several seconds: ticker \(@sleep\) sleeps with/,
+  );
   assert.deepEqual([isHopeless, certainty], [false, "likely"]);
   const endingAt = (time: number) =>
     judged([...looks(8, stacks), [], { kind: "crashed", node: 0, time }]);
@@ -493,7 +496,7 @@ test("a loop that never waits is named by its own line, and not by the helper th
   const report = standstill("endless loop: it runs", ["termAt index", "ticker write", "Make make"]);
   const { texts, clues, certainty } = judged([report]);
   assert.deepEqual(texts, [
-    "node 1 never waits: ticker (@ticking) runs on and on without a sleep, a lock or a channel, so virtual time stands still",
+    "node 1 never waits: ticker (@ticking) keeps running without a sleep, a lock or a channel, so virtual time stands still",
   ]);
   assert.deepEqual([clues, certainty], [["ticking"], "likely"]);
 });

@@ -35,7 +35,7 @@ test("a run that ends sooner or later is another run", () => {
 test("the same turns with another result are not called the same run", () => {
   const { about, text } = replayNotice(failed, { ...failed, hasFailed: false });
   assert.equal(about, "otherRun");
-  assert.match(text, /same turns .* but the result differs/);
+  assert.match(text, /same order .* but the result differs/);
 });
 
 test("runs without checkpoints are never called the same", () => {

@@ -51,7 +51,10 @@ test("it does not hide that seeds had hints", () => {
     test: "TestA",
   } as const;
   const { text } = nothingFoundNotice(count, ["TestA"], { seeds: 3, first });
-  assert.match(text, /3 seeds had a hint, which alone is no failure: run seed 7-k3f9-A to read it/);
+  assert.match(
+    text,
+    /3 seeds had a hint, which is not a failure by itself: run seed 7-k3f9-A to read it/,
+  );
 });
 
 test("a seed that passes proves nothing, whether or not it failed before", () => {

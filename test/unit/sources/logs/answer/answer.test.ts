@@ -99,7 +99,7 @@ test("a node that comes back and refuses the last try does not explain the tries
   );
   assert.match(
     found[1]?.message ?? "",
-    /for 120 s, .* No line shows an answer before the last tries\./,
+    /for 120 s, .* No line shows a reply before the last tries\./,
   );
 });
 
@@ -137,7 +137,7 @@ test("one node that is cut off is no time without a leader, if the leader leads 
     "a.log": wins(0, a, 2, b),
     "b.log": [follows(0.1), ...asks, follows(210)],
   });
-  assert.equal(leaderless, "Longest time without a leader: no line shows such a time.");
+  assert.equal(leaderless, "Longest time without a leader: no line shows such a period.");
   assert.match(standsOut, /^Stands out: b knows no leader for 200 s/);
 });
 

@@ -52,7 +52,7 @@ test("several elections in a row without a leader are a warning", () => {
   );
   assert.match(
     leaderless?.message ?? "",
-    /every 600 ms .* understood shows a winner of these 7 elections/,
+    /every 600 ms .* recognised line shows a winner of these 7 elections/,
   );
 });
 

@@ -328,12 +328,12 @@ test("what the student must still do stands at the top of the file", async () =>
 
 test("fixed addresses in a language whose calls would pass us by get a warning", async () => {
   const main = `${goRaft}var ports = []int{7000, 7001, 7002}\nfunc main() { grpc.NewServer() }`;
-  assert.match((await proposed({ "main.go": main })).advice.join(), /past Raft Lab/);
+  assert.match((await proposed({ "main.go": main })).advice.join(), /bypassing Raft Lab/);
 });
 
 test("a Python that turns off gRPC's proxy is warned of its fixed addresses", async () => {
   const { advice } = await proposed({ "node.py": `${fixedPorts}  ("grpc.enable_http_proxy", 0)` });
-  assert.match(advice.join(), /past Raft Lab\. node\.py seems to turn off/);
+  assert.match(advice.join(), /bypassing Raft Lab\. node\.py seems to turn off/);
 });
 
 test("examples that differ, and are fewer than the nodes, are pointed out", async () => {

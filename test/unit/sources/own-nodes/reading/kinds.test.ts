@@ -150,7 +150,7 @@ test("a bare heartbeat or commit shows a leader only if its sender has won", () 
     "commit: AppendEntries",
   ]);
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /^1 message was not judged.{1,60} heartbeat is/);
+  assert.match(talk.missing, /^1 message was not checked.{1,60} heartbeat is/);
 });
 
 test("a heartbeat without an index leaves the logs as they are", () => {
@@ -203,7 +203,7 @@ test("a forwarded call is known by its path, its name or its key, and an unknown
   talk.say(1, 0, "put", { term: 1, key: 1, value: 2 });
   assert.equal(talk.missing, "");
   talk.say(1, 0, "/raft/ping", {});
-  assert.match(talk.missing, /^1 message was not judged.{1,60} \/raft\/ping is/);
+  assert.match(talk.missing, /^1 message was not checked.{1,60} \/raft\/ping is/);
 });
 
 test("the rows of a large table are not opened as wrappers", () => {
@@ -225,7 +225,7 @@ test("the file corrects kinds, fields and answers", () => {
   assert.deepEqual(unread.broken, []);
   assert.match(
     unread.missing,
-    /2 messages were not judged.{1,60} pick_me is[^]{1,600}No message of Raft was seen/,
+    /2 messages were not checked.{1,60} pick_me is[^]{1,600}No message of Raft was seen/,
   );
   const messages = {
     pick_me: { is: "RequestVote", request: { term: "round" } },

@@ -49,13 +49,16 @@ function trialAndReal(trial: object, real: object): Talk {
 test("a flag that is false in a trial and missing in a real election tells them apart", () => {
   const talk = trialAndReal({ binding: false }, {});
   assert.deepEqual([talk.broken, guessesIn(talk)], [[], []]);
-  assert.doesNotMatch(talk.missing, /corrected its reading/);
+  assert.doesNotMatch(talk.missing, /changed how it interprets the messages/);
 });
 
 test("a trial accuses nobody if only the real election has a flag", () => {
   const talk = trialAndReal({}, { binding: true });
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /corrected its reading.{1,60}request_vote asks for a trial vote/);
+  assert.match(
+    talk.missing,
+    /changed how it interprets the messages.{1,60}request_vote asks for a pre-vote/,
+  );
 });
 
 test("a trial that only a word or a number marks gives no error, and the guess is shown", () => {
@@ -83,7 +86,7 @@ test("a double vote under an unknown name is a hint that shows the guess, and an
   won.copy(0, 2, appendOf(1, [0, 0], []));
   for (const talk of [open, won]) talk.reader.end();
   assert.deepEqual([open.broken, won.broken], [["one-vote-per-term?"], ["one-vote-per-term"]]);
-  assert.match(open.findings[0]?.text ?? "", /rests on a guess: canvass asks for a real vote/);
+  assert.match(open.findings[0]?.text ?? "", /depends on a guess: canvass asks for a real vote/);
 });
 
 test("a flag is read the other way round if that explains the run, and accuses nobody", () => {
@@ -95,7 +98,7 @@ test("a flag is read the other way round if that explains the run, and accuses n
   talk.copy(0, 1, appendOf(1, [0, 0], []));
   talk.reader.end();
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /has corrected its reading.{1,90}seems to say no/);
+  assert.match(talk.missing, /changed how it interprets the messages.{1,90}seems to say no/);
 });
 
 test("a flag with an unknown name is a guess until it has said both yes and no", () => {

@@ -70,7 +70,7 @@ test("a commit without a majority is found", () => {
 test("a program that counts its commits one higher is not blamed, but told", () => {
   const talk = withEntries(8, 1);
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /is taken for a count of entries/);
+  assert.match(talk.missing, /is read as a count of entries/);
 });
 
 test("a follower may accept entries silently, and tell of them in a later reply", () => {
@@ -103,7 +103,7 @@ test("a reply without a term that may be for two elections accuses nobody, and c
   talk.say(2, 0, "vote_reply", { granted: true });
   talk.say(0, 2, "append_entries", appendOf(2, [0, 0], []));
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /^1 message was not judged. A reply vote_reply could not be tied/);
+  assert.match(talk.missing, /^1 message was not checked. A reply vote_reply could not be matched/);
 });
 
 test("a reply without an answer accuses nobody, since an encoder may leave out false", () => {
@@ -174,7 +174,7 @@ test("a node that restarts with nothing is named, and no other rule is blamed", 
   const gap = verdictGapsIn(candidate.reader.coverage, inEnglish).find(({ text }) =>
     text?.includes("without its term"),
   );
-  assert.match(gap?.head ?? "", /^Not judged from the restart on: \d+ rules\.$/);
+  assert.match(gap?.head ?? "", /^Not checked after the restart: \d+ rules\.$/);
   assert.deepEqual(candidate.logOf("bob"), ["1 other"]);
 });
 
@@ -233,7 +233,7 @@ test("a winner that waits for a lease is not blamed, but one that never leads ge
     }
     talk.reader.end();
     assert.deepEqual(talk.broken, elections === 1 ? [] : ["majority-makes-leader?"]);
-    assert.match(talk.missing, /No node was seen to lead/);
+    assert.match(talk.missing, /No leader was seen/);
   }
 });
 
@@ -312,7 +312,7 @@ test("a leader is not blamed for votes that may have gone past the router", () =
     ask(1, 2);
     talk.say(0, 1, "/append", appendOf(2, [0, 0], []));
     assert.deepEqual(talk.broken, [], seen);
-    assert.match(talk.missing, /Answers to requests for votes were not seen/);
+    assert.match(talk.missing, /Replies to vote requests were not seen/);
   }
 });
 
@@ -322,7 +322,7 @@ test("a leader is not blamed for copies if no answer to an append is seen", () =
   talk.say(0, 1, "append_entries", appendOf(1, [0, 0], ["a", "b", "c"]));
   talk.say(0, 1, "append_entries", appendOf(1, [3, 1], [], 3));
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /Answers to appends were not seen/);
+  assert.match(talk.missing, /Replies to appends were not seen/);
 });
 
 test("an index that may be that of the first entry sent is not trusted", () => {
@@ -363,7 +363,7 @@ test("a node that gets its first message late is not said to have got none", () 
   talk.say(0, 1, "append_entries", appendOf(1, [0, 0], []));
   talk.say(0, 2, "append_entries", appendOf(1, [0, 0], []));
   assert.deepEqual(talk.broken, []);
-  assert.match(talk.missing, /not judged while no node had sent anything to cy/);
+  assert.match(talk.missing, /not checked while no node had sent anything to cy/);
 });
 
 test("pings of term 0 make no leader, but the steady heartbeats of one node do", () => {

@@ -111,7 +111,7 @@ test("a vote with an old term is not tied to a request that was dropped long bef
   assert.deepEqual(talk.broken, []);
   assert.match(
     talk.missing,
-    /1 message was not judged. A reply request_vote_res could not be tied/,
+    /1 message was not checked. A reply request_vote_res could not be matched/,
   );
 });
 

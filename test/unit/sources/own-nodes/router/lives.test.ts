@@ -190,7 +190,7 @@ test("a Python in which raftos cannot start is known at once, and the run keeps 
     warnings[0]?.text ?? "",
     /when it starts\. raftos runs in Python 3\.9 .*python=3\.7/,
   );
-  assert.match(missing[0] ?? "", /^No rule can be judged, because raftos does not start/);
+  assert.match(missing[0] ?? "", /^No rule can be checked, because raftos does not start/);
 });
 
 test("a script of raftos that dies because it no longer leads gets a hint, and one that never led an error", async (context) => {
@@ -209,7 +209,7 @@ test("a script of raftos that dies because it no longer leads gets a hint, and o
   );
   // A saved run lacks the last lines, and its report says why a death matters.
   const [{ details: _, ...saved } = assert.fail()] = findings;
-  assert.match(detailsOf(saved), /^Raft hides the loss of one node/);
+  assert.match(detailsOf(saved), /^Raft tolerates the loss of one node/);
 });
 
 test("a run says that a rule about messages is raftos's fault, but only with raftos", async (context) => {
@@ -291,7 +291,7 @@ test("silence is no all-clear: the user gets the wire's advice", async (context)
     [["silent", ["waiting for peers"]]],
   );
   assert.match(warnings[0]?.text ?? "", /^Raft Lab has seen no message.*Say hello first\.$/);
-  assert.match(missing[0] ?? "", /^No rule can be judged/);
+  assert.match(missing[0] ?? "", /^No rule can be checked/);
 });
 
 test("a wire's warning is told once for each topic and node", async (context) => {

@@ -154,7 +154,7 @@ test("a flood is delivered but not all read, and what follows the gap is shown a
   assert.equal(nodes.run.description.diagnoses?.[0]?.cause ?? null, null);
   assert.match(
     missing[0] ?? "",
-    new RegExp(`did not read ${messages - read - 1}, so it cannot judge`),
+    new RegExp(`did not read ${messages - read - 1}, so it cannot check`),
   );
   assert.equal(warnings[0]?.text, missing[0]);
 });

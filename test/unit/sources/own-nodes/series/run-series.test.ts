@@ -261,7 +261,7 @@ test("the cut-off leader gets only a read of what the new leader has just confir
 test("with few seconds, the first steps are taken and the others are not reached", async (t) => {
   const { missed, remarks } = await series(t, {}, { seconds: 0.5 });
   assert.deepEqual([missed[0], missed.length], ["follower-conflict", 6]);
-  assert.deepEqual(remarks, ["The 0.5 s were over before the last steps of the series."]);
+  assert.deepEqual(remarks, ["The 0.5 s ran out before the last steps of the test with faults."]);
 });
 
 test("nodes that save nothing are not all restarted", async (t) => {
@@ -329,7 +329,7 @@ test("a slow start is not taken for a failed election, and silent nodes are not 
 test("the leader of two nodes is not cut off, because the other could not take over", async (t) => {
   const { remarks, steps } = await series(t, { size: 2 });
   assert.deepEqual(remarks, [
-    "No leader was cut off, because the other running nodes are no majority.",
+    "No leader was cut off, because the other running nodes are not a majority.",
   ]);
   assert(!steps.some((step) => step.startsWith("Cut off")));
 });
@@ -386,7 +386,7 @@ test("the time of the elections is part of the seconds that were asked for", asy
 
 test("the series does not deny a leader that has stepped down at once", async (t) => {
   const { remarks } = await series(t, { elections: [Infinity], hasLed: true });
-  assert.deepEqual(remarks, ["A node has led, but no lasting leader came in 30 s."]);
+  assert.deepEqual(remarks, ["A node became leader, but no stable leader emerged in 30 s."]);
 });
 
 test("the series does not deny a leader whose heartbeats cannot be read", async (t) => {

@@ -197,7 +197,7 @@ test("a failed handler and a huge message get a sentence, and are no messages", 
   assert.deepEqual(await call(session), ["2", 0]);
   assert.deepEqual(await call(session, "Vote", Buffer.from([0, 1, 0, 0, 0])), ["8", 0]);
   assert.deepEqual(lab.warnings, [
-    "node2 answered Vote with the status 2 of gRPC: “list index”.",
+    "node2 answered Vote with the gRPC status 2: “list index”.",
     "node1 sent a request of more than 4 MB in Vote. The call was ended.",
   ]);
   assert.equal(lab.seen().length, 1);

@@ -234,16 +234,16 @@ test("the status of a reply in chunks does not arrive before its message", async
 test("a program that ignores the proxy gets our ports as its peers, and the advice says why", async (context) => {
   const files = { "net.py": 'options = [("grpc.enable_http_proxy", 0)]' };
   for (const [wire, line, project, why] of [
-    ["http", "python3 -I node.py", {}, /past Raft Lab\. With -I, Python skips/],
+    ["http", "python3 -I node.py", {}, /bypassing Raft Lab\. With -I, Python skips/],
     ["http", "uv run python -uE -m node", {}, /With -uE/],
-    ["grpc", "python3 node.py", files, /past Raft Lab\. net\.py seems to turn off/],
+    ["grpc", "python3 node.py", files, /bypassing Raft Lab\. net\.py seems to turn off/],
     ["http", "python3 -u node.py -I 1", files, undefined],
     ["grpc", "python3 -I node.py", {}, undefined],
   ] as const) {
     const nodes = [0, 1].map(() => ({ command: line.split(" "), environment: {} }));
     const lab = await wiredNodes(context, { wire, nodes, files: project });
     assert.equal(lab.door(0, 1) !== lab.port(1), why !== undefined, line);
-    assert.match(lab.wire.silenceAdvice, why ?? /^Check that .* past Raft Lab/);
+    assert.match(lab.wire.silenceAdvice, why ?? /^Check that .* bypass Raft Lab/);
   }
 });
 
@@ -280,7 +280,7 @@ test("a huge message, garbage and a failed handler each get a sentence", async (
     [
       "node1 sent a request of more than 4 MB in /append",
       "node1 sent something that is neither plain gRPC nor plain HTTP",
-      "node2 answered /vote with the status 500 of HTTP.",
+      "node2 answered /vote with the HTTP status 500.",
     ],
   );
   assert.equal(lab.seen().length, 1);

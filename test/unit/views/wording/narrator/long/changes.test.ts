@@ -138,7 +138,7 @@ test("§6: a node that is to be added and says nothing is left out again", () =>
   step(node, { kind: "changeMembership", add: ["D"], remove: [], as: "voters" });
   toldOfCommit(node);
   assert.deepEqual(told(node, { kind: "wake" }, now + 10 * max + 1), [
-    "§6 A removes D, which did not answer.",
+    "§6 A removes D, which did not respond.",
   ]);
 });
 
@@ -291,7 +291,7 @@ test("dissertation §6.4: a follower asks its leader how far it must have applie
     "dissertation §6.4 A answers the read once it has applied entry 1, which was B's commit index.",
   ]);
   assert.deepEqual(toldOf(node, reply), [
-    "dissertation §6.4 The answer from B comes too late: A has given up on the read.",
+    "dissertation §6.4 The reply from B comes too late: A has given up on the read.",
   ]);
   step(node, read);
   assert.deepEqual(toldOf(node, { ...reply, index: null }), [

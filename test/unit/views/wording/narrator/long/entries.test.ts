@@ -117,7 +117,7 @@ test("§5.3: a follower commits what its leader has, up to what the request vouc
 test("§5.3: a leader counts copies until it has a majority, its own once that is saved", () => {
   const node = settledLeader("", 1, { members: members(5) });
   assert.deepEqual(told(node, { kind: "propose", commands: [{ command: "x" }] }), [
-    "§5.3 A appends entry 2 to its log. The client gets its answer only after the commit.",
+    "§5.3 A appends entry 2 to its log. The client gets its reply only after the commit.",
   ]);
   assert.deepEqual(toldOf(node, acknowledgement("B", 1, 2)), [
     "§5.3 B's log now matches A's up to entry 2. That entry is stored on 1 of 5 nodes; committing it takes 3.",

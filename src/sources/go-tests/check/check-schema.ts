@@ -177,7 +177,8 @@ function subjectsOfOldNotes(
   const notedLoops = notes
     .filter((note) => note.startsWith("Virtual time stands still"))
     .flatMap((note) => note.split(", because ")[1]?.split(" never waits.")[0] ?? []);
-  return { notedLoops, hasHintNote: notes.some((note) => note.startsWith("A hint: ")) };
+  const hasHintNote = notes.some((note) => note.startsWith("A hint: "));
+  return { ...(notedLoops.length > 0 && { notedLoops }), ...(hasHintNote && { hasHintNote }) };
 }
 
 function isOfShortTest({ test }: { readonly test: string }): boolean {

@@ -1,0 +1,14 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { emptyCheck } from "../../../../../src/rules/lab-check/index.ts";
+import { decodeCheck } from "../../../../../src/sources/go-tests/check/check-schema.ts";
+
+void test("the subjects of a version 2 check's notes are recovered, and survive the next save", () => {
+  const notes = [
+    "Virtual time stands still in seed 1, because ticker (raft.go:7) never waits. Each test runs once.",
+    "A hint: node 0 sends about 50 heartbeats a second.",
+  ];
+  const check = decodeCheck({ ...emptyCheck("digest", []), version: 2, notes });
+  assert.deepEqual([check?.notedLoops, check?.hasHintNote], [["ticker (raft.go:7)"], true]);
+  assert.deepEqual(decodeCheck(check), check);
+});

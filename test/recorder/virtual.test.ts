@@ -226,7 +226,7 @@ test("a loop that never waits ends the test, and is told with its line", async (
     bug: "never-waits",
   });
   assert.equal(exitCode, 1);
-  assert.match(text, /^(?:a node|node \d) never waits: Start \(raft\.go\) runs on and on/);
+  assert.match(text, /^(?:a node|node \d) never waits: Start \(raft\.go\) keeps running/);
   assert.match(lines?.[0] ?? "", /^for broken == "never-waits"/);
 });
 

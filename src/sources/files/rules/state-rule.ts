@@ -134,7 +134,7 @@ export function* judgeState(
         ? undefined
         : explain(object.members, other.shape.entries);
     if (explained === undefined) continue;
-    related.push(lineOf(other, explained.most - 1, explanation(other, explained, view)));
+    related.push(lineOf(other, explained.most - 1, originText(other, explained, view)));
   }
   const entries = counted(log.shape.entries.length, "entry", "entries");
   const others = otherLogsText(
@@ -252,7 +252,7 @@ function rangeAtEnd(text: string): TextRange {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation(log: LogDocument, { least, most }: StateOrigin, view: FolderView): string {
+function originText(log: LogDocument, { least, most }: StateOrigin, view: FolderView): string {
   const node = nodeOfFileText(view, log);
   const last = log.shape.firstIndex + most - 1;
   return least === most

@@ -277,7 +277,7 @@ test("the lines that continue a row are named, also if they are most of the expo
   const lines = vaultLines.map((line, at) =>
     at === 1 ? { ...line, text: line.text + trace } : line,
   );
-  const named = /left out 30 lines without the export's time in front, first line 4\./;
+  const named = /skipped 30 lines without the export's time in front, first line 4\./;
   for (const name of ["logcli.txt", "aws-logs-tail.log"]) {
     const answer = await answerOn(t, { [name]: forms[name]?.(lines) ?? "" });
     assert.match(answer, /n1 leads term 2 [\s\S]*n2 leads term 3 /, name);
@@ -388,7 +388,7 @@ test("a table whose columns are unknown is not read, and says so", async (t) => 
 
 test("a row that does not fit the header is left out, and its line is named", async (t) => {
   const answer = await answerOn(t, { "e.csv": `${inspector(vaultLines)}\nTotal,16\n` });
-  assert.match(answer, /n2 leads[\s\S]*left out 1 row .* in line 19\./);
+  assert.match(answer, /n2 leads[\s\S]*skipped 1 row .* in line 19\./);
 });
 
 test("the rows that a program prints itself are no export, because their other fields matter", async () => {

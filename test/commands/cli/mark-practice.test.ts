@@ -241,7 +241,8 @@ test("a teacher who has forgotten the task is told that the practice was not mar
     "Ben/notes.txt": "I forgot.",
   });
   const { out } = await run("mark", folder);
-  assert.equal(out.split("contains practice, but the task asks for none").length, 2);
+  const unwrapped = out.replaceAll(/\s+/g, " ");
+  assert.equal(unwrapped.split("contains practice, but the task asks for none").length, 2);
   assert.match(out, /This folder has no lab\.jsonc/);
 });
 

@@ -232,7 +232,7 @@ test("a quote has the variables that a finding is about, as they were at its mom
   quoted.take(variablesAt(1, ofLeader));
   quoted.take(variablesAt(9, { next: "[1, 1, 1]", job: "Follower" }));
   assert.equal(
-    quoted.about(findingAbout("it must lower nextIndex")),
+    quoted.about(findingAbout("it must lower nextIndex", "nextIndex")),
     "Just before that, on node 0, next for node 2 was 7",
   );
   assert.equal(
@@ -242,16 +242,16 @@ test("a quote has the variables that a finding is about, as they were at its mom
   const message = { kind: "TimeoutNow", from: "n1", to: "n0", term: 1 } as const;
   assert.equal(
     quoted.about({
-      ...findingAbout("nextIndex"),
+      ...findingAbout("", "nextIndex"),
       node: 0,
       at: { ...request, node: "n1", message },
     }),
     "Just before that, on node 0, next for node 1 was 5",
   );
   assert.equal(quoted.about(findingAbout("it votes twice")), undefined);
-  assert.equal(quoted.about({ ...findingAbout("nextIndex"), node: 1 }), undefined);
+  assert.equal(quoted.about({ ...findingAbout("", "nextIndex"), node: 1 }), undefined);
   // The lists of a follower mean nothing.
-  const later = { ...findingAbout("nextIndex"), at: { ...request, seq: 10 } };
+  const later = { ...findingAbout("", "nextIndex"), at: { ...request, seq: 10 } };
   assert.equal(quoted.about(later), undefined);
 });
 
@@ -267,7 +267,7 @@ test("a diagnosis quotes the variables at its cause, or else those of the leader
     return diagnoses.list(new Set(), () => "")[0];
   };
   assert.equal(
-    diagnosed(findingAbout("it must lower nextIndex"))?.cause?.text,
+    diagnosed(findingAbout("it must lower nextIndex", "nextIndex"))?.cause?.text,
     "it must lower nextIndex. Just before that, on node 0, next for node 2 was 7",
   );
   assert.equal(

@@ -25,8 +25,8 @@ import { measureWindowRest } from "./window-rest.ts";
  * How many times slower a log of 100,000 entries may be than one of 1,000. It needs more memory,
  * and measuring is never exact.
  */
-const mostForLength = 1.6;
-const mostBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 2.5 * 1024 * 1024 };
+const maxLogLengthSlowdown = 1.6;
+const maxBytes = { "extension.cjs": 50 * 1024, "raft-lab.vsix": 2.5 * 1024 * 1024 };
 const goalActivationMillis = 50;
 /**
  * The goal for simulated events in a second of processor time, with every check on. If it is
@@ -34,7 +34,7 @@ const goalActivationMillis = 50;
  */
 const goalEvents = 1_000_000;
 /** How long the extension host may be blocked, at the 99th percentile. */
-const mostHeldMillis = 10;
+const maxBlockedMillis = 10;
 /**
  * With the preset watch, at least this percentage of elections must be over in time: within six
  * seconds if it is the first election of a cluster, and within eight after a crash.
@@ -59,12 +59,12 @@ const goalSeekMillis = 50;
 /** A long recording of a student's tests, and one ten times as long, in megabytes. */
 const recordingSizes = [165, 1650];
 /** The long recording may take this many times the memory of the short one. */
-const mostForRecording = 1.5;
+const maxRecordingMemoryRatio = 1.5;
 /**
  * How many times slower a history of 10,000 operations may be judged than one of 1,000, for the
  * same length of text.
  */
-const mostForHistory = 4;
+const maxHistorySlowdown = 4;
 
 const { values } = parseArgs({ options: { only: { type: "string" }, json: { type: "string" } } });
 const figures: Record<string, number> = {};
@@ -111,7 +111,7 @@ async function raft(): Promise<void> {
     for (const inFlight of [1, 64]) {
       const ratio = rateOf(measured, kind, inFlight, 1000) / rateOf(measured, kind, inFlight, 1e5);
       tell(`raft_${kind}_${inFlight}_ratio`, ratio);
-      if (ratio > mostForLength) {
+      if (ratio > maxLogLengthSlowdown) {
         broken.push(`${kind}, ${inFlight} in flight: a long log is ${ratio.toFixed(2)} × slower`);
       }
     }
@@ -146,8 +146,8 @@ async function live(): Promise<void> {
   tell("live_commits_1", commitRate[1]);
   tell("live_commits_64", commitRate[64]);
   tell("live_held_p99_millis", heldMillis.p99);
-  tell("live_held_most_millis", heldMillis.most);
-  if (heldMillis.p99 > mostHeldMillis) broken.push(`the process was held ${heldMillis.p99} ms`);
+  tell("live_held_most_millis", heldMillis.max);
+  if (heldMillis.p99 > maxBlockedMillis) broken.push(`the process was held ${heldMillis.p99} ms`);
   if (findings > 0) broken.push(`${findings} findings while measuring`);
   if (commitRate[64] <= commitRate[1]) broken.push("64 in flight are no faster than one by one");
   await besideEtcd();
@@ -212,7 +212,7 @@ async function elections(): Promise<void> {
       const some = clusters.flatMap((each) => each[which] ?? []);
       if (some.length === 0) continue;
       const within = [4000, 6000, 8000].map((millis) => shareWithin(some, millis));
-      const rounds = [1, 2].map((most) => shareOf(some, (each) => each.rounds <= most));
+      const rounds = [1, 2].map((max) => shareOf(some, (each) => each.rounds <= max));
       const cells = [...within, ...rounds].map((share) => share.toFixed(1).padStart(9));
       console.log(`  ${String(size).padStart(5)}${cells.join("")}`);
       const [seconds, inTime = 0] = which === "first" ? [6, within[1]] : [8, within[2]];
@@ -257,7 +257,7 @@ async function linearizability(): Promise<void> {
     const ratio =
       ((other?.millis ?? Number.NaN) / millis) * (characters / (other?.characters ?? 1));
     tell(`linearizability_${name}_ratio`, ratio);
-    if (!(ratio <= mostForHistory)) {
+    if (!(ratio <= maxHistorySlowdown)) {
       broken.push(`${name}: a long history is ${ratio.toFixed(2)} × slower`);
     }
   }
@@ -291,12 +291,12 @@ async function recorder(): Promise<void> {
     const name = `recording_${recordingSizes[at]}`;
     tell(`${name}_file_megabytes`, figure.fileMegabytes);
     tell(`${name}_cpu_seconds`, figure.cpuSeconds);
-    tell(`${name}_held_megabytes`, figure.mostMegabytes);
+    tell(`${name}_held_megabytes`, figure.maxMegabytes);
     if (figure.findings > 0) broken.push(`${figure.findings} findings while measuring`);
   }
   const [short, long] = measured;
-  const ratio = (long?.mostMegabytes ?? Number.NaN) / (short?.mostMegabytes ?? Number.NaN);
-  if (!(ratio <= mostForRecording))
+  const ratio = (long?.maxMegabytes ?? Number.NaN) / (short?.maxMegabytes ?? Number.NaN);
+  if (!(ratio <= maxRecordingMemoryRatio))
     broken.push(`a long recording takes ${ratio.toFixed(2)} × memory`);
 }
 
@@ -304,9 +304,9 @@ async function sizes(): Promise<void> {
   console.log("bytes of the bundles and of the packaged extension");
   const measured = await measureSizes();
   for (const [name, bytes] of Object.entries(measured)) tell(`bytes_${name}`, bytes);
-  for (const [name, most] of Object.entries(mostBytes)) {
+  for (const [name, max] of Object.entries(maxBytes)) {
     const bytes = measured[name] ?? Number.POSITIVE_INFINITY;
-    if (bytes > most) broken.push(`${name} has ${bytes} bytes, more than ${most}`);
+    if (bytes > max) broken.push(`${name} has ${bytes} bytes, more than ${max}`);
   }
 }
 

@@ -17,7 +17,7 @@ export interface LiveFigures {
   /** Commits a second, by the number of commands in flight. */
   readonly commitRate: Readonly<Record<1 | 64, number>>;
   /** How long the process was blocked while 64 commands were in flight, in milliseconds. */
-  readonly heldMillis: { readonly p99: number; readonly most: number };
+  readonly heldMillis: { readonly p99: number; readonly max: number };
   readonly findings: number;
 }
 
@@ -67,7 +67,7 @@ export async function measureLive(): Promise<LiveFigures> {
     const rates = { 1: [] as number[], 64: [] as number[] };
     const syncs: number[] = [];
     const p99: number[] = [];
-    const most: number[] = [];
+    const maxima: number[] = [];
     for (let round = 0; round < 3; round++) {
       syncs.push(await syncRate(join(folder, `sync-${round}`)));
       rates[1].push(await rate(1));
@@ -77,13 +77,13 @@ export async function measureLive(): Promise<LiveFigures> {
       rates[64].push(await rate(64));
       delays.disable();
       p99.push(held(delays.percentile(99)));
-      most.push(held(delays.max));
+      maxima.push(held(delays.max));
     }
     await cluster.close();
     return {
       syncRate: median(syncs),
       commitRate: { 1: median(rates[1]), 64: median(rates[64]) },
-      heldMillis: { p99: median(p99), most: Math.max(...most) },
+      heldMillis: { p99: median(p99), max: Math.max(...maxima) },
       findings: checker.findings.length,
     };
   } finally {

@@ -26,10 +26,10 @@ const goals = [
  */
 const allowance = 1.5;
 /**
- * The most bytes that the host may send to a panel in a second, with five nodes and five commands a
+ * The maximum number of bytes that the host may send to a panel in a second, with five nodes and five commands a
  * second.
  */
-const mostBytes = 250_000;
+const maxBytes = 250_000;
 
 const { values } = parseArgs({ options: { json: { type: "string" } } });
 const figures: Record<string, number> = {};
@@ -54,7 +54,7 @@ for (const { commands, name } of [
 ]) {
   const bytes = bytesASecond(commands);
   tell(name, bytes);
-  if (bytes > mostBytes) broken.push(`${name}: ${bytes} bytes a second`);
+  if (bytes > maxBytes) broken.push(`${name}: ${bytes} bytes a second`);
 }
 for (const what of broken) console.log(`DOES NOT HOLD: ${what}`);
 if (values.json !== undefined) {

@@ -14,7 +14,7 @@ export interface RecorderFigure {
   readonly fileMegabytes: number;
   readonly cpuSeconds: number;
   /** The most memory that the process used. */
-  readonly mostMegabytes: number;
+  readonly maxMegabytes: number;
   readonly findings: number;
 }
 
@@ -64,7 +64,7 @@ async function recordLongLog(go: string): Promise<Buffer> {
 }
 
 function read(recording: Buffer, bytes: number, times: number): RecorderFigure {
-  let [findings, most] = [0, 0];
+  let [findings, max] = [0, 0];
   const reader = new RecordingReader({
     onEvent: () => {},
     onFinding: () => void findings++,
@@ -74,7 +74,7 @@ function read(recording: Buffer, bytes: number, times: number): RecorderFigure {
   for (let round = 0; round < times; round++) {
     for (let at = 0; at < recording.length; at += pieceLength) {
       for (const _ of reader.take(Buffer.from(recording.subarray(at, at + pieceLength))));
-      most = Math.max(most, process.memoryUsage.rss());
+      max = Math.max(max, process.memoryUsage.rss());
     }
     moveOn(recording);
   }
@@ -84,7 +84,7 @@ function read(recording: Buffer, bytes: number, times: number): RecorderFigure {
     megabytes: (bytes * times) / million,
     fileMegabytes: (recording.length * times) / million,
     cpuSeconds: (user + system) / million,
-    mostMegabytes: most / million,
+    maxMegabytes: max / million,
     findings,
   };
 }

@@ -13,7 +13,7 @@ interface Chart {
   readonly limit?: number;
 }
 
-const mostSliceMillis = 50;
+const maxSliceMillis = 50;
 
 const size = { width: 860, chart: 250 };
 const area = { left: 64, right: 836, top: 40, height: 170 };
@@ -22,13 +22,13 @@ const area = { left: 64, right: 836, top: 40, height: 170 };
  * Draws the heap, the event loop delay and the longest slice over the time of a soak test, one below
  * the other, as an SVG.
  */
-export function drawSoak(samples: readonly Sample[], mostHeap: number): string {
+export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
   const charts: readonly Chart[] = [
     {
       title: "Heap after a collection, in megabytes; dashed: the most it may be",
       curves: [{ colour: "#1f5fd0", of: ({ heap }) => heap }],
-      least: mostHeap,
-      limit: mostHeap,
+      least: maxHeap,
+      limit: maxHeap,
     },
     {
       title: "Event loop delay, in milliseconds: longest (grey), and 99th percentile",
@@ -41,8 +41,8 @@ export function drawSoak(samples: readonly Sample[], mostHeap: number): string {
     {
       title: "Longest slice, in milliseconds of the thread's own processor time; dashed: the goal",
       curves: [{ colour: "#1f5fd0", of: ({ longestSlice }) => longestSlice }],
-      least: mostSliceMillis,
-      limit: mostSliceMillis,
+      least: maxSliceMillis,
+      limit: maxSliceMillis,
     },
   ];
   const height = charts.length * size.chart + 10;
@@ -86,11 +86,11 @@ function lengthOf(samples: readonly Sample[]): number {
   return samples.at(-1)?.minutes ?? 1;
 }
 
-/** Round numbers from 0 up to `most`, at most seven. */
-function stepsTo(most: number): readonly number[] {
-  const power = 10 ** Math.floor(Math.log10(most / 6));
-  const step = [1, 2, 5, 10].map((each) => each * power).find((each) => most / each <= 6) ?? most;
-  return Array.from({ length: Math.floor(most / step) + 1 }, (_, i) => short(i * step));
+/** Round numbers from 0 up to `max`, at most seven. */
+function stepsTo(max: number): readonly number[] {
+  const power = 10 ** Math.floor(Math.log10(max / 6));
+  const step = [1, 2, 5, 10].map((each) => each * power).find((each) => max / each <= 6) ?? max;
+  return Array.from({ length: Math.floor(max / step) + 1 }, (_, i) => short(i * step));
 }
 
 function short(value: number): number {

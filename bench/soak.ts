@@ -23,9 +23,9 @@ import { growthOf, type Sample } from "./soak-samples.ts";
 import { WatchedCluster } from "./watched-cluster.ts";
 
 /** How much heap the whole process may have in use after a collection, in megabytes. */
-const mostHeap = 150;
+const maxHeap = 150;
 /** How much larger the heap may be in the last quarter than in the second, in megabytes. */
-const mostGrowth = 10;
+const maxGrowth = 10;
 
 const size = 5;
 const preset = "raftos";
@@ -170,11 +170,11 @@ function tell(): void {
     soak_delay_most: rounded(Math.max(...samples.map(({ longestDelay }) => longestDelay))),
     soak_slice_most: rounded(Math.max(...samples.map(({ longestSlice }) => longestSlice))),
   };
-  if (figures.soak_heap_most > mostHeap) {
-    broken.push(`the heap had ${figures.soak_heap_most} MB, more than ${mostHeap}`);
+  if (figures.soak_heap_most > maxHeap) {
+    broken.push(`the heap had ${figures.soak_heap_most} MB, more than ${maxHeap}`);
   }
-  if (figures.soak_heap_growth > mostGrowth) {
-    broken.push(`the heap grew by ${figures.soak_heap_growth} MB, more than ${mostGrowth}`);
+  if (figures.soak_heap_growth > maxGrowth) {
+    broken.push(`the heap grew by ${figures.soak_heap_growth} MB, more than ${maxGrowth}`);
   }
   for (const finding of findings) broken.push(`a check found: ${JSON.stringify(finding)}`);
   void finish(figures);
@@ -182,7 +182,7 @@ function tell(): void {
 
 async function finish(figures: Readonly<Record<string, number>>): Promise<void> {
   await mkdir(dirname(values.picture), { recursive: true });
-  await writeFile(values.picture, drawSoak(samples, mostHeap));
+  await writeFile(values.picture, drawSoak(samples, maxHeap));
   console.log(`picture: ${values.picture}`);
   for (const what of broken) console.log(`DOES NOT HOLD: ${what}`);
   if (values.json !== undefined) {

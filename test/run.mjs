@@ -29,7 +29,7 @@ const start = performance.now();
 const outcomes = new Map();
 /** @type {string[]} */
 const failures = [];
-const mostFailuresShown = 10;
+const maxFailuresShown = 10;
 
 const { set, stages, without } = readArguments();
 await mkdir(reports, { recursive: true });
@@ -42,7 +42,7 @@ try {
 }
 const whole = { outcomes: [...outcomes.values()], seconds: now() };
 await writeFile(timesFile(set), `${JSON.stringify(whole, undefined, 2)}\n`);
-for (const failure of failures.slice(0, mostFailuresShown)) console.log(`\n${failure}`);
+for (const failure of failures.slice(0, maxFailuresShown)) console.log(`\n${failure}`);
 console.log(`\n${summaryOf(whole, set === "named" ? [] : notCovered[set])}`);
 if (whole.outcomes.some(({ failed }) => failed > 0)) process.exitCode = 1;
 

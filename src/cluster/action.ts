@@ -58,7 +58,7 @@ export type Action =
    */
   | { readonly kind: "read"; readonly node: NodeId | null; readonly name: string | null };
 
-/** The most nodes that a cluster can have at one time. */
+/** The maximum number of nodes that a cluster can have at one time. */
 export const memberLimit = 9;
 
 /** The speeds that a user can set, as factors. 1 is the speed of the cluster's timing. */

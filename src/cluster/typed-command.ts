@@ -1,19 +1,20 @@
 import { memberTextsOf } from "./python-json.ts";
 import { shortened, valueText } from "./value-text.ts";
 
-/** A command as a user types it: `x=1`. A long command is cut to `most` characters. */
-export function typedCommand(command: string, most: number): string {
+/** A command as a user types it: `x=1`. A long command is cut to `maxLength` characters. */
+export function typedCommand(command: string, maxLength: number): string {
   const members = memberTextsOf(command);
-  if (members === undefined || members.size === 0) return withoutControls(shortened(command, most));
+  if (members === undefined || members.size === 0)
+    return withoutControls(shortened(command, maxLength));
   const parts: string[] = [];
   let length = 0;
   for (const [name, value] of members) {
-    if (length > most) break;
-    const part = `${withoutControls(shortened(name, most))}=${valueText(value, most)}`;
+    if (length > maxLength) break;
+    const part = `${withoutControls(shortened(name, maxLength))}=${valueText(value, maxLength)}`;
     parts.push(part);
     length += part.length;
   }
-  return shortened(parts.join(", "), most);
+  return shortened(parts.join(", "), maxLength);
 }
 
 /** Replaces control characters, because they would turn or hide the text around them. */

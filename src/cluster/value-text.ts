@@ -1,16 +1,16 @@
 import { visible } from "./command.ts";
 
 /**
- * A value as a user types it, cut to `most` characters. The files hold JSON as Python writes it, in which `世`
+ * A value as a user types it, cut to `maxLength` characters. The files hold JSON as Python writes it, in which `世`
  * is `\u4e16`. An escape stays if its character would break the line or change its direction.
  */
-export function valueText(value: string, most: number): string {
+export function valueText(value: string, maxLength: number): string {
   // An escape has six characters.
-  const start = value.slice(0, 6 * (most + 1));
+  const start = value.slice(0, 6 * (maxLength + 1));
   const text = start.replace(/(?:\\u[\da-f]{4})+|\\[^u]/g, (found) =>
     found.startsWith("\\u") ? visible(charactersOf(found)) : found,
   );
-  return shortened(text, most);
+  return shortened(text, maxLength);
 }
 
 /** The characters of some escapes, such as `\ud83d\ude80`. */
@@ -19,8 +19,8 @@ function charactersOf(escapes: string): string {
   return String.fromCharCode(...units.map((digits) => Number.parseInt(digits, 16)));
 }
 
-/** Cuts a text to `most` characters, with an ellipsis at the end. It never cuts a character in half. */
-export function shortened(text: string, most: number): string {
-  if (text.length <= most) return text;
-  return `${text.slice(0, most - 1).replace(/[\uD800-\uDBFF]$/, "")}…`;
+/** Cuts a text to `maxLength` characters, with an ellipsis at the end. It never cuts a character in half. */
+export function shortened(text: string, maxLength: number): string {
+  if (text.length <= maxLength) return text;
+  return `${text.slice(0, maxLength - 1).replace(/[\uD800-\uDBFF]$/, "")}…`;
 }

@@ -83,7 +83,7 @@ export {
 export { pickScenario, scenarioHeadings, type OfferedScenario } from "./scenarios/pick-scenario.ts";
 export { playScenarioFile } from "./scenarios/play-scenario-file.ts";
 export { repeatSimulation, type Repetition } from "./simulation/repeat-simulation.ts";
-export { argumentFor, isRule, mostSeed } from "./simulation/simulation-choices.ts";
+export { argumentFor, isRule, maxSeed } from "./simulation/simulation-choices.ts";
 export { isTiming, timingNames } from "./simulation/timings.ts";
 export {
   askPictureFormat,

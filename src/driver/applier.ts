@@ -50,13 +50,13 @@ export interface ApplierParts {
  * At most this many entries are applied in one turn. A node that starts with a long log learns at once that
  * all of it is committed. Applying everything in one turn would block all other work for seconds.
  */
-const mostAtOnce = 1000;
+const maxBatchEntries = 1000;
 
 /**
  * The commands that are applied in one turn have at most this many characters together. A single command may
  * be longer.
  */
-const mostCharactersAtOnce = 500_000;
+const maxBatchCharacters = 500_000;
 
 /**
  * Applies the committed entries of a node to its state machine, in order. Each entry must be on disk first,
@@ -263,7 +263,7 @@ export class Applier {
       this.#answer(action, answer);
     }
     this.#answerReads();
-    return entries.length === mostAtOnce || characters > mostCharactersAtOnce / 2;
+    return entries.length === maxBatchEntries || characters > maxBatchCharacters / 2;
   }
 
   /** Applies the commands in these entries. Returns the length of the commands in characters. */
@@ -301,11 +301,11 @@ function* nothing(): Generator<void, void> {}
 function countAtOnce(entries: readonly Entry[], at: number): number {
   let characters = 0;
   let count = 0;
-  for (; count < mostAtOnce; count++) {
+  for (; count < maxBatchEntries; count++) {
     const entry = entries[at + count];
     if (entry === undefined) break;
     characters += entry.kind === "command" ? entry.command.length : 0;
-    if (count > 0 && characters > mostCharactersAtOnce) break;
+    if (count > 0 && characters > maxBatchCharacters) break;
   }
   return count;
 }

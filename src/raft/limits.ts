@@ -45,11 +45,14 @@ export function charactersOf(entries: readonly Entry[], since: Term = 0): number
 }
 
 /** Returns entries from the start of the list, as many as fit into one message, but at least one. */
-export function fitting(entries: readonly Entry[], { characters: most }: Amount): readonly Entry[] {
+export function fitting(
+  entries: readonly Entry[],
+  { characters: maxCharacters }: Amount,
+): readonly Entry[] {
   let characters = 0;
   const tooMany = entries.findIndex((entry, i) => {
     characters += entry.kind === "command" ? entry.command.length : 0;
-    return i > 0 && characters > most;
+    return i > 0 && characters > maxCharacters;
   });
   return tooMany === -1 ? entries : entries.slice(0, tooMany);
 }

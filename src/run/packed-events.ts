@@ -19,7 +19,7 @@ export interface Pack {
 }
 
 /** A run may go on all day. Both threads would keep every entry that was ever sent. */
-const mostNumbers = 100_000;
+const maxNumbers = 100_000;
 
 /** Packs events in the thread that makes them. */
 export class Packer {
@@ -45,7 +45,7 @@ export class Packer {
 
   /** The events that were added since the last call, and their new entries. */
   take(): Pack {
-    const isLastToName = this.#numbers.size > mostNumbers;
+    const isLastToName = this.#numbers.size > maxNumbers;
     const pack = { events: this.#events, entries: this.#fresh, isLastToName };
     if (isLastToName) this.#numbers.clear();
     this.#events = [];

@@ -94,13 +94,13 @@ class Truth {
     const won = this.#logs.leaderships.filter(({ term, from }) => this.#covers(term, from)).length;
     const all = [...this.#logs.elections];
     const fewest = all.filter(([term, time]) => this.#covers(term, time)).length;
-    const most = all.filter(([term]) => this.#covers(term, this.#times[0])).length;
+    const max = all.filter(([term]) => this.#covers(term, this.#times[0])).length;
     const { length } = leaderships;
     const isShort = length > 0 && length < won && !isAtLeast.leaderships;
-    const isWrong = elections > most || (elections < fewest && !isAtLeast.elections);
+    const isWrong = elections > max || (elections < fewest && !isAtLeast.elections);
     return [
       ...(isShort ? [`leaderships: ${length} of ${won}`] : []),
-      ...(isWrong ? [`elections: ${elections} of ${fewest} to ${most}`] : []),
+      ...(isWrong ? [`elections: ${elections} of ${fewest} to ${max}`] : []),
     ];
   }
 
@@ -143,7 +143,7 @@ class Truth {
         earliest: earliest === null || simulated(earliest) <= last + tolerance,
         latest: !isLeastSure || simulated(latest) >= first - tolerance,
         least: !isLeastSure || leaderless.least <= won - first + tolerance,
-        most: (leaderless?.most ?? Infinity) >= won - last - tolerance,
+        most: (leaderless?.max ?? Infinity) >= won - last - tolerance,
       };
       const truth = `it ended from ${first} to ${last}, and the next won at ${won}`;
       return Object.entries(isRight).flatMap(([what, holds]) =>

@@ -46,7 +46,7 @@ const bugs = {
 };
 
 /** Only the test with many commands has more. */
-const mostRecords = 4000;
+const maxRecords = 4000;
 
 /** For a bug, it takes the first seed in which the rules see it without a disguise. */
 export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[] }> {
@@ -63,7 +63,7 @@ export async function recordLabRuns(): Promise<{ right: LabRun[]; wrong: LabRun[
       const order = { environment, signal: undefined, onOutput() {} };
       await runSeed(build.program, lab, { number, faults: "own", test }, folder, order);
       const records = [...new RecordDecoder().take(await readFile(path))];
-      return { test, bug, records: records.slice(0, mostRecords) };
+      return { test, bug, records: records.slice(0, maxRecords) };
     };
     const runs = { right: new Array<LabRun>(), wrong: new Array<LabRun>() };
     for (const test of rightTests) runs.right.push(await record(test, "", 1));

@@ -39,7 +39,7 @@ const broken: Readonly<Record<string, string>> = {
 const alwaysInRealTime = new Set(["entries-are-saved", "conflict-is-removed"]);
 
 /** Most bugs do not show in every run. So we repeat the test, as a student would. */
-const mostTries = 10;
+const maxTries = 10;
 
 let go = "";
 
@@ -138,7 +138,7 @@ for (const [rule, run] of Object.entries(broken)) {
           assert.equal(typeof found.method, "string");
           return;
         }
-        assert(tries < mostTries, `not found in ${tries} runs`);
+        assert(tries < maxTries, `not found in ${tries} runs`);
       }
     },
   );

@@ -16,7 +16,7 @@ import { scriptText } from "../../src/sources/go-tests/request/script.ts";
 import { shortSeed } from "../../src/sources/go-tests/request/seed.ts";
 import { drawnScript } from "../../src/sources/go-tests/short/drawn-script.ts";
 import {
-  mostRounds,
+  maxRoundsPerProcess,
   roundPlayer,
   type PlayedRound,
 } from "../../src/sources/go-tests/short/play-rounds.ts";
@@ -57,7 +57,7 @@ function scopeOf({ program: { short } }: BuiltSolution) {
 async function* failuresOf(built: BuiltSolution): AsyncGenerator<PlayedRound, undefined> {
   for (let first = 0; first < seeds;) {
     const numbers = Array.from(
-      { length: Math.min(mostRounds, seeds - first) },
+      { length: Math.min(maxRoundsPerProcess, seeds - first) },
       (_, at) => first + at,
     );
     const played = await roundPlayer(

@@ -37,7 +37,7 @@ const bugs: Readonly<Record<string, RegExp>> = {
 };
 
 /** A change of the patch changes each run, so the tests search for their seeds. */
-const mostSeeds = 200;
+const maxSeeds = 200;
 
 const builds = new Builds();
 let [go, root] = ["", ""];
@@ -64,7 +64,7 @@ async function ran(bug: string, number: number, more: Partial<RecordOptions["see
 
 for (const [bug, words] of Object.entries(bugs)) {
   test(`under harsh faults, the bug "${bug}" is named`, async (t) => {
-    for (let number = 1; number <= mostSeeds; number++) {
+    for (let number = 1; number <= maxSeeds; number++) {
       const cause = (await ran(bug, number)).diagnoses[0]?.cause;
       if (cause === undefined) continue;
       t.diagnostic(`seed ${number}`);
@@ -72,7 +72,7 @@ for (const [bug, words] of Object.entries(bugs)) {
       assert.deepEqual(cause?.places, []);
       return;
     }
-    assert.fail(`not found with ${mostSeeds} seeds`);
+    assert.fail(`not found with ${maxSeeds} seeds`);
   });
 }
 
@@ -85,7 +85,7 @@ test("under harsh faults, the right Raft has no finding", async () => {
 
 test("every call returns, none is repeated, and no reply that was held reaches a crashed node", async () => {
   for (let number = 1, held = 0; held < 3; number++) {
-    assert(number <= mostSeeds, "no call has waited at the crash");
+    assert(number <= maxSeeds, "no call has waited at the crash");
     const { output } = await ran("", number, { test: "TestCrashedCaller2C" });
     assert.match(output, /waited; 0 never returned, 0 were answered, 0 were repeated/);
     if (!output.startsWith("0 waited")) held++;

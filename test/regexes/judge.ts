@@ -10,7 +10,7 @@ export type Judgement =
 
 const timeoutMillis = 20_000;
 
-const mostTries = 4;
+const maxTries = 4;
 
 /**
  * Judges a pattern several times if it seems to be unsafe, or if the tool runs out of time. The tool measures
@@ -18,7 +18,7 @@ const mostTries = 4;
  */
 export async function judge(pattern: Pattern): Promise<Judgement> {
   let judgement = await judgeOnce(pattern);
-  for (let tries = 1; tries < mostTries && dependsOnTime(judgement); tries++) {
+  for (let tries = 1; tries < maxTries && dependsOnTime(judgement); tries++) {
     judgement = await judgeOnce(pattern);
   }
   return judgement;

@@ -25,7 +25,7 @@ const settings = /^(?:\.oxlintrc\.json|\.oxfmtrc\.json|package-lock\.json)$|tsco
 export const lessCollecting = { GOGC: "400" };
 
 /** The command line of Windows holds about this many paths. */
-const mostPaths = 400;
+const maxPaths = 400;
 
 /**
  * The steps of `npm run check:all`. Of those that compute, the longest come first.
@@ -48,7 +48,7 @@ export function checksOfAllFiles() {
  * @returns {readonly Step[]}
  */
 export function stepsFor(changed) {
-  if (changed.length > mostPaths || changed.some((file) => settings.test(file))) {
+  if (changed.length > maxPaths || changed.some((file) => settings.test(file))) {
     return stepsForAll();
   }
   const present = changed.filter((file) => existsSync(join(root, file)));
@@ -142,13 +142,13 @@ function tests(isChosen) {
  *
  * @param {string} name
  * @param {readonly string[]} files
- * @param {number} mostFiles in one process
+ * @param {number} maxFiles in one process
  * @param {boolean} isWaiting
  * @returns {readonly Step[]}
  */
-function inParts(name, files, mostFiles, isWaiting) {
+function inParts(name, files, maxFiles, isWaiting) {
   if (files.length === 0) return [];
-  const count = Math.max(1, Math.ceil(files.length / mostFiles));
+  const count = Math.max(1, Math.ceil(files.length / maxFiles));
   const flags = ["--test", "--test-isolation=none", "--test-reporter=spec"];
   const size = (/** @type {string} */ file) => statSync(join(root, file)).size;
   const dealt = files.toSorted((a, b) => size(b) - size(a));

@@ -100,8 +100,8 @@ export class Copy {
   }
 
   /** Whether all tests in these files pass within the time. */
-  async passes(files: readonly string[], mostMillis: number): Promise<boolean> {
-    const { code } = await this.#node(["--test", "--test-isolation=none", ...files], mostMillis);
+  async passes(files: readonly string[], maxMillis: number): Promise<boolean> {
+    const { code } = await this.#node(["--test", "--test-isolation=none", ...files], maxMillis);
     return code === 0;
   }
 
@@ -121,12 +121,12 @@ export class Copy {
     return watched;
   }
 
-  #node(parameters: readonly string[], mostMillis = 120_000): Promise<Ended> {
+  #node(parameters: readonly string[], maxMillis = 120_000): Promise<Ended> {
     return new Promise((resolve, reject) => {
       // A bug may make the program run for ever, or use all the memory.
       const child = spawn(process.execPath, ["--max-old-space-size=1024", ...parameters], {
         cwd: this.#folder,
-        timeout: mostMillis,
+        timeout: maxMillis,
         // Each copy has its own path, so a cache of compiled code would never be used again.
         env: { ...process.env, NODE_TEST_CONTEXT: undefined, NODE_COMPILE_CACHE: undefined },
       });

@@ -21,7 +21,7 @@ const atOnce = 2;
  * The tests take a few seconds. If they take longer than this, the mistake has made them endless, and
  * counts as noticed.
  */
-const mostMillis = 60_000;
+const maxMillis = 60_000;
 /** For each folder, the tests that must notice a mistake in it. The quickest tests come first. */
 const tests: Readonly<Record<string, readonly (readonly string[])[]>> = {
   raft: [
@@ -89,7 +89,7 @@ async function work(): Promise<void> {
 
 async function isNoticed(copy: Copy, folder: string): Promise<boolean> {
   for (const files of tests[folder] ?? []) {
-    if (!(await copy.passes(files, mostMillis))) return true;
+    if (!(await copy.passes(files, maxMillis))) return true;
   }
   return false;
 }

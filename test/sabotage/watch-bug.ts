@@ -13,11 +13,11 @@ const eventLimit = 200_000;
 const [what = "", limit = "0"] = process.argv.slice(2);
 console.log(JSON.stringify(runSeeds(what, Number(limit))));
 
-function runSeeds(check: string, most: number): object {
+function runSeeds(check: string, maxSeeds: number): object {
   const first: Record<string, number> = {};
   let events = 0;
   let seed = 0;
-  while (seed < most && first[check] === undefined) {
+  while (seed < maxSeeds && first[check] === undefined) {
     seed++;
     const report = runToItsEnd(seed);
     events += report?.events ?? eventLimit;

@@ -14,7 +14,7 @@ export async function sampleMarks(): Promise<MarksUpdate> {
     if (read.kind !== "task") throw new Error("the task has mistakes");
     const { submissions, likenesses, notes } = await markClass(folder, read.task);
     const { nodes, entries } = read.task;
-    const requirements = read.task.requirements.map(({ id, points: most }) => ({ id, most }));
+    const requirements = read.task.requirements.map(({ id, points: max }) => ({ id, most: max }));
     const about = { folder: "submissions", task: "lab.jsonc", nodes, entries, requirements };
     const answers = answerSheetOf(submissions);
     return {

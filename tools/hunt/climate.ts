@@ -69,8 +69,8 @@ const sizes = [1, 2, 2, 3, 3, 3, 3, 4, 4, 4, 5, 5, 5, 7];
  */
 export function drawClimate(seed: number, profile: Profile): Climate {
   const chance = new Chance(seed ^ 0xc11a);
-  /** A random value up to `most`: usually small, and 0 in a quarter of the cases. */
-  const at = (most: number): number => (chance.happens(0.25) ? 0 : most * chance.next() ** 2);
+  /** A random value up to `max`: usually small, and 0 in a quarter of the cases. */
+  const at = (max: number): number => (chance.happens(0.25) ? 0 : max * chance.next() ** 2);
   const size = chance.pick(sizes) ?? 3;
   const extensions = drawExtensions(chance);
   const hasLease = extensions.lease !== undefined;
@@ -138,7 +138,7 @@ interface Favour {
 }
 
 function favourOf(profile: Profile, chance: Chance): Favour {
-  const some = (most: number): number => most * (0.2 + 0.8 * chance.next());
+  const some = (max: number): number => max * (0.2 + 0.8 * chance.next());
   switch (profile) {
     case "mixed":
       return {};

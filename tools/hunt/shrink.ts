@@ -16,7 +16,7 @@ import type { Progress } from "./shrink/cutter.ts";
 import { shrinkSeed, type Failing, type Shrunk } from "./shrink/shrink-seed.ts";
 
 /** The most seeds that are tried if --seed is left out. */
-const mostSeeds = 1000;
+const maxSeeds = 1000;
 
 const { failing, lastSeed, out, json } = readArguments();
 const started = performance.now();
@@ -96,7 +96,7 @@ function readArguments(): Options {
     }
     return {
       failing: { seed: first, profile, ignoring, check },
-      lastSeed: named === undefined ? mostSeeds : first,
+      lastSeed: named === undefined ? maxSeeds : first,
       out: file,
       json: figuresFile,
     };

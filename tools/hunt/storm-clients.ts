@@ -18,8 +18,8 @@ interface Submission {
 /** How long a client waits for an answer before it asks again. */
 const patienceMillis = 700;
 
-/** The most requests under way. A client that would exceed this gives up. */
-const most = 50;
+/** The maximum number of requests under way. A client that would exceed this gives up. */
+const maxPendingRequests = 50;
 
 /**
  * Clients that repeat a command until they know that it is committed. They ask the current leader,
@@ -70,7 +70,7 @@ export class StormClients {
     }
     const asked = new Map<ActionId, string>();
     for (const submission of again) {
-      if (asked.size + this.#open.size >= most) break;
+      if (asked.size + this.#open.size >= maxPendingRequests) break;
       asked.set(this.#ask(null, { ...submission, since: now }), submission.command);
     }
     return asked;

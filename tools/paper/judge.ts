@@ -16,7 +16,7 @@ interface Claim {
    * The limits for a correct core. In 300 seeds of 200 trials each, no value came close to them.
    */
   readonly least: number;
-  readonly most: number;
+  readonly max: number;
 }
 
 export interface Judgement extends Omit<Claim, "measure"> {
@@ -32,7 +32,7 @@ const claims: readonly Claim[] = [
     measure: (figure) => partOver(lineOf(figure, 150, 150), 10_000),
     text: percentText,
     least: 0.4,
-    most: 1,
+    max: 1,
   },
   {
     name: "median155",
@@ -41,7 +41,7 @@ const claims: readonly Claim[] = [
     measure: (figure) => median(lineOf(figure, 150, 155)),
     text: timeText,
     least: 200,
-    most: 430,
+    max: 430,
   },
   {
     name: "longest200",
@@ -50,7 +50,7 @@ const claims: readonly Claim[] = [
     measure: (figure) => longest(lineOf(figure, 150, 200)),
     text: timeText,
     least: 250,
-    most: 1200,
+    max: 1200,
   },
   {
     name: "mean24",
@@ -59,7 +59,7 @@ const claims: readonly Claim[] = [
     measure: (figure) => mean(lineOf(figure, 12, 24)),
     text: timeText,
     least: 28,
-    most: 45,
+    max: 45,
   },
   {
     name: "longest24",
@@ -68,7 +68,7 @@ const claims: readonly Claim[] = [
     measure: (figure) => longest(lineOf(figure, 12, 24)),
     text: timeText,
     least: 60,
-    most: 300,
+    max: 300,
   },
   {
     name: "shortest",
@@ -78,7 +78,7 @@ const claims: readonly Claim[] = [
       Math.min(...allLines(figure).map((line) => shortest(line) / minimum(line))),
     text: percentText,
     least: 0.5,
-    most: 0.65,
+    max: 0.65,
   },
   {
     name: "medianError",
@@ -87,14 +87,14 @@ const claims: readonly Claim[] = [
     measure: (figure) => Math.max(...allLines(figure).filter(isSpread).map(medianError)),
     text: percentText,
     least: 0,
-    most: 0.2,
+    max: 0.2,
   },
 ];
 
 export function judge(figure: Figure16): readonly Judgement[] {
   return claims.map(({ measure, ...claim }) => {
     const value = measure(figure);
-    return { ...claim, value, holds: value >= claim.least && value <= claim.most };
+    return { ...claim, value, holds: value >= claim.least && value <= claim.max };
   });
 }
 

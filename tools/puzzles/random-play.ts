@@ -3,7 +3,7 @@ import { Chance } from "../../src/sources/simulator/index.ts";
 import { Attempt, deadEndOf, type Level } from "../../src/teaching/puzzles/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
 
-const mostMoves = 60;
+const maxMoves = 60;
 
 export interface RandomPlay {
   /** How many games were won as the puzzle is. */
@@ -46,7 +46,7 @@ function playOut(game: Game, { puzzle }: Level, chance: Chance, lines: string[])
     if (game.play(text) === undefined) lines.push(text);
   }
   let deadEnd: string | null = null;
-  while (lines.length < mostMoves) {
+  while (lines.length < maxMoves) {
     deadEnd ??= deadEndOf(game, sayIn({}));
     const moves = game.moves();
     const newest = moves.filter(({ kind }) => kind === "deliver").slice(-4);

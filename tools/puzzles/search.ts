@@ -12,20 +12,20 @@ export type Searched =
   | { readonly kind: "none"; readonly moves: number; readonly states: number };
 
 /**
- * Searches breadth-first for a solution of at most `most.moves` moves, and gives up after `most.games` games.
+ * Searches breadth-first for a solution of at most `limits.moves` moves, and gives up after `limits.games` games.
  *
  * No message is lost in the search: to leave a message waiting has the same effect, and costs no move.
  */
 export function searchShortest(
   scenario: Scenario,
-  most: { readonly moves: number; readonly games: number },
+  limits: { readonly moves: number; readonly games: number },
 ): Searched {
   const start = gameAfter(scenario, []);
   const seen = new Set([start.key]);
   let ways = waysOn(start);
   let games = 0;
-  for (let moves = 0; moves < most.moves; moves++) {
-    if (games + ways.length > most.games) return { kind: "none", moves, states: seen.size };
+  for (let moves = 0; moves < limits.moves; moves++) {
+    if (games + ways.length > limits.games) return { kind: "none", moves, states: seen.size };
     games += ways.length;
     const longer: (readonly GameMove[])[] = [];
     for (const way of ways) {
@@ -38,7 +38,7 @@ export function searchShortest(
     }
     ways = longer;
   }
-  return { kind: "none", moves: most.moves, states: seen.size };
+  return { kind: "none", moves: limits.moves, states: seen.size };
 }
 
 function waysOn(game: Game): readonly (readonly GameMove[])[] {

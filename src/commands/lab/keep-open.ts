@@ -2,7 +2,7 @@ import type { Run } from "../../run/index.ts";
 import type { OpenRuns } from "./open-runs.ts";
 
 /** This many saved runs and recorded tests stay open. Each keeps its events in memory. */
-const mostOpen = 4;
+const maxOpen = 4;
 
 /**
  * Adds a saved run or a recorded test to the open runs, so that the user can return to it when the panel
@@ -14,7 +14,7 @@ export function keepOpen(name: string, run: Run, runs: OpenRuns, file?: string):
   for (let number = 2; taken.has(unused); number++) unused = `${name} (${number})`;
   runs.add({ name: unused, run, running: null, origin: null, ...(file && { file }) });
   const closable = runs.all.filter((each) => each.running === null && !runs.hasBranches(each));
-  for (const each of closable.slice(0, -mostOpen)) runs.remove(each);
+  for (const each of closable.slice(0, -maxOpen)) runs.remove(each);
 }
 
 /** The open run that was read from this file; undefined if there is none, or if the file has changed. */

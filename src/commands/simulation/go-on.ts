@@ -21,7 +21,7 @@ import { hostSimulation } from "./host-simulation.ts";
 import { drawnSeed } from "./simulation-choices.ts";
 
 /** The most branches that can be open at a time. Each keeps its own events in memory. */
-const mostBranches = 20;
+const maxBranches = 20;
 
 /**
  * Makes a simulation that begins at the moment that the panel shows. It is paused there, so that the user
@@ -42,9 +42,9 @@ export async function goOnFromHere(
     );
   }
   const { runs } = lab;
-  if (runs.all.filter(({ origin }) => origin !== null).length >= mostBranches) {
+  if (runs.all.filter(({ origin }) => origin !== null).length >= maxBranches) {
     return host.refuse(
-      host.say("{0} branches are open, which is the limit. Close one first.", mostBranches),
+      host.say("{0} branches are open, which is the limit. Close one first.", maxBranches),
     );
   }
   const { history } = run;

@@ -14,7 +14,7 @@ export interface SimulationChoice {
 }
 
 /** The greatest seed. */
-export const mostSeed = 2 ** 32 - 1;
+export const maxSeed = 2 ** 32 - 1;
 /** An unreliable network loses this share of the messages. */
 const loss = 0.1;
 
@@ -44,7 +44,7 @@ function problemIn(
 ): string | undefined {
   if (size !== null && !sizes.includes(size)) return say("A cluster has 1 to 9 nodes.");
   if (seed !== null && !isSeed(seed)) {
-    return say("A seed is a whole number from 0 to {0}.", mostSeed);
+    return say("A seed is a whole number from 0 to {0}.", maxSeed);
   }
   const { slowest, fastest } = speedRange;
   if (speed !== null && !(speed >= slowest && speed <= fastest)) {
@@ -150,7 +150,7 @@ function numberIn(text: string): number {
 }
 
 function isSeed(value: number): boolean {
-  return Number.isSafeInteger(value) && value >= 0 && value <= mostSeed;
+  return Number.isSafeInteger(value) && value >= 0 && value <= maxSeed;
 }
 
 export function isRule(id: string): id is RuleId {

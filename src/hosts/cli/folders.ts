@@ -11,15 +11,15 @@ export interface UnreadableFolder {
 }
 
 /** The search stops at this depth. Nobody's own files lie deeper. */
-const mostDepth = 64;
+const maxDepth = 64;
 
 /**
- * Lists the folder and all folders below it, in order, as paths from `root`; no more than `most`. Links are
+ * Lists the folder and all folders below it, in order, as paths from `root`; no more than `max`. Links are
  * not followed. Hidden folders, folders of packages, and folders that macOS adds to a zip are left out.
  */
 export async function foldersFrom(
   root: string,
-  most = Number.POSITIVE_INFINITY,
+  max = Number.POSITIVE_INFINITY,
 ): Promise<{
   readonly folders: readonly string[];
   readonly unreadable: readonly UnreadableFolder[];
@@ -27,9 +27,9 @@ export async function foldersFrom(
   const folders: string[] = [];
   const unreadable: UnreadableFolder[] = [];
   const visit = async (folder: string, depth: number): Promise<void> => {
-    if (folders.length >= most) return;
+    if (folders.length >= max) return;
     folders.push(folder);
-    if (depth === mostDepth) return;
+    if (depth === maxDepth) return;
     let below: readonly string[];
     try {
       const entries = await listFolder(join(root, folder));
@@ -50,11 +50,11 @@ export async function foldersFrom(
  * At most this many folders are searched for files of nodes. The search only tells the user where such
  * files are.
  */
-const mostLookedInto = 1_000;
+const maxSearchedFolders = 1_000;
 
 /** The folders below this one that hold files of nodes, or else those with files that are named as logs. */
 export async function labFoldersBelow(folder: string): Promise<readonly string[]> {
-  const { folders } = await foldersFrom(folder, mostLookedInto);
+  const { folders } = await foldersFrom(folder, maxSearchedFolders);
   const found: string[] = [];
   const withLogs: string[] = [];
   for (const below of folders.slice(1)) {

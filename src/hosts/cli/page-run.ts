@@ -6,7 +6,7 @@ import { logsSource } from "../../sources/files/index.ts";
 import {
   fileNoticeText,
   logsToPlay,
-  mostBytesToPlay,
+  maxBytesToPlay,
   oneLine,
 } from "../../sources/files/node/index.ts";
 import type { LabLog, LineForm } from "../../sources/logs/index.ts";
@@ -45,13 +45,13 @@ async function runOfLogs(paths: readonly string[], terminal: Terminal): Promise<
   const { signal } = new AbortController();
   const logs: LabLog[] = [];
   let forms: readonly LineForm[] = [];
-  let limit = mostBytesToPlay;
+  let limit = maxBytesToPlay;
   for (const path of new Set(paths)) {
     const read = await logsToPlay(path, { limit, signal }).catch(errorName);
     if (typeof read === "string") return fail(terminal, unreadText(path, read));
     if (read.kind === "tooLarge") {
-      const most = `${mostBytesToPlay / 1e6} MB`;
-      return fail(terminal, `a page can play at most ${most} of logs. Name fewer logs`);
+      const limitText = `${maxBytesToPlay / 1e6} MB`;
+      return fail(terminal, `a page can play at most ${limitText} of logs. Name fewer logs`);
     }
     const { found } = read;
     const folder = (await stat(path)).isDirectory() ? path : "";

@@ -3,15 +3,15 @@ import { basename } from "node:path";
 import { bytesLookedAt } from "../../sources/text/index.ts";
 import { isLogOfRaft, type LabLog, type LineForm } from "../../sources/logs/index.ts";
 import {
-  inputDoubtsIn,
-  withInputDoubts,
-  mayHoldLogs,
-  mostBytes,
   fewestStatements,
+  inputDoubtsIn,
+  maxLabFileBytes,
+  mayHoldLogs,
   piecesOf,
   readPieces,
   smallPieceBytes,
   withFile,
+  withInputDoubts,
   type FileNotice,
   type ReadSoFar,
 } from "../../sources/files/node/index.ts";
@@ -69,13 +69,14 @@ export async function readClosedLog(
       return { kind: "unfinished" };
     }
     const soFar: { bytes: number; end: "notOfRaft" | "tooLong" | null } = { bytes: 0, end: null };
-    const most = Math.min(mostBytes, room.bytes);
+    const byteLimit = Math.min(maxLabFileBytes, room.bytes);
     const goesOn = async ({ statements, unread }: ReadSoFar): Promise<boolean> => {
       await rest();
       const isOfRaft = statements.length >= fewestStatements || unread !== null;
-      const isTooLong = Math.max(size, soFar.bytes) > most || statements.length > room.statements;
+      const isTooLong =
+        Math.max(size, soFar.bytes) > byteLimit || statements.length > room.statements;
       if (isOfRaft && isTooLong) soFar.end = "tooLong";
-      if (!isOfRaft && soFar.bytes >= (readsOn ? most : firstBytes)) soFar.end = "notOfRaft";
+      if (!isOfRaft && soFar.bytes >= (readsOn ? byteLimit : firstBytes)) soFar.end = "notOfRaft";
       return soFar.end === null;
     };
     const pieces = counted(

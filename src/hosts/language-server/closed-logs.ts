@@ -7,9 +7,9 @@ import type { LabFolder } from "../../sources/files/index.ts";
 import { readClosedLog, type Room } from "./closed-log.ts";
 import {
   FileVersions,
-  logsOfNodeFolders,
   isOtherLog,
-  mostFiles,
+  logsOfNodeFolders,
+  maxLabFiles,
   otherLogsIn,
   type FileNotice,
 } from "../../sources/files/node/index.ts";
@@ -18,9 +18,9 @@ import {
 // of it. The notice about the rest names these limits.
 
 /** Together, at most this many bytes are read. That takes some seconds. */
-const mostBytes = 200 * 1024 * 1024;
+const maxBytes = 200 * 1024 * 1024;
 /** Together, at most this many statements are kept. They take about 200 MB of memory. */
-const mostStatements = 500_000;
+const maxStatements = 500_000;
 /**
  * The pause between two looks at the files is this many times the CPU time of a look, up to `longestPause`. The
  * time on the clock would also count a stall of the computer.
@@ -313,9 +313,9 @@ export class ClosedLogs {
   /** How much of a file can still be read; null if nothing. */
   #roomFor(file: string): Room | null {
     const others = [...this.#looks].flatMap(([name, look]) => (name === file ? [] : look));
-    const bytes = others.reduce((left, look) => left - look.bytes, mostBytes);
-    const statements = others.reduce((left, look) => left - look.statements, mostStatements);
-    return others.length >= mostFiles || bytes <= 0 ? null : { bytes, statements };
+    const bytes = others.reduce((left, look) => left - look.bytes, maxBytes);
+    const statements = others.reduce((left, look) => left - look.statements, maxStatements);
+    return others.length >= maxLabFiles || bytes <= 0 ? null : { bytes, statements };
   }
 }
 

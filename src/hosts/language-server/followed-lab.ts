@@ -16,16 +16,16 @@ import {
 import { ClosedLogs } from "./closed-logs.ts";
 import {
   FileVersions,
-  type FoundLines,
+  inSlices,
   isOfLab,
   labFilesIn,
-  mostFiles,
+  maxLabFiles,
   readLabFile,
-  type FileNotice,
-  type LabFile,
-  inSlices,
-  updateWalEnds,
   Slices,
+  updateWalEnds,
+  type FileNotice,
+  type FoundLines,
+  type LabFile,
 } from "../../sources/files/node/index.ts";
 import { DebouncedWork } from "./debounced-work.ts";
 import { FolderWatcher } from "./folder-watcher.ts";
@@ -39,7 +39,7 @@ export interface LabTiming {
   /** Files are judged again when nothing has changed for this long. */
   readonly quiet: number;
   /** If changes never stop, files are judged after this time anyway. */
-  readonly most: number;
+  readonly maxDelayMillis: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
   readonly patience: number;
   /** The time between two scans of the folder for changes that the editor has not reported. */
@@ -52,7 +52,7 @@ export interface LabTiming {
 
 export const usualTiming: LabTiming = {
   quiet: 150,
-  most: 600,
+  maxDelayMillis: 600,
   patience: 1_000,
   poll: 400,
   reloadGrace: 800,
@@ -126,7 +126,7 @@ export class FollowedLab {
     this.#timing = timing;
     this.#findLines = findLines;
     this.#listener = listener;
-    this.#looks = new DebouncedWork(() => this.#look(), timing.most);
+    this.#looks = new DebouncedWork(() => this.#look(), timing.maxDelayMillis);
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
     this.#debouncer = new ProblemDebouncer(2 * timing.patience);
@@ -300,7 +300,7 @@ export class FollowedLab {
   /** Notes the files of nodes that have changed on disk since the last scan. */
   async #scan(): Promise<void> {
     const changed = await this.#versions?.scan((names) => [
-      ...names.filter(isOfLab).toSorted().slice(0, mostFiles),
+      ...names.filter(isOfLab).toSorted().slice(0, maxLabFiles),
       ...this.#onDisk.keys(),
       ...this.#documents.keys(),
     ]);
@@ -497,11 +497,11 @@ export class FollowedLab {
     this.folder.delete(file);
   }
 
-  /** True if the file is new and the folder already has `mostFiles` files. Then it is not read. */
+  /** True if the file is new and the folder already has `maxLabFiles` files. Then it is not read. */
   #isBeyond(file: string): boolean {
     const isNew = !this.#onDisk.has(file) && !this.folder.files.includes(file);
-    if (!isNew || this.#onDisk.size < mostFiles) return false;
-    this.#notices.set(file, { kind: "tooMany", limit: mostFiles });
+    if (!isNew || this.#onDisk.size < maxLabFiles) return false;
+    this.#notices.set(file, { kind: "tooMany", limit: maxLabFiles });
     return true;
   }
 

@@ -45,7 +45,7 @@ interface Held {
 }
 
 /** At most this many folders are followed without an open document: those that were checked last. */
-const mostChecked = 8;
+const maxCheckedFolders = 8;
 
 /** Follows the folders of open documents, and the folders that the user last checked with the command. */
 export class Labs {
@@ -112,7 +112,7 @@ export class Labs {
   async check(uri: string): Promise<FolderChecked> {
     const folder = folderUri(uri);
     const others = this.#checked.filter((each) => each !== folder);
-    this.#checked = [...others, folder].slice(-mostChecked);
+    this.#checked = [...others, folder].slice(-maxCheckedFolders);
     const { lab } = this.#hold(folder);
     for (const other of others) this.#letGo(other);
     await lab.check();

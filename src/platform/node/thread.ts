@@ -66,9 +66,9 @@ export class ThreadOutOfMemory extends Error {
  * A submission at the limits of marking needs less than half of this. In VS Code, all threads share 4 GB of
  * heap. So with Node's own limit of 4 GB, the whole extension host would run out of memory first.
  */
-const mostHeapMegabytes = 2048;
+const maxHeapMegabytes = 2048;
 
-function limitsFor(heapMegabytes = mostHeapMegabytes): ResourceLimits {
+function limitsFor(heapMegabytes = maxHeapMegabytes): ResourceLimits {
   // On a small computer, Node's own limit is lower.
   const ownMegabytes = getHeapStatistics().heap_size_limit / 2 ** 20;
   return {
@@ -144,7 +144,7 @@ export async function serveJobs(jobs: Readonly<Record<string, JobLoader>>): Prom
 }
 
 /** The listener unpacks all messages that wait for it at once. So only this many words are under way. */
-const mostUnheard = 4;
+const maxUnacknowledged = 4;
 
 class PortLink implements ThreadChannel<unknown> {
   readonly #port: MessagePort;
@@ -186,7 +186,7 @@ class PortLink implements ThreadChannel<unknown> {
   }
 
   #send(): void {
-    for (; this.#unheard < mostUnheard && this.#unsent.length > 0; this.#unheard++) {
+    for (; this.#unheard < maxUnacknowledged && this.#unsent.length > 0; this.#unheard++) {
       const word = this.#unsent.shift();
       this.#port.postMessage({ kind: "word", word } satisfies ThreadMessage<unknown, never>);
     }

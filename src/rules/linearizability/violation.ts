@@ -80,7 +80,7 @@ function byUse(one: Operation, other: Operation): number {
   return failures || (one.ret ?? Number.MAX_VALUE) - (other.ret ?? Number.MAX_VALUE);
 }
 
-/** The most operations that a story tells. */
+/** The maximum number of operations in an explanation. */
 const toldLimit = 8;
 
 /** Tells in one sentence what happened. The operations must be in the order of their calls. */

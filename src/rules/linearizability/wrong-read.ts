@@ -9,7 +9,7 @@ type NameOf = (node: number) => string;
 /** Whether the node has led before this event. */
 export type HasLed = (node: number, before: TraceEvent) => boolean;
 
-/** The most answers that a finding lists. */
+/** The maximum number of responses that a finding lists. */
 const listedLimit = 6;
 
 /**

@@ -161,7 +161,7 @@ export const observedDetectors: readonly ObservedDetector[] = [
 /**
  * We report at most this many findings of a rule for each test, because the same bug shows again and again.
  */
-const mostFindings = 5;
+const maxFindings = 5;
 
 /**
  * A finding that rests on a guess waits this long for the guess to be confirmed or revised. It is the time of the
@@ -284,7 +284,7 @@ export class ObservedChecker {
       const reported = new Set<string>();
       const found = (seen: ObservedFinding): void => {
         const at = seen.at ?? this.#at;
-        if (at === undefined || reported.has(seen.about) || reported.size >= mostFindings) return;
+        if (at === undefined || reported.has(seen.about) || reported.size >= maxFindings) return;
         reported.add(seen.about);
         const finding = findingOf(rule, seen, at);
         const excuses = this.#footing.excuses(needs, seen.call);

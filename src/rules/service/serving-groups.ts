@@ -3,7 +3,7 @@ import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
 import { quotedValue, testTimeText } from "./story.ts";
 
 /** The last changes say most. */
-const mostGroups = 4;
+const maxGroups = 4;
 
 /** In a sharded lab: which groups have answered for the key of these requests, until the last of them. */
 export function servingGroupsText(
@@ -19,7 +19,7 @@ export function servingGroupsText(
     .filter(({ group }) => group.name !== "")
     .toSorted((one, other) => replyTime(one) - replyTime(other))
     .filter(({ group }, at, all) => group.name !== all[at - 1]?.group.name);
-  const turns = firsts.slice(-mostGroups).map((tried) => {
+  const turns = firsts.slice(-maxGroups).map((tried) => {
     return `group ${tried.group.name} from ${testTimeText(replyTime(tried))}`;
   });
   return turns.length === 0

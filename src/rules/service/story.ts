@@ -5,7 +5,7 @@ import { answeredTryOf, appliedTimeOf, entryFateOf, stepDownOf } from "./fate.ts
 import type { ProposedEntry, RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
 
 /** Of the tries that became entries, a story tells the first ones and the last. */
-const mostTries = 4;
+const maxAttempts = 4;
 
 /** The network alone does not take this long. */
 const slowReply: Millis = 100;
@@ -16,7 +16,7 @@ export function requestStoryOf(request: ServiceRequest, history: ServiceHistory)
   const tries = request.tries.filter((tried) => tried.time <= history.end);
   const last = (hasReturned(request, history) && answeredTryOf(request)) || tries.at(-1);
   const proposing = tries.filter((tried) => tried.entries.length > 0 && tried !== last);
-  const first = new Set(proposing.slice(0, mostTries - 1));
+  const first = new Set(proposing.slice(0, maxAttempts - 1));
   const told = tries.filter((tried) => first.has(tried) || tried === last);
   const steps = told.map((tried) => {
     const number = tries.length + omitted > 1 ? `try ${tried.number} ` : "";

@@ -62,7 +62,7 @@ export class AppliedStates {
 }
 
 /** After this much of the log, the next snapshot replaces the old values, so that the memory does not fill. */
-const mostRead: Amount = { entries: 40_000, characters: 4_000_000 };
+const maxRead: Amount = { entries: 40_000, characters: 4_000_000 };
 
 /**
  * Rebuilds the state machine of one node as it was at any index of its log.
@@ -98,8 +98,7 @@ export class AppliedState {
 
   #isContinuedBy({ log, applied, snapshot }: Holding): boolean {
     const common = Math.min(applied, this.#read);
-    const isFull =
-      applied - this.#start > mostRead.entries || this.#characters > mostRead.characters;
+    const isFull = applied - this.#start > maxRead.entries || this.#characters > maxRead.characters;
     const isLong = isFull && (snapshot?.index ?? 0) > this.#start;
     if (common < this.#start || this.#read < Math.min(applied, log.start) || isLong) return false;
     if (common === this.#start) return true;

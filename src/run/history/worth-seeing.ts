@@ -11,7 +11,7 @@ const clearing: ReadonlySet<TraceEvent["kind"]> = new Set([
 ] satisfies TraceEvent["kind"][]);
 
 /** How many of the last events we search for the moment before the shutdown. */
-const mostCleared = 1000;
+const maxShutdownEvents = 1000;
 
 /**
  * The moment of a recording to show first: that of the first diagnosis, else the first certain finding, else
@@ -24,7 +24,7 @@ export function momentWorthSeeing(history: History, diagnoses: readonly Diagnosi
   const wrong = findings.find(({ at, certainty }) => certainty === "proved" && at.seq >= start.seq);
   if (wrong !== undefined) return wrong.at.seq + 1;
   const last = history
-    .events(count - mostCleared, count)
+    .events(count - maxShutdownEvents, count)
     .findLast(({ kind }) => !clearing.has(kind));
   return last === undefined ? count : last.seq + 1;
 }

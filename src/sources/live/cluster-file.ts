@@ -38,7 +38,7 @@ export type ClusterFileContents =
 
 export const clusterFileName = "cluster.json";
 
-/** The most nodes that a cluster may have. */
+/** The maximum number of nodes that a cluster may have. */
 export const largestSize = memberLimit;
 
 /** In bytes. The file never forgets a node that has left, so there must be room for every possible id. */

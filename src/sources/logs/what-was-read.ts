@@ -100,17 +100,17 @@ export function runsAndGroups(
   clusters: readonly LoggedCluster[],
 ): Pick<WhatWasRead, "runs" | "groups"> {
   const ofGroups = new Map<string, number>();
-  let [alone, most] = [0, 0];
+  let [alone, max] = [0, 0];
   for (const { raftGroup, statements } of clusters) {
     if (statements.length === 0) continue;
     if (raftGroup === undefined) alone++;
     else {
       const runs = (ofGroups.get(raftGroup) ?? 0) + 1;
       ofGroups.set(raftGroup, runs);
-      most = Math.max(most, runs);
+      max = Math.max(max, runs);
     }
   }
-  return { runs: alone + most, groups: ofGroups.size };
+  return { runs: alone + max, groups: ofGroups.size };
 }
 
 export function bothRead(one: WhatWasRead, other: WhatWasRead): WhatWasRead {

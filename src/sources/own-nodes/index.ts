@@ -25,7 +25,7 @@ export { hasRaftosScripts, proposeSetup, type SetupProposal } from "./proposal/i
 export {
   commandLinesOf,
   loadSetup,
-  mostOwnNodes,
+  maxOwnNodes,
   runNameOf,
   setupMistakeText,
   setupName,

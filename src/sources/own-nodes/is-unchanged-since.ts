@@ -13,7 +13,7 @@ export const foreignFolders: ReadonlySet<string> = new Set([
   runFoldersName,
 ]);
 
-const mostEntries = 5000;
+const maxEntries = 5000;
 
 /**
  * Whether no file in these folders has changed since `date`, in milliseconds since 1970. False if the folders
@@ -25,7 +25,7 @@ export async function isUnchangedSince(folders: readonly string[], date: number)
   for (const folder of waiting) {
     // A folder that cannot be read has no file that we could see.
     for await (const entry of streamFolder(folder)) {
-      if (++seen > mostEntries) return false;
+      if (++seen > maxEntries) return false;
       const path = join(folder, entry.name);
       if (entry.isDirectory()) {
         if (!foreignFolders.has(entry.name)) waiting.push(path);

@@ -12,7 +12,7 @@ import { resultOf } from "../../cluster/index.ts";
 import { askProblems } from "./read-ask.ts";
 import { handReaders } from "./read-hand-step.ts";
 import { Line } from "./line.ts";
-import { mostNodes } from "./read-nodes.ts";
+import { maxScenarioNodes } from "./read-nodes.ts";
 import { PuzzleReader } from "./read-puzzle.ts";
 import type { DriverSettings } from "../simulator/index.ts";
 import { readStep } from "./read-step.ts";
@@ -49,7 +49,7 @@ const deepest = 8;
  */
 export const longestScenario = 1_000_000;
 /** After this many problems, the rest of the text is not read. */
-const mostProblems = 1_000;
+const maxProblems = 1_000;
 const linesInStep = 100;
 
 /** Reads a scenario, and never throws. For each line that it cannot read, it reports the first problem. */
@@ -63,7 +63,7 @@ export function* parseInSteps(text: string): Generator<void, Parsed> {
   const parser = new Parser();
   for (const [at, line] of text.split(/\r?\n/).entries()) {
     parser.take(at + 1, line);
-    if (parser.problems.length >= mostProblems) {
+    if (parser.problems.length >= maxProblems) {
       return { kind: "problems", problems: parser.problems };
     }
     if (at % linesInStep === linesInStep - 1) yield;
@@ -230,7 +230,8 @@ class Parser {
       case "nodes":
         // If the number is wrong, we assume the greatest one. Otherwise later lines would seem to name
         // unknown nodes.
-        this.#size = line.whole("a number of nodes", { min: 1, max: mostNodes }) ?? mostNodes;
+        this.#size =
+          line.whole("a number of nodes", { min: 1, max: maxScenarioNodes }) ?? maxScenarioNodes;
         for (let i = 1; i <= this.#size; i++) this.#block.names.add(`n${i}`);
         return;
       case "seed":

@@ -48,13 +48,13 @@ export function playByHand(step: HandStep, stage: Stage): string | undefined {
  * A node starts at most this many elections. The first ones can fail: voters may be in a newer term, or may
  * first need to be asked whether the node could win.
  */
-const mostElections = 10;
+const maxElections = 10;
 
 function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
   const { hand } = stage;
   const others = voters.filter((voter) => voter !== node);
   const isLeading = (): boolean => stage.stateOf(node)?.role.kind === "leader";
-  for (let i = 0; i < mostElections && !isLeading(); i++) {
+  for (let i = 0; i < maxElections && !isLeading(); i++) {
     stage.wake(node);
     // With PreVote, the node asks twice: first whether it could win, and then for the votes.
     for (let question = 0; question < 2 && !isLeading(); question++) {
@@ -68,17 +68,17 @@ function elect(node: NodeId, voters: readonly NodeId[], stage: Stage): boolean {
 }
 
 /** Nodes with a bug may never stop sending messages, so `talk` gives up after this many rounds. */
-const mostRounds = 1000;
+const maxRounds = 1000;
 
 function talk(nodes: readonly NodeId[], { hand }: Stage): string | undefined {
   const links = linksOf(nodes, nodes);
-  for (let round = 0; round < mostRounds; round++) {
+  for (let round = 0; round < maxRounds; round++) {
     for (const node of nodes) hand?.finish(node);
     const open = links.filter(([from, to]) => hand?.isUnderWay(from, to) === true);
     if (open.length === 0) return undefined;
     for (const [from, to] of open) hand?.deliver(from, to);
   }
-  return `the nodes are still sending messages after ${mostRounds} rounds`;
+  return `the nodes are still sending messages after ${maxRounds} rounds`;
 }
 
 function linksOf(

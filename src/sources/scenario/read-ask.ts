@@ -1,5 +1,5 @@
 import type { Line } from "./line.ts";
-import { mostNodes, type KnownNodeNames } from "./read-nodes.ts";
+import { maxScenarioNodes, type KnownNodeNames } from "./read-nodes.ts";
 import { readQuoted } from "./read-values.ts";
 import type { AskStep, Offered, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
@@ -19,8 +19,8 @@ export const askReaders = {
       if (choice === undefined) return undefined;
       if (choices.some(({ text }) => text === choice.text))
         return line.wrong("the question already has this choice", column);
-      if (choices.push(choice) > mostNodes)
-        return line.wrong(`a question has at most ${mostNodes} choices`, column);
+      if (choices.push(choice) > maxScenarioNodes)
+        return line.wrong(`a question has at most ${maxScenarioNodes} choices`, column);
     }
     return { kind: "ask", question, choices };
   },

@@ -14,8 +14,8 @@ const clockDrift = 0.1;
 
 /** `snapshots every 10 entries`, `snapshots every 10 entries keep 5 chunks of 100 characters` */
 export function readSnapshots(line: Line, limits = usualLimits): DriverSettings | undefined {
-  const most = { min: 1, max: 999_999 };
-  const entries = line.oneOf(["every"]) && line.whole("a number of entries", most);
+  const range = { min: 1, max: 999_999 };
+  const entries = line.oneOf(["every"]) && line.whole("a number of entries", range);
   if (entries === undefined || line.oneOf(["entries"]) === undefined) return undefined;
   const keep = line.has("keep")
     ? line.whole("a number of entries to keep", { min: 0, max: 999_999 })
@@ -23,7 +23,7 @@ export function readSnapshots(line: Line, limits = usualLimits): DriverSettings 
   if (keep === undefined) return undefined;
   const snapshots = { entries, keep };
   if (!line.has("chunks")) return { snapshots };
-  const chunkCharacters = line.oneOf(["of"]) && line.whole("a number of characters", most);
+  const chunkCharacters = line.oneOf(["of"]) && line.whole("a number of characters", range);
   if (chunkCharacters === undefined || line.oneOf(["characters"]) === undefined) return undefined;
   return { snapshots, limits: { ...limits, chunkCharacters } };
 }

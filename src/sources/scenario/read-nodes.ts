@@ -2,8 +2,8 @@ import type { Line } from "./line.ts";
 import { wholeOf } from "./line.ts";
 import { nodeSets, type Choice, type NodeSet, type Nodes } from "./scenario.ts";
 
-/** The most nodes that a scenario may have. */
-export const mostNodes = 9;
+/** The maximum number of nodes that a scenario may have. */
+export const maxScenarioNodes = 9;
 
 /**
  * The names of nodes that are known at this place of the text: `n1` and so on, and those that `let` has
@@ -33,7 +33,9 @@ function readChoices(line: Line, names: KnownNodeNames): readonly Choice[] | und
 function readChoice(line: Line, names: KnownNodeNames): Choice | undefined {
   if (line.has("any")) {
     const isCounted = wholeOf(line.peek() ?? "") !== undefined;
-    const count = isCounted ? line.whole("a number of nodes", { min: 1, max: mostNodes }) : 1;
+    const count = isCounted
+      ? line.whole("a number of nodes", { min: 1, max: maxScenarioNodes })
+      : 1;
     const set = line.oneOf(nodeSets);
     return count === undefined || set === undefined ? undefined : { kind: "any", count, set };
   }

@@ -36,9 +36,9 @@ export const sceneSteps: readonly StepBody["kind"][] = [
 ];
 
 /** A puzzle has at most this many lines of each kind, so that a click on it stays fast. */
-const mostLines = { scene: 100, allow: 20, win: 20 };
+const maxLines = { scene: 100, allow: 20, win: 20 };
 
-const mostCommands = 10;
+const maxCommands = 10;
 
 const timeless = "time stands still between its moves";
 
@@ -136,7 +136,7 @@ export class PuzzleReader {
       );
     }
     if (step.kind === "submit" && !isShort(step.commands)) {
-      line.wrong(`a line of a scene submits at most ${mostCommands} short commands`, column);
+      line.wrong(`a line of a scene submits at most ${maxCommands} short commands`, column);
     }
     this.#count("scene", line, column);
   }
@@ -207,10 +207,10 @@ export class PuzzleReader {
     this.#solution.push({ move, text: lineOfMove(move), line: line.number });
   }
 
-  #count(kind: keyof typeof mostLines, line: Line, column: number): void {
-    if (++this.#lines[kind] !== mostLines[kind] + 1) return;
+  #count(kind: keyof typeof maxLines, line: Line, column: number): void {
+    if (++this.#lines[kind] !== maxLines[kind] + 1) return;
     const what = kind === "scene" ? "steps in its scene" : `lines with ${kind}`;
-    line.wrong(`a puzzle has at most ${mostLines[kind]} ${what}`, column);
+    line.wrong(`a puzzle has at most ${maxLines[kind]} ${what}`, column);
   }
 
   #wrong(line: number, text: string): void {
@@ -219,9 +219,9 @@ export class PuzzleReader {
 }
 
 function isShort(commands: ScenarioCommands): boolean {
-  if (commands.kind === "new") return commands.count <= mostCommands && commands.bytes === 0;
+  if (commands.kind === "new") return commands.count <= maxCommands && commands.bytes === 0;
   const { length } = commands.commands;
-  return length <= mostCommands && commands.commands.every((each) => each.length <= 100);
+  return length <= maxCommands && commands.commands.every((each) => each.length <= 100);
 }
 
 function idsOf(place: Place): readonly NodeId[] {

@@ -63,8 +63,8 @@ const readers = {
     if (to === undefined) return undefined;
     if (!line.has("as")) return { kind: "submit", commands, to, by: null };
     const name = line.word("the name of a client");
-    const most = { min: 1, max: 999_999 };
-    const sequence = name && line.whole("the number of the command", most);
+    const range = { min: 1, max: 999_999 };
+    const sequence = name && line.whole("the number of the command", range);
     if (name === undefined || sequence === undefined || sequence === "") return undefined;
     return { kind: "submit", commands, to, by: { name, sequence } };
   },

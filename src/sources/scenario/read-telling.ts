@@ -9,7 +9,7 @@ type Read = (line: Line, names: KnownNodeNames) => TellingStep | undefined;
 /** The greatest lengths in characters. These texts stand beside the picture, which needs the room. */
 const longest = { caption: 200, chapter: 30, label: 16 };
 /** The simple picture has places for so many nodes. */
-const mostDrawnNodes = 5;
+const maxDrawnNodes = 5;
 
 /** Read the lines that say what a reader sees. Each key is the first word of the line. */
 export const tellingReaders = {
@@ -45,7 +45,7 @@ export function drawProblems(
   nodes: number,
 ): readonly ScenarioProblem[] {
   const draw = steps.find(({ kind }) => kind === "draw");
-  if (draw === undefined || nodes <= mostDrawnNodes) return [];
-  const text = `draw has room for ${mostDrawnNodes} nodes, and this scenario has ${nodes}`;
+  if (draw === undefined || nodes <= maxDrawnNodes) return [];
+  const text = `draw has room for ${maxDrawnNodes} nodes, and this scenario has ${nodes}`;
   return [{ line: draw.line, column: 1, text }];
 }

@@ -3,13 +3,13 @@ import { unreachable, type Millis, type Term } from "../../raft/index.ts";
 import type { TimeRange } from "../simulator/index.ts";
 import type { Line } from "./line.ts";
 import { wholeOf } from "./line.ts";
-import { mostNodes } from "./read-nodes.ts";
+import { maxScenarioNodes } from "./read-nodes.ts";
 import type { ScenarioCommands, Count, Time } from "./scenario.ts";
 
 /** The longest time that one line may take, in milliseconds. */
 const longestMillis = 60_000;
 /** The greatest number of commands in one line, and of entries in the log of a node. */
-const most = 1000;
+const maxCount = 1000;
 const units = ["ms", "s"] as const;
 
 /** `500 ms`, `5 s`. */
@@ -53,8 +53,8 @@ export function readTerms(line: Line): readonly Term[] | undefined {
     if (value === undefined || count === undefined || more.length > 0) break;
     if (value < 1) return line.expected("a term, 1 or more,");
     if (value < (terms.at(-1) ?? 0)) return line.wrong("terms must not decrease along a log");
-    if (terms.length + count > most)
-      return line.wrong(`a log can have at most ${most} entries here`);
+    if (terms.length + count > maxCount)
+      return line.wrong(`a log can have at most ${maxCount} entries here`);
     for (let i = 0; i < count; i++) terms.push(value);
     line.has(word);
   }
@@ -69,7 +69,7 @@ export function readCommands(line: Line): ScenarioCommands | undefined {
   if (wholeOf(line.peek() ?? "") === undefined) {
     return line.expected('commands, like "x=1" or 3 commands,');
   }
-  const count = line.whole("a number of commands", { min: 1, max: most });
+  const count = line.whole("a number of commands", { min: 1, max: maxCount });
   const noun = count && line.oneOf([count === 1 ? "command" : "commands"]);
   if (count === undefined || noun === undefined) return undefined;
   if (!line.has("of")) return { kind: "new", count, bytes: 0 };
@@ -103,7 +103,7 @@ export function readTexts(line: Line): readonly string[] | undefined {
 /** `all`, or a number of nodes. */
 export function readCount(line: Line): Count | undefined {
   if (line.has("all")) return "all";
-  return line.whole("all, or a number of nodes", { min: 1, max: mostNodes });
+  return line.whole("all, or a number of nodes", { min: 1, max: maxScenarioNodes });
 }
 
 /** A text in quotes, of 1 to `longest` characters. */

@@ -2,7 +2,7 @@ import { lastIndex, slice, type Log, type NodeId, type Term } from "../../raft/i
 import type { Stage } from "./stage.ts";
 
 /** At most this many entries of a log are shown. */
-const most = 12;
+const maxItems = 12;
 
 export function sameTerms(log: Log, terms: readonly Term[]): boolean {
   if (lastIndex(log) !== terms.length) return false;
@@ -18,8 +18,8 @@ export function shownNodes(stage: Stage, nodes: readonly NodeId[]): string {
 /** The last items of a list, and how many come before them. */
 export function shownLog(items: readonly (string | number)[]): string {
   if (items.length === 0) return "nothing";
-  const before = items.length > most ? `${items.length - most} more, then ` : "";
-  return `${before}${items.slice(-most).join(" ")}`;
+  const before = items.length > maxItems ? `${items.length - maxItems} more, then ` : "";
+  return `${before}${items.slice(-maxItems).join(" ")}`;
 }
 
 function shownNode(stage: Stage, id: NodeId): string {

@@ -23,20 +23,20 @@ export function parseSettings(text: string): ParsedSettings {
     // The parser calls itself for each level.
     if (!(error instanceof RangeError)) throw error;
     const place = { offset: whereTooDeep(text), length: 1 };
-    const sentence = `Lists and objects are nested more than ${mostDepth} deep here.`;
+    const sentence = `Lists and objects are nested more than ${maxDepth} deep here.`;
     syntaxError = { ...mistakeAt(text, place, sentence), isTooDeep: true };
   }
   const start = { offset: node?.offset ?? 0, length: 1 };
   return { root: new Setting({ text, mistakes }, "", node, start), syntaxError, mistakes };
 }
 
-const mostDepth = 100;
+const maxDepth = 100;
 
 function whereTooDeep(text: string): number {
   const scanner = createScanner(text, true);
   // The parser skips a bracket that closes nothing, so such a bracket must not lower the count.
   const open: string[] = [];
-  while (open.length <= mostDepth && scanner.getPosition() < text.length) {
+  while (open.length <= maxDepth && scanner.getPosition() < text.length) {
     scanner.scan();
     const first = text[scanner.getTokenOffset()];
     if (first === "[" || first === "{") open.push(first === "[" ? "]" : "}");

@@ -18,8 +18,8 @@ export {
   isArchive,
   isNamedAsLog,
   logPartOf,
+  maxBytesWithoutLogName,
   mayBeLog,
-  mostBytesOfOtherName,
 } from "./log-names.ts";
 export {
   copiesAmong,

@@ -41,7 +41,7 @@ export function beginsAsLog(name: string, start: Uint8Array): boolean {
 }
 
 /** Where the whole text of each file is held in memory, a longer file is read only if it is named as a log. */
-export const mostBytesOfOtherName = 5 * 1024 * 1024;
+export const maxBytesWithoutLogName = 5 * 1024 * 1024;
 
 /** A file as a part of a log that its program, or `logrotate`, begins anew from time to time. */
 export interface LogPart {

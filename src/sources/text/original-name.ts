@@ -11,7 +11,7 @@ export function originalName(fileName: string): string {
   if (!/[ (-]|\.(?:txt|json)$/i.test(fileName)) return fileName;
   let name = fileName;
   // A copy of a copy has two marks, and a download may also add an ending.
-  for (let turn = 0; turn < mostMarks; turn++) {
+  for (let turn = 0; turn < maxMarks; turn++) {
     const dot = name.lastIndexOf(".");
     if (dot <= 0) return name;
     const [stem, ending] = [name.slice(0, dot), name.slice(dot)];
@@ -81,7 +81,7 @@ export function isPassedOver(name: string): boolean {
   return isHidden(name) || name === "node_modules" || name === "__MACOSX";
 }
 
-const mostMarks = 4;
+const maxMarks = 4;
 
 /** An address names one node, whatever follows it. Any other name may be that of a further node: `node 2`. */
 const addressStem = /^(?:\d{1,3}(?:\.\d{1,3}){3}|localhost)_\d{1,5}/;

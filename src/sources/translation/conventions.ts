@@ -45,7 +45,7 @@ export interface RequestInForm extends CountedRequest {
 }
 
 /** A node asks for votes in each term that it begins, so no reply is this far ahead of all requests. */
-const mostUnseenTerms = 1000;
+const maxUnseenTerms = 1000;
 
 const readingOfField: { readonly [M in Meaning]?: ReadingName } = {
   lastLogIndex: "lastLog",
@@ -270,7 +270,7 @@ export class Conventions {
 
   #termIn(method: string, values: Fields, names?: GivenFieldNames): Term | undefined {
     const term = numberFieldOf(values, "term", names);
-    if ((term ?? 0) > this.#newestTerm + mostUnseenTerms) {
+    if ((term ?? 0) > this.#newestTerm + maxUnseenTerms) {
       this.#termless.add(method);
       this.#lack(method, "reply", ["term"]);
     }

@@ -65,17 +65,17 @@ export const correctable = {
   entry: ["term", "command", "index"],
 } as const;
 
-const mostBytes = 100_000;
+const maxBytes = 100_000;
 
 /** Reads the file of corrections in the folder with the tests. Most solutions need none. */
 export async function findCorrections(folder: string): Promise<Corrections> {
   const path = join(folder, correctionsName);
   const found = await stat(path).catch(() => undefined);
   if (found === undefined) return noCorrections;
-  const isSmall = found.isFile() && found.size <= mostBytes;
+  const isSmall = found.isFile() && found.size <= maxBytes;
   const bytes = isSmall ? await readFile(path).catch(() => undefined) : undefined;
   if (bytes !== undefined) return readCorrections(textOfUserFile(bytes));
-  const mistake = `${correctionsName} is ignored: it must be a readable file of at most ${mostBytes / 1000} kB.`;
+  const mistake = `${correctionsName} is ignored: it must be a readable file of at most ${maxBytes / 1000} kB.`;
   return { ...noCorrections, mistakes: [mistake] };
 }
 

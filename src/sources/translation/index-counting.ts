@@ -20,7 +20,7 @@ export interface CountedRequest {
 const enoughConfirmed = 2;
 
 /** We look for an applied command at most this far from the index with which it was applied. */
-const mostDistance = 8;
+const maxDistance = 8;
 
 /**
  * Learns how one solution counts its entries, and changes its indexes to those of the paper and the tester.
@@ -211,7 +211,7 @@ export class IndexCounting {
     // Some solutions hide their empty entries from the tester, and may send the first one much later.
     const isHidden = sent.get(index)?.kind === "noOp";
     if (!isHidden && (this.#isCorrected || count >= enoughConfirmed)) return;
-    const near = Array.from({ length: 2 * mostDistance + 1 }, (_, at) => index - mostDistance + at);
+    const near = Array.from({ length: 2 * maxDistance + 1 }, (_, at) => index - maxDistance + at);
     const place = near.find(isAt);
     // A node has applied this command at its right index, too. So the other index is a bug.
     if (place === undefined || (!isHidden && place <= highest)) return;

@@ -84,7 +84,7 @@ export class StudentLog {
   /** Notes that the log may soon begin after this index. */
   noteSnapshot(index: LogIndex): void {
     this.#snapshots = [...this.#snapshots.filter((each) => each !== index), index].slice(
-      -mostLookedAt,
+      -maxLookedAt,
     );
   }
 
@@ -279,7 +279,7 @@ function placesOf(
   isFirstTelling: boolean,
 ): readonly LogIndex[] {
   const places: LogIndex[] = [];
-  for (let at = list.length - 1; at >= Math.max(0, list.length - mostLookedAt); at--) {
+  for (let at = list.length - 1; at >= Math.max(0, list.length - maxLookedAt); at--) {
     const each = list[at];
     if (each === undefined) continue;
     // An empty first entry may be a placeholder that the node itself has made for a snapshot.
@@ -299,4 +299,4 @@ function countOf(number: number, numbers: readonly number[]): number {
   return numbers.filter((each) => each === number).length;
 }
 
-const mostLookedAt = 8;
+const maxLookedAt = 8;

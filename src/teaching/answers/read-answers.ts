@@ -68,7 +68,7 @@ function sidesOf(text: string): readonly string[] {
   });
 }
 
-const mostProblems = 5;
+const maxProblems = 5;
 
 const numberSchema = wholeNumber(1, 1_000_000_000);
 const nameSchema = v.pipe(v.string(), v.maxLength(answerLimits.name));
@@ -116,7 +116,7 @@ class AnswersReader {
   }
 
   note(problem: string): void {
-    if (this.#problems.size < mostProblems) this.#problems.add(`${answersFileName} ${problem}.`);
+    if (this.#problems.size < maxProblems) this.#problems.add(`${answersFileName} ${problem}.`);
   }
 
   result(): ReadAnswers {
@@ -196,7 +196,7 @@ class AnswersReader {
     // The entry in which a file is cut off needs no sentence of its own.
     if (entry.span.offset + entry.span.length >= this.#end) return;
     // Finding a line reads the whole text, and a file may have a million damaged entries.
-    if (++this.#leftOut > mostProblems) return;
+    if (++this.#leftOut > maxProblems) return;
     this.note(`has a damaged entry in line ${entry.line}, which was left out`);
   }
 

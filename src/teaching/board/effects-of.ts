@@ -15,14 +15,14 @@ import {
   type BoardStep,
 } from "../../views/wording/narrator/index.ts";
 
-const mostSentences = 3;
+const maxSentences = 3;
 
 /** The weightiest remarks, in the order in which things happened. Of equal ones, the later are kept. */
 export function effectsOf(remarks: readonly Remark[]): readonly CitedSentence[] {
   const distinct = remarks.filter(
     ({ text }, at) => remarks.findIndex((each) => each.text === text) === at,
   );
-  const kept = distinct.toSorted((one, other) => one.weight - other.weight).slice(-mostSentences);
+  const kept = distinct.toSorted((one, other) => one.weight - other.weight).slice(-maxSentences);
   return distinct
     .filter((each) => kept.includes(each))
     .map(({ text, section }) => ({ text, section }));

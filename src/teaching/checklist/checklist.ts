@@ -121,8 +121,8 @@ function noteOf(
   if (taskFile === null) return null;
   const { path, name, problem } = taskFile;
   if (problem === null) {
-    const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
-    const text = say("{0} of {1} points for the task in {2}", points, most, name);
+    const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+    const text = say("{0} of {1} points for the task in {2}", points, maxPoints, name);
     return { text, isProblem: false, button: null };
   }
   const text = say("{0} This list shows the default lab instead.", problem);
@@ -192,11 +192,15 @@ function practiceText({ practice, place, reason }: MarkedRequirement, say: Say):
 
 function reportStanding({ task, report, requirements }: LabProgress, say: Say): Standing {
   const step = { state: "open" } as const;
-  const [points, most] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
+  const [points, maxPoints] = [sumOf(requirements, "points"), sumOf(requirements, "most")];
   if (report === null)
     return { ...step, text: "", move: points > 0 ? { kind: "writeReport" } : null };
   if (report.points < points) {
-    const text = say("The report is out of date: it earns {0} of {1} points.", report.points, most);
+    const text = say(
+      "The report is out of date: it earns {0} of {1} points.",
+      report.points,
+      maxPoints,
+    );
     return { ...step, text, move: { kind: "updateReport" } };
   }
   if (requirements.some(({ id, verdict }) => verdict === "met" && !report.met.includes(id))) {
@@ -211,16 +215,16 @@ function reportStanding({ task, report, requirements }: LabProgress, say: Say): 
     ...(report.hasName ? [] : [say("Your name is missing.")]),
     ...(report.unanswered === 1 ? [say("1 question has no answer.")] : []),
     ...(report.unanswered > 1 ? [say("{0} questions have no answer.", report.unanswered)] : []),
-    ...(report.points < most
-      ? [say("So far the report earns {0} of {1} points.", report.points, most)]
+    ...(report.points < maxPoints
+      ? [say("So far the report earns {0} of {1} points.", report.points, maxPoints)]
       : []),
   ];
   const move = { kind: "openReport" } as const;
   if (missing.length > 0) return { ...step, text: missing.join(" "), move };
   const text =
     task.practice === undefined
-      ? say("Hand in {0}. It earns all {1} points for the run.", report.name, most)
-      : say("Hand in {0}. It earns all {1} points of this list.", report.name, most);
+      ? say("Hand in {0}. It earns all {1} points for the run.", report.name, maxPoints)
+      : say("Hand in {0}. It earns all {1} points of this list.", report.name, maxPoints);
   return { state: "done", text, move };
 }
 

@@ -15,15 +15,15 @@ export interface Traits {
 }
 
 /** The traits of a whole class are in memory together, so those of one submission must be small. */
-const mostTimes = 6_000;
-const mostEntries = 1_000;
+const maxTimes = 6_000;
+const maxEntries = 1_000;
 
 export function traitsOf(lab: LabFolder | null, opened: OpenedRun | null = null): Traits {
   const { nodeOutputs = [], logs = [] } = lab?.view() ?? {};
   const run = opened?.kind === "run" ? spanOf(opened) : null;
   const times = new Set<number>();
   for (const { text, lines } of nodeOutputs) {
-    for (const [at, { term }] of lines.lines.slice(0, mostTimes / nodeOutputs.length).entries()) {
+    for (const [at, { term }] of lines.lines.slice(0, maxTimes / nodeOutputs.length).entries()) {
       const start = lines.starts[at] ?? 0;
       if (term !== null)
         times.add(Date.parse(`${text.slice(start, start + 23).replace(" ", "T")}Z`));
@@ -32,8 +32,8 @@ export function traitsOf(lab: LabFolder | null, opened: OpenedRun | null = null)
   const longest = logs.toSorted((one, other) => endOf(other) - endOf(one))[0];
   if (longest === undefined) return { times, log: null, value: "", run };
   const { shape, text, lines } = longest;
-  const entries = shape.entries.slice(-mostEntries).map(({ term, hash }) => `${term} ${hash}`);
-  const commands = shape.entries.slice(0, mostEntries).map(({ commandStart, commandEnd }, line) => {
+  const entries = shape.entries.slice(-maxEntries).map(({ term, hash }) => `${term} ${hash}`);
+  const commands = shape.entries.slice(0, maxEntries).map(({ commandStart, commandEnd }, line) => {
     const start = lines.starts[line] ?? 0;
     return text.slice(start + commandStart, start + commandEnd);
   });
@@ -80,7 +80,7 @@ export function likenessesIn(
 ): readonly Likeness[] {
   const known = new Set(handout.flatMap(({ times }) => [...times]));
   const knownMarks = new Set(handout.flatMap(marksOf).map(({ mark }) => mark));
-  const most = mostAlike(submissions.size);
+  const maxSize = maxGroupSize(submissions.size);
   const byTime = new Map<number, string[]>();
   const byMark = new Map<string, string[]>();
   const reasons = new Map<string, string>();
@@ -96,7 +96,7 @@ export function likenessesIn(
   }
   const shared = new Map<string, Map<string, number>>();
   for (const folders of byTime.values()) {
-    if (folders.length < 2 || folders.length > most) continue;
+    if (folders.length < 2 || folders.length > maxSize) continue;
     for (const [at, one] of folders.entries()) {
       const counts = shared.get(one) ?? new Map<string, number>();
       shared.set(one, counts);
@@ -117,13 +117,13 @@ export function likenessesIn(
   const isTold = (folders: readonly string[]) =>
     alike.some((group) => folders.every((folder) => group.folders.includes(folder)));
   for (const [mark, folders] of byMark) {
-    if (folders.length < 2 || folders.length > most || isTold(folders)) continue;
+    if (folders.length < 2 || folders.length > maxSize || isTold(folders)) continue;
     alike.push({ folders, reason: reasons.get(mark) ?? "" });
   }
   return alike;
 }
 
-function mostAlike(submissions: number): number {
+function maxGroupSize(submissions: number): number {
   return Math.max(3, submissions / 2);
 }
 
@@ -140,7 +140,7 @@ export function commonRunNotes(
     for (const run of traits.flatMap(beginningOf)) if (!known.has(run)) add(byRun, run, folder);
   }
   const count = Math.max(0, ...Array.from(byRun.values(), ({ length }) => length));
-  if (count <= mostAlike(submissions.size)) return [];
+  if (count <= maxGroupSize(submissions.size)) return [];
   return [
     `${count} of ${submissions.size} submissions contain the same run. If you handed it out, name it under "handout" in the task.`,
   ];

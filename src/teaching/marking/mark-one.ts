@@ -262,11 +262,11 @@ function pointsOf({ requirements }: JudgedSubmission): number {
   return requirements.reduce((sum, { points }) => sum + points, 0);
 }
 
-const mostProblems = 5;
+const maxProblems = 5;
 
 /** A submission may have thousands of files that cannot be read. Its row must stay readable. */
 function fewOf(problems: readonly string[]): readonly string[] {
   const all = [...new Set(problems)];
-  if (all.length <= mostProblems + 1) return all;
-  return [...all.slice(0, mostProblems), `${all.length - mostProblems} more files were not read.`];
+  if (all.length <= maxProblems + 1) return all;
+  return [...all.slice(0, maxProblems), `${all.length - maxProblems} more files were not read.`];
 }

@@ -24,10 +24,10 @@ export interface PracticeOfSubmission {
 }
 
 /** Each file may take seconds to play. docs/marking.md lists this limit, too. */
-const mostFiles = 5;
+const maxFiles = 5;
 
 /** So many files with other names are opened, to see whether they hold answers. */
-const mostRenamed = 20;
+const maxRenamed = 20;
 
 /** Judges each file with answers by itself, also those that reports carry. The best of them counts. */
 export async function markPractice(
@@ -38,8 +38,8 @@ export async function markPractice(
   let best: Omit<PracticeOfSubmission, "file"> | undefined;
   let count = 0;
   for await (const file of answersFilesIn(listing)) {
-    if (++count > mostFiles) {
-      unread.push(`Only ${mostFiles} files with answers were read.`);
+    if (++count > maxFiles) {
+      unread.push(`Only ${maxFiles} files with answers were read.`);
       break;
     }
     const read = await file.read().then(readAnswers, (error: unknown) => {
@@ -77,7 +77,7 @@ export function judgePractice(
 export async function hasPractice(listing: Listing): Promise<boolean> {
   let count = 0;
   for await (const file of answersFilesIn(listing)) {
-    if (++count > mostFiles) break;
+    if (++count > maxFiles) break;
     const content = await ifReadable(file.read());
     if (content !== undefined && holdsAnswers(content)) return true;
   }
@@ -114,7 +114,7 @@ async function* answersFilesIn({ files, budget }: Listing): AsyncGenerator<HeldF
     }
   }
   const others = inOrder.filter((file) => !isWanted(file) && mayBeRenamed(file));
-  for (const file of others.slice(0, mostRenamed)) {
+  for (const file of others.slice(0, maxRenamed)) {
     const content = await ifReadable(file.read());
     if (content !== undefined && holdsAnswers(content)) yield withContent(file, content);
   }

@@ -3,9 +3,9 @@ import { isOwnPuzzle, ownPuzzleId, type PracticeTask } from "../answers/index.ts
 import { isPuzzleId, puzzleIds } from "../puzzles/index.ts";
 import { questionKinds } from "../questions/index.ts";
 
-const mostPoints = 1_000;
-const mostPuzzles = 50;
-const mostRightAnswers = 20;
+const maxPoints = 1_000;
+const maxPuzzles = 50;
+const maxRightAnswers = 20;
 
 /** Reads the part `practice` of a task file. */
 export function practiceIn(setting: Setting): PracticeTask {
@@ -21,8 +21,8 @@ export function practiceIn(setting: Setting): PracticeTask {
 
 /** The points for a puzzle or a requirement. */
 export function pointsIn(setting: Setting): number | undefined {
-  const expected = `a whole number from 0 to ${mostPoints}`;
-  return setting.read(wholeNumber(0, mostPoints), expected, `The points for "${setting.key}"`);
+  const expected = `a whole number from 0 to ${maxPoints}`;
+  return setting.read(wholeNumber(0, maxPoints), expected, `The points for "${setting.key}"`);
 }
 
 export function quotedIds(ids: readonly string[]): string {
@@ -38,7 +38,7 @@ function puzzlesIn(setting: Setting): PracticeTask["puzzles"] {
     const points = mistake === undefined ? pointsIn(each) : each.refuse(mistake);
     if (points !== undefined) puzzles.set(id, points);
   }
-  if (puzzles.size > mostPuzzles) setting.refuse(`A task may have ${mostPuzzles} puzzles.`);
+  if (puzzles.size > maxPuzzles) setting.refuse(`A task may have ${maxPuzzles} puzzles.`);
   return Array.from(puzzles, ([id, points]) => ({ id, points }));
 }
 
@@ -69,9 +69,9 @@ function questionsIn(setting: Setting): PracticeTask["questions"] {
       );
     } else if (counts.has(kind)) each.refuse(`"${kind}" is named twice.`);
     else {
-      const expected = `a whole number from 1 to ${mostRightAnswers}`;
+      const expected = `a whole number from 1 to ${maxRightAnswers}`;
       const count = each.read(
-        wholeNumber(1, mostRightAnswers),
+        wholeNumber(1, maxRightAnswers),
         expected,
         `The right answers for "${kind}"`,
       );

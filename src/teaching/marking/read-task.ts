@@ -75,27 +75,24 @@ function taskIn(root: Setting): Task {
     questions: questionsIn(top("questions")) ?? usualTask.questions,
   };
   if (practice === undefined) return task;
-  const points = itemsOf(practice).reduce((sum, { most }) => sum + most, 0);
+  const points = itemsOf(practice).reduce((sum, { most: max }) => sum + max, 0);
   return { ...task, practice, requirements: [...requirements, { id: "practice", points }] };
 }
 
-function numberIn(setting: Setting, least: number, most: number): number | undefined {
-  return setting.read(wholeNumber(least, most), `a whole number from ${least} to ${most}`);
+function numberIn(setting: Setting, least: number, max: number): number | undefined {
+  return setting.read(wholeNumber(least, max), `a whole number from ${least} to ${max}`);
 }
 
-const mostQuestions = 50;
+const maxQuestions = 50;
 const longestQuestion = 2_000;
 
 function questionsIn(setting: Setting): readonly string[] | undefined {
   const texts = v.array(v.pipe(v.string(), v.trim(), v.nonEmpty()));
   const questions = setting.read(texts, `a list of texts, such as ["Why did the term change?"]`);
   if (questions === undefined) return undefined;
-  if (
-    questions.length > mostQuestions ||
-    questions.some(({ length }) => length > longestQuestion)
-  ) {
+  if (questions.length > maxQuestions || questions.some(({ length }) => length > longestQuestion)) {
     setting.refuse(
-      `A task may have ${mostQuestions} questions of ${longestQuestion} characters each.`,
+      `A task may have ${maxQuestions} questions of ${longestQuestion} characters each.`,
     );
   }
   return [...new Set(questions)];

@@ -106,7 +106,7 @@ function onlyLikeCanvas(
   folders: ReadonlySet<string>,
 ): readonly string[] {
   const all = [...found].filter(([, { site }]) => site === "Canvas");
-  const most = Math.max(2, new Set(all.map(([, { person }]) => person)).size);
+  const max = Math.max(2, new Set(all.map(([, { person }]) => person)).size);
   const isPack = (name: string) => folders.has(name) || isZip(name) || isOtherArchive(name);
   const isText = (name: string) => /\.(?:pdf|docx?|odt)$/i.test(name);
   const doubted = new Set<string>();
@@ -115,7 +115,7 @@ function onlyLikeCanvas(
     for (const isOfKind of [isPack, isPage, isRun, isText]) {
       const stems = new Set(names.filter(isOfKind).map(stemOf));
       const uploads = new Set([...stems].map((stem) => canvasForm.exec(stem)?.[0]));
-      if (uploads.size < stems.size || stems.size > most) doubted.add(key);
+      if (uploads.size < stems.size || stems.size > max) doubted.add(key);
     }
   }
   return all.filter(([, { key }]) => doubted.has(key)).map(([name]) => name);

@@ -6,7 +6,7 @@ import type { HeldFile } from "./reading/held-file.ts";
 import { pagesAmong } from "./reading/reports.ts";
 
 /** The answers of a whole class are in memory together. docs/marking.md lists these limits, too. */
-const most = {
+const max = {
   reports: 3,
   answers: 100,
   answerLength: 20_000,
@@ -27,8 +27,8 @@ export async function typedReportsIn(
     const html = await read().then(htmlOfReport, () => "");
     const fields = fieldsIn(html);
     if (fields.length === 0) continue;
-    if (reports.length === most.reports) {
-      remarks.push(`Only the answers of the ${most.reports} largest reports were read.`);
+    if (reports.length === max.reports) {
+      remarks.push(`Only the answers of the ${max.reports} largest reports were read.`);
       break;
     }
     const isDraft = isDraftReport(html);
@@ -41,15 +41,15 @@ export async function typedReportsIn(
 function reportOf(file: string, fields: readonly ReportField[], summary: string): TypedReport {
   const line = (kind: ReportField["kind"]): string => {
     const text = fields.find((field) => field.kind === kind)?.text ?? "";
-    return shortened(text.replaceAll("\n", " "), most.nameLength);
+    return shortened(text.replaceAll("\n", " "), max.nameLength);
   };
   const answers = fields
     .filter(
       (field) => field.kind === "answer" || (field.kind === "earlierAnswer" && isFilled(field)),
     )
-    .slice(0, most.answers)
+    .slice(0, max.answers)
     .map((field) => ({
-      question: shortened(field.label, most.questionLength),
+      question: shortened(field.label, max.questionLength),
       answer: answerIn(field),
     }));
   const asked = fields.filter(({ kind }) => kind === "answer");
@@ -60,14 +60,14 @@ function reportOf(file: string, fields: readonly ReportField[], summary: string)
     answers,
     asked: asked.length,
     answered: asked.filter(isFilled).length,
-    summary: shortened(summary, most.summaryLength),
+    summary: shortened(summary, max.summaryLength),
   };
 }
 
 function answerIn({ text, pictures }: ReportField): string {
   return [
-    ...(text === "" ? [] : [text.slice(0, most.answerLength)]),
-    ...(text.length > most.answerLength ? ["[The rest is in the report.]"] : []),
+    ...(text === "" ? [] : [text.slice(0, max.answerLength)]),
+    ...(text.length > max.answerLength ? ["[The rest is in the report.]"] : []),
     ...(pictures.length > 0 ? [picturePlaceholder] : []),
   ].join("\n");
 }

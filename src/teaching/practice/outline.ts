@@ -90,13 +90,13 @@ function taskRows(standing: CourseStanding, say: Say): readonly OutlineRow[] {
   const { asked, answers } = standing;
   if (asked.length === 0) return [];
   const points = asked.reduce((sum, item) => sum + standing.pointsFor(item), 0);
-  const most = asked.reduce((sum, item) => sum + standing.mostPointsFor(item), 0);
+  const maxPoints = asked.reduce((sum, item) => sum + standing.maxPointsFor(item), 0);
   const children = [
     ...asked.map((item) => itemRow(taskKey, item, standing, say)),
     ...(answers.name === "" ? [] : [nameRow(answers.name, say)]),
   ];
   const description =
-    most === 1 ? say("{0} of 1 point", points) : say("{0} of {1} points", points, most);
+    maxPoints === 1 ? say("{0} of 1 point", points) : say("{0} of {1} points", points, maxPoints);
   const title = say("Your Task");
   return [
     {
@@ -140,7 +140,7 @@ function itemRow(parent: string, item: CourseItem, standing: CourseStanding, say
   // A narrow side bar cuts off the end of a row, so the score comes first.
   const hasScore = points !== null || (item.kind === "questions" && !isDone);
   const text = hasScore
-    ? `${standing.pointsFor(item)}/${standing.mostPointsFor(item)} · ${label}`
+    ? `${standing.pointsFor(item)}/${standing.maxPointsFor(item)} · ${label}`
     : label;
   return {
     ...leaf,
@@ -177,9 +177,9 @@ function wordsFor(item: CourseItem, standing: CourseStanding, say: Say) {
 }
 
 function pointsText(item: CourseItem, standing: CourseStanding, say: Say): string {
-  const [points, most] = [standing.pointsFor(item), standing.mostPointsFor(item)];
-  if (points > 0 && points < most) return say("{0} of {1} points", points, most);
-  return most === 1 ? say("1 point") : say("{0} points", most);
+  const [points, maxPoints] = [standing.pointsFor(item), standing.maxPointsFor(item)];
+  if (points > 0 && points < maxPoints) return say("{0} of {1} points", points, maxPoints);
+  return maxPoints === 1 ? say("1 point") : say("{0} points", maxPoints);
 }
 
 function tooltipOf(text: string): Pick<OutlineRow, "tooltip" | "accessibleLabel"> {

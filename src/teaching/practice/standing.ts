@@ -113,7 +113,7 @@ export class CourseStanding {
   }
 
   /** The points that the task gives for an item which it asks for. */
-  mostPointsFor(item: CourseItem): number {
+  maxPointsFor(item: CourseItem): number {
     const { task } = this.setting;
     if (item.kind === "questions") return rightAnswersNeeded(item.id, task);
     return task?.puzzles.find(({ id }) => id === item.id)?.points ?? 0;
@@ -121,7 +121,7 @@ export class CourseStanding {
 
   pointsFor(item: CourseItem): number {
     if (item.kind === "questions") return this.#rightOf(item.id);
-    return this.isDone(item) ? this.mostPointsFor(item) : 0;
+    return this.isDone(item) ? this.maxPointsFor(item) : 0;
   }
 
   #rightOf(kind: QuestionKind): number {

@@ -16,7 +16,7 @@ interface Divergence {
 }
 
 /** Each trial plays all moves again. */
-const mostTrials = 10;
+const maxTrials = 10;
 
 /** The first move at which a node has broken the rule, and which the win needs. Else the first difference. */
 export function* decisiveDivergenceOf(
@@ -33,7 +33,7 @@ export function* decisiveDivergenceOf(
   );
   if (divergences[0]?.moves === 0) return divergences[0];
   let needed = turns;
-  for (const divergence of divergences.filter(({ isSuspect }) => isSuspect).slice(0, mostTrials)) {
+  for (const divergence of divergences.filter(({ isSuspect }) => isSuspect).slice(0, maxTrials)) {
     const fewer = needed.filter((turn) => turn !== turns[divergence.moves - 1]);
     if (!(yield* winsBy(level, fewer))) return divergence;
     needed = fewer;

@@ -11,7 +11,7 @@ import { copiesOf, entryNameOf, holdsEntry, type LogPrefix } from "./survival.ts
 import { whyVotes } from "./why-vote.ts";
 
 /** A leader needs a few messages for each entry; with so many, something has gone wrong. */
-const mostMessages = 30;
+const maxMessages = 30;
 
 /**
  * Makes a film that spans several terms. Real nodes play every message, but a frame may show a whole
@@ -240,7 +240,7 @@ export class FilmRecorder extends QuestionGame {
     this.play(`wake ${leader}`, `lose ${leader} to all except ${follower}`);
     for (let sent = 0; ; sent++) {
       const { message } = this.newest(leader, follower);
-      invariant(message.kind === "AppendEntries" && sent < mostMessages, "a repair is short");
+      invariant(message.kind === "AppendEntries" && sent < maxMessages, "a repair is short");
       const agreed = agreedLength(this.diskOf(leader).log, this.diskOf(follower).log);
       const { prevLogIndex, entries } = message;
       if (prevLogIndex <= agreed && prevLogIndex + entries.length >= index) return;

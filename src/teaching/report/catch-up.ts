@@ -11,7 +11,7 @@ import { isUnbroken, restartAfter, successionToTell, type Deed, type Story } fro
 
 /** At most this many events after a restart are searched for the end of the catching up. */
 const patience = 20_000;
-const mostSteps = 14;
+const maxSteps = 14;
 
 /**
  * Shows how a node that was down got the entries that it had missed (§5.3). The lab asks about a submitted
@@ -252,8 +252,8 @@ function stepsTable(
   say: Say,
 ): readonly Block[] {
   if (rows.length === 0) return [];
-  const left = rows.length - mostSteps;
-  const half = mostSteps / 2;
+  const left = rows.length - maxSteps;
+  const half = maxSteps / 2;
   const shown =
     left < 2
       ? rows

@@ -113,7 +113,7 @@ export function leadersInLogs(
 ): readonly Table[] {
   return accountsOf(clustersIn(labLogs))
     .filter(({ history }) => history.leaderships.length > 0)
-    .slice(-mostTables)
+    .slice(-maxTables)
     .map(({ history: { name, leaderships, isAtLeast }, doubts, guess }) => {
       const shown = leaderships.slice(-24);
       const leaders =
@@ -143,4 +143,4 @@ export function leadersInLogs(
     });
 }
 
-const mostTables = 8;
+const maxTables = 8;

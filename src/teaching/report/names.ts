@@ -3,7 +3,7 @@ import type { Words } from "../../views/wording/sentences/index.ts";
 import { joined } from "../../views/wording/index.ts";
 
 /** A sentence with more names than this is hard to read. */
-const mostNames = 6;
+const maxNames = 6;
 
 /** Lists nodes for a sentence: `node1, node2 and node3`. If there are many, it says only how many. */
 export function namesText(nodes: readonly NodeId[], { say, nameOf }: Words): string {
@@ -12,7 +12,7 @@ export function namesText(nodes: readonly NodeId[], { say, nameOf }: Words): str
 
 /** Like `namesText`, for names instead of the ids of nodes. */
 export function listedNames(names: readonly string[], say: Words["say"]): string {
-  return names.length > mostNames ? say("{0} nodes", names.length) : joined(names, say);
+  return names.length > maxNames ? say("{0} nodes", names.length) : joined(names, say);
 }
 
 /** Sorts numbers in names by value, so that `node2` comes before `node10`. */

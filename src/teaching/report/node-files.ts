@@ -30,9 +30,9 @@ export interface StoredNodeFiles {
 }
 
 /** Limits of a comparison: files, lines of one file, and characters in a line. */
-const mostFiles = 9;
-const mostRows = 20;
-const mostCharacters = 400;
+const maxFiles = 9;
+const maxRows = 20;
+const maxCharacters = 400;
 
 /** The files of each node in a folder. */
 export function filesIn(view: FolderView): readonly StoredNodeFiles[] {
@@ -115,7 +115,7 @@ function comparisonOf(
   { say }: Words,
 ): FileComparison {
   const sentences = [comparedText(all, ending, say)];
-  for (const { node, start } of all.slice(0, mostFiles).filter((each) => each.start > 0)) {
+  for (const { node, start } of all.slice(0, maxFiles).filter((each) => each.start > 0)) {
     sentences.push(
       say(
         "The log of {0} begins after entry {1}: a snapshot holds the earlier entries.",
@@ -132,10 +132,10 @@ function comparisonOf(
         : say("{0} have no {1} files.", names, ending),
     );
   }
-  const hidden = all.slice(mostFiles).map(({ node }) => node);
+  const hidden = all.slice(maxFiles).map(({ node }) => node);
   if (hidden.length > 0)
     sentences.push(say("The files of {0} are left out.", listedNames(hidden, say)));
-  const files = [...grouped(all.slice(0, mostFiles), versionOf).values()].flatMap((equal) => {
+  const files = [...grouped(all.slice(0, maxFiles), versionOf).values()].flatMap((equal) => {
     const [first] = equal;
     if (first === undefined) return [];
     const copies = equal.map(({ node, file }) => {
@@ -193,7 +193,7 @@ function rowsOf(
     );
   const difference = lines.findIndex(isDifferent);
   const isShown = (at: number): boolean =>
-    lines.length <= mostRows ||
+    lines.length <= maxRows ||
     at < 4 ||
     at >= lines.length - 6 ||
     (difference !== -1 && at >= difference - 1 && at < difference + 4);
@@ -208,7 +208,7 @@ function rowsOf(
     left = 0;
     rows.push({
       kind: isDifferent(line, at) ? "different" : "same",
-      text: shortened(line, mostCharacters),
+      text: shortened(line, maxCharacters),
     });
   }
   return rows;

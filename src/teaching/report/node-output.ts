@@ -12,7 +12,7 @@ export interface ReportOutputLine {
 }
 
 /** If more lines than this are nearly the same, most of them are left out. */
-const mostAlike = 8;
+const maxSimilarLines = 8;
 /** In that case the report shows only this many from the start, and the last one. */
 const fewAlike = 2;
 
@@ -30,15 +30,15 @@ export function isImportant({ sign }: Pick<NodeOutputLine, "sign">): boolean {
 }
 
 /**
- * Chooses at most `most` lines and keeps their order. Of many lines that are nearly the same, only the first
+ * Chooses at most `maxLines` lines and keeps their order. Of many lines that are nearly the same, only the first
  * few and the last stay. Important lines are chosen before others.
  */
 export function outputExcerptOf(
   lines: readonly ReportOutputLine[],
-  most: number,
+  maxLines: number,
   { say }: Pick<Words, "say">,
 ): readonly ExcerptLine[] {
-  const kept = chosen(unlike(lines), most);
+  const kept = chosen(unlike(lines), maxLines);
   const told: ExcerptLine[] = [];
   let left: ReportOutputLine[] = [];
   const close = (): void => {
@@ -62,9 +62,9 @@ export function moreLinesText(count: number, say: Words["say"]): string {
 }
 
 /** This many columns fit side by side on a page, and this many lines into one of them. */
-const mostColumns = 5;
-const mostInColumn = 22;
-const mostNodes = 2 * mostColumns;
+const maxColumns = 5;
+const maxInColumn = 22;
+const maxNodes = 2 * maxColumns;
 
 /**
  * Gives each node a column with its lines. Of a large cluster, only the nodes with the most important lines
@@ -81,13 +81,13 @@ export function inColumns(
     const own = lines.filter((line) => line.node === node);
     return { node, own, weight: own.filter((line) => line.isImportant).length };
   });
-  const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, mostNodes));
+  const kept = new Set(all.toSorted((one, other) => other.weight - one.weight).slice(0, maxNodes));
   const columns = all
     .filter((each) => kept.has(each))
-    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, mostInColumn, words) }));
+    .map(({ node, own }) => ({ node, lines: outputExcerptOf(own, maxInColumn, words) }));
   const half = Math.ceil(columns.length / 2);
   const parts =
-    columns.length > mostColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
+    columns.length > maxColumns ? [columns.slice(0, half), columns.slice(half)] : [columns];
   const shown =
     kept.size === all.length
       ? caption
@@ -104,7 +104,7 @@ function unlike(lines: readonly ReportOutputLine[]): readonly ReportOutputLine[]
     const key = keyOf(line);
     const [count, at] = [counts.get(key) ?? 0, (seen.get(key) ?? 0) + 1];
     seen.set(key, at);
-    return count <= mostAlike || at <= fewAlike || at === count;
+    return count <= maxSimilarLines || at <= fewAlike || at === count;
   });
 }
 
@@ -114,11 +114,14 @@ function keyOf({ text }: ReportOutputLine): string {
 }
 
 /** Chooses the important lines first. Then it adds other lines, from the earliest on, while there is room. */
-function chosen(lines: readonly ReportOutputLine[], most: number): ReadonlySet<ReportOutputLine> {
+function chosen(
+  lines: readonly ReportOutputLine[],
+  maxLines: number,
+): ReadonlySet<ReportOutputLine> {
   const important = lines.filter((line) => line.isImportant);
   const others = lines.filter((line) => !line.isImportant);
   return new Set([
-    ...important.slice(0, most),
-    ...others.slice(0, Math.max(0, most - important.length)),
+    ...important.slice(0, maxLines),
+    ...others.slice(0, Math.max(0, maxLines - important.length)),
   ]);
 }

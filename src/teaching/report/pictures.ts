@@ -35,14 +35,12 @@ export interface PictureSpan {
  */
 const pageWidth = 660;
 const ringWidth = 440;
-const mostInSmallRing = 9;
+const maxInSmallRing = 9;
 
 function widthOf(kind: PictureKind, { picture }: PictureRequest["opened"]): number {
   // If links are cut, the parts of the network are drawn apart and need more room.
   const isSmall =
-    kind === "cluster" &&
-    picture.members.length <= mostInSmallRing &&
-    picture.cutLinks.length === 0;
+    kind === "cluster" && picture.members.length <= maxInSmallRing && picture.cutLinks.length === 0;
   return isSmall ? ringWidth : pageWidth;
 }
 

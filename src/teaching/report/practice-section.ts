@@ -72,7 +72,7 @@ function puzzleBlocks(puzzle: AskedPuzzle, answers: PracticeAnswers, say: Say): 
   ];
 }
 
-const mostShown = 20;
+const maxShown = 20;
 
 function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say): readonly Block[] {
   const heading = { kind: "heading", text: questionTitleOf(kind, say) } as const;
@@ -99,8 +99,8 @@ function questionBlocks(kind: QuestionKind, answers: PracticeAnswers, say: Say):
     { title: say("Answer") },
     { title: say("Result") },
   ] as const;
-  const caption = given.length > mostShown ? say("{0}; the last {1}", tally, mostShown) : tally;
-  const rows = judged.slice(-mostShown).flatMap((each) => each.rows);
+  const caption = given.length > maxShown ? say("{0}; the last {1}", tally, maxShown) : tally;
+  const rows = judged.slice(-maxShown).flatMap((each) => each.rows);
   return [heading, { kind: "table", caption, columns, rows }];
 }
 

@@ -11,13 +11,13 @@ import type { Story } from "./story.ts";
 import { withoutPaths } from "./without-paths.ts";
 
 /** One excerpt from the node output has at most this many lines. */
-const mostLines = 36;
+const maxLines = 36;
 
 /** A text file counts as part of the output if the output has this share of its lines. */
 const minShareOfFile = 0.8;
 
 /** More lines about clients come from a series of faults. They would hide what the nodes do. */
-const mostClientLines = 100;
+const maxClientLines = 100;
 const ofClients: ReadonlySet<TraceEvent["kind"]> = new Set([
   "requested",
   "readRequested",
@@ -97,7 +97,7 @@ export class QuotedOutput {
     const wanted = new Set(events.map((seq) => orderOf({ part, seq })));
     const lines = this.#lines.filter(({ order }) => wanted.has(order)).map(({ line }) => line);
     if (lines.length === 0) return [];
-    const excerpt = outputExcerptOf(lines, mostLines, this.#words);
+    const excerpt = outputExcerptOf(lines, maxLines, this.#words);
     this.#count(excerpt);
     return [{ kind: "nodeOutput", caption, lines: excerpt }];
   }
@@ -137,5 +137,5 @@ function crowdIn(history: Story["history"]): ReadonlySet<number> {
       if (ofClients.has(kind)) crowd.add(seq);
     }
   }
-  return crowd.size > mostClientLines ? crowd : new Set();
+  return crowd.size > maxClientLines ? crowd : new Set();
 }

@@ -111,7 +111,7 @@ function entriesBlocks(lab: LabFolder, figures: Figures, words: Words): readonly
   ];
 }
 
-const mostProblems = 16;
+const maxProblems = 16;
 
 export function contradictionsSection(lab: LabFolder, { say }: Pick<Words, "say">): Section {
   return { heading: say("Contradictions between the files"), blocks: problemsBlocks(lab, say) };
@@ -140,7 +140,7 @@ function problemsBlocks(lab: LabFolder, say: Words["say"]): readonly Block[] {
   const all = causesIn(lab).filter(isContradiction);
   if (all.length === 0)
     return [paragraph(say("Raft Lab found no contradictions between the files."))];
-  const rows = all.slice(0, mostProblems).map((problem) => {
+  const rows = all.slice(0, maxProblems).map((problem) => {
     const { file, range } = problem.at;
     const severity = problem.severity === "error" ? say("error") : say("warning");
     return [severity, `${file}:${range.start.line + 1}`, messageOf(problem)];

@@ -155,7 +155,7 @@ function partsToTell({ history, members, about, kept }: RunToReport): readonly R
   return [{ ...first, isAfterGap: first.isAfterGap || hasPast }, ...later];
 }
 
-const mostGaps = 6;
+const maxGaps = 6;
 
 /** Says where the story has gaps. */
 function gapTexts({ parts, last, gaps }: Story, say: Words["say"]): readonly string[] {
@@ -177,8 +177,8 @@ function gapTexts({ parts, last, gaps }: Story, say: Words["say"]): readonly str
         );
   });
   return [
-    ...texts.slice(0, mostGaps),
-    ...(texts.length > mostGaps ? [say("There are more such gaps.")] : []),
+    ...texts.slice(0, maxGaps),
+    ...(texts.length > maxGaps ? [say("There are more such gaps.")] : []),
     ...(gaps > last.gaps
       ? [
           say(

@@ -330,7 +330,7 @@ export function outputSection(
   };
 }
 
-const mostReasons = 6;
+const maxReasons = 6;
 
 /** Explains why nodes became candidates between two leaders, and why the new leader won. */
 function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly string[] {
@@ -339,7 +339,7 @@ function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly str
     .filter((deed) => orderOf(deed) > orderOf(from) && orderOf(deed) <= orderOf(to))
     .toSorted((one, other) => orderOf(one) - orderOf(other));
   const shown =
-    deeds.length <= mostReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - mostReasons)];
+    deeds.length <= maxReasons ? deeds : [...deeds.slice(0, 2), ...deeds.slice(2 - maxReasons)];
   return shown.flatMap(({ part, seq }) => {
     const [why] = stepTexts(part.history.stepBehind(seq), words);
     if (why === undefined) return [];
@@ -349,7 +349,7 @@ function whyTexts({ story, words }: Telling, from: Deed, to: Deed): readonly str
   });
 }
 
-const mostIncidents = 16;
+const maxIncidents = 16;
 
 /** Lists the elections, the crashes and restarts of nodes, and the changes of the network. */
 export function historySection(telling: Telling): Section {
@@ -357,7 +357,7 @@ export function historySection(telling: Telling): Section {
   const { say } = words;
   const { parted } = story;
   const groups = inGroups(story.incidents);
-  const shown = groups.slice(0, mostIncidents);
+  const shown = groups.slice(0, maxIncidents);
   const rows = shown.map((group) => [timeText(group[0].event.time, 10), groupText(group, words)]);
   const parts = shown.map(([{ part }]) => part);
   const columns = [

@@ -10,14 +10,14 @@ import { orderOf, runCell, whenText, type KnownCommit, type ToldPart } from "./p
 import { findingsOf, type Election, type Story } from "./story.ts";
 
 /** A table has at most this many rows. A sentence below it names what is left out. */
-const mostRows = 24;
-const mostMembers = 25;
+const maxRows = 24;
+const maxMembers = 25;
 
 /** The members of the cluster, with the role and the term of each at the end of the run. */
 export function membersTable(story: Story, members: readonly Member[], words: Words): Table {
   const { say } = words;
   const { view } = story.history.moment(story.to);
-  const rows = members.slice(0, mostMembers).map(({ id, name, address }) => {
+  const rows = members.slice(0, maxMembers).map(({ id, name, address }) => {
     const node = view.nodes.get(id);
     const isUp = node?.life.kind === "running";
     const what = node === undefined || !isUp ? say("down") : roleText(node.role, words.say);
@@ -65,7 +65,7 @@ export function electionsTable({ elections, attempts }: Story, words: Words): re
     .toSorted((one, other) => orderOf(one.deed) - orderOf(other.deed));
   // If there are too many elections, only those with a winner are shown.
   const won = held.filter(({ leader }) => leader !== null);
-  const told = held.length <= mostRows ? held : won.slice(-mostRows);
+  const told = held.length <= maxRows ? held : won.slice(-maxRows);
   if (told.length === 0) return [];
   const table = withRuns(
     {
@@ -239,12 +239,12 @@ export function indicesToTell(
   const range = (from: LogIndex, to: LogIndex) =>
     Array.from({ length: to - from + 1 }, (_, at) => from + at);
   // A few rows more are better than a note that a few are missing.
-  if (last - first < mostRows + 6) return { shown: range(first, last), hidden: null };
-  const [head, tail] = [first + mostRows / 3 - 1, last - (mostRows * 2) / 3 + 1];
+  if (last - first < maxRows + 6) return { shown: range(first, last), hidden: null };
+  const [head, tail] = [first + maxRows / 3 - 1, last - (maxRows * 2) / 3 + 1];
   return { shown: [...range(first, head), ...range(tail, last)], hidden: [head + 1, tail - 1] };
 }
 
-const mostFindings = 12;
+const maxFindings = 12;
 
 /** Lists the rules that the run breaks, and why each of them matters. */
 export function findingsBlocks(
@@ -285,7 +285,7 @@ export function findingsBlocks(
       { title: say("Raft paper") },
     ],
     rows: inTest
-      .slice(0, mostFindings)
+      .slice(0, maxFindings)
       .flatMap(({ part, finding }) =>
         findingLines([finding], words).map((line) => [
           whenText({ part, time: part.history.timeAt(line.seq) }, say),
@@ -295,7 +295,7 @@ export function findingsBlocks(
         ]),
       ),
   };
-  const left = inTest.length - mostFindings;
+  const left = inTest.length - maxFindings;
   if (left <= 0) return [paragraph, table];
   return [
     paragraph,

@@ -1,7 +1,7 @@
 import { unreachable } from "../../raft/index.ts";
-import { mostSingleRows } from "./log-table/model.ts";
-import { logTableHeight, logTableShape, mostFullRows } from "./log-table/shape.ts";
-import { mostInRing } from "./ring/ring-layout.ts";
+import { maxUngroupedRows } from "./log-table/model.ts";
+import { logTableHeight, logTableShape, maxFullHeightRows } from "./log-table/shape.ts";
+import { maxNodesInRing } from "./ring/ring-layout.ts";
 
 /** Which parts of the page are shown, and where. Every node must be visible, and a selection never hides the ring. */
 export interface StagePlan {
@@ -100,14 +100,15 @@ function savingsFor({ showsDetails }: StageRoom): readonly Saving[] {
 
 /** The timeline is left out if it would hide a node. A large cluster keeps it, and the log table scrolls. */
 function lowest(nodes: number): Saving {
-  return nodes <= mostFullRows ? withoutTimeline : savings[3];
+  return nodes <= maxFullHeightRows ? withoutTimeline : savings[3];
 }
 
 export function stagePlan(room: StageRoom): StagePlan {
   const { width, nodes, hasSelection, focus } = room;
   if (focus !== null && !hasSelection) return spokenOf(focus, room);
   if (room.isSlide === true) return slide(room);
-  if (room.canScroll === true && width < narrowBelow && nodes <= mostFullRows) return column(room);
+  if (room.canScroll === true && width < narrowBelow && nodes <= maxFullHeightRows)
+    return column(room);
   if (room.isBugHunt === true && width < widthForRail) return split(room);
   if ((room.showsDetails || room.isBugHunt === true) && width >= widthForRail) {
     return { ...withoutInspector({ ...room, width: width - railWidth }), inspector: "rail" };
@@ -117,7 +118,7 @@ export function stagePlan(room: StageRoom): StagePlan {
 }
 
 function withoutInspector(room: StageRoom): StagePlan {
-  if (room.nodes > mostInRing) return withoutRing(room);
+  if (room.nodes > maxNodesInRing) return withoutRing(room);
   if (room.isLog === true) {
     const withRing = beside(room);
     return withRing?.hasLanes === true ? withRing : withoutRing(room);
@@ -170,7 +171,7 @@ function slide(room: StageRoom): StagePlan {
   const isHigh = heightWithout(room, savings[0]) >= ringHeight.full;
   const hasLanes = room.isLog === true || (room.showsDetails && isHigh);
   const saving = hasLanes ? savings[0] : savings[2];
-  const isBeside = room.width >= leastForBoth && room.nodes <= mostInRing;
+  const isBeside = room.width >= leastForBoth && room.nodes <= maxNodesInRing;
   const plan = (isBeside ? beside(room) : (above(room) ?? narrow(room))) ?? withoutRing(room);
   const fits =
     plan.ring === "beside" && heightWithout(room, saving) >= heightOfLogTable(room, false);
@@ -208,7 +209,7 @@ function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): Sta
 /** The height of the log table with all its rows. */
 function heightOfLogTable({ nodes, width, showsDetails }: StageRoom, isLow: boolean): number {
   const shape = logTableShape(nodes, { isNarrow: width < narrowBelow, isLow, showsDetails });
-  const rows = Math.min(nodes, mostSingleRows);
+  const rows = Math.min(nodes, maxUngroupedRows);
   return logTableHeight(shape, rows);
 }
 
@@ -245,7 +246,7 @@ function above(room: StageRoom): StagePlan | undefined {
 
 /** In a narrow page the ring stays above the log table, even at the cost of the events and the timeline. */
 function narrow(room: StageRoom): StagePlan | undefined {
-  if (room.nodes > mostFullRows) return undefined;
+  if (room.nodes > maxFullHeightRows) return undefined;
   const { least, good } = heightOfRing(room.nodes);
   const fits = (height: number) => (each: Saving) => heightBelowTable(room, each) >= height;
   const withTimeline = room.hasBeats === true ? [] : savings.slice(2);
@@ -296,7 +297,7 @@ function split(room: StageRoom): StagePlan {
   const [withLanes, withoutLanes] = [savings[1], savings[3]];
   const leastRing = Math.max(least - lowerBeside, tableIn(0.5, true));
   const spare = heightWithout(room, withoutLanes) - splitHeight.enough;
-  if (width >= leastForBoth && nodes <= mostFullRows && spare >= leastRing) {
+  if (width >= leastForBoth && nodes <= maxFullHeightRows && spare >= leastRing) {
     const goodRing = Math.max(good, leastRing);
     const hasLanes =
       room.showsDetails && heightWithout(room, withLanes) >= goodRing + splitHeight.good;
@@ -309,7 +310,7 @@ function split(room: StageRoom): StagePlan {
   const saving = hasTimeline ? withoutLanes : lowest(nodes);
   const height = heightWithout(room, saving);
   // The rows of a large cluster scroll.
-  const pictureHeight = nodes > mostFullRows ? height / 2 : height;
+  const pictureHeight = nodes > maxFullHeightRows ? height / 2 : height;
   return { ring: "none", ...saving, ...rest, pictureHeight };
 }
 

@@ -26,14 +26,14 @@ import { messageFields, inNames, namesOf, type Words } from "../wording/sentence
 export const explanationLimit = 6000;
 
 /** How many events an explanation lists at most, and how many events we search for them. */
-const mostEvents = 40;
-const mostLookedAt = 5000;
+const maxEvents = 40;
+const maxScanned = 5000;
 const pieceSize = 1024;
-const mostMessages = 6;
-const mostLeaders = 10;
+const maxMessages = 6;
+const maxLeaders = 10;
 
 /** How many other failed tests are listed, and how many characters each of them gets. */
-const mostOthers = 5;
+const maxOthers = 5;
 const longestOther = 250;
 
 export interface ExplainedMoment {
@@ -148,7 +148,7 @@ function diagnosedText(
 
 function othersText(others: readonly Diagnosis[], { say }: Words): readonly string[] {
   if (others.length === 0) return [];
-  const texts = others.slice(0, mostOthers).map((each) => diagnosisText(each, say));
+  const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, say));
   const count =
     others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
   return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, longestOther)))];
@@ -209,13 +209,13 @@ function leadersText(
     return [say("{0} in term {1}, elected at {2}", nameOf(event.node), event.term, time)];
   });
   if (leaders.length === 0) return [say("No leader had been elected by then.")];
-  return [`${say("Leaders so far:")} ${leaders.slice(-mostLeaders).join("; ")}.`];
+  return [`${say("Leaders so far:")} ${leaders.slice(-maxLeaders).join("; ")}.`];
 }
 
 /** Lists the newest events that matter, oldest first, as many as fit into `room` characters. */
 function eventsText(history: History, { seq, test }: Matter, words: Words, room: number): string {
   const messageOf = (id: MessageId) => history.journey(id)?.message;
-  const first = Math.max(history.start.seq, test?.seq ?? 0, seq - mostLookedAt);
+  const first = Math.max(history.start.seq, test?.seq ?? 0, seq - maxScanned);
   const lines: string[] = [];
   let left = room;
   for (const group of inGroups(newestFirst(history, first, seq))) {
@@ -225,7 +225,7 @@ function eventsText(history: History, { seq, test }: Matter, words: Words, room:
       : eventLineText(newest, messageOf, words);
     const line = `- ${timeText(newest.time)}: ${inLine(text)}`;
     left -= line.length + 1;
-    if (left < 0 || lines.length === mostEvents) break;
+    if (left < 0 || lines.length === maxEvents) break;
     lines.push(line);
   }
   return lines.toReversed().join("\n");
@@ -271,7 +271,7 @@ function messagesText(history: History, { finding }: Matter, words: Words): read
   const ids = [...finding.because, finding.at].flatMap((event) =>
     event.kind === "sent" || event.kind === "received" ? [event.id] : [],
   );
-  const lines = [...new Set(ids)].slice(-mostMessages).flatMap((id) => {
+  const lines = [...new Set(ids)].slice(-maxMessages).flatMap((id) => {
     const journey = history.journey(id);
     if (journey === undefined) return [];
     const { message, original, sent } = journey;

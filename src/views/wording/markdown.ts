@@ -34,5 +34,5 @@ const addressMarks = /(?<=https?|ftp|mailto):|(?<=www)\.|@/gi;
 /** The backticks to put around code: at least `least`, and more than stand together in the code. */
 export function fenceAround(code: string, least = 1): string {
   const rows = code.match(/`+/g) ?? [];
-  return "`".repeat(rows.reduce((most, { length }) => Math.max(most, length + 1), least));
+  return "`".repeat(rows.reduce((max, { length }) => Math.max(max, length + 1), least));
 }

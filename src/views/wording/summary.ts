@@ -26,7 +26,7 @@ export interface VerdictGap {
 }
 
 /** A student reads the summary after every run. */
-const mostGaps = 4;
+const maxGaps = 4;
 
 /** The summary for a terminal. The lines may quote outside text. */
 export function verdictLines(summary: VerdictSummary, say: Say): readonly string[] {
@@ -38,8 +38,8 @@ export function limitLines(
   { gaps, notes }: Pick<VerdictSummary, "gaps" | "notes">,
   say: Say,
 ): readonly string[] {
-  const shown = gaps.slice(0, mostGaps);
-  const more = gaps.slice(mostGaps).map(({ head }) => head);
+  const shown = gaps.slice(0, maxGaps);
+  const more = gaps.slice(maxGaps).map(({ head }) => head);
   const limits = [
     ...shown.flatMap(({ head, text, example, advice, lines = [] }) => [
       text === undefined ? head : `${head} ${text}`,

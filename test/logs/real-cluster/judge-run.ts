@@ -188,7 +188,7 @@ function* mistakesInEnd(
       text: `ends at ${truly}, not from ${clock(earliest)} to ${clock(latest)}`,
     };
   } else if (leaderless !== null) {
-    const stated = { from: leaderless.least, to: leaderless.most ?? Infinity };
+    const stated = { from: leaderless.least, to: leaderless.max ?? Infinity };
     if (!overlapsOne(stated, lengths)) {
       const truly = lengths.map((each) => windowText(each, seconds)).join(" or ");
       yield {
@@ -246,8 +246,8 @@ function mayBeHandover(real: TrueLeadership, timeoutMillis: Millis): boolean {
 
 function widthOf(ending: Ending | null): JudgedEnd["width"] {
   if (ending?.leaderless == null) return "none";
-  const { least, most } = ending.leaderless;
-  return most === null ? "open" : most - least;
+  const { least, max } = ending.leaderless;
+  return max === null ? "open" : max - least;
 }
 
 /** The lengths that count as the time without a leader. Without a next win, any length up to `end` does. */

@@ -60,7 +60,7 @@ export function judgeLog(
 }
 
 /** Between two recorded prints, Go and the tester add at most this many lines. */
-const mostOtherLines = 50;
+const maxOtherLines = 50;
 
 /** The recorded time of each line, counted from 1. The recording lacks the date that Go's logger puts in front. */
 function timesOfLines(log: string, tests: readonly TrueTest[]): ReadonlyMap<number, Millis> {
@@ -69,7 +69,7 @@ function timesOfLines(log: string, tests: readonly TrueTest[]): ReadonlyMap<numb
   let read = 0;
   for (const { text, time } of tests.flatMap(({ prints }) => prints)) {
     const skipped = lines
-      .slice(read, read + mostOtherLines)
+      .slice(read, read + maxOtherLines)
       .findIndex((line) => line.includes(text));
     if (skipped === -1) continue;
     read += skipped + 1;

@@ -92,14 +92,14 @@ async function cleanTests(built: BuiltSolution, run: string): Promise<readonly s
 }
 
 /** A diagnosis is costly, so the tests end after this many failures. */
-const mostFailures = 3;
+const maxFailures = 3;
 
 async function tryTests(tests: readonly string[], built: BuiltSolution) {
   const verdicts = new Map<string, TesterVerdict>(tests.map((test) => [test, "none"]));
   const having = (verdict: TesterVerdict) => tests.filter((test) => verdicts.get(test) === verdict);
   for (const test of tests) {
     verdicts.set(test, await testerVerdictOn(test, built));
-    if (verdicts.get(test) === "none" || having("failed").length === mostFailures) break;
+    if (verdicts.get(test) === "none" || having("failed").length === maxFailures) break;
   }
   const failed = having("failed");
   // A test that passes may show the same mistake as a hidden bug.

@@ -30,8 +30,8 @@ function withEnding(row: number, change: Partial<Ending>) {
   }));
 }
 
-function withLength(row: number, least: number, most: number | null) {
-  return withEnding(row, { leaderless: { least, most, nodes: [], mayHaveHadLeader: false } });
+function withLength(row: number, least: number, max: number | null) {
+  return withEnding(row, { leaderless: { least, max, nodes: [], mayHaveHadLeader: false } });
 }
 
 function withRows(change: (rows: readonly Leadership[]) => readonly Leadership[]) {
@@ -111,7 +111,7 @@ test("no time without a leader may cover a true leadership", () => {
       nodes: [],
       from: at(from),
       millis,
-      most: null,
+      max: null,
       endsWith: "unknown",
       mayHaveHadLeader: false,
       isListed: true,

@@ -22,13 +22,13 @@ const numbers = (length: number) => Array.from({ length }, (_, number) => number
 
 test("the words of a job come in order and before its result, and it never runs far ahead", async () => {
   const said = new Int32Array(new SharedArrayBuffer(4));
-  let mostAhead = 0;
+  let maxAhead = 0;
   const { heard, result } = run("count", [300, said], () => {
-    mostAhead = Math.max(mostAhead, Atomics.load(said, 0) - heard.length);
+    maxAhead = Math.max(maxAhead, Atomics.load(said, 0) - heard.length);
   });
   assert.equal(await result, "counted");
   assert.deepEqual(heard, numbers(300));
-  assert(mostAhead <= 5, `${mostAhead} words ahead`);
+  assert(maxAhead <= 5, `${maxAhead} words ahead`);
 });
 
 test("a job gets an order while it works", async () => {

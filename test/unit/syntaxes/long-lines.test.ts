@@ -12,7 +12,7 @@ const long = 20_000;
  * For a rule whose cost grows with the square of the length, a line that is ten times as long costs
  * a hundred times as much.
  */
-const mostTimes = 40;
+const maxTimes = 40;
 
 const log: Readonly<Record<string, (length: number) => string>> = {
   "a long string": (length) => `{"term": 1, "command": {"x": "${"y".repeat(length)}"}}`,
@@ -84,9 +84,9 @@ for (const [language, lines] of [
       let times = Infinity;
       // A rule that is too slow is slow each time. A delay by another program is not, so we measure
       // again.
-      for (let i = 0; i < 5 && times >= mostTimes; i++)
+      for (let i = 0; i < 5 && times >= maxTimes; i++)
         times = cost(grammar, line(long)) / cost(grammar, line(short));
-      assert(times < mostTimes, `it costs ${times.toFixed(0)} times as much`);
+      assert(times < maxTimes, `it costs ${times.toFixed(0)} times as much`);
     });
   }
 }

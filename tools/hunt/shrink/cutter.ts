@@ -30,7 +30,7 @@ const kinds: readonly Deed["kind"][] = [
 ];
 
 /** The cutter stops after this many simulated events, which take some ten seconds. */
-const mostEvents = 3_000_000;
+const maxEvents = 3_000_000;
 
 /** Removes from a schedule the deeds, nodes and settings that its finding does not need. */
 export class Cutter {
@@ -78,7 +78,7 @@ export class Cutter {
    * best.
    */
   #leads(schedule: Schedule): boolean {
-    if (this.#events > mostEvents) return false;
+    if (this.#events > maxEvents) return false;
     const { finding, deeds, events } = play(schedule, this.#wanted);
     this.#events += events;
     this.#plays++;

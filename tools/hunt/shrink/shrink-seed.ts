@@ -67,7 +67,7 @@ export function shrinkSeed(
  * A bug may make nodes send messages for ever, so the run ends here. Without a bug no seed has
  * nearly as many events.
  */
-const mostEvents = 200_000;
+const maxEvents = 200_000;
 
 interface Traced {
   /** The events up to the finding. */
@@ -79,7 +79,7 @@ interface Traced {
 function traceOf({ seed, profile, ignoring, check }: Failing): Traced {
   const trace: TraceEvent[] = [];
   const lookout = new Lookout(check);
-  const isEnough = (): boolean => lookout.found !== null || trace.length >= mostEvents;
+  const isEnough = (): boolean => lookout.found !== null || trace.length >= maxEvents;
   const take = (event: TraceEvent): void => {
     trace.push(event);
     lookout.take(event);

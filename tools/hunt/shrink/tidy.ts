@@ -9,7 +9,7 @@ type Lines = readonly Line[];
 /** Other ways to write the lines that begin at `at`, the shortest first. */
 type Rewriting = (lines: Lines, at: number) => Iterable<Lines>;
 
-/** The most lines that one `elect` or `talk` can replace. */
+/** The maximum number of lines that one `elect` or `talk` can replace. */
 const longest = 24;
 
 const rewritings: readonly Rewriting[] = [leftOut, elections, plain, together, conversations];

@@ -98,10 +98,10 @@ function noLeaderText(mayBeMisread: boolean): string {
     : "No leader was found. If a node did lead, its log or that part of it is missing.";
 }
 
-function namesOf(files: readonly SkippedFile[], most: number): string {
+function namesOf(files: readonly SkippedFile[], max: number): string {
   return listed(
     files.map(({ file }) => oneLine(file)),
-    most,
+    max,
   );
 }
 

@@ -20,7 +20,7 @@ export interface AccountsOfLogs {
 /** Tables of about this many lines are printed whole. */
 const screen = 50;
 /** In a longer text, so many runs or groups have a table, and so many more have a line. */
-const [mostTables, mostBriefs] = [3, 8];
+const [maxTables, maxBriefs] = [3, 8];
 /** A folded table has at most so many rows if it is the only one, and if there are more. */
 const [rowsOfOne, rowsOfSeveral] = [16, 8];
 
@@ -29,9 +29,9 @@ export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): s
   const all = told.flatMap(({ accounts }) => accounts).filter(isWorthTable);
   const isFolded = !isAll && all.reduce((sum, each) => sum + sizeOf(each), 0) > screen;
   const ranked = isFolded ? all.toSorted(byImportance) : all;
-  const tables = new Set(isFolded ? ranked.slice(0, mostTables) : ranked);
+  const tables = new Set(isFolded ? ranked.slice(0, maxTables) : ranked);
   const foldedRows = tables.size === 1 ? rowsOfOne : rowsOfSeveral;
-  const mostRows = isFolded ? foldedRows : Infinity;
+  const maxRows = isFolded ? foldedRows : Infinity;
   const texts = told.flatMap(({ files, accounts }) => {
     const shown = accounts.filter((each) => tables.has(each));
     if (shown.length === 0) return [];
@@ -42,10 +42,10 @@ export function accountsText(told: readonly AccountsOfLogs[], isAll: boolean): s
             files.map((file) => oneLine(file)),
             3,
           )}:\n`;
-    return heading + shown.map((each) => tableText(each, mostRows)).join("\n");
+    return heading + shown.map((each) => tableText(each, maxRows)).join("\n");
   });
   const others = ranked.slice(tables.size);
-  const isCut = others.length > 0 || ranked.some((each) => rowCountOf(each) > mostRows);
+  const isCut = others.length > 0 || ranked.some((each) => rowCountOf(each) > maxRows);
   if (isCut) texts.push(`${othersText(others, all)}Add --all for every row.\n`);
   return texts.join("\n");
 }
@@ -68,19 +68,19 @@ function sizeOf(account: ClusterAccount): number {
   );
 }
 
-function tableText(account: ClusterAccount, mostRows: number): string {
-  if (account.guess !== undefined) return guessedRunText(account.history, account.guess, mostRows);
+function tableText(account: ClusterAccount, maxRows: number): string {
+  if (account.guess !== undefined) return guessedRunText(account.history, account.guess, maxRows);
   const { name, leaderships, elections, refusals, gaps } = account.history;
   const isEmpty = leaderships.length + elections + refusals.size + gaps.length === 0;
   if (!isEmpty || account.spells.some(({ isListed }) => isListed)) {
-    return leaderHistoryText(account.history, account, mostRows);
+    return leaderHistoryText(account.history, account, maxRows);
   }
   return `${name === "" ? "" : `${oneLine(name)}\n`}A node asked whether it would get votes. No recognised line shows a candidate or a leader.\n`;
 }
 
 /** `others` has the most important one first. Their lines are printed in the order of `all`. */
 function othersText(others: readonly ClusterAccount[], all: readonly ClusterAccount[]): string {
-  const briefs = new Set(others.slice(0, others.length > mostBriefs + 1 ? mostBriefs : undefined));
+  const briefs = new Set(others.slice(0, others.length > maxBriefs + 1 ? maxBriefs : undefined));
   const lines = all
     .filter((each) => briefs.has(each))
     .map((each) => {

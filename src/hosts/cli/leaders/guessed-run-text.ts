@@ -13,7 +13,7 @@ const longestQuote = 160;
 export function guessedRunText(
   { name, leaderships, runDoubt }: LeaderHistory,
   { quotes }: AccountGuess,
-  mostRows: number,
+  maxRows: number,
 ): string {
   const rows = aligned(
     quotes.map(({ file, line, text }, row) => {
@@ -28,13 +28,13 @@ export function guessedRunText(
       ];
     }),
   );
-  const hidden = rows.length - mostRows;
+  const hidden = rows.length - maxRows;
   const heading =
     rows.length === 0 ? "No line was recognised as a win." : "These lines may show a new leader:";
   const lines = [
     ...(name === "" ? [] : [oneLine(name)]),
     ...(leaderships.length === 0 ? [heading] : []),
-    ...(hidden > 1 ? rows.toSpliced(mostRows / 2, hidden, `… ${hidden} more rows`) : rows),
+    ...(hidden > 1 ? rows.toSpliced(maxRows / 2, hidden, `… ${hidden} more rows`) : rows),
     ...(runDoubt === undefined ? [] : [oneLine(runDoubt)]),
   ];
   return `${lines.join("\n")}\n`;

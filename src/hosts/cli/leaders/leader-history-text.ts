@@ -23,12 +23,12 @@ type Remarks = Pick<ClusterAccount, "signs" | "endings" | "spells" | "standsOut"
 
 /**
  * The leaders of one cluster, one row for each, as `raft-lab leaders` prints them. If there are more than
- * `mostRows`, a line stands for each series that is left out.
+ * `maxRows`, a line stands for each series that is left out.
  */
 export function leaderHistoryText(
   told: LeaderHistory,
   remarks: Remarks,
-  mostRows = Infinity,
+  maxRows = Infinity,
 ): string {
   const { name, leaderships, elections, refusals, span, clocks, isAtLeast } = told;
   const hours = span === null ? 0 : (span.to - span.from) / 3_600_000;
@@ -39,7 +39,7 @@ export function leaderHistoryText(
   const all = [
     ...(name === "" ? [] : [oneLine(name)]),
     ...(leaderships.length === 0 ? ["No recognised line shows a leader."] : []),
-    ...tableOf(told, remarks, mostRows),
+    ...tableOf(told, remarks, maxRows),
     ...guessText(leaderships),
     elections === 0
       ? "Elections: none in the recognised lines"
@@ -52,11 +52,11 @@ export function leaderHistoryText(
 }
 
 /** The rows of the leaderships, with the signs below them, and gaps and times without a leader in between. */
-function tableOf(told: LeaderHistory, remarks: Remarks, mostRows: number): readonly string[] {
+function tableOf(told: LeaderHistory, remarks: Remarks, maxRows: number): readonly string[] {
   const { leaderships, offset } = told;
   const hasTimes = leaderships.some(({ from }) => from !== null);
   const notes = notesBetween(told, remarks);
-  const shown = shownRows(told, remarks, mostRows);
+  const shown = shownRows(told, remarks, maxRows);
   const cells = shown.flatMap((row) => {
     const leadership = leaderships[row];
     if (leadership === undefined) return [];
@@ -84,7 +84,7 @@ function factsOf({ endings, signs }: Remarks, row: number) {
 }
 
 /** A place between two rows shows at most this many times without a leader. */
-const mostSpells = 3;
+const maxIntervals = 3;
 
 /** The lines about gaps and times without a leader, by the row before which they stand. */
 function notesBetween(
@@ -95,12 +95,12 @@ function notesBetween(
   let row = 0;
   for (const spell of spells.filter(({ isListed }) => isListed)) {
     while (row < leaderships.length && (leaderships[row]?.from ?? 0) <= spell.from) row++;
-    const text = `${logTimeText(spell.from, offset)}  no leader for ${boundsText(spell.millis, spell.most)}${witnessText(spell)}`;
+    const text = `${logTimeText(spell.from, offset)}  no leader for ${boundsText(spell.millis, spell.max)}${witnessText(spell)}`;
     addToGroup(notes, spell.row === undefined ? row : spell.row + 1, text);
   }
   for (const texts of notes.values()) {
-    const more = texts.length - mostSpells;
-    if (more > 1) texts.splice(mostSpells, more, `… ${more} more times without a leader`);
+    const more = texts.length - maxIntervals;
+    if (more > 1) texts.splice(maxIntervals, more, `… ${more} more times without a leader`);
   }
   for (const gap of gaps) addToGroup(notes, gap.before, `? gap: ${historyGapText(gap)}`);
   return notes;
@@ -110,11 +110,11 @@ function notesBetween(
 function shownRows(
   { leaderships, gaps }: LeaderHistory,
   { standsOut }: Remarks,
-  mostRows: number,
+  maxRows: number,
 ): readonly number[] {
   const all = [...leaderships.keys()];
-  if (all.length <= mostRows) return all;
-  const atEnds = Math.max(1, Math.floor(mostRows / 4));
+  if (all.length <= maxRows) return all;
+  const atEnds = Math.max(1, Math.floor(maxRows / 4));
   const row = standsOut?.row ?? null;
   const shown = new Set([
     ...all.slice(0, atEnds),
@@ -188,9 +188,9 @@ function notesOf({
 function endText({ basis, from, end }: Leadership, ending: Ending | null, offset: number): string {
   if (ending?.kind === "crashed" || ending?.kind === "silent" || ending?.kind === "lostMajority") {
     const { kind, earliest, latest, noticed } = ending;
-    const [least, most] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
-    const lasted = least > 0.98 * most ? lengthText(most) : boundsText(least, most);
-    const isKnown = basis === "win" && least > 0 && most < 10 * least;
+    const [least, max] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
+    const lasted = least > 0.98 * max ? lengthText(max) : boundsText(least, max);
+    const isKnown = basis === "win" && least > 0 && max < 10 * least;
     const when = isKnown
       ? `after ${lasted}`
       : `by ${logTimeText(Math.min(latest, noticed), offset)}`;

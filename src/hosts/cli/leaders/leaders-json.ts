@@ -41,10 +41,10 @@ function knownRunOf(account: ClusterAccount) {
       leadsAtEnd: leadsAtEnd(leadership, endings[row] ?? null),
       guessed: leadership.isGuess,
     })),
-    withoutLeader: spells.map(({ from, millis, most, nodes, mayHaveHadLeader }) => ({
+    withoutLeader: spells.map(({ from, millis, max, nodes, mayHaveHadLeader }) => ({
       from: timeOf(from),
       leastMillis: Math.floor(millis),
-      mostMillis: most === null ? null : Math.ceil(most),
+      mostMillis: max === null ? null : Math.ceil(max),
       onlyFor: mayHaveHadLeader ? nodes : null,
     })),
   };

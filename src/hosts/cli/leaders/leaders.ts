@@ -156,7 +156,7 @@ interface Gathered {
 }
 
 /** The search below a folder ends after this many folders. */
-const mostFolders = 10_000;
+const maxFolders = 10_000;
 
 /** Reads a file, or a folder with all below it. Returns the log, or the logs in the folder itself. */
 async function gather(path: string, gathered: Gathered): Promise<readonly LabLog[]> {
@@ -172,10 +172,10 @@ async function gather(path: string, gathered: Gathered): Promise<readonly LabLog
   }
   // If the named folder itself cannot be read, the command fails.
   await readdir(path);
-  const { folders } = await foldersFrom(path, mostFolders);
-  if (folders.length === mostFolders) {
+  const { folders } = await foldersFrom(path, maxFolders);
+  if (folders.length === maxFolders) {
     gathered.remarks.add(
-      `Only the first ${mostFolders} folders in ${oneLine(path)} were searched.\n`,
+      `Only the first ${maxFolders} folders in ${oneLine(path)} were searched.\n`,
     );
   }
   const failed = (below: string, error: string) => {

@@ -108,13 +108,13 @@ function nextFlags(answer: LabAnswer): readonly string[] | undefined {
 }
 
 /** A part whose tests are wrong names this many of them. JSON has all. */
-const mostTests = 4;
+const maxTests = 4;
 
 function partLines({ name, text, tests }: WordedPart): readonly string[] {
   const wrong = ["fails", "breaksRule"].flatMap((state) => {
     return tests.filter((each) => each.state === state);
   });
-  const shown = wrong.slice(0, wrong.length > mostTests ? mostTests - 1 : mostTests);
+  const shown = wrong.slice(0, wrong.length > maxTests ? maxTests - 1 : maxTests);
   const more = wrong.length > shown.length ? [`and ${wrong.length - shown.length} more`] : [];
   const rows = [...aligned(shown.map((each) => [each.name, each.text])), ...more];
   return [rowLine({ name, text }), ...rows.map((row) => `      ${row}`)];

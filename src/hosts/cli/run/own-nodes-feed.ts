@@ -35,7 +35,7 @@ export interface SeenLeader {
   readonly seconds: number;
 }
 
-const mostLeaders = 10_000;
+const maxLeaders = 10_000;
 
 /** Nobody looks at the past of a run that is not saved, and it would take most of the memory. */
 const fewEvents = 2000;
@@ -87,7 +87,7 @@ export async function feedOwnNodes(
     onChange?.(run);
     if (event.kind !== "roleChanged" || event.role !== "leader") return;
     const leader = { node: nameOf(event.node), term: event.term, seconds: event.time / 1000 };
-    if (leaders.length < mostLeaders) leaders.push(leader);
+    if (leaders.length < maxLeaders) leaders.push(leader);
   };
   const ending = new AbortController();
   const drive = async (): Promise<SeriesResult> => {

@@ -1,4 +1,4 @@
-import { mostOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-nodes/index.ts";
+import { maxOwnNodes, wireNames, type SetupFlags } from "../../../sources/own-nodes/index.ts";
 import { UsageError } from "../failure.ts";
 import { isJsonFormat, runFileIn, type ParsedWords } from "../subcommand.ts";
 
@@ -13,9 +13,9 @@ export interface OwnNodesAsked {
 }
 
 /** The least and the greatest value of each option that takes a whole number. */
-const ranges = { nodes: [1, mostOwnNodes], task: [1, 9], seed: [0, 2 ** 32 - 1] } as const;
+const ranges = { nodes: [1, maxOwnNodes], task: [1, 9], seed: [0, 2 ** 32 - 1] } as const;
 
-const mostSeconds = 24 * 60 * 60;
+const maxSeconds = 24 * 60 * 60;
 
 export const runOptions = {
   wire: { type: "string" },
@@ -43,14 +43,14 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
     throw new UsageError(`--wire must be one of ${wireNames.join(", ")}, not ${values.wire}`);
   }
   for (const name of ["nodes", "task", "seed"] as const) {
-    const [text, [least, most]] = [values[name], ranges[name]];
-    if (text === undefined || (/^\d+$/.test(text) && least <= +text && +text <= most)) continue;
-    throw new UsageError(`--${name} needs a whole number from ${least} to ${most}, not ${text}`);
+    const [text, [least, max]] = [values[name], ranges[name]];
+    if (text === undefined || (/^\d+$/.test(text) && least <= +text && +text <= max)) continue;
+    throw new UsageError(`--${name} needs a whole number from ${least} to ${max}, not ${text}`);
   }
   const seconds = numberIn(values.seconds);
-  if (seconds !== undefined && !(seconds > 0 && seconds <= mostSeconds)) {
+  if (seconds !== undefined && !(seconds > 0 && seconds <= maxSeconds)) {
     throw new UsageError(
-      `--seconds needs a number above 0 and up to ${mostSeconds}, not ${values.seconds}`,
+      `--seconds needs a number above 0 and up to ${maxSeconds}, not ${values.seconds}`,
     );
   }
   return {

@@ -3,7 +3,7 @@ import { nodeOf } from "../../../sources/text/index.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 
 const key = "raftLab.seenLogs";
-const mostRemembered = 100;
+const maxRemembered = 100;
 
 /** Remembers which logs of nodes the student has had in sight, however they were opened. */
 export class SeenLogs implements Disposable {
@@ -47,7 +47,7 @@ export class SeenLogs implements Disposable {
   }
 
   #keep(paths: readonly string[]): void {
-    this.#seen = paths.slice(-mostRemembered);
+    this.#seen = paths.slice(-maxRemembered);
     void this.#state.update(key, this.#seen);
   }
 }

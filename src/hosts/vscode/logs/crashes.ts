@@ -1,4 +1,4 @@
-const most = 4;
+const maxCrashes = 4;
 const spanMillis = 3 * 60_000;
 
 /** Counts the crashes of a process, to tell bad luck from a process that always crashes. */
@@ -8,6 +8,6 @@ export class Crashes {
   /** Adds a crash. Answers true if this is the fifth within three minutes, which is too many. */
   add(now: number): boolean {
     this.#times = [...this.#times.filter((time) => now - time <= spanMillis), now];
-    return this.#times.length > most;
+    return this.#times.length > maxCrashes;
   }
 }

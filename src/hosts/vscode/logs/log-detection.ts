@@ -15,7 +15,7 @@ import { detectedLanguage, isLanguageCertain, requestedLanguage } from "./log-la
 
 /** The state of the workspace keeps the user's answers about single files under this key, by their URIs. */
 const memoryKey = "raftLab.detectedLogs";
-const mostRemembered = 500;
+const maxRemembered = 500;
 
 type Answer = "yes" | "no";
 
@@ -133,7 +133,7 @@ export class LogDetection implements Disposable {
 
   async #remember({ uri }: TextDocument, answer: Answer): Promise<void> {
     const others = Object.entries(this.#answers).filter(([key]) => key !== uri.toString());
-    const kept = [...others, [uri.toString(), answer] as const].slice(-mostRemembered);
+    const kept = [...others, [uri.toString(), answer] as const].slice(-maxRemembered);
     await this.#extension.workspaceState.update(memoryKey, Object.fromEntries(kept));
   }
 }

@@ -16,9 +16,9 @@ import { logsSource } from "../../../sources/files/index.ts";
 import { tellsOfRaft, type LabLog, type LineForm } from "../../../sources/logs/index.ts";
 import {
   exportFormOf,
-  logsToPlay,
   fileNoticeText,
-  mostBytesToPlay,
+  logsToPlay,
+  maxBytesToPlay,
 } from "../../../sources/files/node/index.ts";
 import type { LogsPlayed } from "../ui/api.ts";
 import { uriArgument } from "../ui/arguments.ts";
@@ -98,10 +98,10 @@ interface FoundLogs {
 }
 
 const megabyte = 1_000_000;
-const mostMegabytes = mostBytesToPlay / megabyte;
+const maxMegabytes = maxBytesToPlay / megabyte;
 
 /** A notification has room for the notices about this many files. */
-const mostNotices = 3;
+const maxNotices = 3;
 
 /** The editor's text counts for a file that is open, because it may not be saved. */
 async function logsAt(
@@ -120,7 +120,7 @@ async function logsAt(
   if ((open !== undefined && isPlain) || uri.scheme !== "file") {
     return logsOfEditor(uri, isFolder ? await namedLogsIn(uri) : [uri], forms);
   }
-  const read = await logsToPlay(uri.fsPath, { forms, limit: mostBytesToPlay, signal });
+  const read = await logsToPlay(uri.fsPath, { forms, limit: maxBytesToPlay, signal });
   if (read.kind === "tooLarge") return refuseLarge(uri, read.bytes);
   const named = (file: string) =>
     isFolder ? file : fileNameOf(uri) + file.slice(uri.fsPath.length);
@@ -134,10 +134,10 @@ async function logsAt(
     return { uri: at, name, content };
   });
   const notices = read.found.notices.filter(({ notice }) => notice.kind !== "utf16");
-  const more = notices.length - mostNotices;
+  const more = notices.length - maxNotices;
   const remarks = [
     ...notices
-      .slice(0, mostNotices)
+      .slice(0, maxNotices)
       .map(({ name, notice }) => `${named(name)}: ${fileNoticeText(notice)}`),
     ...(more > 0 ? [l10n.t("Other files that were only partly read: {0}.", more)] : []),
     ...skippedSentence(isFolder ? read.found.skipped.map(({ file }) => file) : []),
@@ -156,7 +156,7 @@ async function logsOfEditor(
   for (const uri of files) {
     const open = documentAt(uri)?.getText();
     bytes += open?.length ?? (await workspace.fs.stat(uri)).size;
-    if (bytes > mostBytesToPlay) return refuseLarge(asked, files.length === 1 ? bytes : null);
+    if (bytes > maxBytesToPlay) return refuseLarge(asked, files.length === 1 ? bytes : null);
     const [name, text] = [fileNameOf(uri), open ?? textOfBytes(await workspace.fs.readFile(uri))];
     if (tellsOfRaft(text, forms)) logs.push({ uri, name, content: { name, text } });
   }
@@ -175,8 +175,8 @@ function refuseLarge(uri: Uri, bytes: number | null): Refused {
     l10n.t(
       "{0} has {1} MB of logs, but the panel can play at most {2} MB. Choose fewer logs, or check them with raft-lab check in a terminal.",
       workspace.asRelativePath(uri),
-      bytes === null ? l10n.t("more than {0}", mostMegabytes) : Math.ceil(bytes / megabyte),
-      mostMegabytes,
+      bytes === null ? l10n.t("more than {0}", maxMegabytes) : Math.ceil(bytes / megabyte),
+      maxMegabytes,
     ),
   );
 }

@@ -169,7 +169,7 @@ function updateOf({ folder, marked, task }: ClassMarks): MarksUpdate {
       task: task && fileNameOf(task),
       nodes,
       entries,
-      requirements: requirements.map(({ id, points: most }) => ({ id, most })),
+      requirements: requirements.map(({ id, points: max }) => ({ id, most: max })),
       submissions: marked.submissions,
       likenesses: marked.likenesses,
       notes: marked.notes,

@@ -31,7 +31,7 @@ export class NodesNotStarted extends Error {}
 const patienceMillis = 15_000;
 
 /** The panel lists this many warnings. The output has all. */
-const mostWarnings = 20;
+const maxWarnings = 20;
 
 /** A student's own nodes as the extension host sees them. Their router and their judge work in a thread. */
 export class NodesInThread implements RunSource, HostedCluster {
@@ -232,7 +232,7 @@ export class NodesInThread implements RunSource, HostedCluster {
 
   #warn({ text, lastLines }: Pick<OwnNodesWarning, "text" | "lastLines">): void {
     const warnings = [...(this.#description.warnings ?? []), { text, lastLines }];
-    if (warnings.length <= mostWarnings) this.#describe({ warnings });
+    if (warnings.length <= maxWarnings) this.#describe({ warnings });
   }
 
   #describe(change: Partial<Description>): void {

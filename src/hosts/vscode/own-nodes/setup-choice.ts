@@ -18,7 +18,7 @@ interface Way extends PickItem {
 }
 
 /** The search for files looks into this many folders of the workspace. */
-const mostFolders = 200;
+const maxFolders = 200;
 
 /** The file whose nodes the user wants to start. It may have been written just now. */
 export async function chosenSetupFile(isAgain: boolean, extension: ExtensionContext): Chosen {
@@ -57,7 +57,7 @@ async function setupFiles(last: Uri | undefined): Promise<readonly Uri[]> {
   for (const { uri } of workspace.workspaceFolders ?? []) {
     const entries = await workspace.fs.readDirectory(uri).then(undefined, () => []);
     const inside = entries.flatMap(([name, type]) => (type === FileType.Directory ? [name] : []));
-    for (const name of [".", ...inside.slice(0, mostFolders)]) {
+    for (const name of [".", ...inside.slice(0, maxFolders)]) {
       const file = Uri.joinPath(uri, name, setupName);
       places.set(file.path, file);
     }

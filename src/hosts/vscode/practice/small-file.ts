@@ -5,11 +5,11 @@ import { errorName } from "../../../cluster/index.ts";
  * Reads a file of the workspace, which may be virtual; null if it does not exist. The message of an error can
  * end a sentence.
  */
-export async function readSmallFile(uri: Uri, mostBytes: number): Promise<Uint8Array | null> {
+export async function readSmallFile(uri: Uri, maxBytes: number): Promise<Uint8Array | null> {
   try {
     const { type, size } = await workspace.fs.stat(uri);
     if ((type & FileType.File) === 0) throw new Error(l10n.t("it is not a file"));
-    if (size > mostBytes) throw new Error(l10n.t("it is larger than {0} KB", mostBytes / 1024));
+    if (size > maxBytes) throw new Error(l10n.t("it is larger than {0} KB", maxBytes / 1024));
     return await workspace.fs.readFile(uri);
   } catch (error) {
     const name = errorName(error);

@@ -27,8 +27,8 @@ export interface TaskMistake {
 
 export const noFolderTask: FolderTask = { task: null, mistake: null, keepsAnswers: false };
 
-const mostTaskBytes = 1024 * 1024;
-const mostPuzzleBytes = 100 * 1024;
+const maxTaskBytes = 1024 * 1024;
+const maxPuzzleBytes = 100 * 1024;
 
 /** Reads the task as marking does, but through VS Code, because the folder may be virtual. It never rejects. */
 export async function taskInFolder(folder: Uri): Promise<FolderTask> {
@@ -38,7 +38,7 @@ export async function taskInFolder(folder: Uri): Promise<FolderTask> {
   const [name] = names.filter(isTaskFile).toSorted();
   if (name === undefined) return without;
   // The lab's list says why a task cannot be read. It may not be about practice at all.
-  const text = await textAt(Uri.joinPath(folder, name), mostTaskBytes).catch(() => null);
+  const text = await textAt(Uri.joinPath(folder, name), maxTaskBytes).catch(() => null);
   if (text === null) return without;
   const read = readTask(text);
   if (read.kind === "task") {
@@ -70,7 +70,7 @@ async function withOwnPuzzles(
       puzzles.push(puzzle);
       continue;
     }
-    const text = await textAt(Uri.joinPath(folder, id), mostPuzzleBytes).catch(() => null);
+    const text = await textAt(Uri.joinPath(folder, id), maxPuzzleBytes).catch(() => null);
     if (text === null) {
       mistake ??= mistakeAt(folder, taskFile.name, {
         line: lineOfPuzzle(taskFile.text, id),
@@ -90,8 +90,8 @@ async function withOwnPuzzles(
   return { task: { ...task, puzzles }, mistake };
 }
 
-async function textAt(uri: Uri, mostBytes: number): Promise<string | null> {
-  const bytes = await readSmallFile(uri, mostBytes);
+async function textAt(uri: Uri, maxBytes: number): Promise<string | null> {
+  const bytes = await readSmallFile(uri, maxBytes);
   return bytes && textOfUserFile(bytes);
 }
 

@@ -18,7 +18,7 @@ export function labSeed(folder: string, seed: WholeSeed, group: string | undefin
 }
 
 const memoryKey = "raftLab.failingSeeds";
-const mostRemembered = 200;
+const maxRemembered = 200;
 
 /** The seed with which each test has last failed. The workspace remembers them across a reload. */
 export class FailingSeeds {
@@ -59,7 +59,7 @@ export class FailingSeeds {
   }
 
   async #keep(seeds: readonly LabSeed[]): Promise<void> {
-    this.#seeds = seeds.slice(0, mostRemembered);
+    this.#seeds = seeds.slice(0, maxRemembered);
     this.#changed.fire();
     await this.#memory.update(memoryKey, this.#seeds);
   }

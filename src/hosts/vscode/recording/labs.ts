@@ -13,7 +13,7 @@ export interface StudentLab extends GoLab {
 const network = "labrpc/labrpc.go";
 /** The only package with tests that does not lie beside the network. */
 const deeper = "kvraft1/rsm";
-const mostFound = 50;
+const maxFound = 50;
 
 /** Finds the labs anywhere in the workspace, the labs of open files, and those in these folders. */
 export async function findLabs(folders: readonly Uri[]): Promise<readonly StudentLab[]> {
@@ -45,7 +45,7 @@ export async function obstacleText(folders: readonly Uri[]): Promise<string | un
 async function networks(): Promise<readonly Uri[]> {
   const beside = openFolders().map(networkAbove);
   try {
-    return [...(await workspace.findFiles(`**/${network}`, undefined, mostFound)), ...beside];
+    return [...(await workspace.findFiles(`**/${network}`, undefined, maxFound)), ...beside];
   } catch {
     // If the workspace cannot be searched, open files still lead to their labs.
     return beside;

@@ -6,7 +6,7 @@ import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;
 const longestMinutes = 24 * 60;
-const mostTimes = 100_000;
+const maxTimes = 100_000;
 
 /** Asks the user how often or how long to repeat a test. Answers undefined if the user cancels. */
 export async function chosenRepeat(): Promise<Repeat | Refused | undefined> {
@@ -32,19 +32,19 @@ export function repeatNamed(raw: unknown): Repeat | undefined {
   const { times, minutes, atOnce } = fieldsOf(raw);
   if (times === undefined && minutes === undefined) return undefined;
   const isGood =
-    isWithin(times ?? 1, mostTimes) &&
+    isWithin(times ?? 1, maxTimes) &&
     isWithin(minutes ?? 1, longestMinutes) &&
     isWithin(atOnce ?? 1, 64);
   if (!isGood) return undefined;
   return {
-    times: times === undefined ? mostTimes : Number(times),
+    times: times === undefined ? maxTimes : Number(times),
     millis: Number(minutes ?? longestMinutes) * millisPerMinute,
     atOnce: atOnce === undefined ? realTimeLaneCount() : Number(atOnce),
   };
 }
 
-function isWithin(value: unknown, most: number): boolean {
-  return typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= most;
+function isWithin(value: unknown, max: number): boolean {
+  return typeof value === "number" && Number.isInteger(value) && value >= 1 && value <= max;
 }
 
 interface RepeatItem {

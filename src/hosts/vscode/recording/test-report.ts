@@ -11,7 +11,7 @@ import type { LabTest } from "./test-tree.ts";
 import { hasSeedPassed, isVirtual } from "./virtual-result.ts";
 
 /** How many characters of the output are kept to find out why a test failed. */
-const mostLookedAt = 100_000;
+const maxOutputLength = 100_000;
 
 type Ending = Exclude<TestMark, { readonly kind: "running" }>;
 
@@ -66,7 +66,7 @@ export class TestReport {
 
   /** Takes the output of `go test`. */
   print(text: string): void {
-    this.#output = (this.#output + text).slice(-mostLookedAt);
+    this.#output = (this.#output + text).slice(-maxOutputLength);
     this.#lines.add(text);
   }
 

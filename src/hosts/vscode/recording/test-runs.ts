@@ -42,7 +42,7 @@ export interface SeedOrigin {
 }
 
 /** How many recordings are kept. A problem can show its moment only if its recording is kept. */
-const mostKept = 3;
+const maxRecentRuns = 3;
 
 /** Runs the tests that the user has chosen, shows their progress, and tells their result. */
 export class TestRuns {
@@ -145,7 +145,7 @@ export class TestRuns {
     const { lab } = order.tests[0];
     const digest = await digestOfLab(lab);
     const keep = (run: Run): void => {
-      this.#kept = [run, ...this.#kept].slice(0, mostKept);
+      this.#kept = [run, ...this.#kept].slice(0, maxRecentRuns);
       const { seed } = progress;
       const name = seed && l10n.t("Seed {0}", seedName(seed));
       keepOpen(name ?? nameOfTests(order.tests), run, this.#parts.lab.runs);

@@ -11,7 +11,7 @@ interface Listed extends OfferedScenario {
 const extension = ".raft";
 
 /** The list offers at most this many files of the workspace. */
-const mostFound = 200;
+const maxFound = 200;
 
 /**
  * Lets the user choose a scenario: one of the workspace, one that comes with the extension, or any other
@@ -29,7 +29,7 @@ export async function chooseScenario({
 
 async function foundInWorkspace(): Promise<readonly Uri[]> {
   try {
-    return await workspace.findFiles("**/*.raft", "**/node_modules/**", mostFound);
+    return await workspace.findFiles("**/*.raft", "**/node_modules/**", maxFound);
   } catch {
     // Some workspaces cannot be searched. The user can still choose one of our scenarios or open a file.
     return [];

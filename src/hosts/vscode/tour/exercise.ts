@@ -17,7 +17,7 @@ export interface Exercise {
 }
 
 /** At most this many lines of a log are copied. An exercise needs no more, however long the lab has run. */
-const mostLines = 200;
+const maxLines = 200;
 
 /** Finds the last value of a command. With another value in its place, the line can still be read. */
 const lastValue = /: ("[^"\\]*"|-?[0-9.]+|true|false|null)\}\}$/;
@@ -34,7 +34,7 @@ export function isLog(name: string): boolean {
 export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
   const files = logs
     .filter(({ name }) => isLog(name))
-    .map(({ name, text }) => ({ name, lines: wholeLines(text).slice(0, mostLines) }))
+    .map(({ name, text }) => ({ name, lines: wholeLines(text).slice(0, maxLines) }))
     .toSorted((a, b) => (a.name < b.name ? -1 : 1));
   const place = lastShared(files);
   if (place === undefined) return undefined;
@@ -50,7 +50,7 @@ export function exerciseOf(logs: readonly NamedText[]): Exercise | undefined {
 function lastShared(
   files: readonly { readonly name: string; readonly lines: readonly string[] }[],
 ): Omit<Exercise, "files"> | undefined {
-  for (let at = mostLines - 1; at >= 0; at--) {
+  for (let at = maxLines - 1; at >= 0; at--) {
     for (const [i, { name, lines }] of files.entries()) {
       const line = lines[at];
       const value = line === undefined ? null : lastValue.exec(line);

@@ -3,7 +3,7 @@ import { membersFileName } from "../../../sources/files/index.ts";
 import { kindOf } from "../../../sources/text/index.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 
-const mostFolders = 20;
+const maxFolders = 20;
 
 /**
  * The folder with the files that raftos wrote in the student's own terminals: the workspace, or a folder directly
@@ -15,10 +15,10 @@ export async function folderOfFinishedFiles(): Promise<Uri | undefined> {
   const inside = (await entriesOf(root))
     .filter(([name, type]) => type === FileType.Directory && !name.startsWith("."))
     .map(([name]) => Uri.joinPath(root, name));
-  const folders = [root, ...inside.slice(0, mostFolders)];
+  const folders = [root, ...inside.slice(0, maxFolders)];
   const counts = await Promise.all(folders.map(nodeFilesIn));
-  const most = Math.max(...counts);
-  return most > 0 ? folders[counts.indexOf(most)] : undefined;
+  const max = Math.max(...counts);
+  return max > 0 ? folders[counts.indexOf(max)] : undefined;
 }
 
 /** 0 for the folder of a cluster of ours, and for files that only happen to have such a name. */

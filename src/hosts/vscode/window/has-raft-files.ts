@@ -2,7 +2,7 @@ import { FileType, Uri, workspace, type TextDocument } from "vscode";
 import { isMistakenForLog } from "../ui/document-start.ts";
 
 /** Any project with a log or a Go file starts the extension, so the search must stay small. */
-const mostFolders = 30;
+const maxFolders = 30;
 
 /** Names that other programs hardly use. The name of a `.log` proves nothing. */
 const raftNames =
@@ -26,7 +26,7 @@ async function holdsRaftFile(folder: Uri, levels: number): Promise<boolean> {
   if (levels === 0) return false;
   const below = entries
     .filter(([name, type]) => type === FileType.Directory && !name.startsWith("."))
-    .slice(0, mostFolders)
+    .slice(0, maxFolders)
     .map(([name]) => holdsRaftFile(Uri.joinPath(folder, name), levels - 1));
   return (await Promise.all(below)).includes(true);
 }

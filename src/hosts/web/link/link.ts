@@ -1,5 +1,5 @@
 import * as v from "valibot";
-import { isRule, mostSeed, sizes, timingNames } from "../../../commands/index.ts";
+import { isRule, maxSeed, sizes, timingNames } from "../../../commands/index.ts";
 import {
   amountWord,
   countWord,
@@ -50,7 +50,7 @@ const fields = v.partial(
     check: nameWord,
     /** The simulation begins after so many events of the lesson, the tour or the page's own run. */
     branch: countWord,
-    seed: v.pipe(countWord, v.maxValue(mostSeed)),
+    seed: v.pipe(countWord, v.maxValue(maxSeed)),
     nodes: v.pipe(countWord, v.values(sizes)),
     timing: v.pipe(v.string(), v.values(timingNames)),
     lossy: flag,

@@ -1,5 +1,5 @@
 import {
-  mostSeed,
+  maxSeed,
   repeatSimulation,
   sizes,
   timingNames,
@@ -70,8 +70,8 @@ function wrongValueText(key: keyof Link, allowed: string, say: Say): string {
   return say("In this link, “{0}” must be {1}.", key, allowed);
 }
 
-function rangeText(least: number, most: number, say: Say): string {
-  return say("a whole number from {0} to {1}", least, most);
+function rangeText(least: number, max: number, say: Say): string {
+  return say("a whole number from {0} to {1}", least, max);
 }
 
 function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
@@ -85,7 +85,7 @@ function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {
     questions: say("a kind of question, such as {0}", "election"),
     check: say("the letters and digits that Copy Link wrote"),
     branch: say("the number of an event in a run that can be continued"),
-    seed: rangeText(0, mostSeed, say),
+    seed: rangeText(0, maxSeed, say),
     nodes: rangeText(Math.min(...sizes), Math.max(...sizes), say),
     timing: say("one of these: {0}", timingNames.join(", ")),
     lossy: flag,

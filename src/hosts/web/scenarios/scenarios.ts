@@ -19,7 +19,7 @@ import type { WebParts } from "../window/parts.ts";
 type Answer = Promise<Played | Refused | undefined>;
 
 /** The language allows fewer characters. A larger file is not even read. */
-const mostBytes = 4 * 1024 * 1024;
+const maxBytes = 4 * 1024 * 1024;
 
 /** Plays the scenarios that come with Raft Lab, and `.raft` files. */
 export class WebScenarios {
@@ -76,7 +76,7 @@ export class WebScenarios {
 
   async #playFile(file: File): Answer {
     const { host } = this.#parts;
-    if (file.size > mostBytes)
+    if (file.size > maxBytes)
       return host.refuse(host.say("{0} is too large for a scenario.", file.name));
     return await this.#play(file.name, textOfUserFile(new Uint8Array(await file.arrayBuffer())));
   }

@@ -16,15 +16,13 @@ import { headingRow, matchingItems, moveInList, rowTexts } from "./pick-list.ts"
 // Questions to the user. Each answers undefined if the user closes it without an answer.
 
 /** A list with more items has a field that filters it. */
-const mostWithoutFilter = 10;
+const maxWithoutFilter = 10;
 
 export function chooseOne<Item extends PickItem>(
   options: PickOptions<Item>,
 ): Promise<Item | undefined> {
   const { items } = options;
-  return chooseFrom(options, items.length > mostWithoutFilter, (text) =>
-    matchingItems(items, text),
-  );
+  return chooseFrom(options, items.length > maxWithoutFilter, (text) => matchingItems(items, text));
 }
 
 export function chooseOrType<Item extends PickItem>(

@@ -22,7 +22,7 @@ const icons = {
 };
 
 /** A further notice takes the place of the oldest one. */
-const mostNotices = 3;
+const maxNotices = 3;
 
 const place = document.body.appendChild(document.createElement("aside"));
 place.className = "notices";
@@ -62,5 +62,5 @@ export function showNotice(
 function makeRoomFor(text: string): void {
   const shown = [...place.querySelectorAll(".notice:not(.progress)")];
   const same = shown.find((notice) => notice.querySelector("p")?.textContent === text);
-  (same ?? shown.at(-mostNotices))?.remove();
+  (same ?? shown.at(-maxNotices))?.remove();
 }

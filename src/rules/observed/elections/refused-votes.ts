@@ -28,7 +28,7 @@ interface Refusal {
 }
 
 /** We keep this many refusals. One that matters is repeated until the test ends. */
-const mostRefusals = 50;
+const maxRefusals = 50;
 
 /**
  * If a test fails while no node leads, looks for a kind of log that deserves a vote and has never got one,
@@ -61,7 +61,7 @@ export const upToDateLogGetsVote: ObservedDetector = {
       if (reply?.isGranted === true) granted.add(advantage);
       const hasVoteLeft = used.of(to) < request.term;
       if (own === undefined || !refusesCurrentTerm(call) || !hasVoteLeft) return;
-      refusals = [...refusals.slice(1 - mostRefusals), { call, advantage, theirs, own }];
+      refusals = [...refusals.slice(1 - maxRefusals), { call, advantage, theirs, own }];
     }
 
     return (fact, found) => {
@@ -123,13 +123,13 @@ function refusesCurrentTerm({ request, reply }: Call): boolean {
 
 /** Undefined if the voter's log may be the newer one, or is not known well enough. */
 function advantageOf(theirs: LogEnd, log: RebuiltLog): Advantage | undefined {
-  const { ownTerm, most, least } = log;
-  const term = ownTerm ?? log.termAt(most);
-  if (term === undefined || most === Infinity) return undefined;
+  const { ownTerm, maxLastIndex, least } = log;
+  const term = ownTerm ?? log.termAt(maxLastIndex);
+  if (term === undefined || maxLastIndex === Infinity) return undefined;
   // A node that has led may have any number of entries that it has never sent.
-  const newestEnd = { index: ownTerm === undefined ? most : Infinity, term };
+  const newestEnd = { index: ownTerm === undefined ? maxLastIndex : Infinity, term };
   if (isNewer(newestEnd, theirs)) return undefined;
-  if (theirs.term === term) return theirs.index > most ? "longer" : log.end && "equal";
+  if (theirs.term === term) return theirs.index > maxLastIndex ? "longer" : log.end && "equal";
   if (theirs.index < least) return "newerButShorter";
-  return theirs.index >= most ? "newer" : undefined;
+  return theirs.index >= maxLastIndex ? "newer" : undefined;
 }

@@ -208,7 +208,7 @@ function comparison(call: Call, theirs: LogEnd, own: LogEnd, cluster: ObservedCl
   // Unless the messages show the same, we know only the saved log, and the one in memory may differ.
   const isOnlySaved = log.oldestEnd === undefined || isNewer(own, log.oldestEnd);
   const ownLog = isOnlySaved ? "its own saved log" : "its own";
-  const ownEntries = `${!isOnlySaved && log.most > own.index ? "at least " : ""}${counted(own.index, "entry", "entries")}`;
+  const ownEntries = `${!isOnlySaved && log.maxLastIndex > own.index ? "at least " : ""}${counted(own.index, "entry", "entries")}`;
   if (theirs.index === 0) return `${candidate}'s log is empty and ${ownLog} has ${ownEntries}`;
   if (theirs.term === 0) {
     return `${candidate} sends ${sentFieldText(call, "lastLogTerm")} and ${isOnlySaved ? ownLog : "its own log"} ends in term ${own.term}`;

@@ -27,7 +27,7 @@ export class FirstEntries {
   start(started: Started, log: RebuiltLog): void {
     if (started.term <= this.#term) return;
     this.#term = started.term;
-    this.#started = started.index === log.most + 1 ? started : undefined;
+    this.#started = started.index === log.maxLastIndex + 1 ? started : undefined;
   }
 
   send(call: Call, { term, prevLogIndex, entries }: LogStretch): void {

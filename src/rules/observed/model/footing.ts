@@ -13,7 +13,7 @@ import type {
 } from "./readings.ts";
 
 /** A program may put a key or an id into each name. Further names are counted together. */
-const mostNames = 8;
+const maxNames = 8;
 
 const otherNames = { name: "…", text: "Messages with further names were not read." };
 
@@ -99,7 +99,7 @@ export class Footing {
 
   #skip(message: UnreadMessage): void {
     this.#note(message);
-    const isListed = this.#unread.size < mostNames || this.#unread.has(message.text);
+    const isListed = this.#unread.size < maxNames || this.#unread.has(message.text);
     const { name, text } = isListed ? message : otherNames;
     const { example, advice } = message;
     const before = this.#unread.get(text) ?? { name, text, example, ...(advice && { advice }) };

@@ -39,7 +39,7 @@ interface OddReply {
 const leastRepeats = 3;
 
 /** At most this many applied entries wait for a handler to end. */
-const mostUnchecked = 100;
+const maxUnchecked = 100;
 
 /**
  * Compares what each node sends, answers and applies with its rebuilt log. It keeps only the first
@@ -113,7 +113,7 @@ export class LogAudit {
       this.#firstEntries.start(fact, this.#logs.of(fact.node));
     }
     if (fact.kind === "applied" && fact.isSummary !== true) {
-      this.#unchecked = [...this.#unchecked.slice(-mostUnchecked), fact];
+      this.#unchecked = [...this.#unchecked.slice(-maxUnchecked), fact];
     }
     if (this.#unchecked.length > 0) this.#checkUnchecked(fact.kind === "testEnded");
     for (const panic of faultsIn(fact, "panic")) this.#checkPanic(panic);
@@ -209,7 +209,7 @@ export class LogAudit {
     const mayBeInSnapshot = lacked.term === 0 && lacked.index <= log.promised;
     if (isHeartbeat(call) && mayBeInSnapshot) return;
     const mistake = { ...wrongEntrySent(this.#suspect(call.from), call, stretch, lacked), at };
-    const namesEntryOfEmptyLog = log.most === 0 && lacked.index === prevLogIndex;
+    const namesEntryOfEmptyLog = log.maxLastIndex === 0 && lacked.index === prevLogIndex;
     if (isHeartbeat(call) || namesEntryOfEmptyLog) this.#careless.set(call, mistake);
     else this.#mistake ??= mistake;
   }

@@ -54,7 +54,7 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   // No entry of the candidate's term exists before its election.
   if (claim.term >= term) return wrongTerm;
   if (claim.index >= log.least) {
-    const otherwise = claim.index > log.most ? wrongIndex : wrongTerm;
+    const otherwise = claim.index > log.maxLastIndex ? wrongIndex : wrongTerm;
     return extraEntry(suspect, claim, shown) ?? otherwise;
   }
   const endsWithLateRequest = history.short?.index === claim.index;
@@ -121,7 +121,7 @@ export function wrongEntrySent(
   }
   const kept = extraEntry(suspect, lacked, shown) ?? movedEntry(suspect, call, index, entry);
   if (kept !== undefined) return kept;
-  if (index > log.most) {
+  if (index > log.maxLastIndex) {
     const text = `node ${node} leads term ${term}, but its new entry ${index} has the term ${lacked.term}`;
     const possibleCauses = [
       maybe("it does not give a new entry its currentTerm", { kind: "start" }),
@@ -143,9 +143,9 @@ const keepsTerm = "An entry must keep the term in which it was created";
 function wrongPreviousEntry(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
   const { node, log } = suspect;
   const { term } = call.request;
-  const isBeyondLog = previous.index > log.most;
+  const isBeyondLog = previous.index > log.maxLastIndex;
   const own = isBeyondLog
-    ? `its log ${logEndText({ index: log.most })}`
+    ? `its log ${logEndText({ index: log.maxLastIndex })}`
     : `that entry is of term ${log.termAt(previous.index)}`;
   const text = `node ${node} sends ${call.method} in term ${term} with ${sentPreviousText(call)}, but ${own}`;
   const wrong = wrongRequest(node, call, { text }, isBeyondLog ? ["nextIndex"] : []);
@@ -187,16 +187,16 @@ export function misplacedEntry(
 export function wrongSuccess(suspect: Suspect, call: Call, previous: LogEnd): LogMistake {
   const { node, log } = suspect;
   const { index } = previous;
-  const isShort = index > log.most;
+  const isShort = index > log.maxLastIndex;
   const isEmpty = isHeartbeat(call);
   const own = isShort
-    ? `its log ${logEndText({ index: log.most })}`
+    ? `its log ${logEndText({ index: log.maxLastIndex })}`
     : `its entry ${index} is of term ${log.termAt(index)}`;
   const request = isEmpty ? "a heartbeat" : call.method;
   const text = `node ${node} replies with success to ${request} from node ${call.from} with ${sentPreviousText(call)}, but ${own}`;
   const wrong = wrongCheck(node, call, { text, advice: "It must refuse" });
   // Only a duplicate of the same term can pass for the previous entry.
-  const mayBeRepeated = isShort && log.termAt(log.most) === previous.term;
+  const mayBeRepeated = isShort && log.termAt(log.maxLastIndex) === previous.term;
   const shown = `it accepts ${sentPreviousText(call)}`;
   return (mayBeRepeated ? extraEntry(suspect, previous, shown) : undefined) ?? wrong;
 }
@@ -304,12 +304,12 @@ function extraEntry(
 ): LogMistake | undefined {
   const { log, history, survivesRepeats } = suspect;
   const { replaced, repeated, extended, refused } = history;
-  const isBeyondLog = index > log.most;
+  const isBeyondLog = index > log.maxLastIndex;
   const wasToBeRemoved = replaced?.removed[index - replaced.index]?.term === term;
   if (wasToBeRemoved) return conflictKept(replaced, shown);
   const placeholder = isBeyondLog || term === 0 ? placeholderStored(suspect, shown) : undefined;
   if (placeholder !== undefined) return placeholder;
-  const held = log.termAt(Math.min(index, log.most)) ?? term;
+  const held = log.termAt(Math.min(index, log.maxLastIndex)) ?? term;
   const hasTermOfSender = extended?.call.request.term === term;
   if (hasTermOfSender && !isBeyondLog && held < term) {
     const { call } = extended;
@@ -318,9 +318,12 @@ function extraEntry(
   }
   // Copies move the later entries up, so an index then has an earlier entry than it should.
   const isEarlierEntry = term > 0 && (isBeyondLog ? term <= held : term < held);
-  const copiesReachIndex = repeated !== undefined && index - log.most <= repeated.count;
+  const copiesReachIndex = repeated !== undefined && index - log.maxLastIndex <= repeated.count;
   if (isEarlierEntry && copiesReachIndex && !survivesRepeats) {
-    return appendedAgain(repeated, `${shown}, although it has accepted only ${log.most} entries`);
+    return appendedAgain(
+      repeated,
+      `${shown}, although it has accepted only ${log.maxLastIndex} entries`,
+    );
   }
   const wasRefused = refused?.index === index;
   if (!wasRefused || !isBeyondLog) return undefined;

@@ -19,14 +19,14 @@ export interface LogStretch {
  * What the log of a node must be if the node has done what its messages say.
  *
  * Messages do not show everything: a leader has entries that it has not sent yet, and a follower may remove
- * entries that its leader lacks. So the length lies between `least` and `most`, and the term at an index may
+ * entries that its leader lacks. So the length lies between `least` and `maxLastIndex`, and the term at an index may
  * be unknown. A known term says what the entry is if the log is that long.
  */
 export class RebuiltLog {
   /** Sparse, by index. We know only the term of an entry that a request has named but not carried. */
   #known: (Entry | { readonly term: Term } | undefined)[] = [];
   #least: LogIndex = 0;
-  #most: LogIndex = 0;
+  #maxLastIndex: LogIndex = 0;
   #ownTerm: Term | undefined;
   /** A leader may send its entries before it saves them. A crash can lose those after this index. */
   #saved: LogIndex = Infinity;
@@ -37,11 +37,11 @@ export class RebuiltLog {
   }
 
   /** The log reaches at most this index, apart from entries of `ownTerm`. Infinity if that is unknown. */
-  get most(): LogIndex {
-    return this.#most;
+  get maxLastIndex(): LogIndex {
+    return this.#maxLastIndex;
   }
 
-  /** A term that the node has led. Entries of this term that it has never sent may follow after `most`. */
+  /** A term that the node has led. Entries of this term that it has never sent may follow after `maxLastIndex`. */
   get ownTerm(): Term | undefined {
     return this.#ownTerm;
   }
@@ -58,12 +58,12 @@ export class RebuiltLog {
 
   /** The log is at most as up-to-date as this; undefined if that is unknown. */
   get newestEnd(): LogEnd | undefined {
-    return this.#ownTerm === undefined ? this.#endAt(this.#most) : undefined;
+    return this.#ownTerm === undefined ? this.#endAt(this.#maxLastIndex) : undefined;
   }
 
   /** The last entry; undefined unless it is known exactly. */
   get end(): LogEnd | undefined {
-    return this.#least === this.#most ? this.newestEnd : undefined;
+    return this.#least === this.#maxLastIndex ? this.newestEnd : undefined;
   }
 
   termAt(index: LogIndex): Term | undefined {
@@ -82,7 +82,7 @@ export class RebuiltLog {
 
   /** Whether the log surely has no entry of this term at this index. */
   lacks(index: LogIndex, term: Term): boolean {
-    if (index > this.#most) return term !== this.#ownTerm;
+    if (index > this.#maxLastIndex) return term !== this.#ownTerm;
     return index > 0 && (this.termAt(index) ?? term) !== term;
   }
 
@@ -113,7 +113,7 @@ export class RebuiltLog {
 
   forget(): void {
     this.#known = [];
-    [this.#least, this.#most, this.#ownTerm] = [0, Infinity, undefined];
+    [this.#least, this.#maxLastIndex, this.#ownTerm] = [0, Infinity, undefined];
   }
 
   /** The node says as a candidate that its log ends with this entry. */
@@ -125,9 +125,9 @@ export class RebuiltLog {
 
   /** The node has won the election of this term. From now on, it may append entries that we do not see. */
   lead(term: Term): void {
-    if (this.#least < this.#most || this.#ownTerm !== undefined) {
+    if (this.#least < this.#maxLastIndex || this.#ownTerm !== undefined) {
       this.#cutAfter(this.#least);
-      this.#most = Infinity;
+      this.#maxLastIndex = Infinity;
     }
     [this.#ownTerm, this.#saved] = [term, this.#least];
   }
@@ -156,11 +156,11 @@ export class RebuiltLog {
     const conflict = this.conflictIn(stretch);
     if (conflict !== undefined) this.#cutAfter(conflict - 1);
     const last = entries.at(-1)?.term;
-    if (endOf(stretch) > this.#most && last !== this.#ownTerm) this.#ownTerm = undefined;
+    if (endOf(stretch) > this.#maxLastIndex && last !== this.#ownTerm) this.#ownTerm = undefined;
     this.#write(stretch);
     this.#saved = Infinity;
     // Only this leader can have sent the entries after an entry of its own term.
-    if (last === term) this.#cutAfter(Math.min(this.#most, reach));
+    if (last === term) this.#cutAfter(Math.min(this.#maxLastIndex, reach));
   }
 
   /** The first index at which the log may have an entry that conflicts with these. */
@@ -195,7 +195,7 @@ export class RebuiltLog {
     let index = prevLogIndex;
     for (const entry of entries) this.#known[++index] = entry;
     this.#least = Math.max(this.#least, endOf(stretch));
-    this.#most = Math.max(this.#most, this.#least);
+    this.#maxLastIndex = Math.max(this.#maxLastIndex, this.#least);
   }
 
   #know(index: LogIndex, term: Term): void {
@@ -204,7 +204,11 @@ export class RebuiltLog {
 
   #cutAfter(index: LogIndex): void {
     this.#known.length = Math.min(this.#known.length, index + 1);
-    [this.#least, this.#most, this.#ownTerm] = [Math.min(this.#least, index), index, undefined];
+    [this.#least, this.#maxLastIndex, this.#ownTerm] = [
+      Math.min(this.#least, index),
+      index,
+      undefined,
+    ];
   }
 
   #endAt(index: LogIndex): LogEnd | undefined {

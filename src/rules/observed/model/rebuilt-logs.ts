@@ -35,7 +35,7 @@ interface Step {
 const places = { candidacy: -3, victory: -2, sentOrRefused: -1 };
 
 /** A handler that hangs never replies. We give up the log when this many changes wait for it. */
-const mostSteps = 200;
+const maxSteps = 200;
 
 /**
  * Rebuilds the log of each node from what the node accepts, sends as a leader, and claims as a candidate. It
@@ -236,7 +236,7 @@ export class RebuiltLogs {
 
   #queue(replica: Replica, term: Term, place: number, run: () => void): void {
     replica.steps.push({ term, place, run });
-    if (replica.steps.length > mostSteps) {
+    if (replica.steps.length > maxSteps) {
       const newest = Math.max(...replica.steps.map((step) => step.term));
       const giveUp = (): void => {
         replica.log.forget();

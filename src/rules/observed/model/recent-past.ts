@@ -32,7 +32,7 @@ export interface CalmPeriod {
 export const patience: Millis = 1000;
 
 /** We keep at most so many calls, and so many entries in them. */
-const most = { exchanges: 10_000, entries: 2_000_000 };
+const limits = { exchanges: 10_000, entries: 2_000_000 };
 
 /** The last calls of a test, and which nodes were connected. A test often fails long after its cause. */
 export class RecentPast {
@@ -140,7 +140,7 @@ export class RecentPast {
     this.#open.set(call, exchange);
     this.#exchanges.push(exchange);
     this.#entries += entriesIn(exchange);
-    if (this.#exchanges.length <= most.exchanges && this.#entries <= most.entries) return;
+    if (this.#exchanges.length <= limits.exchanges && this.#entries <= limits.entries) return;
     for (const old of this.#exchanges.splice(0, Math.ceil(this.#exchanges.length / 4))) {
       this.#open.delete(old.call);
       this.#entries -= entriesIn(old);

@@ -87,7 +87,7 @@ export class Services {
 
   #start(start: Start): void {
     if (start.command === this.lastStarts[0]?.command) {
-      this.lastStarts = [...this.lastStarts.slice(0, mostRetries), start];
+      this.lastStarts = [...this.lastStarts.slice(0, maxRetries), start];
     } else [this.lastStarts, this.#done] = [[start], new Set()];
   }
 
@@ -97,4 +97,4 @@ export class Services {
 }
 
 /** The tester submits a command again every two seconds, for ten seconds. */
-const mostRetries = 8;
+const maxRetries = 8;

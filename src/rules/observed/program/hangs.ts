@@ -92,8 +92,8 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
       return abandoned(blockage.waiter, blockage.leaks, lastAnswer);
     case "left": {
       const { taken, leaks, heldFor, waiter } = blockage;
-      const ways = leaks.slice(0, mostLeaks);
-      const more = leaks.length > mostLeaks ? " or elsewhere" : "";
+      const ways = leaks.slice(0, maxLeaks);
+      const more = leaks.length > maxLeaks ? " or elsewhere" : "";
       const text = `${functionText(taken)} takes the lock and ${ways.map(leavingText).join(" or ")}${more} without Unlock`;
       const details = [
         `${durationText(heldFor)} later the lock is still held, and ${functionText(waiter)} waits for it`,
@@ -123,7 +123,7 @@ function explained(blockage: Blockage, lastAnswer: string | undefined): Explaine
   }
 }
 
-const mostLeaks = 3;
+const maxLeaks = 3;
 
 function abandoned(
   waiter: ProgramLine,
@@ -141,7 +141,7 @@ function abandoned(
   }
   // A handler that keeps the lock is the last one that its node finishes.
   const isLast = ({ taken }: LockLeak) => Number(taken.name === lastAnswer);
-  const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, mostLeaks);
+  const likeliest = leaks.toSorted((one, other) => isLast(other) - isLast(one)).slice(0, maxLeaks);
   const ways = likeliest.map((leak) => {
     return `${functionText(leak.taken)} takes the lock and ${leavingText(leak)} without Unlock`;
   });

@@ -1,7 +1,7 @@
 import type { TraceEvent } from "../../../trace/index.ts";
 import type { Call, ClusterFact, NodeNumber } from "../model/facts.ts";
 
-const mostEvents = 3;
+const maxEvents = 3;
 
 /** What each node did last. */
 export class LastActions {
@@ -19,7 +19,7 @@ export class LastActions {
     // Only the newest of each kind stays. Otherwise heartbeats would push out all other events.
     const method = methodOf(fact);
     const kept = this.#of(node).filter((old) => old.kind !== fact.kind || methodOf(old) !== method);
-    if (kept.push(fact) > mostEvents) kept.shift();
+    if (kept.push(fact) > maxEvents) kept.shift();
     this.#facts.set(node, kept);
   }
 

@@ -149,7 +149,7 @@ function needlessElectionsIn(
 ): readonly NeedlessElection[] {
   const { exchanges } = cluster.past;
   const all = callsByTerm(exchanges, "AppendEntries", "InstallSnapshot")
-    .slice(-mostLeaderships)
+    .slice(-maxLeaderships)
     .flatMap((leadership) => needlessElectionAgainst(leadership, cluster) ?? []);
   const elections = all.filter(isOfKind);
   const isCause = elections.length >= Math.max(leastElections, all.length / 2);
@@ -157,7 +157,7 @@ function needlessElectionsIn(
   return isCause && lastsIntoCalm ? elections : [];
 }
 
-const mostLeaderships = 40;
+const maxLeaderships = 40;
 
 function needlessElectionAgainst(
   leadership: NeedlessElection["leadership"],

@@ -18,10 +18,10 @@ interface StartedCommand {
 }
 
 /** The test fails soon after a wrong index, so we keep only the last commands. */
-const mostCommands = 200;
+const maxCommands = 200;
 
 /** A node may apply a command before `Start` returns. We look for it among this many applied commands. */
-const mostEarly = 8;
+const maxEarly = 8;
 
 const starts = { kind: "start" } as const;
 
@@ -44,13 +44,13 @@ export const startReturnsIndex: ObservedDetector = {
       }
       early.delete(start.node);
       const [oldest = ""] = commands.keys();
-      if (commands.size > mostCommands) commands.delete(oldest);
+      if (commands.size > maxCommands) commands.delete(oldest);
     }
 
     function noteApplied(node: NodeNumber, index: LogIndex, command: string): void {
       const started = commands.get(command);
       if (started === undefined) {
-        early.set(node, [...(early.get(node) ?? []).slice(1 - mostEarly), { command, index }]);
+        early.set(node, [...(early.get(node) ?? []).slice(1 - maxEarly), { command, index }]);
       } else if (started.starts.some((start) => start.node === node))
         started.applied.set(index, node);
     }

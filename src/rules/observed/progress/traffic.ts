@@ -68,10 +68,10 @@ export const messagesAreFew: ObservedDetector = {
         }
       }
       if (!complains(fact, "tooManyMessages", "tooManyBytes")) return;
-      const [most] = [...sent.values()].toSorted((one, other) => other.count - one.count);
-      if (most === undefined) return;
-      const { call, count, heartbeats } = most;
-      const rate = excessiveRateOf(most);
+      const [busiest] = [...sent.values()].toSorted((one, other) => other.count - one.count);
+      if (busiest === undefined) return;
+      const { call, count, heartbeats } = busiest;
+      const rate = excessiveRateOf(busiest);
       // A leader that repeats what its followers have needs too many bytes at any rate of heartbeats.
       const explainsBytes = rate !== undefined && entries.needless <= entries.sent / 2;
       if (complains(fact, "tooManyBytes") && !explainsBytes) return;

@@ -28,7 +28,7 @@ interface SinceStart {
 type Applied = Extract<ClusterFact, { readonly kind: "applied" }>;
 
 /** We keep only so many breaks of the order. The tester ends the test at the first one that it minds. */
-const mostBreaks = 200;
+const maxBreaks = 200;
 
 /**
  * Some editions of the tester let a node apply an entry again, and a service may ignore old entries. So
@@ -42,7 +42,7 @@ export const observedAppliedInOrder: ObservedDetector = {
   watch(cluster) {
     const nodes = new Map<NodeNumber, SinceStart>();
     const breaks = new Recent<string, { finding: ObservedFinding; isInSnapshot: boolean }>(
-      mostBreaks,
+      maxBreaks,
     );
     let skipped: ObservedFinding | undefined;
 

@@ -40,7 +40,7 @@ interface Leadership {
   readonly followers: Map<NodeNumber, Follower>;
 }
 
-const mostOld = 50;
+const maxOld = 50;
 
 /** We trust nextIndex as evidence after it has stayed where it was for so many requests, although calls have failed. */
 const leastSteady = 3;
@@ -169,7 +169,7 @@ function noteReturn(call: Call, follower: Follower, term: Term): OldSuccess | un
     return undefined;
   }
   const old = { call, index: endOf(call.request) };
-  follower.oldSuccesses = [...follower.oldSuccesses.slice(1 - mostOld), old];
+  follower.oldSuccesses = [...follower.oldSuccesses.slice(1 - maxOld), old];
   return old;
 }
 

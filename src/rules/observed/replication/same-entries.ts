@@ -9,7 +9,7 @@ import { ofMessages, withoutMessages } from "../model/needs.ts";
 import { remembered } from "../model/remembered.ts";
 
 /** The event of a request takes 1 KB, so a finding about an older entry does not point to the first request. */
-const mostEvents = 1000;
+const maxEvents = 1000;
 
 /** §5.3: two entries with the same index and term have the same command. */
 export const observedLogMatching: ObservedDetector = {
@@ -18,7 +18,7 @@ export const observedLogMatching: ObservedDetector = {
   watch() {
     /** A whole call, with its reply and its other entries, would take many times the memory. */
     const known = remembered<string, { readonly entry: Entry } & Pick<Call, "from">>();
-    const events = new Recent<string, Call["requestEvent"]>(mostEvents);
+    const events = new Recent<string, Call["requestEvent"]>(maxEvents);
     /** The last entry sent at each index. Most entries are sent again, and need no second check. */
     const newest: Entry[] = [];
     return (fact, found) => {

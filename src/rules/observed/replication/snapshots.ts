@@ -118,7 +118,7 @@ export const snapshotIsNewer: ObservedDetector = {
   watch({ services }) {
     /** The last request to each node for each index, and whether the node had applied that index by then. */
     const requests = new Recent<string, { call: CallOf<"InstallSnapshot">; isOld: boolean }>(
-      mostRequests,
+      maxRequests,
     );
     const setbacks = new Map<NodeNumber, Setback>();
     return (fact, found, at) => {
@@ -157,7 +157,7 @@ export const snapshotIsNewer: ObservedDetector = {
 };
 
 /** A node applies a snapshot soon after it has arrived, so we keep only the last requests. */
-const mostRequests = 100;
+const maxRequests = 100;
 
 interface Setback {
   readonly finding: ObservedFinding;

@@ -45,7 +45,7 @@ export function* alignLogs(
   const walks = [logs.map((log): Cursor => ({ log, line: 1 - log.shape.firstIndex }))];
   for (let walk = walks.pop(); walk !== undefined; walk = walks.pop()) {
     const groups = yield* nextDifference(walk);
-    if (groups.length === 0 || deviations.length === mostDeviations) continue;
+    if (groups.length === 0 || deviations.length === maxDeviations) continue;
     const deviation = deviationAmong(groups, doubtful);
     if (deviation === undefined) {
       const notBegun = walk.filter(({ line }) => line < 0);
@@ -63,7 +63,7 @@ export function* alignLogs(
 }
 
 /** Bounds the work. Later differences are reported as forks. */
-const mostDeviations = 50;
+const maxDeviations = 50;
 const visitsInStep = 50_000;
 
 /** Moves the cursors to the next difference, and groups them by entry, the largest group first. Empty at the end. */

@@ -27,7 +27,7 @@ interface Suspect extends OutputLine {
 }
 
 /** Each tried line costs a pass through its file. */
-const mostTried = 40;
+const maxTried = 40;
 
 /**
  * Finds the lines of node output that contradict all others: without such a line, its errors go away. If a node
@@ -81,7 +81,7 @@ function linesToTry(errors: readonly Problem[], view: FolderView): readonly Outp
       }
     }
   }
-  return [...lines.values()].slice(0, mostTried);
+  return [...lines.values()].slice(0, maxTried);
 }
 
 function errorsWithout({ output, line }: OutputLine, view: FolderView): ReadonlySet<string> {

@@ -44,7 +44,7 @@ export function withJoinedParts(log: LabLog): LabLog {
 type Block = PlacedStatement[];
 
 /** If the time goes back more often, the lines of the nodes are mixed. */
-const mostBlocks = 30;
+const maxBlocks = 30;
 
 /** Cuts where the time goes back, or where another node starts. Empty if the nodes take turns. */
 function blocksIn(lines: Block): readonly Block[] {
@@ -52,12 +52,12 @@ function blocksIn(lines: Block): readonly Block[] {
   /** The last line that names a node. */
   let named = 0;
   for (const [at, placed] of lines.entries()) {
-    if (timeOf(placed) < timeOf(lines[at - 1]) - moment && cuts.push(at) > mostBlocks) return [];
+    if (timeOf(placed) < timeOf(lines[at - 1]) - moment && cuts.push(at) > maxBlocks) return [];
     const { node, group } = placed.statement;
     if (node === null) continue;
     const names = getOrInsert(current, group, () => [node]);
     const before = names.at(-1) ?? node;
-    if (before !== node && (names.includes(node) || names.push(node) > mostBlocks)) return [];
+    if (before !== node && (names.includes(node) || names.push(node) > maxBlocks)) return [];
     if (before !== node && (cuts.at(-1) ?? 0) <= named) {
       const start = lines.slice(named + 1, at + 1).findIndex(isStart);
       // A node may come back with a new address, or by its id. Of another node, the lines before have spoken.

@@ -8,7 +8,7 @@ import type { StoredEntryLine } from "./log-line.ts";
  */
 export interface StateOrigin {
   readonly least: number;
-  readonly most: number;
+  readonly max: number;
 }
 
 /** The values in a state, by the hashes of their names. */
@@ -21,14 +21,14 @@ export function explain(
 ): StateOrigin | undefined {
   const walk = new Walk(state);
   let least: number | undefined = walk.isState ? 0 : undefined;
-  let most = 0;
+  let max = 0;
   for (const [at, entry] of entries.entries()) {
     walk.apply(entry);
     if (!walk.isState) continue;
     least ??= at + 1;
-    most = at + 1;
+    max = at + 1;
   }
-  return least === undefined ? undefined : { least, most };
+  return least === undefined ? undefined : { least, max };
 }
 
 /**

@@ -209,8 +209,8 @@ function stateHover(document: StateDocument, place: Position, judgement: Judgeme
   const owner = ownerOf(judgement.view, document);
   const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
   if (explained !== undefined && log !== undefined) {
-    const { least, most } = explained;
-    const upTo = least === most ? `${least}` : `${least} to ${most}`;
+    const { least, max } = explained;
+    const upTo = least === max ? `${least}` : `${least} to ${max}`;
     lines.push([
       text(
         `The state after applying the first ${upTo} of ${counted(log.shape.entries.length, "entry", "entries")} in the log. `,

@@ -185,7 +185,7 @@ async function addNodeFolders(found: FoundFiles, folder: string, options: Search
   const nodes = await foldersIn(folder, "");
   let level = nodes;
   for (let depth = 1; depth <= deepestLogs && nodes.length > 1; depth++) {
-    if (level.length > depth * mostNodes) return;
+    if (level.length > depth * maxNodes) return;
     const [below, clusters]: [FoundFiles[], FoundFiles[]] = [[], []];
     let isReadable = true;
     const read = eachFolder(folder, level, () => (isReadable = false), options);
@@ -222,7 +222,7 @@ async function foldersIn(root: string, below: string): Promise<readonly string[]
 }
 
 /** A folder with more folders than this is not taken for one cluster. */
-const mostNodes = 32;
+const maxNodes = 32;
 /** The logs of a node may lie as deep as in `node1/var/log`. */
 const deepestLogs = 3;
 

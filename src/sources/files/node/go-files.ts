@@ -9,8 +9,8 @@ export interface FoundPrint extends GoPrint {
   readonly path: string;
 }
 
-const mostFolders = 300;
-const mostFiles = 400;
+const maxFolders = 300;
+const maxFiles = 400;
 
 /** Folders without the student's own code: packages that come with the lab, and other libraries. */
 const notTheirs =
@@ -25,13 +25,13 @@ export async function printsBelow(
   const folders = [folder];
   const slices = new Slices();
   let files = 0;
-  for (let at = 0; at < Math.min(folders.length, mostFolders); at++) {
+  for (let at = 0; at < Math.min(folders.length, maxFolders); at++) {
     const here = folders[at] ?? folder;
     const entries = await listFolder(here).catch(() => []);
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
       const path = join(here, entry.name);
       if (entry.isDirectory() && !notTheirs.test(entry.name)) folders.push(path);
-      if (!/(?<!_test)\.go$/.test(entry.name) || ++files > mostFiles) continue;
+      if (!/(?<!_test)\.go$/.test(entry.name) || ++files > maxFiles) continue;
       const found = await readLabFile(path);
       if (found.kind !== "text" || found.text.length > 1_000_000) continue;
       for (const print of printsIn(found.text)) prints.push({ ...print, path });

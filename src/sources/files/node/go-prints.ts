@@ -21,7 +21,7 @@ export function printsIn(text: string): readonly GoPrint[] {
   const code = codeOnly(text);
   const prints: GoPrint[] = [];
   let [line, counted] = [0, 0];
-  const found = [...code.matchAll(calls)].slice(0, mostCalls);
+  const found = [...code.matchAll(calls)].slice(0, maxCalls);
   for (const { 0: name, index } of found) {
     const open = index + name.length - 1;
     const isDeclared = /\bfunc(?: \([^()]{0,80}\))? $/.test(
@@ -39,7 +39,7 @@ export function printsIn(text: string): readonly GoPrint[] {
   return prints;
 }
 
-const mostCalls = 2_000;
+const maxCalls = 2_000;
 const longestCall = 2_000;
 
 function argumentsIn(text: string, code: string, open: number): readonly string[] {

@@ -4,12 +4,12 @@
  */
 export {
   isOfLab,
-  labFilesIn,
-  readLabFile,
-  mostBytes,
   isOtherLog,
-  mostFiles,
+  labFilesIn,
+  maxLabFileBytes,
+  maxLabFiles,
   otherLogsIn,
+  readLabFile,
   type LabFile,
 } from "./lab-files.ts";
 export {
@@ -30,7 +30,7 @@ export { zipMembers, type ArchiveMember } from "./zip-members.ts";
 export { LineBudget } from "./line-budget.ts";
 export { exportFormOf, mayHoldLogs } from "./exports/export-form.ts";
 export { gunzipped } from "./gunzipped.ts";
-export { logsToPlay, mostBytesToPlay } from "./logs-to-play.ts";
+export { logsToPlay, maxBytesToPlay } from "./logs-to-play.ts";
 export { printsBelow } from "./go-files.ts";
 export {
   findLines,

@@ -32,9 +32,9 @@ export interface LeftOut {
 }
 
 /** VS Code gives no larger document to an extension, so we read no larger file from disk either. */
-export const mostBytes = 50 * 1024 * 1024;
+export const maxLabFileBytes = 50 * 1024 * 1024;
 /** Enough for a hundred nodes, which have three files and their output each. */
-export const mostFiles = 400;
+export const maxLabFiles = 400;
 
 /**
  * Finds the files in this folder that belong to a lab. If the folder does not exist, there are none.
@@ -55,10 +55,10 @@ export async function labFilesIn(folder: string): Promise<LabFiles> {
     return { name, notice: { kind: "copy", instead } as const };
   });
   const names = ours.filter((name) => !insteadOf.has(name));
-  const beyond = names.slice(mostFiles).map((name) => {
-    return { name, notice: { kind: "tooMany", limit: mostFiles } as const };
+  const beyond = names.slice(maxLabFiles).map((name) => {
+    return { name, notice: { kind: "tooMany", limit: maxLabFiles } as const };
   });
-  return { names: names.slice(0, mostFiles), left: [...copies, ...beyond] };
+  return { names: names.slice(0, maxLabFiles), left: [...copies, ...beyond] };
 }
 
 /**
@@ -132,7 +132,7 @@ async function readText(file: FileHandle, { size, mtimeMs: modified }: Stats): P
       decoder = new TextDecoder(encoding);
     }
     bytes += bytesRead;
-    if (bytes > mostBytes) return noticeOf({ kind: "tooLarge", bytes });
+    if (bytes > maxLabFileBytes) return noticeOf({ kind: "tooLarge", bytes });
     text += decoder.decode(buffer.subarray(0, bytesRead), { stream: true });
   }
   const notice: FileNotice | null = encoding === "utf-8" ? null : { kind: "utf16" };
@@ -143,7 +143,7 @@ function noticeAbout(found: Stats): FileNotice | null {
   if (found.isSymbolicLink()) return { kind: "notAFile", what: "symbolicLink" };
   if (found.isDirectory()) return { kind: "notAFile", what: "folder" };
   if (!found.isFile()) return { kind: "notAFile", what: "special" };
-  return found.size > mostBytes ? { kind: "tooLarge", bytes: found.size } : null;
+  return found.size > maxLabFileBytes ? { kind: "tooLarge", bytes: found.size } : null;
 }
 
 function noticeOf(notice: FileNotice): LabFile {

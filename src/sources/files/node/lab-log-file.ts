@@ -41,7 +41,7 @@ const pieceBytes = 256 * 1024;
 const maxSlicedLength = 500;
 
 /** A hint quotes the line that it has guessed. The text of this many guesses is kept, up to this length. */
-const [mostQuotes, longestQuote] = [20_000, 500];
+const [maxQuotes, longestQuote] = [20_000, 500];
 
 /** A log about Raft has at least this many statements. A single one may be there by chance. */
 export const fewestStatements = 2;
@@ -408,7 +408,7 @@ class Reading implements ReadSoFar {
       this.#kept.add(placed);
       this.#holes.add(placed, () => this.#textUpTo(text, done, main));
       // The answer quotes the wins, also those that come late in a long log.
-      const room = statement.said.kind === "leads" ? 2 * mostQuotes : mostQuotes;
+      const room = statement.said.kind === "leads" ? 2 * maxQuotes : maxQuotes;
       const isQuoted = statement.isGuess && this.#quotes.size < room;
       if (isQuoted) this.#quotes.set(this.#line, quoteOf(decoded));
     } else if (this.unread === null && this.statements.length === 0) {

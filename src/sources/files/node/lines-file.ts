@@ -11,7 +11,7 @@ import {
 } from "../../logs/index.ts";
 import { parseSettings, type Setting } from "../../settings/index.ts";
 import type { TextRange } from "../../text/index.ts";
-import { mostBytes } from "./lab-files.ts";
+import { maxLabFileBytes } from "./lab-files.ts";
 
 /** The name of the file in which users describe the lines of their own logs. */
 export const linesFileName = "raft-lines.json";
@@ -49,7 +49,7 @@ export async function findLines(folder: string, top: string): Promise<FoundLines
 /** Reads a file with forms of lines, whatever it is called. Returns null if it does not exist. */
 export async function linesAt(path: string): Promise<FoundLines | null> {
   try {
-    const bytes = await readRegular(path, mostBytes);
+    const bytes = await readRegular(path, maxLabFileBytes);
     const text = bytes && textOfUserFile(bytes);
     if (text !== undefined) return { path, up: 0, text, ...readLineForms(text) };
   } catch (error) {
@@ -71,12 +71,12 @@ export function isWithin(path: string, top: string): boolean {
   return !/^\.\.(?:[\\/]|$)/.test(way) && !isAbsolute(way);
 }
 
-const mostCharacters = 1_000_000;
-const mostForms = 500;
+const maxCharacters = 1_000_000;
+const maxForms = 500;
 
 /** Reads the text of a `raft-lines.json`, which is JSON with comments. */
 export function readLineForms(text: string): LinesFile {
-  const { root, syntaxError, mistakes } = parseSettings(text.length > mostCharacters ? "" : text);
+  const { root, syntaxError, mistakes } = parseSettings(text.length > maxCharacters ? "" : text);
   const forms = syntaxError === undefined ? formsIn(root.member("lines")) : [];
   const found = syntaxError === undefined ? mistakes : [syntaxError];
   return { forms, problems: found.map(({ range, sentence }) => ({ range, message: sentence })) };
@@ -86,8 +86,8 @@ const example = `{ "lines": [{ "line": "{time} peer {node} won term={term}", "sa
 
 function formsIn(lines: Setting): readonly LineForm[] {
   const items = lines.items ?? lines.refuse(`The file must have a list: ${example}`) ?? [];
-  items[mostForms]?.refuse(`The remaining lines are ignored: the limit is ${mostForms}.`);
-  return items.slice(0, mostForms).flatMap((each) => formIn(each) ?? []);
+  items[maxForms]?.refuse(`The remaining lines are ignored: the limit is ${maxForms}.`);
+  return items.slice(0, maxForms).flatMap((each) => formIn(each) ?? []);
 }
 
 function formIn(each: Setting): LineForm | undefined {

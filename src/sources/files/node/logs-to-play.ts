@@ -14,7 +14,7 @@ export type LogsToPlay =
   | { readonly kind: "tooLarge"; readonly bytes: number | null };
 
 /** The panel keeps the whole run in memory. */
-export const mostBytesToPlay = 50_000_000;
+export const maxBytesToPlay = 50_000_000;
 
 export interface PlayOptions {
   /** Without them, the `raft-lines.json` beside the logs counts. */

@@ -11,20 +11,20 @@ import { piecesOf, withFile } from "./lab-log-file.ts";
 import { LogDecoder } from "./log-decoder.ts";
 import { Slices } from "./slices.ts";
 
-const mostFolders = 300;
+const maxFolders = 300;
 export const maxLogsToLearnFrom = 60;
 /** A log that is rotated every hour has many files, and counts as one. */
-const mostFiles = 300;
+const maxFiles = 300;
 
 function areEnough(paths: readonly string[]): boolean {
   const wholes = new Set(paths.map((path) => logPartOf(path).whole));
-  return wholes.size >= maxLogsToLearnFrom || paths.length >= mostFiles;
+  return wholes.size >= maxLogsToLearnFrom || paths.length >= maxFiles;
 }
 
 /** The paths of the first logs in a folder and below it. */
 export async function logsToLearnFrom(folder: string): Promise<readonly string[]> {
   const [folders, logs] = [[folder], [] as string[]];
-  for (let at = 0; at < Math.min(folders.length, mostFolders) && !areEnough(logs); at++) {
+  for (let at = 0; at < Math.min(folders.length, maxFolders) && !areEnough(logs); at++) {
     const here = folders[at] ?? folder;
     const entries = await listFolder(here).catch(() => []);
     for (const entry of entries.toSorted((one, other) => (one.name < other.name ? -1 : 1))) {
@@ -62,7 +62,7 @@ export interface SampledLogs {
 }
 
 /** The logs share this many lines among them. More lines would take longer, and teach nothing new. */
-const mostLines = 300_000;
+const maxLines = 300_000;
 const pieceBytes = 256 * 1024;
 
 /** Reads logs in slices, and groups their lines. */
@@ -84,7 +84,7 @@ export async function sampledLogs(
         if (line === 0 && reportFormOf(text) !== null) return;
         for (const each of linesIn(text)) {
           if (each !== null) sample.take(name, line, each);
-          if (++line > mostLines / paths.length) {
+          if (++line > maxLines / paths.length) {
             sample.isCut = true;
             return;
           }

@@ -16,9 +16,9 @@ export function sectionText(section: string): string {
   return /^§?\d/.test(section) ? `Raft §${section.replace("§", "")}` : `Raft, ${section}`;
 }
 
-/** Returns a text on one line, cut after `most` characters, and with its invisible characters written out. */
-export function oneLine(text: string, most = longestShown): string {
-  const shown = text.length > most ? `${text.slice(0, most)}…` : text;
+/** Returns a text on one line, cut after `maxLength` characters, and with its invisible characters written out. */
+export function oneLine(text: string, maxLength = longestShown): string {
+  const shown = text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
   return shown.replace(unseen, (character) => {
     return `\\u{${(character.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}}`;
   });

@@ -134,7 +134,7 @@ export function* judgeState(
         ? undefined
         : explain(object.members, other.shape.entries);
     if (explained === undefined) continue;
-    related.push(lineOf(other, explained.most - 1, originText(other, explained, view)));
+    related.push(lineOf(other, explained.max - 1, explanation(other, explained, view)));
   }
   const entries = counted(log.shape.entries.length, "entry", "entries");
   const others = otherLogsText(
@@ -252,10 +252,10 @@ function rangeAtEnd(text: string): TextRange {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function originText(log: LogDocument, { least, most }: StateOrigin, view: FolderView): string {
+function explanation(log: LogDocument, { least, max }: StateOrigin, view: FolderView): string {
   const node = nodeOfFileText(view, log);
-  const last = log.shape.firstIndex + most - 1;
-  return least === most
+  const last = log.shape.firstIndex + max - 1;
+  return least === max
     ? `Applying the log of ${node} up to entry ${last} produces this state.`
     : `Applying the log of ${node} up to any entry from ${least} to ${last} produces this state.`;
 }

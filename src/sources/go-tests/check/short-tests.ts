@@ -14,7 +14,7 @@ import {
 } from "../../../rules/lab-check/index.ts";
 import { seedText } from "../request/seed.ts";
 import { aimedScript, drawnScript } from "../short/drawn-script.ts";
-import { mostRounds, type PlayedRound, type Round } from "../short/play-rounds.ts";
+import { maxRoundsPerProcess, type PlayedRound, type Round } from "../short/play-rounds.ts";
 import { plotsIn, plotsToRead } from "../short/plots.ts";
 import { shrunkRound } from "../short/shrink-round.ts";
 import { measureBaseline, replayCounterexample } from "./replay-counterexample.ts";
@@ -141,7 +141,7 @@ export class ShortTests {
   }
 
   #batch(roundOf: (number: number, at: number) => Round): readonly Round[] {
-    return Array.from({ length: mostRounds }, (_, at) => roundOf(this.#number++, at));
+    return Array.from({ length: maxRoundsPerProcess }, (_, at) => roundOf(this.#number++, at));
   }
 
   async #readPlots(signal: AbortSignal): Promise<void> {

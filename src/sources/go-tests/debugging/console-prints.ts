@@ -1,5 +1,5 @@
 /** A Raft may print thousands of lines in a moment, and a console chokes on them. It gets this much at a time. */
-const mostCharacters = 50_000;
+const maxCharacters = 50_000;
 const flushMillis = 250;
 
 /** Passes on what the program prints. Each run of the seed prints the same, so only the first one is heard. */
@@ -31,7 +31,7 @@ export class ConsolePrints {
     const text = this.#waiting;
     [this.#timer, this.#waiting] = [undefined, ""];
     const from =
-      text.length > mostCharacters ? text.indexOf("\n", text.length - mostCharacters) + 1 : 0;
+      text.length > maxCharacters ? text.indexOf("\n", text.length - maxCharacters) + 1 : 0;
     if (from > 0) {
       const lines = (text.slice(0, from).split("\n").length - 1).toLocaleString("en-US");
       this.#say(`The test prints too fast for this console. Lines left out here: ${lines}.`);

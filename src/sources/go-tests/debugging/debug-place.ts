@@ -140,7 +140,7 @@ function writeOf(past: Past, { node, places }: Cause, moment: number) {
   if (node === null || place?.did?.kind !== "wrote") return undefined;
   const { name, value } = place.did;
   const quoted = place.related?.find(({ role }) => role === "write") ?? place;
-  for (const event of past.events(moment - mostSkipped, moment).toReversed()) {
+  for (const event of past.events(moment - maxSkipped, moment).toReversed()) {
     if (event.kind !== "variablesChanged" || nodeNumberOf(event.node) !== node) continue;
     const hasValue = event.changes.some((change) => change[0] === name && change[1] === value);
     const write = event.writes?.findLast((each) => {
@@ -188,10 +188,10 @@ function sendingOf(past: Past, id: MessageId): EventOf<"sent"> | undefined {
 }
 
 /** How many events before a diagnosis are searched for its write, or for the last message. */
-const mostSkipped = 1000;
+const maxSkipped = 1000;
 
 function lastMessageBefore(past: Past, moment: number): number | null {
-  const events = past.events(moment - mostSkipped, moment);
+  const events = past.events(moment - maxSkipped, moment);
   const last = events.findLast((each) => each.kind === "sent" || each.kind === "received");
   return last?.statement ?? null;
 }

@@ -3,7 +3,7 @@ import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 
 /** How many events we name. */
-const mostEvents = 6;
+const maxEvents = 6;
 
 /** The tester changes several links, or shuts down all nodes, within this time. */
 const oneGo: Millis = 10;
@@ -134,9 +134,7 @@ export class LastEvents {
   }
 
   #say(time: Millis, text: string): void {
-    this.#sentences = [...this.#sentences, `at ${this.#timeText(time)}, ${text}`].slice(
-      -mostEvents,
-    );
+    this.#sentences = [...this.#sentences, `at ${this.#timeText(time)}, ${text}`].slice(-maxEvents);
   }
 
   #timeText(time: Millis): string {

@@ -277,7 +277,7 @@ function mixesPositions(words: string): boolean {
 }
 
 /** A program that does this more often counts its indexes from the snapshot on purpose. */
-const mostMixed = 4;
+const maxMixed = 4;
 
 function withoutOffset(code: StudentCode): readonly GoStatement[] {
   const trims = withCalled(named(/^Snapshot$/, code), code).some(
@@ -299,5 +299,5 @@ function withoutOffset(code: StudentCode): readonly GoStatement[] {
       owner === code.start && target === "index" && /^len\(rf\.log\)(?:-1)?$/.test(value);
     return owner !== code.make && (isReturned || mixesPositions(words));
   });
-  return trims && mixed.length <= mostMixed ? mixed : [];
+  return trims && mixed.length <= maxMixed ? mixed : [];
 }

@@ -13,7 +13,7 @@ interface MadeNodes {
   readonly first: Map<string, Changed | null>;
 }
 
-const mostVariables = 16;
+const maxVariables = 16;
 
 /** Adds to a diagnosis the plain facts about the end of its test. */
 export class TestEvidence {
@@ -60,7 +60,7 @@ export class TestEvidence {
     const made = all.find(({ node }) => nodeNumberOf(node) === cause?.node) ?? all.at(-1);
     if (began === undefined || made === undefined) return [];
     const values = [...variablesAfter(new Map(), made.changes)].map((each) => each.join(" = "));
-    const shown = values.length > mostVariables ? [...values.slice(0, mostVariables), "…"] : values;
+    const shown = values.length > maxVariables ? [...values.slice(0, maxVariables), "…"] : values;
     const time = `${((made.time - began.time) / 1000).toFixed(2)} s`;
     const node = nodeNumberOf(made.node);
     return [{ text: `right after Make at ${time}, node ${node} had ${shown.join("; ")}` }];

@@ -151,7 +151,7 @@ export class FaultFinder {
       node: request?.node ?? this.#watch?.nodeIn(own),
       message: printed?.at.line === at.line ? printed.message : lastLoggedIn(lastLines),
       at,
-      callers: callers.slice(0, mostHelpers).map((frame) => this.#code.lineOf(frame)),
+      callers: callers.slice(0, maxHelpers).map((frame) => this.#code.lineOf(frame)),
       request: request?.text,
     };
   }
@@ -215,7 +215,7 @@ export class FaultFinder {
     if (top === undefined) return undefined;
     const node = this.#watch?.nodeIn(own);
     const long = own.findIndex((frame, depth) => {
-      return depth === mostHelpers || this.#code.lengthOf(frame) > longestHelper;
+      return depth === maxHelpers || this.#code.lengthOf(frame) > longestHelper;
     });
     const callers = own.slice(1, long === -1 ? own.length : long + 1);
     const isLog = /log|entr/i.test(this.#code.statementOf(top));
@@ -258,7 +258,7 @@ const hasOtherCause = /\bnil\b|channel|mutex|WaitGroup|concurrent map|interface 
 const longestHelper = 12;
 
 /** A panic is followed through at most this many helpers. */
-const mostHelpers = 3;
+const maxHelpers = 3;
 
 /**
  * If a goroutine was stopped at the very beginning of a loop, Go names a line before that loop. Returns the line

@@ -136,7 +136,7 @@ export class HangWatch {
       const others = this.#lives.filter(
         (old) => old !== life && (old.process !== process || !isAt(old, address)),
       );
-      this.#lives = [...others.slice(-mostLives), life];
+      this.#lives = [...others.slice(-maxLives), life];
       return;
     }
     const own = this.#lives.filter((life) => life.process === process);
@@ -209,7 +209,7 @@ export class HangWatch {
 }
 
 /** A long test restarts its nodes hundreds of times. The goroutines of very old lives have no node. */
-const mostLives = 1000;
+const maxLives = 1000;
 
 function isAt({ memory }: PlacedLife, at: number | undefined): boolean {
   return (

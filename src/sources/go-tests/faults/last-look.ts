@@ -25,7 +25,7 @@ interface HeldLock {
 /** A function may hand its lock to another goroutine. That goroutine has released it long before this. */
 const longestHandOver: Millis = 250;
 
-const mostPlaces = 6;
+const maxLocations = 6;
 
 /** What the locks and the goroutines of the running nodes show at the end of a failed test. */
 export class LastLook {
@@ -95,10 +95,10 @@ export class LastLook {
     const waits = [...places.values()]
       .flatMap((workers) => this.#waitOf(workers))
       .toSorted((one, other) => one.rank - other.rank || one.at.line - other.at.line);
-    const more = waits.length - mostPlaces;
+    const more = waits.length - maxLocations;
     return [
       ...this.#locks.map((lock) => this.#lockFact(lock)),
-      ...waits.slice(0, more > 1 ? mostPlaces : undefined).map(({ text, at }) => ({ text, at })),
+      ...waits.slice(0, more > 1 ? maxLocations : undefined).map(({ text, at }) => ({ text, at })),
       ...(more > 1 ? [{ text: `other goroutines wait at ${more} more lines` }] : []),
     ];
   }

@@ -10,7 +10,7 @@ type FactOf<Kind> = Extract<ObservedFact, { readonly kind: Kind }>;
 type Applied = FactOf<"applied" | "restored"> | null;
 
 const longestValue = 40;
-const mostFields = 12;
+const maxFields = 12;
 
 /** Follows one test, and says what the tester and the network last gave to each node, and got from it. */
 export class LastSteps {
@@ -67,7 +67,7 @@ export class LastSteps {
     });
     if (call === undefined || other !== undefined) return undefined;
     const fields = Object.entries(call.values).map(([name, each]) => `${name}: ${valueText(each)}`);
-    const shown = fields.length > mostFields ? [...fields.slice(0, mostFields), "…"] : fields;
+    const shown = fields.length > maxFields ? [...fields.slice(0, maxFields), "…"] : fields;
     const text = `node ${call.to} was handling ${call.method} {${shown.join(", ")}} from node ${call.from}`;
     return { node: call.to, text };
   }

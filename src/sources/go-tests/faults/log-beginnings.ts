@@ -3,7 +3,7 @@ import type { NodeNumber } from "../../../rules/observed/index.ts";
 import type { ObservedFact } from "../../translation/index.ts";
 
 /** A node that is far behind gets the leader's newest snapshot, so older ones are forgotten. */
-const mostSnapshots = 1000;
+const maxSnapshots = 1000;
 
 /** Follows where each node's snapshot ends, and so where its log begins. */
 export class LogBeginnings {
@@ -16,7 +16,7 @@ export class LogBeginnings {
   take(fact: ObservedFact): void {
     if (fact.kind === "snapshotTaken") {
       const [oldest = 0] = this.#taken.keys();
-      if (this.#taken.size >= mostSnapshots) this.#taken.delete(oldest);
+      if (this.#taken.size >= maxSnapshots) this.#taken.delete(oldest);
       this.#taken.set(fact.snapshot.hash, fact.index);
     }
     if (fact.kind === "snapshotSaved") this.#move(fact.node, this.#taken.get(fact.snapshot.hash));

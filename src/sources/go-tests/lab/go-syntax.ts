@@ -33,13 +33,13 @@ export interface GoSyntax {
 
 /** All readers of a lab share the trees of its files, and a run that is repeated parses only what has changed. */
 const parsed = new Map<string, Promise<GoSyntax>>();
-const mostKept = 64;
+const maxKept = 64;
 
 let loaded: ReturnType<typeof loadGoParser> | undefined;
 
 /** Parses a Go file, in slices. The first call loads the parser. */
 export function parseGo(text: string): Promise<GoSyntax> {
-  for (const oldest of [...parsed.keys()].slice(0, -mostKept)) parsed.delete(oldest);
+  for (const oldest of [...parsed.keys()].slice(0, -maxKept)) parsed.delete(oldest);
   return getOrInsert(parsed, text, async () => {
     const parse = await (loaded ??= loadGoParser());
     return await paced(parse(text));

@@ -7,7 +7,7 @@ import { findLab, obstacleIn } from "./lab.ts";
 const deepest = 4;
 
 /** The user may have named their whole home by mistake. */
-const mostFolders = 2000;
+const maxFolders = 2000;
 
 /**
  * The folders that a path may mean: its own if it has a lab's tests, that of a Go file, or else the labs below it.
@@ -25,7 +25,7 @@ export async function labFoldersAt(path: string): Promise<readonly string[]> {
     if (hasTests && (await findLab(folder)) !== undefined) labs.push(folder);
     for (const entry of depth < deepest ? entries : []) {
       const isOwn = !entry.name.startsWith(".") && entry.name !== "node_modules";
-      if (entry.isDirectory() && isOwn && waiting.length < mostFolders) {
+      if (entry.isDirectory() && isOwn && waiting.length < maxFolders) {
         waiting.push({ folder: join(folder, entry.name), depth: depth + 1 });
       }
     }

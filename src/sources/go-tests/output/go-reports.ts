@@ -20,9 +20,9 @@ interface Open {
 const longestLine = 2000;
 const longestReport = 400;
 /** A test that finds a race in every round must not fill the memory. */
-const mostReports = 100;
+const maxReports = 100;
 const lastLinesKept = 50;
-const mostLowerCase = 100;
+const maxLowerCase = 100;
 
 /** Finds panics and data races in the output while it passes, so that later output cannot push them out. */
 export class GoReports {
@@ -63,7 +63,7 @@ export class GoReports {
     const mark = testMarkIn(line);
     if (mark?.kind === "failed") for (const each of this.#found) each.test ??= mark.test;
     const type = /labgob error: lower-case field \S{1,100} of (\w{1,100}) /.exec(line)?.[1];
-    if (type !== undefined && this.#lowerCase.size < mostLowerCase) this.#lowerCase.add(type);
+    if (type !== undefined && this.#lowerCase.size < maxLowerCase) this.#lowerCase.add(type);
     this.#readRace(line);
     this.#readPanic(line);
     // The tests have passed, so the program has recovered from each panic that it has printed.
@@ -120,6 +120,6 @@ export class GoReports {
 
   #keep(report: GoReport): void {
     const same = this.#found.filter((each) => each.report.kind === report.kind);
-    if (same.length < mostReports) this.#found.push({ report });
+    if (same.length < maxReports) this.#found.push({ report });
   }
 }

@@ -18,7 +18,7 @@ export interface TestFailure {
 }
 
 const longestLine = 2000;
-const mostLogged = 100;
+const maxLogged = 100;
 
 /**
  * Finds the failures in the output of `go test` while it passes, so that later output cannot push them out.
@@ -57,8 +57,7 @@ export class TestFailures {
     const continues = this.#isLogging && (this.#isVerbose ? /^ {8}/ : /^[ \t]/).test(line);
     this.#isLogging = continues || begin !== -1;
     if (this.#isLogging) {
-      if (this.#logged.push(continues ? line : line.slice(begin)) > mostLogged)
-        this.#logged.shift();
+      if (this.#logged.push(continues ? line : line.slice(begin)) > maxLogged) this.#logged.shift();
     } else if (line.includes(fatalHead)) {
       this.#fatal = line.slice(line.indexOf(fatalHead) + fatalHead.length);
     }

@@ -248,7 +248,7 @@ export class RecordingReader {
       else if (fact.kind !== "testEnded") this.#take(fact);
       else if (!this.#tellEnd(fact, isEnd)) break;
     }
-    if (this.#told < mostTold && this.#told < this.#waiting.length) return;
+    if (this.#told < maxTold && this.#told < this.#waiting.length) return;
     this.#waiting = this.#waiting.slice(this.#told);
     this.#told = 0;
   }
@@ -277,7 +277,7 @@ export class RecordingReader {
  * Facts that were passed on are removed only from time to time, because each removal copies all facts
  * that still wait.
  */
-const mostTold = 1024;
+const maxTold = 1024;
 
 function isPanic(fault: ProgramFault): boolean {
   return fault.kind === "panic" || (fault.kind === "hiddenFields" && fault.hasPanicked);

@@ -64,7 +64,7 @@ type Known = Map<number, KnownList>;
  */
 type Definitions = Map<number, readonly { readonly bytes: Buffer; readonly type: GobType }[]>;
 
-const mostDefinitions = 16;
+const maxDefinitions = 16;
 
 interface Decoded {
   readonly number: number;
@@ -151,7 +151,7 @@ class Reader {
     if (known === undefined) {
       const type = this.#described();
       known = { type, bytes: Buffer.from(this.#bytes.subarray(begin, this.#at)) };
-      this.#definitions.set(id, [known, ...earlier].slice(0, mostDefinitions));
+      this.#definitions.set(id, [known, ...earlier].slice(0, maxDefinitions));
     }
     this.#at = begin + known.bytes.length;
     this.#types.set(id, known.type);

@@ -27,7 +27,7 @@ interface OpenTry {
 }
 
 /** A request keeps this many tries. Those without an entry are dropped first. */
-const mostTries = 24;
+const maxAttempts = 24;
 
 /** The ledger stops after it has kept about this many bytes. */
 const largestLedger = 256 * 1024 * 1024;
@@ -205,10 +205,10 @@ export class RequestLedger {
     const { tries } = request;
     open.request = request;
     open.tried.number = tries.push(open.tried) + request.omitted;
-    if (tries.length <= mostTries) return void (this.#size += bytesOfRecord);
+    if (tries.length <= maxAttempts) return void (this.#size += bytesOfRecord);
     const isOver = ({ returned }: RequestTry) => returned !== undefined;
     const idle = tries.findIndex((each) => isOver(each) && each.entries.length === 0);
-    const [dropped] = tries.splice(idle === -1 ? mostTries / 2 : idle, 1);
+    const [dropped] = tries.splice(idle === -1 ? maxAttempts / 2 : idle, 1);
     this.#traced.delete(`client-${dropped?.id}`);
     request.omitted++;
   }

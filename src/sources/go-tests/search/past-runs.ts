@@ -13,7 +13,7 @@ export interface PastRun {
 }
 
 /** The older runs are forgotten. One takes 30 KB at most, unless its test runs for more than two minutes. */
-const mostRuns = 200;
+const maxRuns = 200;
 
 /** Keeps a run in the user's cache. Without a cache, a later run says that it has nothing to compare with. */
 export async function keepSeedRun(lab: string, seed: WholeSeed, run: PastRun): Promise<void> {
@@ -50,10 +50,10 @@ function nameOf(lab: string, seed: WholeSeed): string {
 
 async function forgetOldRuns(folder: string): Promise<void> {
   const paths = (await readdir(folder)).map((name) => join(folder, name));
-  if (paths.length <= mostRuns) return;
+  if (paths.length <= maxRuns) return;
   const files = await Promise.all(
     paths.map(async (path) => ({ path, time: (await stat(path)).mtimeMs })),
   );
-  const old = files.toSorted((one, other) => other.time - one.time).slice(mostRuns);
+  const old = files.toSorted((one, other) => other.time - one.time).slice(maxRuns);
   await Promise.all(old.map(({ path }) => rm(path, { force: true })));
 }

@@ -41,8 +41,7 @@ export class SeedTally {
     if (this.#latest.get(seed.test)?.hasFailed !== true) this.#latest.set(seed.test, tried);
     // The count says how many recordings were cut short.
     if (isJudged)
-      for (const each of missing.slice(0, mostMissing - this.#missing.size))
-        this.#missing.add(each);
+      for (const each of missing.slice(0, maxMissing - this.#missing.size)) this.#missing.add(each);
   }
 
   countAfter(millis: Millis): SearchCount {
@@ -76,4 +75,4 @@ export class SeedTally {
   }
 }
 
-const mostMissing = 20;
+const maxMissing = 20;

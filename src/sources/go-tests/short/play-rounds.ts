@@ -36,7 +36,7 @@ interface PlayerBench {
 type Variables = Readonly<Record<string, string>>;
 
 /** A process plays at most this many rounds. The tickers of ended rounds go on, and slow the later ones down. */
-export const mostRounds = 64;
+export const maxRoundsPerProcess = 64;
 
 /** A panic and its stack are at the end of the output. */
 const keptOutput = 64 * 1024;
@@ -50,7 +50,7 @@ export function roundPlayer(
 ): RoundPlayer {
   const path = join(folder, storyName);
   const play: RoundPlayer = async (all) => {
-    const rounds = all.slice(0, mostRounds);
+    const rounds = all.slice(0, maxRoundsPerProcess);
     let output = "";
     await rm(path, { force: true });
     const ended = await runProcess({

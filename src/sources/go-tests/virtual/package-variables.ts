@@ -22,7 +22,7 @@ export interface ChangedVariable {
   readonly changedAt: string;
 }
 
-const mostNamed = 5;
+const maxNamed = 5;
 
 /**
  * In the edition of 2026 each life of a node has package variables of its own, but not in virtual time.
@@ -31,10 +31,10 @@ const mostNamed = 5;
 export async function sharedVariablesNotice(lab: GoLab): Promise<string | undefined> {
   const found = changedVariablesIn(await studentFilesOf(lab));
   if (found.length === 0) return undefined;
-  const named = found.slice(0, mostNamed).map(({ name, declaredAt, changedAt }) => {
+  const named = found.slice(0, maxNamed).map(({ name, declaredAt, changedAt }) => {
     return `${name} (${declaredAt}, changed at ${changedAt})`;
   });
-  const more = found.length > mostNamed ? `, and ${found.length - mostNamed} more` : "";
+  const more = found.length > maxNamed ? `, and ${found.length - maxNamed} more` : "";
   const [which, them] = found.length === 1 ? ["variable", "it"] : ["variables", "them"];
   return (
     `In virtual time all nodes share your package ${which} ${named.join(", ")}${more}, and a crash does not reset ${them}. ` +

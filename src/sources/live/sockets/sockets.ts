@@ -27,7 +27,7 @@ export const socketLimits = {
   closeTimeout: 1000,
 };
 
-/** The most bytes that may wait for the other end if it does not read. */
+/** The maximum number of bytes that may wait for the other end if it does not read. */
 export const bufferLimit = 1024 * 1024;
 
 /** Starts to connect to the node at this port. */

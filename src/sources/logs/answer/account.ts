@@ -61,7 +61,7 @@ export interface ToldSpell extends Pick<LeaderlessSpell, "nodes" | "from" | "mil
   /** True if the lines leave open whether another node had a leader. */
   readonly mayHaveHadLeader: boolean;
   /** `millis` is the least that it has lasted, and this the most; null if no line shows when it began. */
-  readonly most: Millis | null;
+  readonly max: Millis | null;
   /** Set if the spell lies between the leadership in this row and the next. */
   readonly row?: number;
   /** True if it is worth a row among the leaderships. */
@@ -202,11 +202,11 @@ function* accountOf(
     (first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === true);
   const changes = endings.flatMap((ending, row): readonly ToldSpell[] => {
     if (ending?.leaderless == null) return [];
-    const { least: millis, most, nodes, mayHaveHadLeader } = ending.leaderless;
+    const { least: millis, max, nodes, mayHaveHadLeader } = ending.leaderless;
     const isListed =
       millis >= notableSpell || (!isOfStudent && !ending.isHandover && millis >= 100);
     const from = Math.min(ending.latest - lines.grain, leaderships[row + 1]?.from ?? Infinity);
-    return [{ nodes, from, millis, most, endsWith: "leader", mayHaveHadLeader, row, isListed }];
+    return [{ nodes, from, millis, max, endsWith: "leader", mayHaveHadLeader, row, isListed }];
   });
   const spans = periodSpans(
     changes.map(({ from, millis }) => ({ from, millis: millis + lines.grain })),
@@ -257,7 +257,7 @@ function searchSpells(
     const isMinority = (first.isGuess || endsWith === "unknown") && 2 * nodes.length <= nodeCount;
     const mayHaveHadLeader = mayHideWin || isMinority;
     const isListed = millis >= notableSpell;
-    return { nodes, from, millis, most: null, endsWith, mayHaveHadLeader, isListed };
+    return { nodes, from, millis, max: null, endsWith, mayHaveHadLeader, isListed };
   });
 }
 
@@ -375,7 +375,7 @@ function longWithoutLeader(facts: Facts): Remarkable {
   const isItsEnd =
     ofCluster?.row === row ||
     Math.abs((endings[row]?.noticed ?? Infinity) - spell.from) < notableSpell;
-  const length = ofCluster && boundsText(ofCluster.millis, ofCluster.most);
+  const length = ofCluster && boundsText(ofCluster.millis, ofCluster.max);
   const how = isItsEnd ? `${afterEndingText(facts, row)}${evidenceText(facts, row)}` : "";
   const text = `${spellText(ofCluster?.mayHaveHadLeader === false ? { ...spell, nodes: [] } : spell, history.offset, length)}${how}`;
   return { text, size: spell.millis, row: row === -1 ? null : row };
@@ -402,7 +402,7 @@ export function afterEndingText(
 
 export function longestOf<T extends { readonly millis: Millis }>(all: readonly T[]): T | undefined {
   return all.reduce<T | undefined>(
-    (most, each) => (each.millis > (most?.millis ?? -1) ? each : most),
+    (max, each) => (each.millis > (max?.millis ?? -1) ? each : max),
     undefined,
   );
 }
@@ -517,8 +517,8 @@ function commonSignText({ signs }: Facts): string {
     known.count++;
     counts.set(sign.kind, known);
   }
-  const [most] = [...counts.values()].toSorted((one, other) => other.count - one.count);
-  if (most === undefined) return "";
-  const { kind, file, line } = most.first;
-  return `; at ${counted(most.count, "change")} the log shows ${signNames[kind]} (first at ${logPlaceText(file, line)})`;
+  const [max] = [...counts.values()].toSorted((one, other) => other.count - one.count);
+  if (max === undefined) return "";
+  const { kind, file, line } = max.first;
+  return `; at ${counted(max.count, "change")} the log shows ${signNames[kind]} (first at ${logPlaceText(file, line)})`;
 }

@@ -116,20 +116,20 @@ function leadersText(accounts: readonly ClusterAccount[]): string {
   if (first === undefined) return count;
   const spans = accounts.flatMap(({ history }) => history.span ?? []);
   const from = spans.reduce((least, span) => Math.min(least, span.from), Infinity);
-  const to = spans.reduce((most, span) => Math.max(most, span.to), -Infinity);
+  const to = spans.reduce((max, span) => Math.max(max, span.to), -Infinity);
   const isTimed = spans.length === accounts.length && to > from;
   const time = isTimed ? spanText(from, to, first.history.offset) : "";
   if (accounts.length === 1) {
     const leaders = [...new Set(first.history.leaderships.map(({ leader }) => leader))];
     return `${count}${leaders.length === 0 ? "" : ` (${nodeNamesText(leaders)})`}${time}`;
   }
-  const [most, second] = accounts.toSorted(
+  const [max, second] = accounts.toSorted(
     (one, other) => other.history.leaderships.length - one.history.leaderships.length,
   );
-  const top = most?.history.leaderships.length ?? 0;
+  const top = max?.history.leaderships.length ?? 0;
   const which =
-    most !== undefined && top > (second?.history.leaderships.length ?? 0)
-      ? `; ${titleOf(most)} has the most (${top})`
+    max !== undefined && top > (second?.history.leaderships.length ?? 0)
+      ? `; ${titleOf(max)} has the most (${top})`
       : "";
   if (accounts.every(({ raftGroup }) => raftGroup !== null)) {
     return `${count} of ${clustersText(accounts)}${time}${which}`;
@@ -153,8 +153,8 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   );
   const { spell, account } = longestOf(spells) ?? {};
   const mayHide = accounts.some(({ mayHideSpells }) => mayHideSpells);
-  const length = boundsText(spell?.millis ?? 0, spell?.most ?? null);
-  const isOpenEnded = usefulUpperBound(spell?.millis ?? 0, spell?.most ?? null) === null;
+  const length = boundsText(spell?.millis ?? 0, spell?.max ?? null);
+  const isOpenEnded = usefulUpperBound(spell?.millis ?? 0, spell?.max ?? null) === null;
   const saysLittle = (spell?.millis ?? 0) < (mayHide ? 1000 : isOpenEnded ? 100 : 0);
   if (spell === undefined || account === undefined || (saysLittle && spell.endsWith !== "log")) {
     if (accounts.every(({ history }) => history.span === null))
@@ -176,7 +176,7 @@ function leaderlessText(accounts: readonly ClusterAccount[]): string {
   const end = logTimeText(leaderships[row + 1]?.from ?? from, offset);
   // A wide span of another change may hide a longer time than the one that has surely lasted longest.
   const mayBeLonger = ({ spell: other }: { spell: ToldSpell }) =>
-    other.row !== undefined && (other.most ?? Infinity) > (spell.most ?? Infinity);
+    other.row !== undefined && (other.max ?? Infinity) > (spell.max ?? Infinity);
   const more =
     !isOpenEnded && (mayHide || spells.some(mayBeLonger)) ? "; another may have been longer" : "";
   return `${length}${where}, until ${end}${witnessText(spell) || afterEndingText(account, row)}${more}`;

@@ -34,7 +34,7 @@ export interface Ending {
 export interface TimeWithoutLeader {
   readonly least: Millis;
   /** Null if `earliest` is. */
-  readonly most: Millis | null;
+  readonly max: Millis | null;
   /** The nodes whose lines show it. */
   readonly nodes: readonly string[];
   /** True if the lines leave open whether other nodes had a leader. Then `least` holds only for `nodes`. */
@@ -122,14 +122,14 @@ export function leadershipEndingOf(
   const isLeftByMinority = !announced && kind === "unknown" && needed < deciding;
   const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
   const mayHaveHadLeader = least > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
-  const most = earliest === null ? null : won + grain - earliest;
+  const max = earliest === null ? null : won + grain - earliest;
   // A node that was down cannot tell who led in the terms that it has missed.
   const wasDown = mayMissTerms && left.length === 0 && (kind === "stopped" || kind === "crashed");
   // If a follower has heard the leader after its end, their clocks differ.
   const clocksDiffer = bound > latest + delay;
   const leaderless =
     isKnown && !wasDown && !clocksDiffer && lines.showsWins
-      ? { least, most, nodes, mayHaveHadLeader }
+      ? { least, max, nodes, mayHaveHadLeader }
       : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
@@ -181,7 +181,7 @@ function lossOfMajority(
   kind: Ending["kind"],
   { signs, deciding }: EndingLines,
 ): Found {
-  const heard = gaveUp - signs.timeoutAt({ ...claim.first.at, time: gaveUp }).most - delay;
+  const heard = gaveUp - signs.timeoutAt({ ...claim.first.at, time: gaveUp }).max - delay;
   const losses = signs
     .lossesBefore(gaveUp)
     .filter(({ node, time }) => node === claim.leader && time >= heard);
@@ -247,7 +247,7 @@ function lossOfLeader(
   const { least } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
   const unheard = (timeouts[0]?.time ?? won) - least;
   // A follower that times out much later than the first one was itself held up.
-  const heardAt = timeouts.map((at) => (at.time ?? 0) - signs.timeoutAt(at).most);
+  const heardAt = timeouts.map((at) => (at.time ?? 0) - signs.timeoutAt(at).max);
   const heard = Math.max(...heardAt.filter((time) => time <= unheard)) - delay;
   const recent = losses.filter(({ time }) => time >= heard);
   const firsts = firstOfEach([...left, ...recent], "node");

@@ -41,8 +41,8 @@ const justAfter: Millis = 10_000;
 /** A node tells of a delay when it is over. Longer ones are not looked for. */
 const longestDelay: Millis = 600_000;
 /** At most this many lines of one log are looked at on each side of a change. */
-const mostLooked = 20;
-const mostSigns = 2;
+const maxLinesPerSide = 20;
+const maxClues = 2;
 
 /** The most telling kind is first. */
 const kinds: readonly ChangeSign["kind"][] = [
@@ -125,14 +125,14 @@ export class ChangeSigns {
   /** The timeout that the log of this line has printed last. */
   timeoutAt({ log, line, time }: NodeStatement): FollowerTimeout {
     const count = countWhile(this.#settings, (each) => each.time <= (time ?? 0));
-    const recent = this.#settings.slice(Math.max(0, count - mostLooked), count);
+    const recent = this.#settings.slice(Math.max(0, count - maxLinesPerSide), count);
     const printed = recent.findLast((each) => each.log === log);
     // These programs allow only multiples of their shortest timeout, which is 1 s.
     const isOfHashicorp = /Consul|Nomad|Vault/.test(placedAt(log, line)?.statement.program ?? "");
-    const { least = isOfHashicorp ? 800 : 0, most = Infinity } = printed?.said.timeout ?? {};
+    const { least = isOfHashicorp ? 800 : 0, max = Infinity } = printed?.said.timeout ?? {};
     // Vault waits longer for a while after its start.
-    const isYoung = printed?.said.kind === "isConfigured" && (time ?? 0) - printed.time < 2 * most;
-    return { least, most: isYoung ? Infinity : most };
+    const isYoung = printed?.said.kind === "isConfigured" && (time ?? 0) - printed.time < 2 * max;
+    return { least, max: isYoung ? Infinity : max };
   }
 
   /** The connections that were lost just before this time, in order. */
@@ -151,7 +151,7 @@ export class ChangeSigns {
   lossOf(node: string, from: Millis, to: Millis): Millis | undefined {
     const losses = this.#sources.flatMap(({ lines, shift }) => {
       const next = countWhile(lines, (each) => each.time <= from - shift);
-      return lines.slice(next, next + 10 * mostLooked).flatMap(({ said, time }) => {
+      return lines.slice(next, next + 10 * maxLinesPerSide).flatMap(({ said, time }) => {
         const isLoss = said.kind === "hasTrouble" && said.trouble === "lostConnection";
         const isOfNode = isLoss && (this.#names.get(said.peer ?? "") ?? said.peer) === node;
         return isOfNode && time + shift < to ? { ...said, time: time + shift } : [];
@@ -184,7 +184,7 @@ export class ChangeSigns {
     const [holes, shift] = [log.holes ?? [], told.time - printed.time];
     const until = countWhile(holes, ({ from }) => from + shift <= time && from + shift < next);
     const hole = holes
-      .slice(Math.max(0, until - mostLooked), until)
+      .slice(Math.max(0, until - maxLinesPerSide), until)
       .findLast(({ source }) =>
         source === "" ? this.#firsts.get(log)?.size === 1 : printed.source.includes(source),
       );
@@ -211,7 +211,7 @@ export class ChangeSigns {
       if (signs.has(key)) continue;
       signs.set(key, { kind, isBefore, text: textOf(at), file: log.file, line });
       // A leader that stops loses contact with all others.
-      if (signs.size === mostSigns || (kind === "stop" && node === leader)) break;
+      if (signs.size === maxClues || (kind === "stop" && node === leader)) break;
     }
     return [...signs.values()];
   }
@@ -219,7 +219,7 @@ export class ChangeSigns {
   *#linesAround(time: Millis, ahead = Infinity): Generator<SignLine> {
     for (const { lines, shift, writers, onlyNode } of this.#sources) {
       const next = countWhile(lines, (each) => each.time <= time - shift);
-      for (const at of lines.slice(Math.max(0, next - mostLooked), next + mostLooked)) {
+      for (const at of lines.slice(Math.max(0, next - maxLinesPerSide), next + maxLinesPerSide)) {
         const after = at.time + shift - time;
         if (
           after + justBefore < 0 ||

@@ -32,13 +32,13 @@ export function receivingLines(
   const sent = messageIn(log, line);
   if (sent === null || sent.isReceived) return [];
   const isReceive = (other: MessageLine) => isSameMessage(other, sent);
-  const most = 20;
-  const here = search(log, line + 1, 1, isReceive, most);
+  const max = 20;
+  const here = search(log, line + 1, 1, isReceive, max);
   const { time } = sent;
   if (time === null) return here;
   const elsewhere = logs
     .filter((other) => other !== log)
-    .flatMap((other) => search(other, lineBefore(other, time), 1, isReceive, most));
+    .flatMap((other) => search(other, lineBefore(other, time), 1, isReceive, max));
   return [...here, ...elsewhere];
 }
 
@@ -47,11 +47,11 @@ function search(
   start: number,
   step: 1 | -1,
   isWanted: (message: MessageLine) => boolean,
-  most: number,
+  max: number,
 ): readonly LabLogLine[] {
   const found: LabLogLine[] = [];
   const count = log.lines?.lines.length ?? 0;
-  for (let done = 0; done < linesSearched && found.length < most; done++) {
+  for (let done = 0; done < linesSearched && found.length < max; done++) {
     const line = start + done * step;
     if (line < 0 || line >= count) break;
     const message = messageIn(log, line);

@@ -26,14 +26,14 @@ export function sendOf(at: LabLogLine, logs: LabLogs): LabLogLine | null {
 export function receivesOf(at: LabLogLine, logs: LabLogs): readonly LabLogLine[] {
   const found = statementAt(at, logs);
   const answers = found?.all.filter((other) => isSendOf(other, found.statement)) ?? [];
-  const lines = [...answers.slice(0, mostReceivers), ...receivingLines(at, logs.logs)];
+  const lines = [...answers.slice(0, maxReceivers), ...receivingLines(at, logs.logs)];
   return lines
     .filter((each, place) => lines.findIndex((other) => isSameLine(each, other)) === place)
     .filter((each) => isSameLine(at, sendOf(each, logs)));
 }
 
 /** The search for receivers ends after this many. */
-const mostReceivers = 50;
+const maxReceivers = 50;
 
 interface FoundStatement {
   readonly statement: NodeStatement;

@@ -115,17 +115,15 @@ function wrongTermText({ leader, term }: Leadership, before: Leadership | undefi
 }
 
 /** No test of MIT's lab has more nodes. */
-const mostNodesInTest = 7;
+const maxNodesInTest = 7;
 
 /** If a term or an index is taken for the node, there seem to be too many nodes. */
 function flawInNodes(run: LoggedCluster): Flaw | null {
   const at = successionOf(run).leaderships.find(({ leader }) => isUnnamed(leader));
   if (at !== undefined) return { text: "no node was recognised in a leader's line", at };
   const { size } = new Set(run.statements.map(({ node }) => node));
-  const most = run.test?.nodes ?? mostNodesInTest;
-  return size > most
-    ? { text: `there seem to be ${size} nodes, which is more than ${most}` }
-    : null;
+  const max = run.test?.nodes ?? maxNodesInTest;
+  return size > max ? { text: `there seem to be ${size} nodes, which is more than ${max}` } : null;
 }
 
 /** A number that never changes may be taken for the node. A name such as `S1`, or a node's own file, rules that out. */

@@ -104,7 +104,7 @@ function electionsIn(
   /** Without terms, a node's second start shows that a new election has begun. */
   const tries = new Map<string, number>();
   const logs = new Set<LabLog>();
-  let [hasStarts, mostTries, lowest, highest] = [false, 0, Infinity, 0];
+  let [hasStarts, maxTries, lowest, highest] = [false, 0, Infinity, 0];
   let before: NodeStatement | null = null;
   for (const each of statements) {
     const { said, node, isGuess } = each;
@@ -121,7 +121,7 @@ function electionsIn(
     const isRepeat = isGuess && before?.node === node && before.said.kind === "stands";
     if (term === null && said.kind === "stands" && !isRepeat) {
       tries.set(node, (tries.get(node) ?? 0) + 1);
-      mostTries = Math.max(mostTries, tries.get(node) ?? 0);
+      maxTries = Math.max(maxTries, tries.get(node) ?? 0);
     }
     before = each;
   }
@@ -132,7 +132,7 @@ function electionsIn(
   const printsTerms = statements.some(
     (each) => each.isGuess && each.said.kind === "stands" && termOf(each) !== null,
   );
-  const count = Math.max(terms.size, won + wins, printsTerms ? 0 : mostTries);
+  const count = Math.max(terms.size, won + wins, printsTerms ? 0 : maxTries);
   // Each term has had an election, but that of the first one may be older than the log.
   const hasAllTerms = terms.size - Number(terms.has(lowest)) >= highest - lowest;
   const areCountable = terms.size > 0 && leaderships.every(({ term }) => term !== null);

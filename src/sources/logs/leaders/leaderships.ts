@@ -218,7 +218,7 @@ function courseOf(statements: readonly NodeStatement[]): Course {
 }
 
 /** The clocks of two machines may differ by so much, and no line shows it. */
-const mostSkew: Millis = 60_000;
+const maxSkewMillis: Millis = 60_000;
 
 /** Splits claims that are in the order of time where the term goes back, and no clock can explain it. */
 function stretchesOf(
@@ -236,7 +236,7 @@ function stretchesOf(
       // Late votes can make a leader of an old term.
       const isNear =
         claim.isLateWin === true ||
-        pause < (first.at.log === highest.first.at.log ? blur : mostSkew);
+        pause < (first.at.log === highest.first.at.log ? blur : maxSkewMillis);
       if (!isNear || terms.has(term) || term < (lastTerms.get(leader) ?? 0)) {
         stretches.push([]);
         terms.clear();

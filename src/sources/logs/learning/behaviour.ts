@@ -61,12 +61,12 @@ function ownersOf(
   const owners = new Map<string, string | null>();
   for (const [stream, own] of grouped(lines, (line) => line.stream)) {
     const named = own.flatMap((line) => nodeIn(line) ?? []);
-    const [most = []] = [...grouped(named, (node) => node).values()].toSorted(
+    const [commonest = []] = [...grouped(named, (node) => node).values()].toSorted(
       (one, other) => other.length - one.length,
     );
     // If few lines name a node, they speak of other nodes.
     if (named.length < own.length / 3) owners.set(stream, stream);
-    else owners.set(stream, most.length > named.length * 0.75 ? (most[0] ?? null) : null);
+    else owners.set(stream, commonest.length > named.length * 0.75 ? (commonest[0] ?? null) : null);
   }
   return owners;
 }
@@ -138,7 +138,7 @@ export function openingsOf(lines: readonly LineOfNode[]): readonly LineOfNode[] 
 }
 
 /** This many lines of a group are compared with those of another group. */
-const mostCompared = 100;
+const maxCompared = 100;
 
 /** A line of one group, and the line of another that the same node prints soon before or after it. */
 export interface LinePair {
@@ -153,7 +153,7 @@ export function pairsOf(
   reach: number,
 ): readonly LinePair[] {
   const byWriter = getOrInsert(ofWriters, others, () => grouped(others, ({ writer }) => writer));
-  return lines.slice(0, mostCompared).map((line) => {
+  return lines.slice(0, maxCompared).map((line) => {
     const own = byWriter.get(line.writer) ?? [];
     const after = countWhile(own, (each) => each.own <= line.own);
     const next = own[reach > 0 ? after : after - 1];

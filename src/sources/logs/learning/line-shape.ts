@@ -7,8 +7,8 @@ export interface LineShape {
 }
 
 /** The rest of a message counts as one value after this many values or characters. */
-const mostValues = 16;
-const mostCharacters = 240;
+const maxValues = 16;
+const maxCharacters = 240;
 
 /** The forms of values. If several begin at the same place, the first of them counts. */
 const valueForms: readonly RegExp[] = [
@@ -61,7 +61,7 @@ export function lineShapeOf(message: string, names: readonly string[] = []): Lin
   const valueAfter = valuesIn(message, names);
   let [from, searched] = [0, 0];
   for (let found = valueAfter(0); found !== null; found = valueAfter(searched)) {
-    if (values.length === mostValues || found.index > mostCharacters) {
+    if (values.length === maxValues || found.index > maxCharacters) {
       return cut(texts, values, message.slice(from, found.index));
     }
     const isBracket = found[0] === "[" || found[0] === "{";
@@ -73,7 +73,7 @@ export function lineShapeOf(message: string, names: readonly string[] = []): Lin
     from = searched = end;
   }
   const rest = message.slice(from);
-  return rest.length > mostCharacters
+  return rest.length > maxCharacters
     ? cut(texts, values, rest)
     : { texts: [...texts, rest], values };
 }

@@ -34,8 +34,8 @@ export interface SampledLine {
 const firstLines = 30_000;
 /** After them, a line is kept only while its group is rare, because a leader's line is rare. */
 const rareLines = 60;
-const mostLines = 45_000;
-const mostGroups = 4_000;
+const maxLines = 45_000;
+const maxGroups = 4_000;
 
 /** Groups the lines of logs by their shape. It keeps a limited number of them, however long the logs are. */
 export class LogSample {
@@ -76,7 +76,7 @@ export class LogSample {
     group.count++;
     if (group.read?.said.kind === "testBegins") this.#test++;
     const isWanted = line < this.#linesOfFile || group.lines.length < rareLines;
-    if (!isWanted || this.lines.length >= mostLines) return;
+    if (!isWanted || this.lines.length >= maxLines) return;
     const stream = `${file}\n${source}`;
     const kept = { group, file, line, text, stream, test: this.#test, time, values };
     this.lines.push(kept);
@@ -86,7 +86,7 @@ export class LogSample {
   #groupOf(texts: readonly string[], line: string): LineGroup | null {
     const key = texts.join("\n");
     const known = this.#groups.get(key);
-    if (known !== undefined || this.#groups.size >= mostGroups) return known ?? null;
+    if (known !== undefined || this.#groups.size >= maxGroups) return known ?? null;
     const read = readStatement(line, 0, line.length, this.forms);
     const group = { texts, count: 0, lines: [], read };
     this.#groups.set(key, group);

@@ -13,7 +13,7 @@ export interface Places {
 }
 
 /** No cluster in a lab has more nodes. */
-const mostNodes = 12;
+const maxNodes = 12;
 
 /** Finds the node and the term in the lines of each group, from the words before them and from their values. */
 export function* placesIn(sample: LogSample): Generator<void, ReadonlyMap<LineGroup, Places>> {
@@ -95,18 +95,18 @@ class Pools {
       const key = keyOf(group, at);
       addToGroup(this.#groups, key, group);
       const seen = getOrInsert(this.#values, key, () => new Set());
-      for (const { values } of group.lines) if (seen.size <= mostNodes) seen.add(values[at] ?? "");
+      for (const { values } of group.lines) if (seen.size <= maxNodes) seen.add(values[at] ?? "");
     }
   }
 
   /** True if the values may be the names of a cluster's nodes. */
   isFew(group: LineGroup, at: number): boolean {
     const own = new Set(group.lines.map(({ values }) => values[at] ?? ""));
-    if (own.size > mostNodes || [...own].some((each) => notAName.test(each))) return false;
+    if (own.size > maxNodes || [...own].some((each) => notAName.test(each))) return false;
     if (valueLabelOf(textAt(group, at)) === "none" && this.#onlyRises(group, at)) return false;
     const pooled = this.#values.get(keyOf(group, at))?.size ?? 0;
     // Other lines that begin with a number must not hide a node that does.
-    return pooled <= mostNodes || [...own].every((each) => /^\d$/.test(each));
+    return pooled <= maxNodes || [...own].every((each) => /^\d$/.test(each));
   }
 
   /** Nodes take turns in a log. A number that many lines show, and that only rises, is not a node. */

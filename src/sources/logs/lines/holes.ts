@@ -18,13 +18,13 @@ export interface LogHole {
 /** A look back reads at most this much text. */
 export const charactersLookedBack = 128 * 1024;
 /** Reading the time of every line would make a large log slow. So only this many lines are read. */
-const [mostInLook, mostInLog] = [400, 20_000];
+const [maxLinesPerLookBack, maxLinesPerLog] = [400, 20_000];
 const shortestHole: Millis = 500;
 
 /** Finds the holes that may show when a node was killed or paused: those before it starts or gives up. */
 export class Holes {
   readonly #found: LogHole[] = [];
-  #linesLeft = mostInLog;
+  #linesLeft = maxLinesPerLog;
   /** The last look began at this line. */
   #lookedAt = -1;
   #firstTime: Millis | null = null;
@@ -53,7 +53,7 @@ export class Holes {
   #lookBack(text: string, start: number, until: Millis): void {
     /** The time of the next line of each process. */
     const next = new Map<string, Millis>();
-    const first = Math.max(this.#lookedAt, start - mostInLook, 0);
+    const first = Math.max(this.#lookedAt, start - maxLinesPerLookBack, 0);
     this.#lookedAt = start;
     let end = text.lastIndexOf("\n");
     for (let line = start - 1; line >= first && end > 0; line--, this.#linesLeft--) {

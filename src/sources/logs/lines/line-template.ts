@@ -27,7 +27,7 @@ export type Taken = ReadonlyMap<PlaceName, { readonly text: string; readonly sta
 const isFree = (piece: TemplatePiece | undefined): boolean =>
   typeof piece === "object" && (piece.place === "*" || piece.place === "command");
 
-const mostCharacters = 500;
+const maxCharacters = 500;
 
 export const startPlace = "{start}";
 
@@ -35,8 +35,8 @@ export const startPlace = "{start}";
 export function readTemplate(text: string): Template | string {
   const isAtStart = text.trimStart().startsWith(startPlace);
   const line = (isAtStart ? text.replace(startPlace, "") : text).trim();
-  if (line.length > mostCharacters) {
-    return `The line is too long. It may have ${mostCharacters} characters.`;
+  if (line.length > maxCharacters) {
+    return `The line is too long. It may have ${maxCharacters} characters.`;
   }
   const pieces: TemplatePiece[] = [];
   let end = 0;

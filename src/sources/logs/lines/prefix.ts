@@ -15,12 +15,12 @@ export interface Prefix {
 const none: Prefix = { source: "", time: null, end: 0 };
 
 /** One tool may collect the output of another, such as the journal that of `docker compose`. */
-const mostLayers = 3;
+const maxLayers = 3;
 
 /** Reads the text in front of a line. Without such text, the line itself begins at 0. */
 export function prefixOf(line: string): Prefix {
   let all = none;
-  for (let layers = 0; layers < mostLayers; layers++) {
+  for (let layers = 0; layers < maxLayers; layers++) {
     const rest = line.slice(all.end);
     const layer = ofContainer(rest) ?? logged(rest);
     if (layer === null) break;

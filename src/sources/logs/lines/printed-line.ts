@@ -59,7 +59,7 @@ function clockInside(message: string): { readonly time: ShownTime; readonly rest
 }
 
 /** No logger puts more parts than these in front of a message. */
-const mostParts = 12;
+const maxParts = 12;
 
 /** Reads the parts in front of a message one by one. Loggers print them in any order. */
 class Front {
@@ -77,7 +77,7 @@ class Front {
   constructor(line: string) {
     this.#line = line;
     this.#counter();
-    for (let parts = 0; parts < mostParts && this.#part(); parts++) this.#take(separator);
+    for (let parts = 0; parts < maxParts && this.#part(); parts++) this.#take(separator);
     this.message = (this.#kept + line.slice(this.#at)).trimEnd();
   }
 

@@ -42,11 +42,11 @@ export function elapsedText(from: Millis, to: Millis): string {
 }
 
 /**
- * A length between two bounds, rounded outwards: `5 to 13 s`, `1.3 to 2.2 s`, `at most 0.6 s`. If `most` is unknown,
+ * A length between two bounds, rounded outwards: `5 to 13 s`, `1.3 to 2.2 s`, `at most 0.6 s`. If `max` is unknown,
  * or too high to be of use, it is `at least 5 s`.
  */
-export function boundsText(least: Millis, most: Millis | null): string {
-  const high = usefulUpperBound(least, most);
+export function boundsText(least: Millis, max: Millis | null): string {
+  const high = usefulUpperBound(least, max);
   const width = (high ?? Infinity) - least;
   const [unit, name] =
     least >= 36e6 ? [36e5, "h"] : least >= 600_000 && width > 1000 ? [60_000, "min"] : [1000, "s"];

@@ -105,7 +105,7 @@ interface SideRemarks {
 /** When a follower times out, its leader has been gone for at least and at most this long. */
 export interface FollowerTimeout {
   readonly least: Millis;
-  readonly most: Millis;
+  readonly max: Millis;
 }
 
 /** Values of the node that a line prints beside its event. Only the panel shows them. */

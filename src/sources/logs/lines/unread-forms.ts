@@ -17,16 +17,16 @@ export interface UnreadLines {
 }
 
 /** These limits keep the memory for a log small, however many lines it has. */
-const [mostForms, mostWins, longestText] = [200, 10_000, 400];
+const [maxForms, maxWins, longestText] = [200, 10_000, 400];
 
 export function noteUnread({ forms, wins }: UnreadLines, whole: string, line: number): void {
   const text = whole.slice(0, longestText);
   const key = text.replaceAll(numbers, "");
   const known = forms.get(key);
   const isWin = known?.isWin ?? seemsToWin(text);
-  if (isWin && wins.length < mostWins) wins.push(line);
+  if (isWin && wins.length < maxWins) wins.push(line);
   if (known !== undefined) known.count++;
-  else if (forms.size < (isWin ? 2 : 1) * mostForms) {
+  else if (forms.size < (isWin ? 2 : 1) * maxForms) {
     // Without a copy, the slice would keep the whole line in memory.
     const copy = text.split("").join("");
     forms.set(copy.replaceAll(numbers, ""), { count: 1, isWin, text: copy, line });

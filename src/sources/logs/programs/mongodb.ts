@@ -187,7 +187,7 @@ function timeoutIn(text: string): Pick<StatementContent, "timeout"> {
   const millis = Number(/"electionTimeout(?:Period)?Millis":(\d{1,9})/.exec(text)?.[1] ?? 0);
   return millis === 0
     ? {}
-    : { timeout: { least: Math.max(0, millis - 2_000), most: 1.15 * millis } };
+    : { timeout: { least: Math.max(0, millis - 2_000), max: 1.15 * millis } };
 }
 
 function termIn(text: string): number | null {

@@ -51,9 +51,9 @@ export class Candidacies {
     if (again !== undefined)
       return `${again} starts more than once, so the lines may be from several runs`;
     const apart = one.time === null || other.time === null ? 0 : Math.abs(one.time - other.time);
-    return apart > mostApart ? "the lines are too far apart to be from one election" : null;
+    return apart > maxApartMillis ? "the lines are too far apart to be from one election" : null;
   }
 }
 
 /** Lines that are further apart are not of one election, even if the clocks of their nodes differ. */
-const mostApart = 60_000;
+const maxApartMillis = 60_000;

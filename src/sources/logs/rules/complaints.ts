@@ -57,7 +57,7 @@ export function explainComplaints(
           range: lineRange(log, line),
           ...(test == null ? texts : { fact: `${shownText(test)} has failed.`, explanation: text }),
           because: lines
-            .slice(-mostLines)
+            .slice(-maxLines)
             .map((each) => related(each, statementText(each.said, shownText(each.node), null))),
         };
       });
@@ -109,7 +109,7 @@ function statementsBefore(
   return cluster?.statements ?? [];
 }
 
-const mostLines = 8;
+const maxLines = 8;
 
 interface Explained {
   readonly fact: string;

@@ -28,7 +28,7 @@ const quorum: ProblemKind = { rule: "lost-majority", severity: "information" };
 /** A series of elections is reported if it has at least this many. */
 const fewestInSeries = 6;
 /** A finding lists at most this many elections. */
-const mostLines = 8;
+const maxLines = 8;
 
 interface Election {
   readonly term: Term;
@@ -218,5 +218,5 @@ function tellSpell(spell: LeaderlessSpell, found: Findings): void {
 
 /** The lines that a finding lists besides its own, which is the first. */
 function someOf<T>(all: readonly T[]): readonly T[] {
-  return [...all.slice(1, mostLines), ...all.slice(mostLines).slice(-1)];
+  return [...all.slice(1, maxLines), ...all.slice(maxLines).slice(-1)];
 }

@@ -19,7 +19,7 @@ const fewestTries = 6;
 /** After a longer pause, a new series of elections begins. */
 export const longestPause: Millis = 60_000;
 /** A finding lists at most this many refusals. */
-const mostRefusals = 3;
+const maxRefusals = 3;
 
 /** The tries of one node to become leader, without a leader in between. */
 interface Series {
@@ -79,7 +79,7 @@ export function judgeLonelyCandidates(
         fact: `${first.node} tries ${tries.length} times to become leader from here to ${lineReference(last, first)}${every}, and ${series.hasWon === true ? "then wins" : failure}.`,
         explanation: reasonIn(refusals, first, isAlone, areLate),
         because: refusals
-          .slice(0, mostRefusals)
+          .slice(0, maxRefusals)
           .map((each) => related(each, `${shownText(each.node)} refuses it.`)),
       };
     });

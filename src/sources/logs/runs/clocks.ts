@@ -26,9 +26,9 @@ export interface WrongClock {
 /** A program may print a line a little after it has sent the message that the line is about. */
 const printedLate: Millis = 10;
 /** More clocks are not compared. The time for it grows with the third power of their number. */
-const mostClocks = 50;
+const maxClocks = 50;
 /** Messages must show a difference at least so exactly. Two of them take less, also by a clock of whole seconds. */
-const mostUnsure: Millis = 2500;
+const maxUncertaintyMillis: Millis = 2500;
 
 /**
  * Finds the nodes whose clocks must be wrong, in steps of a few milliseconds. `clockError` is how far the corrected
@@ -36,7 +36,7 @@ const mostUnsure: Millis = 2500;
  */
 export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) {
   const clocks = logs.length < 2 ? [] : linesOfNodes(logs);
-  if (clocks.length < 2 || clocks.length > mostClocks || (yield* agreeAtFirst(clocks)))
+  if (clocks.length < 2 || clocks.length > maxClocks || (yield* agreeAtFirst(clocks)))
     return { wrong: [], clockError: 0, contradiction: undefined };
   const { zones, contradiction } = yield* zonesOf(clocks, areWhole);
   const messages = yield* messagesBetween(clocks);
@@ -53,7 +53,7 @@ export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) 
     return [{ node: first.node, ahead: own, at, proof }];
   });
   const clockError = messages.reduce(
-    (most, message) => Math.max(most, 0 - longestTime(message, ahead)),
+    (max, message) => Math.max(max, 0 - longestTime(message, ahead)),
     Math.max(0, ...[...skews.values()].map(({ error }) => error)),
   );
   const isZoneFound = [...skews.values()].some((skew) => Math.abs(skew.ahead) >= quarterHour);
@@ -187,10 +187,10 @@ function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
   const skews = new Map<number, { readonly ahead: Millis; readonly error: Millis }>();
   const clocks = [...zones.keys()];
   /** For two clocks: how far the second can be ahead of the first, also by messages over other nodes. */
-  const most = clocks.map((from) => clocks.map((to) => (from === to ? 0 : Infinity)));
-  const at = (from: number, to: number): Millis => most[from]?.[to] ?? Infinity;
+  const max = clocks.map((from) => clocks.map((to) => (from === to ? 0 : Infinity)));
+  const at = (from: number, to: number): Millis => max[from]?.[to] ?? Infinity;
   const limit = (from: number, to: number, millis: Millis) =>
-    most[from]?.splice(to, 1, Math.min(millis, at(from, to)));
+    max[from]?.splice(to, 1, Math.min(millis, at(from, to)));
   for (const each of messages) limit(each.from, each.to, longestTime(each, zones) + printedLate);
   for (const over of clocks) {
     for (const from of clocks)
@@ -199,7 +199,7 @@ function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
   if (clocks.some((clock) => at(clock, clock) < 0)) return skews;
   const agreeing = clocks.map((clock) => {
     const gaps = clocks.map((other) => Math.min(at(clock, other), at(other, clock)));
-    return gaps.filter((gap) => gap >= 0 && gap < mostUnsure).length;
+    return gaps.filter((gap) => gap >= 0 && gap < maxUncertaintyMillis).length;
   });
   skews.set(agreeing.indexOf(Math.max(...agreeing)), { ahead: 0, error: 0 });
   for (const clock of clocks.filter((each) => !skews.has(each))) {
@@ -208,7 +208,7 @@ function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
     const [middle, error] = [(lowest + highest) / 2, highest - lowest];
     const zone = Math.round(middle / quarterHour) * quarterHour;
     if (lowest <= 0 && highest >= 0) skews.set(clock, { ahead: 0, error: 0 });
-    else if (error >= mostUnsure) continue;
+    else if (error >= maxUncertaintyMillis) continue;
     else if (lowest <= zone && zone <= highest) skews.set(clock, { ahead: zone, error: 0 });
     else skews.set(clock, { ahead: middle, error });
   }

@@ -237,7 +237,7 @@ function newsIn(line: NodeStatement): string | null {
 }
 
 /** The news of a win is looked for in so many lines before it, and for so long. */
-const [mostEarlyLines, earliestNews] = [200, 60_000];
+const [maxEarlyLines, earliestNews] = [200, 60_000];
 
 /**
  * If clocks differ, a follower names the new leader before the leader's own line, and that node seems to win twice.
@@ -260,7 +260,7 @@ export function* withWinsFirst(run: Statements, byFile: NewNames) {
         time - earliestNews,
         Math.min(time - moment, firstTimes.get(node) ?? time),
       );
-      const before = read.splice(Math.max(afterWin, read.length - mostEarlyLines));
+      const before = read.splice(Math.max(afterWin, read.length - maxEarlyLines));
       // A leader that runs again after a pause is named for a moment, and then lost. That is no news of this win.
       const isWinner = (name?: string | null) =>
         name === node || name === (byFile.get(node) ?? node);

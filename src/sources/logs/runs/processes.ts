@@ -176,7 +176,7 @@ export class Processes {
     // systemd speaks about the process of another source.
     const isOfSystemd = id === null && nodes.size === 0 && first.statement.group === everyGroup;
     if (isOfSystemd && numbered.has(place)) return;
-    const at = latest.slice(0, mostServices).findIndex((each) => isRestartOf(each, process));
+    const at = latest.slice(0, maxServices).findIndex((each) => isRestartOf(each, process));
     process.service = latest[at]?.service ?? null;
     if (process.service !== null) {
       latest[at] = process;
@@ -185,7 +185,7 @@ export class Processes {
     const name = nodeOfSource(place) || writerOf(this.#log.file);
     const isSecond =
       id !== null &&
-      latest.slice(0, mostServices).some(({ program }) => program === process.program);
+      latest.slice(0, maxServices).some(({ program }) => program === process.program);
     process.service = {
       name: process.name ?? (isSecond ? `${name} (process ${id})` : name),
       node: null,
@@ -219,7 +219,7 @@ export class Processes {
 }
 
 /** No host runs a program more often at once. The limit keeps the work for a process small. */
-const mostServices = 50;
+const maxServices = 50;
 const closestZones: Millis = 1_800_000;
 
 function programOf(source: Source, { program }: Statement): Program | null {

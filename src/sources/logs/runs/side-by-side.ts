@@ -18,7 +18,7 @@ export function sideBySide<Folder extends FolderOfLogs>(
 ): readonly (readonly Folder[])[] {
   const groups: (readonly Folder[])[] = [];
   const left = new Map(folders.map((folder) => [folder, placeOf(folder)]));
-  const depth = folders.reduce((most, { path }) => Math.max(most, path.split("/").length), 0);
+  const depth = folders.reduce((max, { path }) => Math.max(max, path.split("/").length), 0);
   for (let at = depth - 1; at >= 0; at--) {
     const alike = new Map<string, Folder[]>();
     for (const [folder, place] of left) {

@@ -12,7 +12,7 @@ const shifts = Array.from({ length: 191 }, (_, at) => (at - 95) * quarterHour);
 /** Lines within this time are of one event. */
 const oneEvent: Millis = 3_000;
 /** At most so many times of a node are compared. */
-const mostCompared = 100;
+const maxCompared = 100;
 
 /** The times at which nodes print, in whole ticks, each with the term of its last line. */
 type Times = Map<Millis, Term | null>;
@@ -68,7 +68,7 @@ function timesOf(lines: readonly NodeStatement[]): Times {
 
 /** The shift after which a node's events coincide with the known ones; null if the lines say nothing about it. */
 function shiftOf(own: Times, known: Times, areWhole: boolean): Millis | "unsure" | null {
-  const sample = [...own].filter((_, at) => at % Math.ceil(own.size / mostCompared) === 0);
+  const sample = [...own].filter((_, at) => at % Math.ceil(own.size / maxCompared) === 0);
   const eventsAt = (shift: Millis, others = known): number => {
     let [events, last] = [0, -Infinity];
     for (const [time, term] of sample) {

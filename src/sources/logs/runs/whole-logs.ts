@@ -19,7 +19,7 @@ export interface WholeLog {
 }
 
 /** A file is compared with so many files before it and after it. */
-const mostCompared = 50;
+const maxCompared = 50;
 /** So many lines at the start of a file show whether it begins a run. */
 const openingLines = 30;
 /** Earlier times are those of lines without a year, or of a clock that starts at 0. */
@@ -52,8 +52,8 @@ export function wholeLogs(logs: readonly LabLog[]): readonly WholeLog[] {
   }
   for (const [at, newer] of all.entries()) {
     if (chainOf(newer)[0] !== newer.log) continue;
-    const near = all.slice(Math.max(0, at - mostCompared), at).toReversed();
-    const possible = [...near, ...all.slice(at + 1, at + mostCompared)]
+    const near = all.slice(Math.max(0, at - maxCompared), at).toReversed();
+    const possible = [...near, ...all.slice(at + 1, at + maxCompared)]
       .filter((older) => chainOf(older).at(-1) === older.log && chainOf(older) !== chainOf(newer))
       .filter((older) => mayPrecede(older, newer));
     const nearestInTime = possible.find((older) => pauseBetween(older, newer) !== null);

@@ -46,7 +46,7 @@ export class Writers {
   readonly #owners = new Map<string, Owner | null>();
   readonly #identities = new Map<string, string>();
   #namesLeaders = false;
-  /** The numbers that guesses take for leaders. One more than `mostLeaders` shows that the guesses are wrong. */
+  /** The numbers that guesses take for leaders. One more than `maxLeaders` shows that the guesses are wrong. */
   readonly #guessedLeaders = new Set<string>();
 
   constructor(log: Pick<LabLog, "file" | "statements">) {
@@ -79,7 +79,7 @@ export class Writers {
    */
   of(statement: Statement, said: StatementContent): Written | null {
     const { node, source, isGuess, ownTerm } = statement;
-    if (isGuess && this.#guessedLeaders.size > mostLeaders) return null;
+    if (isGuess && this.#guessedLeaders.size > maxLeaders) return null;
     const stream = this.#streams.get(source) ?? newStream();
     const owner = this.#ownerOf(source, stream);
     if (node === null) {
@@ -105,7 +105,7 @@ export class Writers {
   }
 
   #countLeader({ node, said }: Statement): void {
-    if (this.#guessedLeaders.size > mostLeaders) return;
+    if (this.#guessedLeaders.size > maxLeaders) return;
     const leader = isLeading(said) ? node : "leader" in said ? (said.leader ?? null) : null;
     const identity = leader === null ? "" : this.#identity(leader);
     if (isSmallNumber(identity)) this.#guessedLeaders.add(identity);
@@ -140,7 +140,7 @@ export function isUnnamed(node: string): boolean {
 const ofTester: ReadonlySet<string> = new Set(["testBegins", "testEnds", "complains"]);
 
 /** If more numbers than these seem to lead in one log, they are terms or counters. Ports and long ids may be more. */
-const mostLeaders = 15;
+const maxLeaders = 15;
 
 function newStream(): Stream {
   return {

@@ -19,12 +19,12 @@ export interface Identifier {
 }
 
 const known = new Map<string, Identifier>();
-const mostKnown = 5_000;
+const maxKnown = 5_000;
 
 export function identifierOf(written: string): Identifier {
   const found = known.get(written);
   if (found !== undefined) return found;
-  if (known.size >= mostKnown) known.clear();
+  if (known.size >= maxKnown) known.clear();
   // The copy does not keep the whole text of the log in memory, as a slice of it would.
   const copy = written.split("").join("");
   const identifier = read(copy);

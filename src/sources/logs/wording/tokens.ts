@@ -23,7 +23,7 @@ export interface WordingToken {
 }
 
 /** Long lines end with dumps of entries. The event stands before them. */
-const mostTokens = 60;
+const maxTokens = 60;
 
 export function tokensOf(line: string): readonly WordingToken[] {
   return new Scanner(line).all();
@@ -73,7 +73,7 @@ class Scanner {
   }
 
   all(): readonly WordingToken[] {
-    while (this.#tokens.length < mostTokens) {
+    while (this.#tokens.length < maxTokens) {
       const found = this.#match(piece);
       if (found === null) break;
       const [whole, word, digits] = found;

@@ -14,9 +14,9 @@ export interface ProcessListener {
   /** If this is given, stdout carries messages: all its lines come here, and none is printed. */
   readonly stdout?:
     | {
-        readonly mostBytes: number;
+        readonly maxBytes: number;
         line(line: string): void;
-        /** A line has more than `mostBytes`, and is left out. */
+        /** A line has more than `maxBytes`, and is left out. */
         tooLong(): void;
       }
     | undefined;
@@ -155,7 +155,7 @@ export class NodeProcess {
       new LineSplitter(printedLineBytes, (line, isCut) => this.#printed.add(line, isCut));
     const messages =
       stdout &&
-      new LineSplitter(stdout.mostBytes, (line, isCut) =>
+      new LineSplitter(stdout.maxBytes, (line, isCut) =>
         isCut ? stdout.tooLong() : stdout.line(line),
       );
     const pipes = [

@@ -18,7 +18,7 @@ const goFrame = /^\t(.{1,500}\.go):(\d{1,7})(?: |$)/;
 const rustFrame = /panicked at (\S{1,500}\.rs):(\d{1,7}):/;
 
 /** More lines than this between two frames, or after the last one, mean that the frame is of an older error. */
-const mostBetween = 8;
+const maxLinesBetweenFrames = 8;
 
 const packageFolders = new Set(["site-packages", "dist-packages", "node_modules", "vendor"]);
 const largestFile = 1_000_000;
@@ -59,7 +59,7 @@ function lastStackIn(lines: readonly string[]): readonly Frame[] {
   const frames: Frame[] = [];
   let between = 0;
   for (const line of lines.toReversed()) {
-    if (line.startsWith("Traceback (") || between++ > mostBetween) break;
+    if (line.startsWith("Traceback (") || between++ > maxLinesBetweenFrames) break;
     const frame = frameIn(line);
     if (frame === undefined) continue;
     between = 0;

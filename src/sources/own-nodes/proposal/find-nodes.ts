@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { commandLineOf, mostOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
+import { commandLineOf, maxOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
 import { exampleClusterOf } from "./example-cluster.ts";
 import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
@@ -42,10 +42,7 @@ export function findNodes(
     : undefined;
   const ofScripts = starts.length > 1 ? starts.length : undefined;
   const ofExamples = shown.length > 1 ? shown.length : usualNodeCount(wire);
-  const count = Math.min(
-    fixed?.ports.length ?? told.count ?? ofScripts ?? ofExamples,
-    mostOwnNodes,
-  );
+  const count = Math.min(fixed?.ports.length ?? told.count ?? ofScripts ?? ofExamples, maxOwnNodes);
   const lines = Array.from(
     { length: Math.min(count, Math.max(shown.length, starts.length)) },
     (_, node) =>
@@ -71,7 +68,7 @@ function portsOfList(list: FixedNodes | undefined): FoundNodes["fixed"] {
 
 /** The ports of the examples must stay if a node is not told its peers, or if another argument names one. */
 function portsOfExamples(shown: readonly NodeArguments[], path = ""): FoundNodes["fixed"] {
-  const ports = [...new Set(shown.flatMap(({ port }) => port ?? []))].slice(0, mostOwnNodes);
+  const ports = [...new Set(shown.flatMap(({ port }) => port ?? []))].slice(0, maxOwnNodes);
   if (ports.length < Math.max(3, shown.length)) return undefined;
   const needsThem = ({ hasPeers, words }: NodeArguments) =>
     !hasPeers || words.some((word) => ports.some((port) => word.endsWith(`:${port}`)));

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { mostOwnNodes } from "../setup/index.ts";
+import { maxOwnNodes } from "../setup/index.ts";
 import { namesBefore } from "./node-names.ts";
 import type { NodeProgram } from "./node-programs.ts";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
@@ -57,7 +57,7 @@ function listedIn(file: ProjectFile): FixedNodes | undefined {
   const ports = ways
     .map((way) => clusterAmong(way.slice(0, 100).map(Number)))
     .find((way) => way.length >= 3);
-  if (ports === undefined || ports.length > mostOwnNodes) return undefined;
+  if (ports === undefined || ports.length > maxOwnNodes) return undefined;
   const first = addresses.find((found) => Number(found[2]) === ports[0]);
   const [, host = "127.0.0.1"] = first ?? [];
   const lineStart =

@@ -1,5 +1,5 @@
 /** A node's name stands at most so many words before its port. */
-const mostWords = 8;
+const maxWords = 8;
 
 /**
  * The names in a list of nodes, as in `alice localhost 7001` and `{"name": "alice", "port": 7001}`: the nearest
@@ -19,7 +19,7 @@ export function namesBefore(
     const before = text.slice(Math.max(places[node - 1] ?? 0, place - 200), place);
     return [...before.matchAll(/([\w.-]{1,200})(["':]?)/g)].toReversed();
   });
-  for (let back = 0; back < mostWords; back++) {
+  for (let back = 0; back < maxWords; back++) {
     const names = rows.flatMap((row) => {
       const [, word = "", sign] = row[back] ?? [];
       const isName = /^(?:[A-Za-z][\w-]{0,39}|\d{1,3})$/.test(word) && (!isCode || sign !== "");

@@ -48,7 +48,7 @@ const otherName =
   /client|ctl\b|cli\b|gateway|proxy|launch|cluster|demo|bench|sim|dashboard|monitor|setup|broken|old|backup|example|test/i;
 const startsOthers = /\bsubprocess\b|child_process|os\/exec|os\.system|\bmultiprocessing\b/;
 
-const mostPrograms = 60;
+const maxPrograms = 60;
 
 /** The programs of a project that look like a Raft node, the likeliest first. */
 export async function findNodePrograms(
@@ -67,7 +67,7 @@ export async function findNodePrograms(
   const imported = new Set([...imports.values()].flat());
   const manuals = files.filter(({ kind }) => kind === "manual");
   const scored: (readonly [number, NodeProgram])[] = [];
-  const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, mostPrograms);
+  const mains = code.filter(({ kind, text }) => mainSigns[kind].test(text)).slice(0, maxPrograms);
   for (const main of mains) {
     if (pace.isOver) await pace.rest();
     const scripts = ownScriptsOf(main, mains);

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { mostOwnNodes } from "../setup/index.ts";
+import { maxOwnNodes } from "../setup/index.ts";
 import { shortLinesOf, type ProjectFile } from "./project-files.ts";
 
 const loneDigit = /(?<!\d)\d(?!\d)/g;
@@ -13,7 +13,7 @@ export function ownScriptsOf<File extends ProjectFile>(
   mains: readonly File[],
 ): readonly File[] {
   const found = [numberedLike(main, mains), copiesOf(main, mains)].find(
-    (scripts) => scripts.length >= 3 && scripts.length <= mostOwnNodes && scripts.includes(main),
+    (scripts) => scripts.length >= 3 && scripts.length <= maxOwnNodes && scripts.includes(main),
   );
   return found ?? [main];
 }

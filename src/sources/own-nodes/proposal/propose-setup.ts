@@ -137,7 +137,7 @@ async function proposalFor(
   };
 }
 
-const mostOthers = 5;
+const maxOthers = 5;
 
 /** A project may have several versions of its node, and we may have chosen the wrong one. */
 function othersText({ code }: NodeProgram, others: readonly NodeProgram[]): string {
@@ -145,8 +145,8 @@ function othersText({ code }: NodeProgram, others: readonly NodeProgram[]): stri
     .filter(({ main, wire }) => wire !== undefined && !code.includes(main))
     .map(({ main }) => main.path);
   if (paths.length === 0) return "";
-  const more = paths.length > mostOthers ? ` and ${paths.length - mostOthers} more` : "";
-  return ` Other programs that look like a node: ${paths.slice(0, mostOthers).join(", ")}${more}.`;
+  const more = paths.length > maxOthers ? ` and ${paths.length - maxOthers} more` : "";
+  return ` Other programs that look like a node: ${paths.slice(0, maxOthers).join(", ")}${more}.`;
 }
 
 /** The text of a `raft-nodes.jsonc`. `advice` stands at its top. */

@@ -35,8 +35,8 @@ export class CommitCounting {
     if (value > this.#highest) {
       this.#highest = value;
       // Once we know the counting, a commit that is further ahead is a bug.
-      const most = this.#commits++ < enoughCommits ? 1 : expected;
-      this.#ahead = Math.max(this.#ahead, Math.min(value + shift - majorityHolds(), most));
+      const max = this.#commits++ < enoughCommits ? 1 : expected;
+      this.#ahead = Math.max(this.#ahead, Math.min(value + shift - majorityHolds(), max));
     }
     const isKnown = this.#commits >= enoughCommits;
     const offset = Math.max(this.#ahead, expected);

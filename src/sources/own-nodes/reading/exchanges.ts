@@ -6,7 +6,7 @@ import type { OpenRequest, RequestWithReply, Pairs } from "./pairs.ts";
 const longestWait: Millis = 2000;
 
 /** The rules wait for so many replies at most. Each one costs them time at every other message. */
-const mostOpen = 100;
+const maxOpen = 100;
 
 /** Turns messages into the calls that the rules know, and keeps track of what each node may hold. */
 export class Exchanges {
@@ -43,7 +43,7 @@ export class Exchanges {
   arrive(asked: OpenRequest, time: Millis): void {
     asked.arrived = time;
     for (const oldest of this.#open) {
-      if (this.#open.size < mostOpen && time - (oldest.arrived ?? 0) < longestWait) break;
+      if (this.#open.size < maxOpen && time - (oldest.arrived ?? 0) < longestWait) break;
       this.fail(oldest, time);
     }
     this.#open.add(asked);

@@ -2,13 +2,13 @@ import { Recent } from "../../../rules/checks/index.ts";
 import type { MessageFields } from "./message-fields.ts";
 import { contradictsName, hintsOfName, requestByFields } from "./message-kind.ts";
 
-const mostSets = 100;
+const maxSets = 100;
 const longestSet = 2000;
 
 /** Learns whether a program puts one set of fields into all its messages, and which guesses are in doubt. */
 export class FieldSets {
   /** What the names of the messages with each set of fields are about. */
-  readonly #subjects = new Recent<string, "vote" | "append" | "both">(mostSets);
+  readonly #subjects = new Recent<string, "vote" | "append" | "both">(maxSets);
   #doubt: { readonly name: string; readonly set: string } | undefined;
 
   /** The name of a request whose fields contradict it, unless these fields have turned out to tell nothing. */

@@ -114,7 +114,7 @@ export type LostEntries = keyof typeof lostEntries;
 type Gap = LostEntries | keyof typeof cuts | keyof typeof leftOut;
 
 /** So many names are told for one kind of gap. */
-const mostNames = 3;
+const maxNames = 3;
 
 /** Tells the rules and the user what the reader could not make out. */
 export class Gaps {
@@ -167,7 +167,7 @@ export class Gaps {
 
   #tell(gap: Gap, text: string, fact: ReadingFact): void {
     const texts = this.#texts.get(gap) ?? new Set();
-    if (texts.size >= mostNames || texts.has(text)) return;
+    if (texts.size >= maxNames || texts.has(text)) return;
     this.#texts.set(gap, texts.add(text));
     this.#state(fact);
   }

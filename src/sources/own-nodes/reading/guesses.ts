@@ -10,7 +10,7 @@ export interface MessageGuess {
 }
 
 /** Further names are counted together. A program may put a key or an id into each name. */
-const mostNames = 60;
+const maxNames = 60;
 
 /** Counts the messages by their names and kinds. */
 export class Guesses {
@@ -41,7 +41,7 @@ export class Guesses {
   }
 
   count(own: string, kind: MessageGuess["kind"], isCorrected: boolean, times = 1): void {
-    const isKept = this.#guesses.size < mostNames || this.#guesses.has(`${kind} ${own}`);
+    const isKept = this.#guesses.size < maxNames || this.#guesses.has(`${kind} ${own}`);
     const name = isKept ? own : "…";
     const guess = this.#guesses.get(`${kind} ${name}`) ?? { name, kind, count: 0, isCorrected };
     guess.count += times;

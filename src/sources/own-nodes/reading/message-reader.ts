@@ -48,7 +48,7 @@ type UnderWay =
   | { readonly kind: "reply"; readonly call: Call; readonly isShown: boolean };
 
 /** So many requests are remembered for a reply that names its request. */
-const mostRemembered = 5000;
+const maxRemembered = 5000;
 
 const longestName = 120;
 
@@ -74,7 +74,7 @@ export class MessageReader {
   /** The requests that are heartbeats only because a winner sends them. Their replies accuse nobody. */
   readonly #unnamedBeats = new WeakSet<Call>();
   readonly #underWay = new Map<MessageId, UnderWay>();
-  readonly #asked = new Recent<MessageId, OpenRequest>(mostRemembered, ({ shown }) => {
+  readonly #asked = new Recent<MessageId, OpenRequest>(maxRemembered, ({ shown }) => {
     return "entries" in shown ? 1 + shown.entries.length / 100 : 1;
   });
   readonly #voteNames = new Map<RequestKind, string>();

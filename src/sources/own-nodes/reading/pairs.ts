@@ -37,7 +37,7 @@ export interface RequestWithReply {
 }
 
 /** A link keeps so many requests without a reply. Many programs never answer a heartbeat. */
-const mostWaiting = 48;
+const maxWaiting = 48;
 
 /** If a node is silent about a request for a vote for so long, it has probably dropped the request. */
 const longestThought: Millis = 1000;
@@ -59,7 +59,7 @@ export class Pairs {
   add(asked: OpenRequest): OpenRequest | undefined {
     const { waiting } = this.#link(asked.call.from, asked.call.to);
     waiting.push(asked);
-    if (waiting.length <= mostWaiting) return undefined;
+    if (waiting.length <= maxWaiting) return undefined;
     // A heartbeat that is like the next one tells nothing of its own.
     const repeated = waiting.findIndex((each, at) => isAlike(each, waiting[at + 1]));
     return waiting.splice(Math.max(repeated, 0), 1)[0];

@@ -7,7 +7,7 @@ export type Payload = Readonly<Record<string, unknown>>;
 
 const deepest = 4;
 /** A larger object is a table, such as the data of a snapshot. Opening each row would take quadratic time. */
-const mostOpened = 64;
+const maxUnwrappedFields = 64;
 const wrappers = /^(?:payload|body|args|params|message|msg|request|response|reply|result|data)$/i;
 const entryLike = /entr|^logs?$|command|suffix/i;
 
@@ -21,7 +21,7 @@ export function withoutWrappers(values: unknown, depth = 0): Payload {
   if (!isJsonObject(value)) return value === undefined || value === null ? {} : { 0: value };
   let fields = value;
   const names = Object.keys(value);
-  for (const name of depth < deepest && names.length <= mostOpened ? names : []) {
+  for (const name of depth < deepest && names.length <= maxUnwrappedFields ? names : []) {
     const isEntry = entryLike.test(name) && !name.toLowerCase().includes("append");
     const inner = isEntry ? undefined : parsed(value[name]);
     if (!isJsonObject(inner)) continue;
@@ -107,11 +107,11 @@ export function byName<Value extends object>(
 }
 
 const longestText = 60;
-const mostFields = 24;
+const maxFields = 24;
 
 /** The fields for the trace, each with its value as a short text. */
 export function shortPayload(payload: Payload): readonly (readonly [string, string])[] {
-  const names = Object.keys(payload).slice(0, mostFields);
+  const names = Object.keys(payload).slice(0, maxFields);
   return names.map((name) => [name.slice(0, longestText), shortText(payload[name])]);
 }
 

@@ -6,7 +6,7 @@ import type { RequestKind } from "./message-kind.ts";
 import type { SeenMessage } from "./seen.ts";
 
 /** A program may begin with a leader in term 0. It alone sends heartbeats, and more than this many to a node. */
-const mostPings = 3;
+const maxPings = 3;
 
 /** Some nodes test at their start whether the others are up, with an empty AppendEntries of term 0. */
 export class Pings {
@@ -29,7 +29,7 @@ export class Pings {
       const count = (counts.get(to) ?? 0) + 1;
       this.#counts.set(from, counts.set(to, count));
       // If one node alone keeps sending these, they are the heartbeats of a leader in term 0.
-      if (count <= mostPings || this.#counts.size > 1) {
+      if (count <= maxPings || this.#counts.size > 1) {
         this.#ids.set(id, true);
         return true;
       }

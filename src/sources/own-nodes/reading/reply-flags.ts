@@ -39,7 +39,7 @@ interface Flag {
   stated?: ClusterReading["strength"];
 }
 
-const mostFlags = 16;
+const maxFlags = 16;
 
 /** After so many agreements, we stop testing a reading. */
 const enough = 8;
@@ -124,7 +124,7 @@ export class ReplyFlags {
     const fields = Object.keys(payload);
     const flags = fields.filter((field) => typeof payload[field] === "boolean");
     const isFlagged = hintsOfName(name).answer === undefined && answers.size + flags.length > 0;
-    if (!isFlagged || this.#flags.size >= mostFlags) return undefined;
+    if (!isFlagged || this.#flags.size >= maxFlags) return undefined;
     const isNamed = answers.size > 0;
     const alike = [...this.#flags.values()].find(
       ({ unnamed }) => unnamed?.join() === flags.toSorted().join(),

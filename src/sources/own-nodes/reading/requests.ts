@@ -99,10 +99,10 @@ export class Requests {
     }
     const guess = Math.max(value - (empty ?? 0 - this.shift), 0);
     // A higher index can only excuse the voter.
-    const most = empty === undefined ? guess + 1 : Math.max(guess, value + this.shift);
+    const max = empty === undefined ? guess + 1 : Math.max(guess, value + this.shift);
     const shown = { kind, term, lastLogIndex: guess, lastLogTerm };
     return {
-      request: { ...shown, lastLogIndex: most > indexLimit ? undefined : most, sent },
+      request: { ...shown, lastLogIndex: max > indexLimit ? undefined : max, sent },
       shown,
     };
   }

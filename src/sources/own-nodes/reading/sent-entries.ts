@@ -16,10 +16,10 @@ interface Sent {
 }
 
 /** So many different entries are remembered for one index. */
-const mostAtIndex = 6;
+const maxAtIndex = 6;
 
 /** We look this far for the index at which an entry was first sent. */
-const mostDistance = 50;
+const maxDistance = 50;
 
 /** The entries that leaders have sent. The same entry at the same index is always the same object. */
 export class SentEntries {
@@ -70,7 +70,7 @@ export class SentEntries {
       return same.entry;
     }
     const entry = this.#reworded(index, carried) ?? entryOfCarried(carried, sender.term);
-    this.#sent.set(index, [...known.slice(1 - mostAtIndex), { entry, command, sender }]);
+    this.#sent.set(index, [...known.slice(1 - maxAtIndex), { entry, command, sender }]);
     return entry;
   }
 
@@ -81,7 +81,7 @@ export class SentEntries {
   #reworded(index: LogIndex, { term, command }: CarriedEntry): Entry | undefined {
     const first = this.#sent.get(index)?.find(({ entry }) => entry.term === term)?.entry;
     if (first === undefined || this.#leaders.get(first.term) === null) return undefined;
-    for (let near = index - mostDistance; near <= index + mostDistance; near++) {
+    for (let near = index - maxDistance; near <= index + maxDistance; near++) {
       const original = this.#sent.get(near)?.find(({ entry }) => entry.term === term);
       if (near !== index && original?.command === command) return undefined;
     }

@@ -48,7 +48,7 @@ const longestHeartbeat: Millis = 3000;
 const termLimit = 10_000;
 
 /** The rules wait for at most this many facts until a reading is decided. */
-const mostHeld = 2000;
+const maxHeld = 2000;
 
 const backlog = "The nodes sent messages faster than Raft Lab could read them.";
 
@@ -232,7 +232,7 @@ export class MessageVerdicts {
   }
 
   #keep(give: () => void): void {
-    if ((this.#held?.push(give) ?? 0) >= mostHeld) this.release();
+    if ((this.#held?.push(give) ?? 0) >= maxHeld) this.release();
   }
 
   #stateFields(): void {

@@ -26,7 +26,7 @@ export interface VoteForm {
 /** With any other word in its name, a request for a vote may be a trial. */
 const plainWords = new Set("request req ask for vote votes handle raft rpc message msg".split(" "));
 
-const mostForms = 16;
+const maxForms = 16;
 const longestKey = 200;
 
 /**
@@ -68,7 +68,7 @@ export class VoteForms {
       ...flags.map((field) => (payload[field] ? field : `${field}: false`)),
     ];
     const own = [name, ...marks.toSorted()].join(" with ").slice(0, longestKey);
-    const key = this.#forms.has(own) || this.#forms.size < mostForms ? own : "…";
+    const key = this.#forms.has(own) || this.#forms.size < maxForms ? own : "…";
     const known = this.#forms.get(key);
     if (known !== undefined) return known;
     const words = wordsOfIdentifier(name.slice(name.lastIndexOf("/") + 1));

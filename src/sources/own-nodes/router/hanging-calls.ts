@@ -6,17 +6,17 @@ const longestHang: Millis = 5000;
 
 /** The calls whose message has met a cut link. Nothing tells the caller of a cut, so it goes on waiting. */
 export class HangingCalls {
-  readonly #most: number;
+  readonly #maxCalls: number;
   /** The oldest comes first. */
   readonly #timers = new Map<WireMessage, NodeJS.Timeout>();
 
-  constructor(most: number) {
-    this.#most = most;
+  constructor(maxCalls: number) {
+    this.#maxCalls = maxCalls;
   }
 
   add(message: WireMessage): void {
     const [oldest] = this.#timers.keys();
-    if (oldest !== undefined && this.#timers.size >= this.#most) this.#fail(oldest);
+    if (oldest !== undefined && this.#timers.size >= this.#maxCalls) this.#fail(oldest);
     const timer = setTimeout(() => this.#fail(message), longestHang);
     this.#timers.set(message, timer);
   }

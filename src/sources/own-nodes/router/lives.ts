@@ -126,7 +126,7 @@ export class NodeProcesses {
     let hear: ((line: string) => void) | undefined;
     const isCurrent = () => this.#running.get(node) === running;
     const stdout = {
-      mostBytes: messageBytesLimit,
+      maxBytes: messageBytesLimit,
       line: (line: string) => (isCurrent() ? hear?.(line) : undefined),
       tooLong: () => this.#tellTooLong(node),
     };

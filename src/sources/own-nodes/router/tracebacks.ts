@@ -8,7 +8,7 @@ const ofNetwork = /BrokenPipe|connect|RpcError|URLError|HTTPError|Timeout|timed 
 /** A process that dies of its error has ended by then, and gets another warning. */
 const livesOnMillis = 2000;
 
-const mostLines = 12;
+const maxLines = 12;
 
 /** Watches what one process prints for the first error that it survives. */
 export class Tracebacks {
@@ -32,9 +32,9 @@ export class Tracebacks {
       this.#timer = setTimeout(() => this.flush(), livesOnMillis);
       return;
     }
-    if (this.#lines.push(line) > mostLines) this.#lines.shift();
+    if (this.#lines.push(line) > maxLines) this.#lines.shift();
     if (this.#state === "other") {
-      if (this.#lines.length >= mostLines / 2) this.#state = "complete";
+      if (this.#lines.length >= maxLines / 2) this.#state = "complete";
     } else if (/^[\w.]{1,200}(?::|$)/.test(line)) {
       if (ofNetwork.test(line)) this.forget();
       else this.#state = "complete";

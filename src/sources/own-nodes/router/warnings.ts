@@ -1,7 +1,7 @@
 import type { OwnNodesWarning } from "../own-nodes-run.ts";
 
 /** A node that is restarted again and again must not fill the memory. */
-const mostKept = 200;
+const maxKept = 200;
 
 /** What the user is told about a run, apart from its findings. */
 export class Warnings {
@@ -19,7 +19,7 @@ export class Warnings {
   }
 
   tell(warning: OwnNodesWarning): void {
-    if (this.#kept.length < mostKept) this.#kept.push(warning);
+    if (this.#kept.length < maxKept) this.#kept.push(warning);
     this.#listener(warning);
   }
 
@@ -30,7 +30,7 @@ export class Warnings {
     lastLines: readonly string[] = [],
   ): void {
     const key = `${warning.kind} ${warning.node} ${topic}`;
-    if (this.#topics.has(key) || this.#topics.size >= mostKept) return;
+    if (this.#topics.has(key) || this.#topics.size >= maxKept) return;
     this.#topics.add(key);
     this.tell({ ...warning, lastLines });
   }

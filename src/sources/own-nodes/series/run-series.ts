@@ -38,10 +38,10 @@ export interface SeriesResult {
 const calmSeconds = 10;
 
 /** Some courses prescribe election timeouts of 5 to 10 seconds, and a vote may be split. */
-const electionPatience = { least: 10_000, most: 30_000 };
+const electionPatience = { least: 10_000, max: 30_000 };
 
 /** The first commits show how a program counts its entries. A fault before them would be misread. */
-const warmUp = { writes: 8, most: 5000, withoutClients: 500 };
+const warmUp = { writes: 8, max: 5000, withoutClients: 500 };
 
 /** The scripts of the course's lab notice after 5 seconds that they lead, and write 5 seconds later. */
 const scriptPatience: Millis = 12_000;
@@ -59,10 +59,10 @@ export async function runSeries(
   signal: AbortSignal,
 ): Promise<SeriesResult> {
   const stopping = new AbortController();
-  const { least, most } = electionPatience;
+  const { least, max } = electionPatience;
   const stage = new SeriesStage(control, {
     seed,
-    patience: Math.min(most, Math.max(least, 3000 * (seconds ?? calmSeconds))),
+    patience: Math.min(max, Math.max(least, 3000 * (seconds ?? calmSeconds))),
     onStep,
     signal: AbortSignal.any([signal, stopping.signal]),
   });
@@ -132,7 +132,7 @@ async function runFaults(stage: SeriesStage, seconds: number | undefined): Promi
   if (control.isScripted === true) await stage.until(hasWritten, Math.min(scriptPatience, allowed));
   for (let isLast = false; !isLast && !stage.isOver;) {
     const [before, writes] = [left(), clients.confirmed + warmUp.writes];
-    const calm = clients.canWrite ? warmUp.most : warmUp.withoutClients;
+    const calm = clients.canWrite ? warmUp.max : warmUp.withoutClients;
     await stage.until(() => clients.confirmed >= writes, Math.min(calm, allowed / 4));
     rounds++;
     await runRound(stage, mayBegin);

@@ -13,7 +13,7 @@ export {
   type SetupReading,
 } from "./read-setup.ts";
 export {
-  mostOwnNodes,
+  maxOwnNodes,
   runNameOf,
   setupName,
   usualNodeCount,

@@ -105,8 +105,8 @@ async function freePorts(wired: readonly WireNode[]): Promise<readonly number[]>
   return ports;
 }
 
-const mostFiles = 5000;
-const mostBytes = 200_000_000;
+const maxFiles = 5000;
+const maxBytes = 200_000_000;
 
 /** Copies the project into an empty folder. Installed packages are linked. Rejects with a sentence. */
 async function copyProject(
@@ -126,9 +126,9 @@ async function copyProject(
       }
       files++;
       bytes += found.size;
-      if (files > mostFiles || bytes > mostBytes) {
+      if (files > maxFiles || bytes > maxBytes) {
         throw new Error(
-          `The project is too large for "copy": it has more than ${mostFiles} files or ${mostBytes / 1e6} MB. Remove "copy", and the nodes run in the project itself.`,
+          `The project is too large for "copy": it has more than ${maxFiles} files or ${maxBytes / 1e6} MB. Remove "copy", and the nodes run in the project itself.`,
         );
       }
       if (found.isFile()) await copyFile(source, copy);

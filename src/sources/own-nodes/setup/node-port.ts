@@ -8,14 +8,14 @@ import { StartFailure } from "../wire.ts";
  * before the node listens there, or while it is down.
  */
 const [firstPort, endPort] = [20_000, 32_768];
-const mostTries = 500;
+const maxTries = 500;
 
 /** This process goes through the ports in turn, so two runs never get the same one. */
 let latest = randomInt(firstPort, endPort);
 
 /** A free port on which a node can listen later. */
 export async function portForNode(): Promise<number> {
-  for (let tries = 0; tries < mostTries; tries++) {
+  for (let tries = 0; tries < maxTries; tries++) {
     latest = latest + 1 < endPort ? latest + 1 : firstPort;
     const port = latest;
     if (await isFree(port)) return port;

@@ -3,7 +3,7 @@ import { wholeNumber, type Setting } from "../../settings/index.ts";
 import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
-import { mostOwnNodes, usualNodeCount, type NodeAddress, type NodeSetup } from "./setup.ts";
+import { maxOwnNodes, usualNodeCount, type NodeAddress, type NodeSetup } from "./setup.ts";
 
 /** The keys that one node may have. At the top of the file, they count for all nodes. */
 export const nodeKeys = ["id", "address", "command", "environment"] as const;
@@ -40,10 +40,10 @@ export function nodeSetupsIn(top: Top): readonly NodeSetup[] {
 function listIn(top: Top): readonly Own[] {
   const nodes = top("nodes");
   const listed = nodes.items ?? [];
-  if (listed.length >= 1 && listed.length <= mostOwnNodes) return listed.map(ownIn);
-  const expected = `a number from 1 to ${mostOwnNodes}, or a list of as many`;
+  if (listed.length >= 1 && listed.length <= maxOwnNodes) return listed.map(ownIn);
+  const expected = `a number from 1 to ${maxOwnNodes}, or a list of as many`;
   const count = nodes.isGiven
-    ? nodes.read(wholeNumber(1, mostOwnNodes), expected)
+    ? nodes.read(wholeNumber(1, maxOwnNodes), expected)
     : usualNodeCount(top("wire").ifFits(v.string()));
   return Array.from({ length: count ?? 1 }, () => () => undefined);
 }

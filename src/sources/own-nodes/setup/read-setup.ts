@@ -49,7 +49,7 @@ export const setupKeys = {
   call: ["call", "request", "value", "ok"],
 } as const;
 
-const mostBytes = 100_000;
+const maxBytes = 100_000;
 
 /** Reads `raft-nodes.jsonc` in a folder. Undefined if the folder has no such file. */
 export async function loadSetup(
@@ -57,13 +57,13 @@ export async function loadSetup(
   flags: SetupFlags = {},
 ): Promise<SetupReading | undefined> {
   try {
-    const bytes = await readRegular(join(project, setupName), mostBytes);
+    const bytes = await readRegular(join(project, setupName), maxBytes);
     if (bytes !== undefined && textOfUserFile(bytes).trim() === "") {
       const mistakes = [{ line: 1, sentence: "The file is empty. Delete it to get a proposal." }];
       return { kind: "mistaken", mistakes, isEmpty: true };
     }
     if (bytes !== undefined) return readSetup(textOfUserFile(bytes), project, flags);
-    return mistaken({ line: 1, sentence: `The file is larger than ${mostBytes / 1000} kB.` });
+    return mistaken({ line: 1, sentence: `The file is larger than ${maxBytes / 1000} kB.` });
   } catch (error) {
     if (isAbsence(error)) return undefined;
     return mistaken({ line: 1, sentence: `The file cannot be read: ${errorText(error)}.` });

@@ -78,4 +78,4 @@ export function runNameOf({ project, tasks }: Setup): string {
 
 export const setupName = "raft-nodes.jsonc";
 
-export const mostOwnNodes = 11;
+export const maxOwnNodes = 11;

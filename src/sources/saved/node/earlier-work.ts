@@ -5,13 +5,13 @@ import type { TraceEvent } from "../../../trace/index.ts";
 import { withStart } from "./with-start.ts";
 
 /** Five nodes at the usual speed need about one copy an hour, so this is enough for a day of work. */
-const mostCopies = 8;
+const maxCopies = 8;
 
 /**
  * If a larger part of the events is work, the cluster is under load. It then fills its past within seconds,
  * and copies would keep the disk busy.
  */
-const mostWorkShare = 0.25;
+const maxWorkShare = 0.25;
 
 /** A copy of the file of a run. */
 export interface EarlierCopy {
@@ -47,7 +47,7 @@ export class EarlierWork {
     const work = this.#uncopied;
     if (work === undefined || work.first >= seq) return;
     this.#uncopied = undefined;
-    if (work.count > mostWorkShare * (now - work.first)) return;
+    if (work.count > maxWorkShare * (now - work.first)) return;
     const written = await writtenAt(this.#path);
     if (written === null) return;
     const folder = dirname(this.#path);
@@ -59,7 +59,7 @@ export class EarlierWork {
       withStart([], this.#path, 0),
       "user",
     );
-    await remove(older.slice(mostCopies - 1));
+    await remove(older.slice(maxCopies - 1));
   }
 
   /** Removes the copies of the run in this file and of older runs. Call this before the file is replaced. */

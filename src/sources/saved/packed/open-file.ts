@@ -74,8 +74,8 @@ export async function mayHoldRun(file: RunFile): Promise<boolean> {
   return reportFormOf(start) !== null || new TextDecoder().decode(start).startsWith('{"rafttrace"');
 }
 
-export async function firstBytes({ size, read }: RunFile, most: number): Promise<Uint8Array> {
-  const bytes = new Uint8Array(Math.min(size, most));
+export async function firstBytes({ size, read }: RunFile, maxBytes: number): Promise<Uint8Array> {
+  const bytes = new Uint8Array(Math.min(size, maxBytes));
   let filled = 0;
   while (filled < bytes.length) {
     const count = await read(bytes.subarray(filled), filled);

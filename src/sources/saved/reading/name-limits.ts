@@ -5,7 +5,7 @@ import type { Moment, TraceAbout, TraceEvent } from "../../../trace/index.ts";
  * How many different nodes, and different variables, a saved run may name. Each event copies the map of the
  * nodes and that of a node's variables, so without a limit the time would grow with the square of the file.
  */
-export const mostNamesInRun = 1000;
+export const maxNamesInRun = 1000;
 
 /** Counts the names in a saved run. */
 export class NameLimits {
@@ -16,8 +16,8 @@ export class NameLimits {
 
   /** The kind of names of which the run has too many. */
   get exceeded(): "nodes" | "variables" | undefined {
-    if (this.#nodes.size > mostNamesInRun) return "nodes";
-    return this.#variables.size > mostNamesInRun ? "variables" : undefined;
+    if (this.#nodes.size > maxNamesInRun) return "nodes";
+    return this.#variables.size > maxNamesInRun ? "variables" : undefined;
   }
 
   /** Takes the records that come before the events. One that was taken already costs no time. */

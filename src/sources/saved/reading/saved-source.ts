@@ -18,7 +18,7 @@ import {
   storedAs,
 } from "../../../trace/index.ts";
 import { scenarioSpeed } from "../../scenario/index.ts";
-import { mostNamesInRun, NameLimits } from "./name-limits.ts";
+import { maxNamesInRun, NameLimits } from "./name-limits.ts";
 import { diagnosis, gap, logs, scenario, user } from "./remark-authors.ts";
 
 /** A saved run: a file, or bytes in memory. */
@@ -174,7 +174,7 @@ class Reading {
     else this.#names.take(event);
     const { exceeded } = this.#names;
     if (exceeded === undefined) return undefined;
-    const limit = `Raft Lab reads at most ${mostNamesInRun} different ${exceeded} in a run, and line ${this.#lines} names more.`;
+    const limit = `Raft Lab reads at most ${maxNamesInRun} different ${exceeded} in a run, and line ${this.#lines} names more.`;
     const text = this.#checker === undefined ? limit : `${limit} The run ends before it.`;
     return { kind: "tooLarge", line: this.#lines, text };
   }

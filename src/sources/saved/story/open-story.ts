@@ -22,7 +22,7 @@ export interface OpenedPart<File extends StoredFile = StoredFile> {
 }
 
 /** No keeper writes a longer story, unless the logs are huge. Its newest parts are read. */
-const mostBytes = 4 * storyLimits.bytes;
+const maxBytes = 4 * storyLimits.bytes;
 
 /** Reads the parts of a story, and finds its gaps. Rejects only if `signal` aborts. */
 export async function openStory<File extends StoredFile>(
@@ -33,7 +33,7 @@ export async function openStory<File extends StoredFile>(
   const problems: string[] = [];
   let left = files.reduce((sum, { bytes }) => sum + bytes, 0);
   for (const [at, file] of files.entries()) {
-    const isTooMuch = left > mostBytes || files.length - at > 2 * storyLimits.parts;
+    const isTooMuch = left > maxBytes || files.length - at > 2 * storyLimits.parts;
     left -= file.bytes;
     if (isTooMuch) continue;
     const read = await openPart(file, signal);

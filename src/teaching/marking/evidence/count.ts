@@ -57,10 +57,10 @@ function countText(count: number, wanted: number): string {
   return count === 0 ? "No submitted entry is" : `Only ${count} of ${wanted} entries ${verb}`;
 }
 
-const mostNames = 3;
+const maxNames = 3;
 
 function namesText(names: readonly string[]): string {
   const shown =
-    names.length > mostNames ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
+    names.length > maxNames ? [...names.slice(0, 2), `${names.length - 2} more`] : names;
   return shown.length === 1 ? shown.join() : `${shown.slice(0, -1).join(", ")} and ${shown.at(-1)}`;
 }

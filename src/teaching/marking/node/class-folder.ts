@@ -76,10 +76,10 @@ function straysText(names: readonly string[]): string {
 }
 
 const listName = "submission_metadata.yml";
-const mostListBytes = 20 * 1024 * 1024;
+const maxListBytes = 20 * 1024 * 1024;
 
 /** Without Gradescope's list, the rows have the names of the folders. */
 async function listedPeople(folder: string): Promise<ReadonlyMap<string, string>> {
-  const list = await readRegular(join(folder, listName), mostListBytes).catch(() => undefined);
+  const list = await readRegular(join(folder, listName), maxListBytes).catch(() => undefined);
   return peopleListed(list === undefined ? "" : textOfUserFile(list));
 }

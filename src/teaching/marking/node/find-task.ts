@@ -22,7 +22,7 @@ export interface TaskFile {
   readonly problem: string | null;
 }
 
-const mostBytes = 1024 * 1024;
+const maxBytes = 1024 * 1024;
 
 /**
  * Finds the task file in the folder of a class; undefined if there is none. If there are several, the first
@@ -35,7 +35,7 @@ export async function findTask(folder: string): Promise<TaskFile | undefined> {
   const path = join(folder, name);
   const unread = (why: string) => ({ path, text: "", problem: `${path} ${why}` });
   try {
-    const bytes = await readRegular(await realpath(path), mostBytes);
+    const bytes = await readRegular(await realpath(path), maxBytes);
     if (bytes === undefined) return unread("is too large for a task: the limit is 1 MB");
     return { path, text: textOfUserFile(bytes), problem: null };
   } catch (error) {

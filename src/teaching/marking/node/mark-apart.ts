@@ -33,7 +33,7 @@ export interface ApartOptions {
   readonly thread: Thread;
   readonly signal?: AbortSignal | undefined;
   /** How long one submission may take. */
-  readonly mostSeconds?: number;
+  readonly timeoutSeconds?: number;
 }
 
 /**
@@ -43,7 +43,7 @@ export interface ApartOptions {
  */
 export async function markApart(
   { handIns, standard }: Pile,
-  { thread, signal, mostSeconds = 60 }: ApartOptions,
+  { thread, signal, timeoutSeconds = 60 }: ApartOptions,
   hear: (marked: MarkedOne) => void,
 ): Promise<void> {
   let done = 0;
@@ -58,7 +58,7 @@ export async function markApart(
           signal: AbortSignal.any([late.signal, ...(signal ? [signal] : [])]),
           hear: (marked) => {
             clearTimeout(timer);
-            timer = setTimeout(() => late.abort(), mostSeconds * 1000);
+            timer = setTimeout(() => late.abort(), timeoutSeconds * 1000);
             if (marked === null) return;
             done++;
             hear(marked);
@@ -71,7 +71,7 @@ export async function markApart(
       if (timer === undefined) throw error;
       const handIn = handIns[done++];
       const problem = late.signal.aborted
-        ? `Raft Lab gave up on this submission after ${mostSeconds} seconds.`
+        ? `Raft Lab gave up on this submission after ${timeoutSeconds} seconds.`
         : error instanceof ThreadOutOfMemory
           ? "Raft Lab ran out of memory while it read this submission."
           : problemText(error);

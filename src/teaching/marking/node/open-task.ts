@@ -7,8 +7,8 @@ import { readLevel } from "../../puzzles/index.ts";
 import { lineOfPuzzle, readTask, type ReadTask, type TaskProblem } from "../read-task.ts";
 import type { TaskFile } from "./find-task.ts";
 
-const mostPuzzleBytes = 100 * 1024;
-const mostMistakes = 3;
+const maxPuzzleBytes = 100 * 1024;
+const maxMistakes = 3;
 
 /**
  * Reads a task together with the teacher's own puzzles, which lie beside it. A puzzle that is missing or has a
@@ -34,7 +34,7 @@ export async function openTask({ path, text }: Omit<TaskFile, "problem">): Promi
 async function puzzleAt(path: string): Promise<{ readonly text: string } | string> {
   let bytes;
   try {
-    bytes = await readRegular(await realpath(path), mostPuzzleBytes);
+    bytes = await readRegular(await realpath(path), maxPuzzleBytes);
   } catch (error) {
     if (isAbsence(error)) return "is missing. Its path is relative to the folder of the task.";
     return error instanceof NotAFile ? "is not a file." : `cannot be read (${errorName(error)}).`;
@@ -44,7 +44,7 @@ async function puzzleAt(path: string): Promise<{ readonly text: string } | strin
   const read = readLevel(text);
   if (read.kind === "level") return { text };
   if (read.kind === "noGoal") return "has no goal, so it is a scenario, not a puzzle.";
-  const mistakes = read.problems.slice(0, mostMistakes).map((each) => {
+  const mistakes = read.problems.slice(0, maxMistakes).map((each) => {
     return `in line ${each.line} (${each.text})`;
   });
   return `has a mistake ${mistakes.join(", and ")}.`;

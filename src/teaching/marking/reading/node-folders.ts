@@ -1,8 +1,8 @@
 import { isMembersFile } from "../../../sources/files/index.ts";
 import {
   isNamedAsLog,
+  maxBytesWithoutLogName,
   mayBeLog,
-  mostBytesOfOtherName,
   nodeOf,
 } from "../../../sources/text/index.ts";
 import { grouped } from "../../../platform/index.ts";
@@ -46,7 +46,7 @@ export function withoutDiscardedClusters(
  */
 export function foldersWithLogs(files: readonly HeldFile[]): readonly NodeFolder[] {
   const small = files.filter(
-    (file) => file.bytes <= mostBytesOfOtherName || isNamedAsLog(heldFileName(file)),
+    (file) => file.bytes <= maxBytesWithoutLogName || isNamedAsLog(heldFileName(file)),
   );
   const rankOf = (folder: NodeFolder) =>
     folder.files.some(({ path }) => /\.(?:log|out)(?:\.gz)?$/i.test(path)) ? 0 : 1;

@@ -4,14 +4,14 @@ import { isKeptReport, isPage } from "../file-types.ts";
 import { limits, pathIn, UnreadableSubmission, type Budget, type HeldFile } from "./held-file.ts";
 
 /** Looks at the start of so many files of a submission, the largest first. docs/marking.md lists this limit, too. */
-const mostLookedAt = 500;
+const maxScanned = 500;
 
 /** The same files, of which each lab report has its `reportForm`. */
 export async function withReportForms(files: readonly HeldFile[]): Promise<HeldFile[]> {
   const largest = files
     .filter(({ path }) => !isKeptReport(path))
     .toSorted((one, other) => other.bytes - one.bytes)
-    .slice(0, mostLookedAt);
+    .slice(0, maxScanned);
   const forms = new Map<HeldFile, ReportForm | null>();
   for (const file of largest) {
     // If the file matters, reading it whole fails too, and says why.

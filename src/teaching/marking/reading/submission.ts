@@ -233,7 +233,7 @@ function isAbove(folder: string, path: string): boolean {
 }
 
 /** The same limit as in the language server. */
-const mostNodeFiles = 400;
+const maxNodeFiles = 400;
 
 /** The texts of a folder's files, by name. Of several copies of a file, only one is read. */
 async function textsOf(
@@ -241,12 +241,12 @@ async function textsOf(
   { budget, texts: known }: Reading,
   problems: string[],
 ): Promise<Map<string, string>> {
-  if (files.length > mostNodeFiles) {
-    problems.push(`Only ${mostNodeFiles} of the ${files.length} node files were read.`);
+  if (files.length > maxNodeFiles) {
+    problems.push(`Only ${maxNodeFiles} of the ${files.length} node files were read.`);
   }
   const copies = copiesAmong(files.map(heldFileName));
   const texts = new Map<string, string>();
-  for (const file of files.slice(0, mostNodeFiles)) {
+  for (const file of files.slice(0, maxNodeFiles)) {
     const name = heldFileName(file);
     if (copies.has(name)) continue;
     try {

@@ -13,7 +13,7 @@ export interface OpeningTag {
 }
 
 /** A report has a few thousand tags. A page with more than this is not read to its end. */
-const mostTokens = 200_000;
+const maxTokens = 200_000;
 
 /** What these elements contain is no markup, and no text of the page. */
 const rawElements = new Map([
@@ -30,7 +30,7 @@ export function htmlTokens(html: string): readonly HtmlToken[] {
   const tokens: HtmlToken[] = [];
   const starts = /<(?:!--|[!?]|(\/?)([a-z][a-z\d-]{0,40}))/gi;
   let at = 0;
-  for (let count = 0; at < html.length && count < mostTokens; count += 2) {
+  for (let count = 0; at < html.length && count < maxTokens; count += 2) {
     starts.lastIndex = at;
     const found = starts.exec(html);
     const start = found?.index ?? html.length;
@@ -59,13 +59,13 @@ function after(mark: string, html: string, from: number): number {
   return at === -1 ? html.length : at + mark.length;
 }
 
-const mostAttributes = 32;
+const maxAttributes = 32;
 
 function restOfTag(html: string, from: number) {
   const attributes = new Map<string, string>();
   const next = /[\s/]*([^\s/>=]+)(?:\s{0,9}=\s{0,9}(?:"([^"]*)"|'([^']*)'|([^\s>]*)))?/y;
   let at = from;
-  for (let count = 0; count < mostAttributes; count++) {
+  for (let count = 0; count < maxAttributes; count++) {
     next.lastIndex = at;
     const found = next.exec(html);
     if (found === null) break;

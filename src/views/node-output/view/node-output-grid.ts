@@ -20,7 +20,7 @@ const endSlack = 30;
 /** If the user scrolls within this many pixels of the first or last line, the page asks for more lines. */
 const edge = 40;
 /** While the user reads older lines, the page keeps about this many lines at most. */
-const mostWhileReading = 700;
+const maxWhileReading = 700;
 
 const commandOf: ReadonlyMap<string, NodeOutputCommand> = new Map(Object.entries(travelKeys));
 
@@ -212,7 +212,7 @@ export class NodeOutputGrid {
   #gatherLess(): void {
     const { lines, surroundings } = this.#model ?? { lines: [], surroundings: undefined };
     if (this.#follows || surroundings?.hasLater !== false) return;
-    if (lines.length <= mostWhileReading) return;
+    if (lines.length <= maxWhileReading) return;
     const anchor = this.#anchor();
     if (anchor !== null) this.#look(Number(anchor.at));
   }

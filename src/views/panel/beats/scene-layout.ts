@@ -107,6 +107,6 @@ export function wallBetween(
   return walls.find(({ gap }) => gap > 2.4 * sceneSizes.radius);
 }
 
-function within(value: number, least: number, most: number): number {
-  return Math.round(Math.max(least, Math.min(most, value)));
+function within(value: number, least: number, max: number): number {
+  return Math.round(Math.max(least, Math.min(max, value)));
 }

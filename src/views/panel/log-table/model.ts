@@ -109,9 +109,9 @@ export type CellKind =
   | "onDisk";
 
 /** In a cluster with more nodes, nodes whose logs end alike share a row. */
-export const mostSingleRows = 31;
-const mostGroups = 8;
-const mostDownRows = 8;
+export const maxUngroupedRows = 31;
+const maxGroups = 8;
+const maxDownRows = 8;
 
 export function logTableModel(picture: Picture, selected: NodeId | null = null): LogTableModel {
   const { logTable, nodes } = picture;
@@ -278,7 +278,7 @@ function cellsOf(scene: Scene, node: NodePicture): readonly LogTableCell[] {
 
 function rowsOf(scene: Scene, selected: NodeId | null): readonly LogTableRow[] {
   const { nodes } = scene.picture;
-  if (nodes.length <= mostSingleRows) return nodes.map((node) => rowOf(scene, [node]));
+  if (nodes.length <= maxUngroupedRows) return nodes.map((node) => rowOf(scene, [node]));
   const { leader } = scene;
   const down = nodes.filter(({ life }) => life !== "running");
   const isKept = (node: NodePicture) =>
@@ -286,7 +286,7 @@ function rowsOf(scene: Scene, selected: NodeId | null): readonly LogTableRow[] {
     node.id === selected ||
     node.role !== "follower" ||
     node.logged !== undefined ||
-    (node.life !== "running" && down.length <= mostDownRows);
+    (node.life !== "running" && down.length <= maxDownRows);
   const kept = nodes.filter(isKept).toSorted((one, other) => {
     return Number(other.id === leader?.id) - Number(one.id === leader?.id);
   });
@@ -314,8 +314,8 @@ function alikeIn(scene: Scene, nodes: readonly NodePicture[]): readonly (readonl
   const sorted = [...groups.values()].toSorted(
     ([one], [other]) => (other?.lastLogIndex ?? 0) - (one?.lastLogIndex ?? 0),
   );
-  if (sorted.length <= mostGroups) return sorted;
-  return [...sorted.slice(0, mostGroups - 1), sorted.slice(mostGroups - 1).flat()];
+  if (sorted.length <= maxGroups) return sorted;
+  return [...sorted.slice(0, maxGroups - 1), sorted.slice(maxGroups - 1).flat()];
 }
 
 function entriesBehind({ reference, commitIndex }: Scene, node: NodePicture): number {

@@ -1,4 +1,4 @@
-import { mostSingleRows } from "./model.ts";
+import { maxUngroupedRows } from "./model.ts";
 
 /** The heights of the log table, in pixels. Its widths depend on its texts: see columns.ts. */
 export interface LogTableShape {
@@ -24,7 +24,7 @@ export interface LogTableRoom {
   readonly isPaper?: boolean;
 }
 
-export const mostFullRows = 9;
+export const maxFullHeightRows = 9;
 const maxTallRows = 5;
 const [headHeight, laneHeight, footHeight] = [38, 8, 18];
 /** As in the style sheet. The scroll bar keeps its room while the logs are short, so that nothing moves. */
@@ -36,13 +36,13 @@ export function logTableShape(
 ): LogTableShape {
   const { row, cell } = rowHeights(nodes, isLow);
   const hasLegend = showsDetails && !isLow;
-  const hasLane = hasLegend && nodes <= mostFullRows;
+  const hasLane = hasLegend && nodes <= maxFullHeightRows;
   return { top: headHeight, row: row + (hasLane ? laneHeight : 0), cell, hasLane, hasLegend };
 }
 
 function rowHeights(nodes: number, isLow: boolean): Pick<LogTableShape, "row" | "cell"> {
-  if (nodes > mostSingleRows) return { row: 22, cell: 19 };
-  if (nodes > mostFullRows) return { row: 17, cell: 15 };
+  if (nodes > maxUngroupedRows) return { row: 22, cell: 19 };
+  if (nodes > maxFullHeightRows) return { row: 17, cell: 15 };
   if (nodes > maxTallRows) return isLow ? { row: 19, cell: 17 } : { row: 24, cell: 20 };
   return isLow ? { row: 21, cell: 18 } : { row: 29, cell: 24 };
 }

@@ -37,17 +37,17 @@ export function flightPlace(
   const arrives = end?.how === "received" ? end.time : arrival;
   const way = Math.max(1, (arrives ?? sent + guessedWay) - sent);
   // The link may have healed since it stopped the message, or may heal before the message arrives.
-  const most = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
+  const max = end?.how === "received" ? 1 : (cutAt ?? (end?.how === "cut" ? cutPart : 1));
   const isToDownNode = lost?.how === "down";
   const lostAt = isToDownNode ? Math.max(lost.time, arrival ?? 0) : lost?.time;
   if (lostAt !== undefined && time >= lostAt) {
     const faded = (time - lostAt) / fadeMillis;
     if (faded >= 1) return null;
-    const part = Math.min(most, isToDownNode ? 1 : Math.max(0.12, (lostAt - sent) / way));
+    const part = Math.min(max, isToDownNode ? 1 : Math.max(0.12, (lostAt - sent) / way));
     return { part, isLost: true, strength: 1 - faded };
   }
   if (arrives !== null && time >= arrives) return null;
-  return { part: Math.min(most, (time - sent) / way), isLost: false, strength: 1 };
+  return { part: Math.min(max, (time - sent) / way), isLost: false, strength: 1 };
 }
 
 /**

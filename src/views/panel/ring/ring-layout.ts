@@ -24,9 +24,9 @@ export interface SideArea {
 }
 
 /** In a cluster with more nodes, the nodes have no text beside them. */
-const mostInFull = 9;
+const maxLabelledNodes = 9;
 /** In a ring with more nodes, the user could not tell them apart. */
-export const mostInRing = 31;
+export const maxNodesInRing = 31;
 /** The least distance between two circles on the ring. */
 const gap = 12;
 
@@ -40,7 +40,7 @@ const [maxReach, flatReach] = [190, 150];
 
 /** The size of the nodes of a cluster, if they have enough room. */
 export function nodeSize(count: number): Pick<RingLayout, "kind" | "radius"> {
-  if (count > mostInFull) return { kind: "compact", radius: 20 };
+  if (count > maxLabelledNodes) return { kind: "compact", radius: 20 };
   return { kind: "full", radius: count <= 3 ? 41 : count <= 5 ? 37 : 31 };
 }
 
@@ -52,7 +52,7 @@ export function ringLayout(
   labelLines = 2,
 ): RingLayout | null {
   const count = ids.length;
-  if (count === 0 || count > mostInRing || width < 120 || height < 110) return null;
+  if (count === 0 || count > maxNodesInRing || width < 120 || height < 110) return null;
   const { kind, radius: maxRadius } = nodeSize(count);
   const fit = (radius: number, margin: Point, minGap: number): RingLayout | null => {
     const inner = { x: width / 2 - radius - margin.x, y: height / 2 - radius - margin.y };

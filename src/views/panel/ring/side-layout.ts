@@ -3,14 +3,14 @@ import { cutPart } from "./flight-place.ts";
 import type { Ends } from "../cluster/link-look.ts";
 import {
   leastDistance,
-  mostInRing,
+  maxNodesInRing,
   nodeSize,
   readableRadius,
   type Box,
-  type SideArea,
   type LinkLane,
   type Point,
   type RingLayout,
+  type SideArea,
 } from "./ring-layout.ts";
 
 type Sides = readonly (readonly NodeId[])[];
@@ -20,7 +20,7 @@ const margin = { top: 14, other: 6 };
 /** The distance between two fields. The links between them are cut there. */
 const fieldGap = 26;
 /** In a larger space, the fields do not grow any more. */
-const most = { width: 760, height: 520 };
+const maxSize = { width: 760, height: 520 };
 const leastRadius = 9;
 /** Sides in one row are easier to read, so their nodes may be this much smaller than those in several rows. */
 const sideBySideBonus = 6;
@@ -31,13 +31,13 @@ const sideBySideBonus = 6;
  */
 export function sideLayout(sides: Sides, width: number, height: number): RingLayout | null {
   const count = sides.flat().length;
-  if (sides.length < 2 || count > mostInRing || width <= 0) return null;
+  if (sides.length < 2 || count > maxNodesInRing || width <= 0) return null;
   const { kind, radius: maxRadius } = nodeSize(count);
   const wanted = Math.min(maxRadius, Math.max(readableRadius, Math.floor(height / 9)));
   const centre = { x: width / 2, y: height / 2 };
   const size = {
-    width: Math.min(most.width, width - 2 * margin.other),
-    height: Math.min(most.height, height - margin.top - margin.other),
+    width: Math.min(maxSize.width, width - 2 * margin.other),
+    height: Math.min(maxSize.height, height - margin.top - margin.other),
   };
   const top = (height + margin.top - margin.other - size.height) / 2;
   const space = { left: centre.x - size.width / 2, top, ...size };

@@ -44,7 +44,7 @@ export interface Zoom {
   readonly isUnlimited?: true;
 }
 
-const mostLength: Millis = 600_000;
+const maxLength: Millis = 600_000;
 
 /** The shortest time that the lanes can show. A shorter run is shown as a whole. */
 export function shortestZoom({ length }: Pick<Zoom, "length">): Millis {
@@ -66,15 +66,15 @@ export const wholeZoom: Zoom = {
 };
 
 function longestZoom({ isUnlimited }: Zoom): Millis {
-  return isUnlimited === true ? Number.MAX_SAFE_INTEGER : mostLength;
+  return isUnlimited === true ? Number.MAX_SAFE_INTEGER : maxLength;
 }
 
 /**
- * The playhead moves freely between the parts `least` and `most` of the lanes. If it leaves them,
+ * The playhead moves freely between the parts `least` and `max` of the lanes. If it leaves them,
  * the lanes move so that it stands at `back`.
  */
-const liveReach = { least: 0.3, most: 0.96, back: 0.78 };
-const pastReach = { least: 0.04, most: 0.96, back: 0.5 };
+const liveReach = { least: 0.3, max: 0.96, back: 0.78 };
+const pastReach = { least: 0.04, max: 0.96, back: 0.5 };
 
 /**
  * Moves the lanes if the shown moment would not be visible. They move in leaps and stand still in
@@ -88,16 +88,16 @@ export function zoomAfter(
   whole: TimeSpan,
 ): Zoom {
   const mayExceed = zoom.isHeld && zoom.isUnlimited !== true;
-  const most = mayExceed ? mostLength : Math.min(longestZoom(zoom), whole.to - whole.from);
+  const max = mayExceed ? maxLength : Math.min(longestZoom(zoom), whole.to - whole.from);
   const length = Math.max(
     shortestZoom({ length: whole.to - whole.from }),
-    Math.min(zoom.length, most),
+    Math.min(zoom.length, max),
   );
   if (zoom.isHeld) return zoom.length === length ? zoom : { ...zoom, length };
   const reach = position === "live" ? liveReach : pastReach;
   const part = (time - (zoom.to - length)) / length;
-  const isAtStart = zoom.to - length <= whole.from && part >= 0 && part <= reach.most;
-  if (zoom.length === length && (isAtStart || (part >= reach.least && part <= reach.most)))
+  const isAtStart = zoom.to - length <= whole.from && part >= 0 && part <= reach.max;
+  if (zoom.length === length && (isAtStart || (part >= reach.least && part <= reach.max)))
     return zoom;
   const wanted = Math.min(time + length * (1 - reach.back), whole.to);
   const to = Math.max(whole.from + length, wanted);
@@ -128,8 +128,8 @@ export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
 
 /** Moves the visible part of the timeline to `to`, but not beyond the ends of the run. */
 export function zoomedTo(zoom: Zoom, to: Millis, whole: TimeSpan): Zoom {
-  const most = Math.max(whole.to, whole.from + zoom.length);
-  return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(most, to)), isHeld: true };
+  const max = Math.max(whole.to, whole.from + zoom.length);
+  return { ...zoom, to: Math.max(whole.from + zoom.length, Math.min(max, to)), isHeld: true };
 }
 
 export function spanOf({ length, to }: Zoom): TimeSpan {

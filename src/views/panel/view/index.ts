@@ -6,7 +6,7 @@ export { characterWidth, commandSize } from "../log-table/columns.ts";
 export { loading, modelAfter, type PanelModel } from "../model.ts";
 export { isPlayedLog, messagesAround } from "../protocol/protocol.ts";
 export { downSignText, nodeLabel } from "../cluster/node-look.ts";
-export { mostInRing } from "../ring/ring-layout.ts";
+export { maxNodesInRing } from "../ring/ring-layout.ts";
 export type { TimelineMessage } from "../timeline/message-paths.ts";
 export {
   firstZoom,

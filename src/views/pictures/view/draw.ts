@@ -1,5 +1,5 @@
 import { unreachable } from "../../../raft/index.ts";
-import { loading, modelAfter, mostInRing, nodeLabel, sayIn } from "../../panel/view/index.ts";
+import { loading, maxNodesInRing, modelAfter, nodeLabel, sayIn } from "../../panel/view/index.ts";
 import type { Drawing, PictureRequest } from "../drawing.ts";
 import { PageElement } from "../page.ts";
 import { svgText } from "../svg-text.ts";
@@ -29,7 +29,7 @@ function sheetOf({ kind, opened, width, span }: PictureRequest): PictureSheet {
   const model = modelAfter(loading, { ...opened, picture: still });
   switch (kind) {
     case "cluster":
-      return picture.members.length > mostInRing
+      return picture.members.length > maxNodesInRing
         ? logsPicture(model, width)
         : clusterPicture(model, still, width);
     case "logs":

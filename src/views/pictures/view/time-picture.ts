@@ -34,9 +34,9 @@ type Picture = NonNullable<PanelModel["picture"]>;
  * lane.
  */
 const [laneHeight, lowLane, top] = [40, 26, 12];
-const mostHighLanes = 9;
+const maxHighLanes = 9;
 /** How many events the description of the picture lists at most. Screen readers read it. */
-const mostTold = 40;
+const maxDescribed = 40;
 
 /** What each node was in a part of the run, and the messages between them. */
 export function timePicture(
@@ -99,7 +99,7 @@ function toldOf({ source, timeline }: Picture, { from, to }: TimeSpan): string {
     .filter(
       ({ kind, time }) => kind !== "submit" && kind !== "commit" && time >= from && time <= to,
     )
-    .slice(0, mostTold)
+    .slice(0, maxDescribed)
     .map(({ time, text }) => `${momentTime(source, time, 1)}: ${text}`)
     .join(". ");
 }
@@ -122,7 +122,7 @@ function usualSpan({ timeline, timing, clock }: Picture): TimeSpan {
 }
 
 function shapeOf({ nodes }: Picture, width: number): TimelineShape {
-  const lane = nodes.length > mostHighLanes ? lowLane : laneHeight;
+  const lane = nodes.length > maxHighLanes ? lowLane : laneHeight;
   const lanesEnd = top + nodes.length * lane;
   const height = lanesEnd + 24;
   const unused = { chapters: 0, marks: 0, band: 0, bandHeight: 0 };

@@ -69,12 +69,12 @@ function arrangementOf(
   { page }: Desk,
 ): { readonly layout: keyof typeof layoutClasses; readonly beside: Beside } {
   const { nodes } = frame.board;
-  const most = Math.max(0, ...moves.map(({ length }) => length));
+  const max = Math.max(0, ...moves.map(({ length }) => length));
   const canAct = offers.length > 0;
-  if (page.width >= 1000 && page.height >= 720 && nodes.length <= 5 && most <= 3)
+  if (page.width >= 1000 && page.height >= 720 && nodes.length <= 5 && max <= 3)
     return { layout: "roomy", beside: "stateAndMoves" };
   const fitsRing =
-    nodes.length <= 3 ? most <= 3 : nodes.length <= 5 && most <= 2 && hasWideMoves !== true;
+    nodes.length <= 3 ? max <= 3 : nodes.length <= 5 && max <= 2 && hasWideMoves !== true;
   const beside = canAct && fitsRing ? "moves" : "nothing";
   if (fitsRing && isPhone(page)) return { layout: "phone", beside };
   if (nodes.length <= 3) return { layout: "tight", beside };

@@ -48,11 +48,11 @@ function isSideBySide({ nodes }: Board, { page }: Desk): boolean {
 }
 
 /** A task may ask for more right answers than a row of dots can show. */
-const mostDots = 10;
+const maxDots = 10;
 
 function progressView({ earned, needed }: QuestionScreen["progress"], say: Say): TemplateResult {
   const left = needed - earned;
-  const dots = Array.from({ length: needed > mostDots ? 0 : needed }, (_, at) =>
+  const dots = Array.from({ length: needed > maxDots ? 0 : needed }, (_, at) =>
     iconView(at < earned ? "pass-filled" : "circle-large-outline"),
   );
   const text =

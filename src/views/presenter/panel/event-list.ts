@@ -12,9 +12,9 @@ import type { ListedEvents } from "./print-feed.ts";
 const linesBefore = 60;
 const linesAfter = 40;
 /** How many events are searched for these lines at most. Three idle nodes make so many in about 20 minutes. */
-const mostLookedAt = 24_000;
+const maxScanned = 24_000;
 /** This many prints may come on top of those events, so that they do not hide the lines. */
-const mostPrintsPassed = 60_000;
+const maxSkippedPrints = 60_000;
 const pieceSize = 512;
 
 /** The events around the moment that one panel shows, as lines. */
@@ -65,7 +65,7 @@ export class EventList {
   /** The moment of the newest line up to `seq`; undefined if many events before it have no line. */
   newest(seq: number): number | undefined {
     this.#readFindings();
-    const oldest = Math.max(0, seq - mostLookedAt);
+    const oldest = Math.max(0, seq - maxScanned);
     for (let to = seq; to > oldest; to -= pieceSize) {
       const events = this.#history.events(Math.max(oldest, to - pieceSize), to);
       const found = events.findLast((event) => this.#hasLine(event));
@@ -89,7 +89,7 @@ export class EventList {
   #reach(seq: number, isPast: boolean): number {
     if (!isPast) return seq;
     let left = linesAfter;
-    const end = Math.min(this.#history.count, seq + this.#mostLookedAt);
+    const end = Math.min(this.#history.count, seq + this.#maxScanned);
     for (let from = seq; from < end; from += pieceSize) {
       for (const event of this.#history.events(from, Math.min(end, from + pieceSize))) {
         if (this.#hasLine(event) && --left === 0) return event.seq + 1;
@@ -98,15 +98,15 @@ export class EventList {
     return end;
   }
 
-  get #mostLookedAt(): number {
-    return mostLookedAt + Math.min(this.#history.prints.all.length, mostPrintsPassed);
+  get #maxScanned(): number {
+    return maxScanned + Math.min(this.#history.prints.all.length, maxSkippedPrints);
   }
 
   /** The lines of the events between two moments. If there are many, only the newest of them. */
   #newestLines(from: number, to: number): readonly EventLine[] {
     const lines: EventLine[] = [];
     let mainLines = 0;
-    for (const line of this.#linesBackwards(Math.max(from, to - this.#mostLookedAt), to)) {
+    for (const line of this.#linesBackwards(Math.max(from, to - this.#maxScanned), to)) {
       lines.push(line);
       // Details do not count, or they would leave the list nearly empty while they are hidden.
       if (line.isDetail !== true) mainLines++;

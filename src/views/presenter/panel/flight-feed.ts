@@ -9,7 +9,7 @@ import { entryText, messageLabel, type Words } from "../../wording/sentences/ind
  * Of the messages that were sent since the last update, at most this many are told, the newest
  * ones.
  */
-const mostAtOnce = 400;
+const maxFlightsPerUpdate = 400;
 /** A longer text would cover the nodes between which its entry travels. */
 const maxEntryLength = 10;
 
@@ -63,7 +63,7 @@ export class FlightFeed {
       }
       landed.push(id);
     }
-    const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, mostAtOnce);
+    const fresh = this.#history.sentBetween(this.#toldTo, moment.seq, maxFlightsPerUpdate);
     for (const { id } of fresh) this.#tell(id, moment, flights);
     for (const id of moment.inFlight.keys()) {
       if (!this.#told.has(id)) this.#tell(id, moment, flights);

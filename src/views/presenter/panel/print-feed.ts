@@ -19,7 +19,7 @@ import type { Words } from "../../wording/sentences/index.ts";
 const alone = { before: 60, after: 40 };
 const amongEvents = { before: 5, after: 3 };
 /** Farther from the moment, more prints than this between two events are folded into one line. */
-const mostUnfolded = 2;
+const maxUnfolded = 2;
 /** The greatest number of marks in one row of the timeline. */
 const [marksInRun, marksInLane] = [300, 120];
 const [lineLength, markLength] = [1000, 80];
@@ -112,7 +112,7 @@ export class PrintFeed {
       const to = cuts[at + 1] ?? from;
       const newest = prints[to - 1];
       const isNear = from >= nearFrom && to <= nearTo;
-      if (newest === undefined || isNear || to - from <= mostUnfolded) {
+      if (newest === undefined || isNear || to - from <= maxUnfolded) {
         return prints.slice(from, to).map((print) => printLine(print, this.#words));
       }
       return [{ kind: "folded", seq: newest.seq + 1, time: newest.time, count: to - from }];
@@ -147,14 +147,14 @@ export function printLine(print: Print, { nameOf }: Words): PrintLine {
   return { kind: "print", seq: seq + 1, time, by, isLeftOver, text: shown, file, line };
 }
 
-/** Divides the prints between two times into about `most` groups at most. */
+/** Divides the prints between two times into about `max` groups at most. */
 function bunches(
   prints: readonly Print[],
   from: Millis,
   to: Millis,
-  most: number,
+  max: number,
 ): readonly { readonly first: Print; readonly count: number }[] {
-  const length = Math.max(0, to - from) / most;
+  const length = Math.max(0, to - from) / max;
   const found = [];
   for (let at = firstIndexAfter(prints, ({ time }) => time >= from); ;) {
     const first = prints[at];

@@ -26,8 +26,8 @@ import { commandText, type Words } from "../../wording/sentences/index.ts";
 /** A simulated client reaches a node at once. The picture lets its messages take as long as those of the nodes. */
 const clientWayMillis = 10;
 /** The picture has places for so many clients. */
-const mostClients = 2;
-const [mostMessages, mostEntries] = [60, 20];
+const maxClients = 2;
+const [maxMessages, maxEntries] = [60, 20];
 
 type Place = Pick<Beat, "seq" | "time">;
 
@@ -141,7 +141,7 @@ export class Scenes {
 
   #clients({ time }: Place, leader: NodeId | undefined): readonly SceneClient[] {
     const all = [...this.#calls.values()];
-    const names = [...new Set(all.map(({ client }) => client))].slice(0, mostClients);
+    const names = [...new Set(all.map(({ client }) => client))].slice(0, maxClients);
     return (names.length === 0 ? [""] : names).map((name) => {
       const own = all.filter(({ client }) => client === name);
       const call = own.findLast((each) => each.time - clientWayMillis < time);
@@ -205,7 +205,7 @@ export class Scenes {
   }
 
   #logOf({ log, commitIndex }: NodeView): ScenePicture["logs"][NodeId] {
-    const entries = slice(log, lastIndex(log) - mostEntries + 1);
+    const entries = slice(log, lastIndex(log) - maxEntries + 1);
     const first = lastIndex(log) - entries.length + 1;
     return entries.flatMap((entry, at) => {
       if (entry.kind !== "command") return [];
@@ -239,7 +239,7 @@ export function sceneMessages(
   textOf: (journey: Journey) => string | undefined,
 ): readonly SceneMessage[] {
   const { nodes } = history.moment(seq).view;
-  const journeys = history.messages({ from: since, time, to: time, limit: mostMessages });
+  const journeys = history.messages({ from: since, time, to: time, limit: maxMessages });
   return journeys.flatMap((journey): readonly SceneMessage[] => {
     const { id, message, sent, sentSeq, arrival, end } = journey;
     const { from, to, term } = message;

@@ -4,8 +4,8 @@ import type { Millis, NodeId } from "../../../raft/index.ts";
 import { eventText, inNames, type Words } from "../../wording/sentences/index.ts";
 
 /** If there are more marks of one kind, or more stretches of one node, some are left out. */
-const mostMarks = 300;
-const mostStretches = 400;
+const maxMarks = 300;
+const maxRoleSpans = 400;
 
 /** The timeline for one panel: first all of it, then what is new at its end. */
 export class TimelineFeed {
@@ -27,7 +27,7 @@ export class TimelineFeed {
   whole(): TimelinePicture {
     const { timeline, start, end } = this.#history;
     this.#note();
-    const apart = (end - start.time) / mostMarks;
+    const apart = (end - start.time) / maxMarks;
     const lanes = [...timeline.lanes].map(
       ([id, { items }]) => [id, seenStretches(items, apart)] as const,
     );
@@ -93,7 +93,7 @@ export class TimelineFeed {
     const kinds = new Set(marks.map(({ kind }) => kind));
     const seen = [...kinds].flatMap((kind) => {
       const ofKind = marks.filter((mark) => mark.kind === kind);
-      return thinned(ofKind, mostMarks, ({ time }) => time, apart);
+      return thinned(ofKind, maxMarks, ({ time }) => time, apart);
     });
     return seen
       .toSorted((one, other) => one.seq - other.seq)
@@ -115,16 +115,16 @@ export class TimelineFeed {
 }
 
 /**
- * If there are more than `most` items, leaves out each one that begins less than `apart` after the
+ * If there are more than `max` items, leaves out each one that begins less than `apart` after the
  * last kept one.
  */
 function thinned<Item>(
   items: readonly Item[],
-  most: number,
+  max: number,
   timeOf: (item: Item) => Millis,
   apart: Millis,
 ): readonly Item[] {
-  if (items.length <= most) return items.slice();
+  if (items.length <= max) return items.slice();
   let kept = -Infinity;
   return items.filter((item) => {
     if (timeOf(item) < kept + apart) return false;
@@ -138,6 +138,6 @@ function thinned<Item>(
  * always kept.
  */
 function seenStretches(stretches: readonly Stretch[], apart: Millis): readonly Stretch[] {
-  if (stretches.length <= mostStretches) return stretches.slice();
+  if (stretches.length <= maxRoleSpans) return stretches.slice();
   return stretches.filter(({ from }, at) => (stretches[at + 1]?.from ?? Infinity) - from >= apart);
 }

@@ -152,14 +152,14 @@ function headingOf({ kind, reach, tests }: Bug, say: Say): string {
   }
 }
 
-const mostNamed = 3;
+const maxNamed = 3;
 
 function oftenText(bug: Bug, say: Say): string {
   const { shown, runs, failure } = bug;
   const tests = bug.tests.filter((test) => test !== shortTest);
   const names =
-    tests.length > mostNamed
-      ? [...tests.slice(0, mostNamed - 1), say("{0} more tests", tests.length - mostNamed + 1)]
+    tests.length > maxNamed
+      ? [...tests.slice(0, maxNamed - 1), say("{0} more tests", tests.length - maxNamed + 1)]
       : tests;
   if (bug.kind === "short") {
     return tests.length === 0

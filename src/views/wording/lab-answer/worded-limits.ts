@@ -124,12 +124,12 @@ function judgedTexts(
 }
 
 /** The JSON has all reasons, and all rules. */
-const mostReasons = 3;
-const mostRules = 8;
+const maxReasons = 3;
+const maxRules = 8;
 
 function unjudgedTexts(unjudged: LabAnswer["unjudged"], say: Say): readonly string[] {
   const sorted = unjudged.toSorted((one, other) => other.runs - one.runs);
-  const texts = sorted.slice(0, mostReasons).map(({ rules, runs, text, advice }) => {
+  const texts = sorted.slice(0, maxReasons).map(({ rules, runs, text, advice }) => {
     const where = runs === 1 ? say("1 run") : say("{0} runs", runs);
     const head =
       rules.length === 0
@@ -137,7 +137,7 @@ function unjudgedTexts(unjudged: LabAnswer["unjudged"], say: Say): readonly stri
         : say("Not checked in {0}: {1}.", where, rulesText(rules, say));
     return [head, text, ...(advice === undefined ? [] : [advice])].join(" ");
   });
-  const others = [...new Set(sorted.slice(mostReasons).flatMap(({ rules }) => rules))];
+  const others = [...new Set(sorted.slice(maxReasons).flatMap(({ rules }) => rules))];
   if (others.length === 0) return texts;
   return [
     ...texts,
@@ -146,7 +146,7 @@ function unjudgedTexts(unjudged: LabAnswer["unjudged"], say: Say): readonly stri
 }
 
 function rulesText(rules: readonly string[], say: Say): string {
-  if (rules.length <= mostRules) return joined(rules, say);
-  const named = rules.slice(0, mostRules - 1);
+  if (rules.length <= maxRules) return joined(rules, say);
+  const named = rules.slice(0, maxRules - 1);
   return joined([...named, say("{0} more rules", rules.length - named.length)], say);
 }

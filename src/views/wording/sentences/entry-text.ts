@@ -7,7 +7,7 @@ import type { Words } from "./words.ts";
  * replaced when it is full, because adding to a large WeakMap can block the process for 100 ms.
  */
 let shown = { texts: new WeakMap<Entry, string>(), count: 0 };
-const mostShown = 2000;
+const maxShown = 2000;
 const entryTextLength = 200;
 
 /**
@@ -21,7 +21,7 @@ export function entryText(entry: Entry, words: Words): string {
   }
   let text = shown.texts.get(entry);
   if (text === undefined) {
-    if (shown.count === mostShown) shown = { texts: new WeakMap(), count: 0 };
+    if (shown.count === maxShown) shown = { texts: new WeakMap(), count: 0 };
     text = commandText(entry.command);
     shown.texts.set(entry, text);
     shown.count++;
@@ -29,9 +29,9 @@ export function entryText(entry: Entry, words: Words): string {
   return text;
 }
 
-/** A command as a user types it. A long command is cut to `most` characters. */
-export function commandText(command: string, most = entryTextLength): string {
-  return typedCommand(command, most);
+/** A command as a user types it. A long command is cut to `maxChars` characters. */
+export function commandText(command: string, maxChars = entryTextLength): string {
+  return typedCommand(command, maxChars);
 }
 
 /** `n1 n2 n3`, or `n1 n2 n3 → n1 n2` during a change of the members. Learners follow after a plus. */

@@ -4,13 +4,13 @@ import { joined } from "../index.ts";
 import { commandText } from "./entry-text.ts";
 import type { Words } from "./words.ts";
 
-const mostNamed = 3;
+const maxNamed = 3;
 const commandLength = 40;
 
 /** What became of commands that vanished from a node's log, as a sentence. */
 export function replacementText({ node, fate, commands }: Replacement, words: Words): string {
   const { say } = words;
-  const named = commands.length > mostNamed ? commands.slice(0, mostNamed - 1) : commands;
+  const named = commands.length > maxNamed ? commands.slice(0, maxNamed - 1) : commands;
   const texts = named.map(({ entry }) => commandText(entry.command, commandLength));
   const others = commands.length - named.length;
   const what = joined(others === 0 ? texts : [...texts, say("{0} more commands", others)], say);

@@ -19,7 +19,7 @@ import { serve } from "../../../../src/hosts/language-server/serve.ts";
 /** Fast enough for tests, and slow enough for a machine that is shared. */
 export const testTiming: LabTiming = {
   quiet: 10,
-  most: 50,
+  maxDelayMillis: 50,
   patience: 400,
   poll: 600_000,
   reloadGrace: 0,
@@ -166,8 +166,8 @@ export async function until(holds: () => boolean, what: () => string): Promise<v
 }
 
 /** Waits long enough for anything that could still come, to prove that nothing comes. */
-export function quiet({ most, patience }: LabTiming = testTiming): Promise<void> {
-  return setTimeout(patience + 4 * most);
+export function quiet({ maxDelayMillis, patience }: LabTiming = testTiming): Promise<void> {
+  return setTimeout(patience + 4 * maxDelayMillis);
 }
 
 /** The text of a log, written as `1:x=1 2:x=2`: for each entry its term, and what it sets. */

@@ -141,8 +141,8 @@ test("the first screen has at most 15 commands, with the ways to begin and to ha
 test("with a cluster the palette has at most 21 commands, and 2 more to heal and to close; only one of them pauses", () => {
   const troubledSimulation = { ...states["troubled"], ...states["simulation"] };
   for (const [state, contexts] of Object.entries({ ...states, troubledSimulation })) {
-    const most = contexts["raftLab.running"] === true ? 23 : 30;
-    assert(shown(contexts).length <= most, `${state}: ${shown(contexts).join()}`);
+    const max = contexts["raftLab.running"] === true ? 23 : 30;
+    assert(shown(contexts).length <= max, `${state}: ${shown(contexts).join()}`);
   }
   assert(shown(running).length <= 21, shown(running).join());
   assert.deepEqual(

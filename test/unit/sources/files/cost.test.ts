@@ -8,7 +8,7 @@ import { longTest } from "../../../support/long-test.ts";
 // other, not with a clock, because machines differ and may be busy.
 
 /** A text that is ten times as long may cost at most this many times as much. */
-const mostTimes = 15;
+const maxTimes = 15;
 
 /**
  * The least cost that counts, in milliseconds of processor time. The clock is too coarse for less.
@@ -104,10 +104,10 @@ for (const [name, size, files] of cases) {
     const before = costOf(small);
     // Other programs can only make a cost larger, so the smallest of several measurements counts.
     let after = Number.POSITIVE_INFINITY;
-    for (let turn = 0; turn < 4 && after > mostTimes * before; turn++) {
+    for (let turn = 0; turn < 4 && after > maxTimes * before; turn++) {
       after = Math.min(after, costOf(large));
     }
-    assert(after <= mostTimes * before, `${before.toFixed(1)} ms, then ${after.toFixed(1)} ms`);
+    assert(after <= maxTimes * before, `${before.toFixed(1)} ms, then ${after.toFixed(1)} ms`);
   });
 }
 

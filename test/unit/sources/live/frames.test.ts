@@ -100,10 +100,10 @@ test("what is written of a frame is read back, as text and as bytes", () => {
 });
 
 test("the largest messages that a leader sends fit into a frame", () => {
-  const { message: most } = usualLimits;
+  const { message: largest } = usualLimits;
   // Characters that must be escaped make the longest JSON.
-  const length = most.characters / most.entries;
-  const many = Array.from({ length: most.entries }, (): Entry => {
+  const length = largest.characters / largest.entries;
+  const many = Array.from({ length: largest.entries }, (): Entry => {
     return { kind: "command", term: Number.MAX_SAFE_INTEGER, command: '"\\'.repeat(length / 2) };
   });
   const long: Entry = { kind: "command", term: 1, command: '"'.repeat(commandLimit) };
@@ -185,8 +185,8 @@ test("a frame is not nested deeply, however short it is", () => {
 
 test("a message has at most 1024 entries", () => {
   const entries = Array.from({ length: 1024 }, (): Entry => ({ kind: "noOp", term: 1 }));
-  const most = messageFrame(withEntries(...entries));
-  assert.deepEqual(decodeFrame(encodeFrame(most)), most);
+  const largest = messageFrame(withEntries(...entries));
+  assert.deepEqual(decodeFrame(encodeFrame(largest)), largest);
   const tooMany = messageFrame(withEntries(...entries, { kind: "noOp", term: 1 }));
   assert.equal(decodeFrame(encodeFrame(tooMany)), undefined);
 });

@@ -154,15 +154,15 @@ function assertPossible(saved: Persistent, possible: readonly Persistent[], when
 function prefixesOf(before: Persistent, changes: readonly Change[]): readonly Persistent[] {
   const states: Persistent[] = [];
   for (let kept = 0; ; kept++) {
-    let most = 0;
+    let max = 0;
     const disk = new Disk(before);
     disk.write(changes);
     disk.crash((pieces) => {
-      most = pieces;
+      max = pieces;
       return kept;
     });
     states.push(disk.saved);
-    if (kept >= most) return states;
+    if (kept >= max) return states;
   }
 }
 

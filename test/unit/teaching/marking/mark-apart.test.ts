@@ -17,7 +17,7 @@ longTest(
     const rows: string[] = [];
     await markApart(
       { handIns, standard: { task: usualTask, forms: [] } },
-      { thread: { module, job: "submissions" }, mostSeconds: 3 },
+      { thread: { module, job: "submissions" }, timeoutSeconds: 3 },
       ({ submission: { name, problem, points } }) => rows.push(`${name}: ${problem ?? points}`),
     );
     assert.deepEqual(

@@ -79,17 +79,14 @@ export function keyOf(logs: readonly Terms[]): string {
  * All logs that three nodes can have together, within these limits. A node takes its terms in order, so
  * every run can be sorted by terms: the search lets one leader work after the other.
  */
-export function possibleLogs(
-  mostTerms: number,
-  mostEntries: number,
-): readonly (readonly Terms[])[] {
+export function possibleLogs(maxTerms: number, maxEntries: number): readonly (readonly Terms[])[] {
   const empty: readonly Terms[] = [[], [], []];
   const reached = new Map([[keyOf(empty), empty]]);
-  for (let term = 1; term <= mostTerms; term++) {
+  for (let term = 1; term <= maxTerms; term++) {
     for (const logs of Array.from(reached.values())) {
       for (const [leader, before] of logs.entries()) {
         if (!canWin(before, logs)) continue;
-        for (let own = before; own.length <= mostEntries; own = [...own, term]) {
+        for (let own = before; own.length <= maxEntries; own = [...own, term]) {
           const choices = logs.map((log, node) =>
             node === leader ? [own] : afterHearing(log, own),
           );

@@ -28,7 +28,7 @@ const blindGuesses: Readonly<Record<string, Guess>> = {
 };
 
 /** How much more often than by chance a blind guess may be right. */
-const mostAdvantage = 0.15;
+const maxAdvantage = 0.15;
 
 for (const kind of questionKinds) {
   let made: readonly Question[] | undefined;
@@ -66,7 +66,7 @@ for (const kind of questionKinds) {
       const best = shares.reduce((one, other) => (other.share > one.share ? other : one));
       const line = `part ${at + 1}: "${best.name}" is right in ${percent(best.share)}, chance in ${percent(chance)}`;
       context.diagnostic(line);
-      assert(best.share <= chance + mostAdvantage, line);
+      assert(best.share <= chance + maxAdvantage, line);
     }
   });
 }

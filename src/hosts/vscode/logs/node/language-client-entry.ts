@@ -127,13 +127,13 @@ async function judged(client: LanguageClient, look: FirstLook): Promise<void> {
 }
 
 /** How many messages in a row may fail before the connection counts as broken. */
-const mostErrors = 3;
+const maxErrors = 3;
 
 function errorHandler(onGone: () => void): ErrorHandler {
   const crashes = new Crashes();
   return {
     error(_error, _message, count) {
-      if (count !== undefined && count <= mostErrors) return { action: ErrorAction.Continue };
+      if (count !== undefined && count <= maxErrors) return { action: ErrorAction.Continue };
       onGone();
       return { action: ErrorAction.Shutdown, handled: true };
     },

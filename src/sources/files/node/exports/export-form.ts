@@ -94,7 +94,7 @@ async function formOfTable(name: string, lines: readonly string[]): Promise<Expo
 const delimiters = ["|", ",", ";", "\t"];
 const insightsColumns: ReadonlySet<unknown> = new Set(["@message", "@timestamp", "@logStream"]);
 /** Each try parses the sample again. */
-const mostLayouts = 8;
+const maxLayouts = 8;
 
 function possibleLayouts(
   lines: readonly string[],
@@ -112,7 +112,7 @@ function possibleLayouts(
         : [];
     }),
   );
-  return layouts.slice(0, mostLayouts);
+  return layouts.slice(0, maxLayouts);
 }
 
 function namesIn(line: string, delimiter: string): readonly string[] {

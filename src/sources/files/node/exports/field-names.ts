@@ -37,7 +37,7 @@ const aliases: ReadonlyMap<string, string> = new Map([
 
 /** Each row repeats the same few names. */
 const plainNames = new Map<string, string>();
-const mostPlainNames = 1_000;
+const maxPlainNames = 1_000;
 /** A longer name is none of ours, and a thousand of them could fill the memory. */
 const maxNameLength = 200;
 
@@ -53,7 +53,7 @@ export function plainFieldName(name: string): string {
     .replaceAll(/[^a-z\d]/g, "")
     .replace(/^(?:kubernetes|k8s)(?=.)/, "");
   const plain = aliases.get(letters) ?? letters;
-  if (plainNames.size >= mostPlainNames) plainNames.clear();
+  if (plainNames.size >= maxPlainNames) plainNames.clear();
   plainNames.set(name, plain);
   return plain;
 }

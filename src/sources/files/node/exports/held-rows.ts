@@ -45,7 +45,7 @@ const rowsInStep = 10_000;
 export class HeldRows {
   readonly #rows: Row[] = [];
   readonly #streams = new Map<string, RowLabels>();
-  readonly #mostRows: number;
+  readonly #maxRows: number;
   #page = Buffer.alloc(0);
   #usedOfPage = 0;
   #first: ExportRow | null = null;
@@ -58,14 +58,14 @@ export class HeldRows {
     from: 0,
   };
 
-  constructor(mostRows: number) {
-    this.#mostRows = mostRows;
+  constructor(maxRows: number) {
+    this.#maxRows = maxRows;
   }
 
   /** Names the limit that the rows exceed; null if they are within all limits. */
   get excess(): FileNotice | null {
     const kind = "largeExport";
-    if (this.#rows.length > this.#mostRows) return { kind, limit: this.#mostRows, of: "rows" };
+    if (this.#rows.length > this.#maxRows) return { kind, limit: this.#maxRows, of: "rows" };
     const limit = inputLimits.maxStreams;
     return this.#streams.size > limit ? { kind, limit, of: "streams" } : null;
   }

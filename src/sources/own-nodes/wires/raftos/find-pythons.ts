@@ -17,10 +17,10 @@ export interface RaftosPython {
  * With `folder`, a copy of raftos there counts, too. It is imported, so the user must have agreed to run it.
  */
 export async function findRaftosPythons(folder?: string): Promise<readonly RaftosPython[]> {
-  const waiting = [...usualNames, ...(await pythonsOfEnvironments())].slice(0, mostPythons);
+  const waiting = [...usualNames, ...(await pythonsOfEnvironments())].slice(0, maxPythons);
   const found: RaftosPython[] = [];
   while (waiting.length > 0 && found.length === 0) {
-    const tries = waiting.splice(0, mostAtOnce).map((each) => pythonWithRaftos(each, folder));
+    const tries = waiting.splice(0, maxAtOnce).map((each) => pythonWithRaftos(each, folder));
     found.push(...(await Promise.all(tries)).filter((each) => each !== undefined));
   }
   return found;
@@ -47,8 +47,8 @@ const trial = [
   "print('raftos in %d.%d' % sys.version_info[:2])",
 ].join("; ");
 
-const mostPythons = 40;
-const mostAtOnce = 4;
+const maxPythons = 40;
+const maxAtOnce = 4;
 
 const isWindows = process.platform === "win32";
 const usualNames = isWindows

@@ -10,7 +10,7 @@ export function textSize(element: SVGTextElement, pixels: number): void {
 const context = document.createElement("canvas").getContext("2d");
 const widths = new Map<string, number>();
 /** How many widths are remembered. There are few texts, but some of them contain numbers. */
-const mostWidths = 2000;
+const maxWidths = 2000;
 
 /**
  * The width of a text, without the cost of a layout. `font` is a weight and a size; `mono` stands
@@ -20,7 +20,7 @@ export function textWidth(text: string, font: string): number {
   const key = `${font} ${text}`;
   const known = widths.get(key);
   if (known !== undefined) return known;
-  if (widths.size > mostWidths) widths.clear();
+  if (widths.size > maxWidths) widths.clear();
   const width = context === null ? text.length * 7 : measured(context, text, font);
   widths.set(key, width);
   return width;

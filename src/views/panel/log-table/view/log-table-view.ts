@@ -24,7 +24,7 @@ import { LogTableScroll } from "./scroll.ts";
 /** How often the texts for screen readers are written again. */
 const readableMillis = 1000;
 /** In a log table with up to this many cells, all cells are named at once after each change. */
-const mostAtOnce = 400;
+const maxAtOnce = 400;
 
 /** The logs as the paper draws them: a row for each node, and a column for each index. */
 export class LogTableView implements View {
@@ -119,7 +119,7 @@ export class LogTableView implements View {
     if (this.#room.isPaper === true) return;
     this.#legend.draw(scene);
     this.#scroll.draw(scene);
-    if (cells.length <= mostAtOnce || before?.widths.length !== scene.widths.length) {
+    if (cells.length <= maxAtOnce || before?.widths.length !== scene.widths.length) {
       this.#nameCells(scene);
     }
     this.#keys.draw(selection?.kind === "entry" ? selection.index : null);

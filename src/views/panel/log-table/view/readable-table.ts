@@ -6,7 +6,7 @@ import type { Say } from "../../../wording/index.ts";
 import { html } from "../../drawing/view/html.ts";
 
 /** The table has columns for only this many of the last indexes. */
-const mostColumns = 30;
+const maxColumns = 30;
 
 export interface TableScene {
   readonly model: LogTableModel;
@@ -21,7 +21,7 @@ export class ReadableTable {
   #written = "";
 
   draw({ model, picture, nameOf, say }: TableScene): void {
-    const columns = model.columns.slice(-mostColumns);
+    const columns = model.columns.slice(-maxColumns);
     const hasValues = picture.logTable.values !== undefined;
     const heads = [
       say("Node"),
@@ -36,7 +36,7 @@ export class ReadableTable {
       shownRoleText(row.node, picture, say),
       isTermKnown(row.node) ? String(row.node.currentTerm) : say("unknown"),
       commitText(row, say),
-      ...row.cells.slice(-mostColumns).map((cell) => cellText(cell, row, say)),
+      ...row.cells.slice(-maxColumns).map((cell) => cellText(cell, row, say)),
       ...(hasValues ? [stateText(row, say)] : []),
     ]);
     const isLog = isPlayedLog(picture.source);

@@ -1,5 +1,5 @@
 import type { LogTableRow } from "../model.ts";
-import { mostFullRows } from "../shape.ts";
+import { maxFullHeightRows } from "../shape.ts";
 import { blameOf } from "../../cluster/failure.ts";
 import {
   isStaleLeader,
@@ -97,7 +97,7 @@ function statusText(
   { model, picture, room, say }: LabelScene,
 ): string {
   // The ring of a large cluster has no room for words.
-  const isOnRing = room.hasRing === true && picture.nodes.length <= mostFullRows;
+  const isOnRing = room.hasRing === true && picture.nodes.length <= maxFullHeightRows;
   if (isOnRing || nodes.some(({ currentTerm }) => currentTerm !== node.currentTerm)) return "";
   if (room.isNarrow && model.last > 0) return shortTermOf(node);
   const term = isTermKnown(node) ? say("term {0}", node.currentTerm) : shortTermOf(node);

@@ -5,7 +5,7 @@ import { move, Pool, setText, svg } from "../../drawing/view/svg.ts";
 import { textWidth } from "../../drawing/view/text-size.ts";
 
 /** While time runs, nobody could read the texts of more messages than this. */
-const mostInMotion = 3;
+const maxInMotion = 3;
 
 /** The short texts beside the messages, where there is room for them. */
 export class CaptionLayer {
@@ -23,7 +23,7 @@ export class CaptionLayer {
     covered: () => readonly Box[],
   ): void {
     const worth = [...messages].filter(([flight]) => isWorthWords(flight, isStill));
-    if (worth.length === 0 || (!isStill && worth.length > mostInMotion)) return this.clear();
+    if (worth.length === 0 || (!isStill && worth.length > maxInMotion)) return this.clear();
     const taken = [...covered(), ...messages.values()];
     const placed = worth.flatMap(([flight, { left, top, width, height }]) => {
       const at = { x: left + width / 2, y: top + height / 2 };

@@ -26,7 +26,7 @@ import { Pool, set, svg } from "../../drawing/view/svg.ts";
 import type { ViewContext, View } from "../../drawing/view/view.ts";
 
 /** If there are more messages than this, only the newest ones are drawn. */
-const mostFlights = 500;
+const maxFlights = 500;
 
 type Way = Pick<FlightLook, "lane" | "cutAt">;
 
@@ -172,7 +172,7 @@ export class RingView implements View {
     const boxes = new Map<FlightPicture, Box>();
     const focused = focusedFlight();
     const flights = picture.flights
-      .slice(-mostFlights)
+      .slice(-maxFlights)
       .filter(({ from, to }) => layout.places.has(from) && layout.places.has(to))
       .filter((flight) => flightPlace(flight, time, fadeMillis) !== null);
     const withChip = isSmall ? new Set() : firstWithEntry(flights, time);

@@ -26,7 +26,7 @@ export interface TimelineShape {
   readonly isPaper?: boolean;
 }
 
-const mostTallLanes = 9;
+const maxTallLanes = 9;
 const chapterHeight = 16;
 /** The width of a legend with every kind of mark, and the height of each of its lines. */
 const [legendWidth, legendLineHeight] = [940, 17];
@@ -47,7 +47,7 @@ export function timelineShape(
   isNarrow: boolean,
 ): TimelineShape {
   const top = hasChapters ? chapterHeight : 0;
-  const isDense = nodes > mostTallLanes;
+  const isDense = nodes > maxTallLanes;
   const lane = isDense ? Math.max(3, 110 / nodes) : 22;
   const base = { isNarrow, width, isDense, lane, chapters: 3 };
   if (isNarrow) {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { mostRemembered } from "../../../../../src/rules/observed/model/remembered.ts";
+import { maxRememberedEntries } from "../../../../../src/rules/observed/model/remembered.ts";
 import { findingsIn } from "../facts.ts";
 
 function applied(node: number, index: number, command: string) {
@@ -8,7 +8,7 @@ function applied(node: number, index: number, command: string) {
 }
 
 test("in a very long test, the oldest applied entry is forgotten and the next one is still compared", () => {
-  const long = Array.from({ length: mostRemembered + 1 }, (_, at) => applied(0, at + 1, "x"));
+  const long = Array.from({ length: maxRememberedEntries + 1 }, (_, at) => applied(0, at + 1, "x"));
   const findings = findingsIn([...long, applied(1, 2, "y"), applied(1, 1, "y")]);
   assert.deepEqual(
     findings.filter(({ rule }) => rule === "state-machine-safety").map(({ text }) => text),

@@ -4,9 +4,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { defaultQueryLimits } from "../../../../../src/sources/files/node/exports/export-query.ts";
 import {
-  mostBytes,
-  mostBytesToPlay,
-  mostFiles,
+  maxBytesToPlay,
+  maxLabFileBytes,
+  maxLabFiles,
 } from "../../../../../src/sources/files/node/index.ts";
 import { byteLimitText, inputLimits } from "../../../../../src/sources/files/node/input-limits.ts";
 import { linesThatFit } from "../../../../../src/sources/files/node/line-budget.ts";
@@ -52,6 +52,6 @@ test("the manual has the limits of archives", () => {
 test("the manual has the limits of a line, of teach and of the editor", () => {
   assertInManual(`lines over ${byteLimitText(inputLimits.maxLineBytes)}`);
   assertInManual(`learns from at most ${maxLogsToLearnFrom} logs`);
-  assertInManual(`up to ${mostFiles} files of ${mostBytes / 2 ** 20} MB`);
-  assertInManual(`shows up to ${byteLimitText(mostBytesToPlay)} of logs`);
+  assertInManual(`up to ${maxLabFiles} files of ${maxLabFileBytes / 2 ** 20} MB`);
+  assertInManual(`shows up to ${byteLimitText(maxBytesToPlay)} of logs`);
 });

@@ -47,14 +47,14 @@ test("the reading ends within a piece once it is enough, and says that it has le
   function* take() {
     for (let step = 0; step < 10; step++) yield void steps++;
   }
-  const follow = (most: number) =>
+  const follow = (max: number) =>
     followFile(
       path,
       () => true,
       take,
       () => {},
       () => Promise.resolve(),
-      () => steps >= most,
+      () => steps >= max,
     );
   assert.deepEqual([await follow(3), steps], [false, 3]);
   assert.equal(await follow(Infinity), true);

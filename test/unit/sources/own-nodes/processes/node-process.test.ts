@@ -75,7 +75,7 @@ longTest(
   async () => {
     const heard: string[] = [];
     const { node, lines } = start(script("process.stdin.pipe(process.stdout)"), {
-      mostBytes: 10,
+      maxBytes: 10,
       line: (line) => heard.push(line),
       tooLong: () => heard.push("too long"),
     });

@@ -6,7 +6,7 @@ import { test } from "node:test";
 import {
   commandLinesOf,
   loadSetup,
-  mostOwnNodes,
+  maxOwnNodes,
   readSetup,
   setupMistakeText,
   setupName,
@@ -174,7 +174,7 @@ test("the schema and the manual have the keys and the placeholders that are read
   assert.deepEqual(Object.keys(properties.client.properties), setupKeys.client);
   assert.deepEqual(Object.keys(definitions.call.properties), setupKeys.call);
   assert.deepEqual(properties.wire.enum, wireNames);
-  assert.equal(properties.nodes.maximum, mostOwnNodes);
+  assert.equal(properties.nodes.maximum, maxOwnNodes);
   const manual = await readFile(join(root, "docs/formats.md"), "utf8");
   for (const name of placeholderNames) {
     assert(manual.includes(`\`{${name}}\``), name);

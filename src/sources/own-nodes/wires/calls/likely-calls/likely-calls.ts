@@ -23,7 +23,7 @@ interface Ranked {
   readonly rank: number;
 }
 
-const most = { write: 40, read: 10 };
+const maxCalls = { write: 40, read: 10 };
 
 /** Gathers the calls that are worth a try. None of them is Raft's own, or sounds as if it destroys or manages. */
 export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): LikelyCalls {
@@ -40,7 +40,7 @@ export function likelyCallsOf({ methods, texts, httpPorts }: CallSources): Likel
       ]),
     ].toSorted((one, other) => one.rank - other.rank);
     const once = new Map(ranked.map(({ setup }) => [JSON.stringify(setup), setup]));
-    return [...once.values()].slice(0, most[intent]);
+    return [...once.values()].slice(0, maxCalls[intent]);
   };
   return { write: callsFor("write"), read: callsFor("read") };
 }

@@ -10,17 +10,17 @@ const everyMillis = 2;
  */
 export function measureSlices(): () => number {
   let before = usedMillis();
-  let longest = 0;
+  let maxMillis = 0;
   const look = (): void => {
     const now = usedMillis();
-    longest = Math.max(longest, now - before);
+    maxMillis = Math.max(maxMillis, now - before);
     before = now;
   };
   const timer = setInterval(look, everyMillis);
   return () => {
     clearInterval(timer);
     look();
-    return longest;
+    return maxMillis;
   };
 }
 

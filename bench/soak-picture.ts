@@ -33,14 +33,14 @@ export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
     {
       title: "Event loop delay, in milliseconds: longest (grey), and 99th percentile",
       curves: [
-        { colour: "#8c959f", of: ({ longestDelay }) => longestDelay },
+        { colour: "#8c959f", of: ({ maxDelay }) => maxDelay },
         { colour: "#b3261e", of: ({ delay }) => delay },
       ],
       least: 10,
     },
     {
       title: "Longest slice, in milliseconds of the thread's own processor time; dashed: the goal",
-      curves: [{ colour: "#1f5fd0", of: ({ longestSlice }) => longestSlice }],
+      curves: [{ colour: "#1f5fd0", of: ({ maxSlice }) => maxSlice }],
       least: maxSliceMillis,
       limit: maxSliceMillis,
     },

@@ -7,12 +7,12 @@ export interface Sample {
   /** The heap in use after a garbage collection, in megabytes. */
   readonly heap: number;
   /**
-   * How late timers were, in milliseconds: `delay` at the 99th percentile, `longestDelay` at most.
+   * How late timers were, in milliseconds: `delay` at the 99th percentile, `maxDelay` at most.
    */
   readonly delay: number;
-  readonly longestDelay: number;
+  readonly maxDelay: number;
   /** The most processor time that the thread took without a break, in milliseconds. */
-  readonly longestSlice: number;
+  readonly maxSlice: number;
   readonly events: number;
 }
 

@@ -40,7 +40,7 @@ const downMillis = 2000;
 const sampleCount = 60;
 const resolutionMillis = 10;
 /** Leaves room for the name in a command. */
-const longestValue = commandLimit - 100;
+const maxValueLength = commandLimit - 100;
 
 const { values } = parseArgs({
   options: {
@@ -60,8 +60,8 @@ if (!(minutes > 0 && pauseMillis >= 0)) {
 }
 const names = Number(values.names);
 const length = Number(values.length);
-if (!(Number.isInteger(names) && names > 0 && length >= 0 && length <= longestValue)) {
-  console.error(`--names must be a whole number above 0, and --length from 0 to ${longestValue}`);
+if (!(Number.isInteger(names) && names > 0 && length >= 0 && length <= maxValueLength)) {
+  console.error(`--names must be a whole number above 0, and --length from 0 to ${maxValueLength}`);
   process.exit(2);
 }
 
@@ -132,14 +132,14 @@ async function takeSamples(): Promise<readonly Sample[]> {
     await sleep(begin + everyMillis * (taken.length + 1) - performance.now());
     // Stops the monitor before the garbage collection, which blocks the process itself.
     delays.disable();
-    const longestSlice = endSlices();
+    const maxSlice = endSlices();
     if (typeof collect === "function") collect();
     const sample = {
       minutes: (performance.now() - begin) / 60_000,
       heap: process.memoryUsage().heapUsed / 1e6,
       delay: Math.max(delays.percentile(99) / 1e6 - resolutionMillis, 0),
-      longestDelay: Math.max(delays.max / 1e6 - resolutionMillis, 0),
-      longestSlice,
+      maxDelay: Math.max(delays.max / 1e6 - resolutionMillis, 0),
+      maxSlice,
       events: watched.history.count - before,
     };
     taken.push(sample);
@@ -148,11 +148,11 @@ async function takeSamples(): Promise<readonly Sample[]> {
   return taken;
 }
 
-function lineOf({ minutes: at, heap, delay, longestDelay, events: count }: Sample): string {
+function lineOf({ minutes: at, heap, delay, maxDelay, events: count }: Sample): string {
   return [
     `${at.toFixed(1).padStart(6)} min`,
     `heap ${heap.toFixed(1)} MB`,
-    `delay ${delay.toFixed(1)} ms, at most ${longestDelay.toFixed(1)} ms`,
+    `delay ${delay.toFixed(1)} ms, at most ${maxDelay.toFixed(1)} ms`,
     `${count} events`,
   ].join("  ");
 }
@@ -167,8 +167,8 @@ function tell(): void {
     soak_heap_most: rounded(Math.max(...heaps)),
     soak_heap_growth: rounded(growthOf(samples)),
     soak_delay_median: rounded(median(samples.map(({ delay }) => delay))),
-    soak_delay_most: rounded(Math.max(...samples.map(({ longestDelay }) => longestDelay))),
-    soak_slice_most: rounded(Math.max(...samples.map(({ longestSlice }) => longestSlice))),
+    soak_delay_most: rounded(Math.max(...samples.map(({ maxDelay }) => maxDelay))),
+    soak_slice_most: rounded(Math.max(...samples.map(({ maxSlice }) => maxSlice))),
   };
   if (figures.soak_heap_most > maxHeap) {
     broken.push(`the heap had ${figures.soak_heap_most} MB, more than ${maxHeap}`);

@@ -6,7 +6,7 @@ interface OldCauseParts {
 }
 
 /** A longer fact loses its details, if it has any. */
-const longestFact = 140;
+const maxFactLength = 140;
 
 const guessLabel = "A guess from the source: ";
 const onlyGuess = "the recording does not show the cause, so this is a guess from the source: ";
@@ -28,8 +28,8 @@ export function oldCauseParts(text: string, fact = text): OldCauseParts {
  * after "so". A sentence with "But" is no detail: the words before it show nothing wrong.
  */
 function shortenedFact(fact: string): readonly string[] {
-  const cuts = fact.length > longestFact ? cutsIn(fact, /; |\. (?!But )|, (?=so )/g) : [];
-  const cut = cuts.findLast((at) => at <= longestFact) ?? cuts[0];
+  const cuts = fact.length > maxFactLength ? cutsIn(fact, /; |\. (?!But )|, (?=so )/g) : [];
+  const cut = cuts.findLast((at) => at <= maxFactLength) ?? cuts[0];
   if (cut === undefined) return [fact];
   return [fact.slice(0, cut), ...sentencesOf(withCapital(fact.slice(cut + 2)))];
 }

@@ -11,7 +11,7 @@ import {
   type RecordOptions,
 } from "../../src/sources/go-tests/index.ts";
 import { runProcess } from "../../src/sources/go-tests/lab/run-process.ts";
-import { longestRun } from "../../src/sources/go-tests/running/test-program.ts";
+import { killTimeoutMillis } from "../../src/sources/go-tests/running/test-program.ts";
 
 let go = "";
 
@@ -176,15 +176,15 @@ test("a GOROOT that names another Go does not disturb the Go that was chosen", a
 });
 
 test("tests that hang are ended a minute after their timeout", async () => {
-  assert.equal(longestRun(["-test.timeout=10m0s"]), 660_000);
-  assert.equal(longestRun(["-test.timeout=1h0m1.5s", "-test.count=1"]), 3_661_500);
-  assert.equal(longestRun(["-test.timeout=500000h0m0s"]), 2 ** 31 - 1);
-  assert.equal(longestRun(["-test.timeout=0s"]), undefined);
+  assert.equal(killTimeoutMillis(["-test.timeout=10m0s"]), 660_000);
+  assert.equal(killTimeoutMillis(["-test.timeout=1h0m1.5s", "-test.count=1"]), 3_661_500);
+  assert.equal(killTimeoutMillis(["-test.timeout=500000h0m0s"]), 2 ** 31 - 1);
+  assert.equal(killTimeoutMillis(["-test.timeout=0s"]), undefined);
   const ended = await runProcess({
     program: "/bin/sh",
     parameters: ["-c", "sleep 600"],
     folder: tmpdir(),
-    longestMillis: 50,
+    timeoutMillis: 50,
   });
   assert.deepEqual(ended, { code: null, killedBy: "SIGQUIT", wasTooLong: true });
 });

@@ -52,7 +52,7 @@ export interface SeedOptions {
 /**
  * A write from the storm may take this long, and may then still be refused, which ends its node.
  */
-const longestWrite: Millis = 1000;
+const maxWriteMillis: Millis = 1000;
 /** After the storm there must be a leader within this many of the longest election timeouts… */
 const timeoutsToLeader = 10;
 /** …and within this many the newest command must be committed on every node. */
@@ -164,7 +164,7 @@ class Run {
       }
       // The newest command may be committed on every node before there is a leader again. So a
       // leader is needed, too.
-      isAtRest = simulator.now >= begin + longestWrite && hasLed && this.#isSettled();
+      isAtRest = simulator.now >= begin + maxWriteMillis && hasLed && this.#isSettled();
     } while (!isAtRest && simulator.now < begin + timeoutsToRest * timeout);
     if (!hasLed) this.#failures.push(`no leader within ${timeoutsToLeader} election timeouts`);
   }

@@ -2,7 +2,7 @@ import { draw, type Axis, type Curve, type Plot, type Point } from "./drawing.ts
 import { allLines, type Figure16, type MeasuredLine } from "./figure-16.ts";
 import { longest, median, timeOf } from "./measure.ts";
 import { timeText } from "./text.ts";
-import { longestMillis } from "./trial.ts";
+import { maxTrialMillis } from "./trial.ts";
 
 const upperAxis: Axis = {
   scale: "logarithmic",
@@ -57,7 +57,7 @@ function pointsOf(line: MeasuredLine): readonly Point[] {
   const last = ended.at(-1);
   // If some trials found no leader, the line goes on to the time at which they were stopped.
   if (last === undefined || ended.length === points.length) return ended;
-  return [...ended, { ...last, time: longestMillis }];
+  return [...ended, { ...last, time: maxTrialMillis }];
 }
 
 function described(line: MeasuredLine): string {

@@ -1,9 +1,9 @@
 import type { Millis } from "../../src/raft/index.ts";
-import { longestMillis } from "./trial.ts";
+import { maxTrialMillis } from "./trial.ts";
 
 /** `287 ms`, `40.8 s`. An infinite time becomes `over 100 s`, because a trial ends then. */
 export function timeText(millis: Millis): string {
-  if (!Number.isFinite(millis)) return `over ${longestMillis / 1000} s`;
+  if (!Number.isFinite(millis)) return `over ${maxTrialMillis / 1000} s`;
   if (millis >= 10_000) return `${(millis / 1000).toFixed(1)} s`;
   return `${thousands(millis)} ms`;
 }

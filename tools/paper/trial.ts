@@ -30,7 +30,7 @@ export interface Conditions {
 }
 
 /** A trial ends after this time at the latest. */
-export const longestMillis = 100_000;
+export const maxTrialMillis = 100_000;
 
 /**
  * The simulator counts time in whole units of any length. Here a unit is a microsecond, because in
@@ -61,7 +61,7 @@ const unanswered: Slowness = {
 
 /**
  * One trial of §9.3: crashes the leader of five servers, and answers for how many milliseconds the
- * others have no leader. Null if they find none within `longestMillis`.
+ * others have no leader. Null if they find none within `maxTrialMillis`.
  *
  * The time ends when all remaining servers have heard from the new leader (dissertation, §9.4).
  */
@@ -83,7 +83,7 @@ export function timeWithoutLeader(
   invariant(leads(simulator, crashing), "who crashes has led until then");
   simulator.act("crash", { kind: "crash", node: crashing });
 
-  simulator.runUntil(crash + inUnits(longestMillis), () => isLedAnew(simulator));
+  simulator.runUntil(crash + inUnits(maxTrialMillis), () => isLedAnew(simulator));
   return isLedAnew(simulator) ? (simulator.now - crash) / unitsPerMilli : null;
 }
 

@@ -7,7 +7,7 @@ import type { CommandParts } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 
 /** The greatest length of a note in characters. A note must be readable beside the timeline. */
-const longestNote = 2000;
+const maxNoteLength = 2000;
 
 /**
  * Sets a bookmark at the given moment, or else at the moment shown. If there is a bookmark already, it gets
@@ -26,7 +26,7 @@ export async function addBookmark(
   if (!session.isKept(seq)) return refuseUnknown(seq, host);
   const text = given.text ?? (await askNote(seq, session, host));
   if (text === undefined) return undefined;
-  const bookmark = { seq, text: text.trim().slice(0, longestNote) };
+  const bookmark = { seq, text: text.trim().slice(0, maxNoteLength) };
   session.bookmarks.set(bookmark);
   panel.refresh();
   return bookmark;

@@ -13,7 +13,7 @@ import { refuseWithoutRun } from "./bookmark-commands.ts";
 import { chosenCondition, conditionNamed, conditionText } from "./condition-choice.ts";
 
 /** A moment in the past is reached by playing the run. That takes at most this much real time. */
-const longestPlayMillis = 5000;
+const maxPlayMillis = 5000;
 
 /** The current wait. A new one takes its place. */
 let current: AbortController | undefined;
@@ -83,7 +83,7 @@ export async function runUntil(
 function travel(to: number, session: PanelSession, isByHand: boolean): void {
   const span = session.timeAt(to) - session.timeAt(session.seq);
   if (!isByHand || span <= 0) return session.seek(to);
-  session.playTo(to, Math.max(session.speed, span / longestPlayMillis));
+  session.playTo(to, Math.max(session.speed, span / maxPlayMillis));
 }
 
 interface Waiting {

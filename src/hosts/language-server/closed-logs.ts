@@ -22,12 +22,12 @@ const maxBytes = 200 * 1024 * 1024;
 /** Together, at most this many statements are kept. They take about 200 MB of memory. */
 const maxStatements = 500_000;
 /**
- * The pause between two looks at the files is this many times the CPU time of a look, up to `longestPause`. The
+ * The pause between two looks at the files is this many times the CPU time of a look, up to `maxPauseMillis`. The
  * time on the clock would also count a stall of the computer.
  */
 const pauseFactor = 10;
 /** In milliseconds. */
-const longestPause = 10_000;
+const maxPauseMillis = 10_000;
 
 /** What `ClosedLogs` must know about the editor. */
 export interface ClosedLogsHost {
@@ -226,7 +226,7 @@ export class ClosedLogs {
       if (this.#compared === null) return;
     }
     const { user, system } = process.cpuUsage(began);
-    this.#pause = Math.min(((user + system) / 1000) * pauseFactor, longestPause);
+    this.#pause = Math.min(((user + system) / 1000) * pauseFactor, maxPauseMillis);
     this.#take(read, gone);
     if (isWhole) for (const file of await this.#logsBelow()) this.#changed.add(file);
   }

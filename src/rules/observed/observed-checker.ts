@@ -167,7 +167,7 @@ const maxFindings = 5;
  * A finding that rests on a guess waits this long for the guess to be confirmed or revised. It is the time of the
  * facts, so a seed gives the same findings on any machine.
  */
-const longestWait: Millis = 3000;
+const maxWaitMillis: Millis = 3000;
 
 /** A leader's next request leaves within this time, and may show what its variables have shown. */
 const nextRequest: Millis = 200;
@@ -288,7 +288,7 @@ export class ObservedChecker {
         reported.add(seen.about);
         const finding = findingOf(rule, seen, at);
         const excuses = this.#footing.excuses(needs, seen.call);
-        const until = this.#time + longestWait;
+        const until = this.#time + maxWaitMillis;
         const yields = yieldsTo && { yields: { to: yieldsTo, until: this.#time + nextRequest } };
         this.#waiting = [...this.#waiting, { finding, rule: id, needs, excuses, until, ...yields }];
       };

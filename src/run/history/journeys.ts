@@ -148,7 +148,7 @@ export class Journeys {
     let [before, after] = [middle - 1, middle];
     while (found.length < limit) {
       const [earlier, later] = [items[before], items[after]];
-      const hasEarlier = earlier !== undefined && earlier.sent >= from - longestFlight;
+      const hasEarlier = earlier !== undefined && earlier.sent >= from - maxFlightMillis;
       const hasLater = later !== undefined && later.sent <= to;
       if (hasLater && !(hasEarlier && time - earlier.sent <= later.sent - time)) {
         found.push(later);
@@ -202,4 +202,4 @@ export class Journeys {
 }
 
 /** In milliseconds. `around` does not find messages that were sent longer than this before its period. */
-const longestFlight = 5000;
+const maxFlightMillis = 5000;

@@ -36,7 +36,7 @@ export interface LoggedTrace {
 /** On the timeline there is a pause before and after each cluster. It is this part of the cluster's length. */
 const pausePart = 0.03;
 /** The longest pause, so that the times of the timeline stay close to those since the first line. */
-const longestPause: Millis = 300;
+const maxPauseMillis: Millis = 300;
 
 /** In a run without times, the lines are so far apart. The panel shows their numbers. */
 const step: Millis = 1;
@@ -104,7 +104,7 @@ class Writer implements OpenTrace {
     });
     this.#nameMembers(cluster);
     const { start, offset, length } = spanOf(statements);
-    const pause = this.#isGuessed ? step / 2 : Math.min(longestPause, length * pausePart);
+    const pause = this.#isGuessed ? step / 2 : Math.min(maxPauseMillis, length * pausePart);
     const times = timesOf(statements, this.#time + pause, start);
     const shift = start - this.#time - pause;
     this.clocks.push({

@@ -4,7 +4,7 @@ import type { StepStart } from "./run-scenario.ts";
 import type { ScenarioOutcome } from "./run.ts";
 
 /** In the simple picture, a message takes about a second, unless the way to the beat would take too long. */
-const [slowness, longestPlayMillis] = [90, 4000];
+const [slowness, maxPlayMillis] = [90, 4000];
 
 /**
  * The captions, questions and answers among the steps that a run has reached. A last beat at the end of the run
@@ -22,7 +22,7 @@ export function beatsOf(
   let coming: Pick<Beat, "chapter" | "marks"> = {};
   const add = (seq: number, time: Millis, told: Omit<Beat, "seq" | "time">): void => {
     const way = time - (beats.at(-1)?.time ?? 0);
-    const pace = drawn.drawn && { playMillis: Math.min(way * slowness, longestPlayMillis) };
+    const pace = drawn.drawn && { playMillis: Math.min(way * slowness, maxPlayMillis) };
     beats.push({ seq, time, ...drawn, ...pace, ...coming, ...told });
     coming = {};
   };

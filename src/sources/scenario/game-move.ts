@@ -18,7 +18,7 @@ const firstWords = [
 ] as const;
 
 /** The longest command and the longest name in a move, in characters. They must fit on a button. */
-const longestWord = 40;
+const maxWordLength = 40;
 
 /** Reads a whole line as a move. `nodes` are the nodes of the cluster. */
 export function readMove(line: Line, nodes: readonly NodeId[]): GameMove | undefined {
@@ -57,7 +57,7 @@ export function readCommand(
   const { column } = line;
   const typed = line.quoted();
   if (typed === undefined) return line.expected('a command like "x=1"');
-  if (typed.length > longestWord) return line.wrong(tooLong, column);
+  if (typed.length > maxWordLength) return line.wrong(tooLong, column);
   const read = commandOf(typed);
   if (read.kind === "command") return { typed, command: read.command };
   return line.wrong("a command must set a value, like x=1", column);
@@ -73,10 +73,10 @@ export function readClient(line: Line): Client | null | undefined {
 }
 
 export function readName(line: Line, what: string): string | undefined {
-  return (line.peek()?.length ?? 0) > longestWord ? line.wrong(tooLong) : line.word(what);
+  return (line.peek()?.length ?? 0) > maxWordLength ? line.wrong(tooLong) : line.word(what);
 }
 
-const tooLong = `a command or a name in a move has at most ${longestWord} characters`;
+const tooLong = `a command or a name in a move has at most ${maxWordLength} characters`;
 
 /** The line that `readMove` reads as this move. */
 export function lineOfMove(move: GameMove): string {

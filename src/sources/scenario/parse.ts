@@ -47,7 +47,7 @@ const deepest = 8;
  * The greatest length of a scenario, in characters. The editor reads the text again whenever it changes,
  * so this must not take long.
  */
-export const longestScenario = 1_000_000;
+export const maxScenarioLength = 1_000_000;
 /** After this many problems, the rest of the text is not read. */
 const maxProblems = 1_000;
 const linesInStep = 100;
@@ -59,7 +59,7 @@ export function parseScenario(text: string): Parsed {
 
 /** Does the same as `parseScenario`, but yields every few milliseconds to let other work run. */
 export function* parseInSteps(text: string): Generator<void, Parsed> {
-  if (text.length > longestScenario) return { kind: "problems", problems: [tooLong] };
+  if (text.length > maxScenarioLength) return { kind: "problems", problems: [tooLong] };
   const parser = new Parser();
   for (const [at, line] of text.split(/\r?\n/).entries()) {
     parser.take(at + 1, line);
@@ -74,7 +74,7 @@ export function* parseInSteps(text: string): Generator<void, Parsed> {
 const tooLong: ScenarioProblem = {
   line: 1,
   column: 1,
-  text: `a scenario has at most ${longestScenario.toLocaleString("en")} characters: put repeated steps into a repeat block`,
+  text: `a scenario has at most ${maxScenarioLength.toLocaleString("en")} characters: put repeated steps into a repeat block`,
 };
 
 /** The first words of the lines that come before the first step. Each may be there once, except `node`. */

@@ -4,13 +4,13 @@ import { readQuoted } from "./read-values.ts";
 import type { AskStep, Offered, ScenarioProblem, ScenarioStep } from "./scenario.ts";
 
 /** The greatest lengths in characters. The question stands beside the picture, which needs the room. */
-const longest = { question: 200, choice: 80, why: 300 };
+const maxLengths = { question: 200, choice: 80, why: 300 };
 
 /** Read the two lines of a question. */
 export const askReaders = {
   /** `ask "Who wins?" n1 n2`, `ask "Is it committed?" "Yes" "No"` */
   ask(line: Line, names: KnownNodeNames): AskStep | undefined {
-    const question = readQuoted(line, "a question", longest.question);
+    const question = readQuoted(line, "a question", maxLengths.question);
     if (question === undefined) return undefined;
     const choices: Offered[] = [];
     while (choices.length < 2 || !line.isAtEnd) {
@@ -27,7 +27,7 @@ export const askReaders = {
   /** `answer n1 because "Its log is the newest."` */
   answer(line: Line, names: KnownNodeNames): AskStep | undefined {
     const right = readOffered(line, names);
-    const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", longest.why);
+    const why = right && line.oneOf(["because"]) && readQuoted(line, "a reason", maxLengths.why);
     return right === undefined || why === undefined ? undefined : { kind: "answer", right, why };
   },
 };
@@ -36,7 +36,7 @@ function readOffered(line: Line, names: KnownNodeNames): Offered | undefined {
   const word = line.peek() ?? "";
   if (/^n\d{1,9}$/.test(word) && names.has(word) && line.has(word))
     return { text: word, node: word };
-  const text = readQuoted(line, "a node, or a choice", longest.choice);
+  const text = readQuoted(line, "a node, or a choice", maxLengths.choice);
   return text === undefined ? undefined : { text, node: null };
 }
 

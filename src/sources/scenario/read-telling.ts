@@ -7,7 +7,7 @@ import type { ScenarioProblem, ScenarioStep, TellingStep } from "./scenario.ts";
 type Read = (line: Line, names: KnownNodeNames) => TellingStep | undefined;
 
 /** The greatest lengths in characters. These texts stand beside the picture, which needs the room. */
-const longest = { caption: 200, chapter: 30, label: 16 };
+const maxLengths = { caption: 200, chapter: 30, label: 16 };
 /** The simple picture has places for so many nodes. */
 const maxDrawnNodes = 5;
 
@@ -16,21 +16,21 @@ export const tellingReaders = {
   caption: withText("caption"),
   invite: withText("invite"),
   chapter(line) {
-    const title = readQuoted(line, "a title", longest.chapter);
+    const title = readQuoted(line, "a title", maxLengths.chapter);
     return title === undefined ? undefined : { kind: "chapter", title };
   },
   draw: (line) => ({ kind: "draw", parts: readSome(line, drawnParts) }),
   // A set such as `any followers` would draw from the seed, and so change the run.
   mark(line, names) {
     const nodes = readSome(line, [...names].filter(isNodeId), () => line.peek() === undefined);
-    const label = line.isAtEnd ? "" : readQuoted(line, "a label", longest.label);
+    const label = line.isAtEnd ? "" : readQuoted(line, "a label", maxLengths.label);
     return label === undefined ? undefined : { kind: "mark", nodes, label };
   },
 } as const satisfies Record<string, Read>;
 
 function withText(kind: "caption" | "invite"): Read {
   return (line) => {
-    const text = readQuoted(line, "a caption", longest.caption);
+    const text = readQuoted(line, "a caption", maxLengths.caption);
     return text === undefined ? undefined : { kind, text };
   };
 }

@@ -7,7 +7,7 @@ import { maxScenarioNodes } from "./read-nodes.ts";
 import type { ScenarioCommands, Count, Time } from "./scenario.ts";
 
 /** The longest time that one line may take, in milliseconds. */
-const longestMillis = 60_000;
+const maxMillis = 60_000;
 /** The greatest number of commands in one line, and of entries in the log of a node. */
 const maxCount = 1000;
 const units = ["ms", "s"] as const;
@@ -24,13 +24,12 @@ export function readDuration(line: Line): Millis | undefined {
 /** `500 ms`, or `0..13 ms` for any time from 0 to 13 ms. */
 export function readDurations(line: Line): TimeRange | undefined {
   const { column } = line;
-  const range = line.range("a length of time", { min: 0, max: longestMillis });
+  const range = line.range("a length of time", { min: 0, max: maxMillis });
   const unit = range && line.oneOf(units);
   if (range === undefined || unit === undefined) return undefined;
   const factor = unit === "s" ? 1000 : 1;
-  if (range.max * factor <= longestMillis)
-    return { min: range.min * factor, max: range.max * factor };
-  return line.wrong(`a line can take at most ${longestMillis / 1000} s`, column);
+  if (range.max * factor <= maxMillis) return { min: range.min * factor, max: range.max * factor };
+  return line.wrong(`a line can take at most ${maxMillis / 1000} s`, column);
 }
 
 /** `within 5 s`, `for 2 s`, or nothing, which means now. */
@@ -106,13 +105,13 @@ export function readCount(line: Line): Count | undefined {
   return line.whole("all, or a number of nodes", { min: 1, max: maxScenarioNodes });
 }
 
-/** A text in quotes, of 1 to `longest` characters. */
-export function readQuoted(line: Line, what: string, longest: number): string | undefined {
+/** A text in quotes, of 1 to `maxLength` characters. */
+export function readQuoted(line: Line, what: string, maxLength: number): string | undefined {
   const { column } = line;
   const text = line.quoted()?.trim();
   if (text === undefined) return line.expected(`${what} in quotes`);
-  if (text.length > 0 && text.length <= longest) return text;
-  return line.wrong(`this text must have 1 to ${longest} characters`, column);
+  if (text.length > 0 && text.length <= maxLength) return text;
+  return line.wrong(`this text must have 1 to ${maxLength} characters`, column);
 }
 
 /** Reads one or more of these words. */

@@ -43,7 +43,7 @@ const observed: ReadonlySet<TraceEvent["kind"]> = new Set([
 ] satisfies TraceEvent["kind"][]);
 
 /** A step has at most one event of each kind. */
-const longestStep = observed.size;
+const maxStepEvents = observed.size;
 
 /**
  * Everything that a simulation needs to continue a run after `seq` events. `members` are the members at that
@@ -58,7 +58,7 @@ export function pastOf(
   { members, known }: Pick<Past, "members" | "known">,
   told: NodesSoFar = new NodesSoFar().take(run.events(run.start.seq, seq)),
 ): Past {
-  const rest = restOfStep(run.events(seq, seq + longestStep));
+  const rest = restOfStep(run.events(seq, seq + maxStepEvents));
   const moment = run.moment(seq + rest.length);
   const starts = [...told.nodes.values()].flatMap(({ started }) => started ?? []);
   const founders = foundersIn(starts, [...moment.states.values()]) ?? members.map(({ id }) => id);

@@ -25,12 +25,12 @@ export interface SimulatedClusterOptions {
 /** One turn may block the extension host for this long, in real milliseconds. */
 const sliceMillis = 8;
 /** The cluster looks at the real time at least this often, in milliseconds, even if nothing will happen. */
-const longestWait = 100;
+const maxWaitMillis = 100;
 /**
  * At most this much real time counts in one turn, in milliseconds. If more has passed, the machine slept,
  * or the process was stopped.
  */
-const longestLapse = 500;
+const maxElapsedMillis = 500;
 
 /**
  * A simulated cluster that runs in real time, and on which a user can act. It needs no files and no
@@ -193,7 +193,7 @@ export class SimulatedCluster implements Cluster {
     const { isPaused, speed } = this.#simulator;
     const real = this.#realTime.now();
     if (!isPaused && !this.#standsStill)
-      this.#time += Math.min(real - this.#realNow, longestLapse) * speed;
+      this.#time += Math.min(real - this.#realNow, maxElapsedMillis) * speed;
     this.#realNow = real;
   }
 
@@ -205,7 +205,7 @@ export class SimulatedCluster implements Cluster {
     // up later.
     if (nextTime <= this.#time) this.#time = Math.max(now, this.#told);
     const wait = Math.ceil((nextTime - this.#time) / speed);
-    this.#goOnIn(Math.min(Math.max(wait, 0), longestWait));
+    this.#goOnIn(Math.min(Math.max(wait, 0), maxWaitMillis));
   }
 
   #goOnIn(millis: number): void {

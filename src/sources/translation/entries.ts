@@ -20,7 +20,7 @@ interface List {
 const emptyList: List = { values: [], entries: [], plain: [] };
 
 /** Longer commands are cut. Some tests send commands of thousands of characters. */
-const longestCommand = 80;
+const maxCommandLength = 80;
 
 /** The entries of one test. An entry that is sent or saved again is the same object as before. */
 export class Entries {
@@ -144,7 +144,7 @@ export function isBlank(entry: Entry | undefined): boolean {
 
 export function studentCommandText(command: FieldValue): string {
   const text = typeof command === "string" ? command : JSON.stringify(command);
-  return text.length <= longestCommand
+  return text.length <= maxCommandLength
     ? text
-    : `${text.slice(0, longestCommand)}… (${text.length} characters)`;
+    : `${text.slice(0, maxCommandLength)}… (${text.length} characters)`;
 }

@@ -94,7 +94,7 @@ function count(value: number | undefined): number {
 }
 
 /** In characters. Longer values are cut. */
-const longestText = 60;
+const maxTextLength = 60;
 
 /** The student's field names, each with its value as a short text. */
 export function shortFields(fields: Fields): readonly (readonly [name: string, value: string])[] {
@@ -105,5 +105,5 @@ function shortText(value: FieldValue): string {
   if (typeof value === "number" || typeof value === "boolean") return String(value);
   if (Array.isArray(value) && value.length > 0) return counted(value.length, "element");
   const text = typeof value === "string" ? value : JSON.stringify(value);
-  return text.length <= longestText ? text : `${text.slice(0, longestText)}…`;
+  return text.length <= maxTextLength ? text : `${text.slice(0, maxTextLength)}…`;
 }

@@ -28,7 +28,9 @@ export function playedAgain(puzzle: AskedPuzzle, moves: readonly string[], say: 
   for (const move of moves) {
     const obstacle = game.play(move);
     if (obstacle !== undefined) {
-      const shown = visible(move.length > longestShown ? `${move.slice(0, longestShown)}…` : move);
+      const shown = visible(
+        move.length > maxShownChars ? `${move.slice(0, maxShownChars)}…` : move,
+      );
       const [number, why] = [made.length + 1, visible(obstacle.text)];
       return {
         ...played,
@@ -46,7 +48,7 @@ export function playedAgain(puzzle: AskedPuzzle, moves: readonly string[], say: 
   return { ...played, result: say("The moves do not reach the goal.") };
 }
 
-const longestShown = 60;
+const maxShownChars = 60;
 
 function levelAsked({ id, text }: AskedPuzzle): Level {
   if (isPuzzleId(id)) return levelOf(id);

@@ -84,15 +84,18 @@ function numberIn(setting: Setting, least: number, max: number): number | undefi
 }
 
 const maxQuestions = 50;
-const longestQuestion = 2_000;
+const maxQuestionChars = 2_000;
 
 function questionsIn(setting: Setting): readonly string[] | undefined {
   const texts = v.array(v.pipe(v.string(), v.trim(), v.nonEmpty()));
   const questions = setting.read(texts, `a list of texts, such as ["Why did the term change?"]`);
   if (questions === undefined) return undefined;
-  if (questions.length > maxQuestions || questions.some(({ length }) => length > longestQuestion)) {
+  if (
+    questions.length > maxQuestions ||
+    questions.some(({ length }) => length > maxQuestionChars)
+  ) {
     setting.refuse(
-      `A task may have ${maxQuestions} questions of ${longestQuestion} characters each.`,
+      `A task may have ${maxQuestions} questions of ${maxQuestionChars} characters each.`,
     );
   }
   return [...new Set(questions)];

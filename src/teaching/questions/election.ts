@@ -53,7 +53,7 @@ function drawCluster(chance: Chance): Cluster {
   const { size, down } = oneOf(chance, shapes);
   const isLengthMisleading = chance.happens(0.7);
   for (;;) {
-    const states = reachableStates(chance, { size, terms: 3 + chance.below(4), longest: 6 });
+    const states = reachableStates(chance, { size, terms: 3 + chance.below(4), maxLogLength: 6 });
     const disks = states.at(-1)?.disks ?? [];
     const stopped = shuffled(chance, disks).slice(0, down);
     const cluster = { disks, running: disks.filter((disk) => !stopped.includes(disk)) };

@@ -15,7 +15,7 @@ export interface DrawnLeadership {
   readonly after: readonly DrawnLog[];
 }
 
-const longestLog = 5;
+const maxLogLength = 5;
 
 /**
  * Draws a history of at most `count` leaders by the rules of Figure 2. Most of them reach few followers, and
@@ -36,7 +36,7 @@ export function drawLeaderships(
   while (leaderships.length < count) {
     const previous = leaderships.at(-1);
     const leader = drawLeader(chance, nodes, previous?.log ?? []);
-    if (leader.log.length === longestLog) break;
+    if (leader.log.length === maxLogLength) break;
     // An election without a winner leaves a term without entries.
     const term = previous === undefined ? 1 : previous.term + (chance.happens(0.15) ? 2 : 1);
     const leadership = drawLeadership(chance, nodes, {
@@ -72,7 +72,7 @@ function drawLeadership(
   const needed = majorityOf(before.length) - 1;
   const voters = shuffled(chance, votersFor(leader, others)).slice(0, needed);
   const added = chance.happens(0.6) ? [term] : [term, term];
-  const log = [...leader.log, ...added].slice(0, longestLog);
+  const log = [...leader.log, ...added].slice(0, maxLogLength);
   const isHeard = isLast || chance.happens(0.2);
   const reach = isHeard ? needed + chance.below(2) : chance.below(needed);
   const reached = term === 1 ? others : shuffled(chance, others).slice(0, reach);

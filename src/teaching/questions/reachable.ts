@@ -17,7 +17,7 @@ export interface HistoryShape {
   readonly size: number;
   readonly terms: number;
   /** No log gets more entries. The history ends early when a leader would need more. */
-  readonly longest: number;
+  readonly maxLogLength: number;
   /** If true, a node may miss the first leader. Otherwise all logs have the same first entry. */
   readonly mayMissFirst?: boolean;
 }
@@ -38,7 +38,7 @@ export interface ReachedState {
  * Any change to the order of the draws changes the question of every seed.
  */
 export function reachableStates(chance: Chance, history: HistoryShape): readonly ReachedState[] {
-  const { size, terms, longest } = history;
+  const { size, terms, maxLogLength } = history;
   let disks: readonly DrawnNode[] = Array.from({ length: size }, (_, at) => {
     return { id: `n${at + 1}`, currentTerm: 0, votedFor: null, log: [] };
   });
@@ -47,7 +47,7 @@ export function reachableStates(chance: Chance, history: HistoryShape): readonly
     const isElected = term === 1 || chance.happens(0.75);
     const candidates = isElected ? disks.filter((each) => canWin(each, disks)) : disks;
     const candidate = oneOf(chance, candidates);
-    if (isElected && candidate.log.length >= longest) break;
+    if (isElected && candidate.log.length >= maxLogLength) break;
     disks = afterElection(chance, disks, { candidate, term, isElected });
     if (isElected) disks = afterLeading(chance, disks, { ...history, leader: candidate, term });
     states.push({ term, candidate: candidate.id, isElected, disks });
@@ -119,10 +119,15 @@ function afterElection(
 function afterLeading(
   chance: Chance,
   disks: readonly DrawnNode[],
-  { leader, term, longest, mayMissFirst = false }: HistoryShape & { leader: DrawnNode; term: Term },
+  {
+    leader,
+    term,
+    maxLogLength,
+    mayMissFirst = false,
+  }: HistoryShape & { leader: DrawnNode; term: Term },
 ): readonly DrawnNode[] {
   const added = Array.from({ length: oneOf(chance, [1, 1, 2, 2, 3]) }, () => term);
-  const log = [...leader.log, ...added].slice(0, longest);
+  const log = [...leader.log, ...added].slice(0, maxLogLength);
   return disks.map((disk) => {
     if (disk.id === leader.id) return { ...disk, log };
     if ((term > 1 || mayMissFirst) && chance.happens(0.6)) return disk;

@@ -7,7 +7,7 @@ import {
   canSenderLead,
   drawRequestNodes,
   electSender,
-  longestLog,
+  maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
 import { indexesAfter, indexOptions, mistakesBeside, noneOption, orNone } from "./parts.ts";
@@ -58,17 +58,23 @@ function drawLogs(chance: Chance): RequestNodes {
   const agreed = oneOf(chance, [0, 1, 1, 2, 2, 3, 3, 4, 4, 5]);
   const deleted = oneOf(
     chance,
-    [0, 1, 2, 2, 3, 3, 4].filter((count) => agreed + count > 0 && agreed + count <= longestLog),
+    [0, 1, 2, 2, 3, 3, 4].filter(
+      (count) => agreed + count > 0 && agreed + count <= maxQuestionLogLength,
+    ),
   );
-  return drawRequestNodes(chance, { longest: longestLog, mayMissFirst: agreed === 0 }, (nodes) => {
-    const { sender, receiver } = nodes;
-    return (
-      sender.log.length < longestLog &&
-      receiver.log.length === agreed + deleted &&
-      agreedLength(sender.log, receiver.log) === agreed &&
-      canSenderLead(nodes)
-    );
-  });
+  return drawRequestNodes(
+    chance,
+    { maxLogLength: maxQuestionLogLength, mayMissFirst: agreed === 0 },
+    (nodes) => {
+      const { sender, receiver } = nodes;
+      return (
+        sender.log.length < maxQuestionLogLength &&
+        receiver.log.length === agreed + deleted &&
+        agreedLength(sender.log, receiver.log) === agreed &&
+        canSenderLead(nodes)
+      );
+    },
+  );
 }
 
 function staged(nodes: RequestNodes, say: Say): QuestionGame {

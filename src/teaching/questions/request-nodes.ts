@@ -11,7 +11,7 @@ import {
 import type { QuestionGame } from "./question-game.ts";
 
 /** With longer logs, a student would need more than a minute for a question. */
-export const longestLog = 7;
+export const maxQuestionLogLength = 7;
 
 /** The three nodes of a question about requests. The sender and the third node are in the newest term. */
 export interface RequestNodes {

@@ -5,7 +5,7 @@ import {
   canSenderLead,
   drawRequestNodes,
   electSender,
-  longestLog,
+  maxQuestionLogLength,
   type RequestNodes,
 } from "./request-nodes.ts";
 import { agreedLength, isAsUpToDate, oneOf } from "./reachable.ts";
@@ -46,7 +46,7 @@ export function drawScript(chance: Chance, say: Say): RequestScript {
 function drawVoters(chance: Chance, fits: (nodes: RequestNodes) => boolean): RequestNodes {
   const nodes = drawRequestNodes(
     chance,
-    { longest: 6 },
+    { maxLogLength: 6 },
     (each) => hasLaterTerms(each) && fits(each),
   );
   return { ...nodes, receiver: { ...nodes.receiver, currentTerm: nodes.sender.currentTerm } };
@@ -156,8 +156,8 @@ function drawLeader(
   fits: (nodes: RequestNodes) => boolean,
   commands = 0,
 ): RequestNodes {
-  return drawRequestNodes(chance, { longest: longestLog }, (nodes) => {
-    const hasRoom = nodes.sender.log.length + 1 + commands <= longestLog;
+  return drawRequestNodes(chance, { maxLogLength: maxQuestionLogLength }, (nodes) => {
+    const hasRoom = nodes.sender.log.length + 1 + commands <= maxQuestionLogLength;
     return hasRoom && hasLaterTerms(nodes) && canSenderLead(nodes) && fits(nodes);
   });
 }

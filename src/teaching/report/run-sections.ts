@@ -51,7 +51,7 @@ export interface Telling {
  * In milliseconds. A picture covers at most this time, because the panel knows no older messages
  * (`messagesAround`).
  */
-const longestSpan = 18_000;
+const maxSpanMillis = 18_000;
 
 export function clusterSection(
   { story, members, words }: Telling,
@@ -456,7 +456,7 @@ export function reportSpanOf(
 ): PictureSpan {
   const to = history.timeAt(until);
   const margin = (to - time) / 20;
-  return { from: Math.max(time - margin, to - longestSpan), to: to + margin };
+  return { from: Math.max(time - margin, to - maxSpanMillis), to: to + margin };
 }
 
 export function paragraph(text: string): Block {

@@ -11,7 +11,7 @@ const cheapMillis = 9;
 /** The length of the pause for each further millisecond that a frame takes. */
 const pausePerMilli = 8;
 /** With longer pauses, messages would seem to jump. */
-const longestPauseMillis = 32;
+const maxPauseMillis = 32;
 /** The median of this many frames counts, so that a single slow frame causes no pause. */
 const frameCount = 9;
 
@@ -64,7 +64,7 @@ export class Frames {
     this.#costs.shift();
     this.#costs.push(costMillis);
     const usual = this.#costs.toSorted((a, b) => a - b)[Math.floor(frameCount / 2)] ?? 0;
-    const needed = Math.min((usual - cheapMillis) * pausePerMilli, longestPauseMillis);
+    const needed = Math.min((usual - cheapMillis) * pausePerMilli, maxPauseMillis);
     const millis = Math.max(needed, this.leastPauseMillis);
     clearTimeout(this.#pause);
     if (millis > 0) this.#pause = setTimeout(() => this.#endPause(), millis);

@@ -34,7 +34,7 @@ const maxLeaders = 10;
 
 /** How many other failed tests are listed, and how many characters each of them gets. */
 const maxOthers = 5;
-const longestOther = 250;
+const maxOtherChars = 250;
 
 export interface ExplainedMoment {
   readonly history: History;
@@ -151,7 +151,7 @@ function othersText(others: readonly Diagnosis[], { say }: Words): readonly stri
   const texts = others.slice(0, maxOthers).map((each) => diagnosisText(each, say));
   const count =
     others.length === 1 ? say("1 more test failed") : say("{0} more tests failed", others.length);
-  return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, longestOther)))];
+  return [`**${count}**`, ...listOf(texts.map((text) => shortened(text, maxOtherChars)))];
 }
 
 /** A list as one paragraph; no paragraph if the list is empty. */

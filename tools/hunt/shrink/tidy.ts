@@ -10,7 +10,7 @@ type Lines = readonly Line[];
 type Rewriting = (lines: Lines, at: number) => Iterable<Lines>;
 
 /** The maximum number of lines that one `elect` or `talk` can replace. */
-const longest = 24;
+const maxReplacedLines = 24;
 
 const rewritings: readonly Rewriting[] = [leftOut, elections, plain, together, conversations];
 
@@ -57,7 +57,7 @@ function* plain(lines: Lines, at: number): Generator<Lines> {
 function* together(lines: Lines, at: number): Generator<Lines> {
   const line = lines[at];
   if (line === undefined) return;
-  for (const [offset, other] of lines.slice(at + 1, at + longest).entries()) {
+  for (const [offset, other] of lines.slice(at + 1, at + maxReplacedLines).entries()) {
     const both = joined(line, other);
     if (both === undefined) continue;
     const second = at + 1 + offset;
@@ -70,7 +70,7 @@ function* elections(lines: Lines, at: number): Generator<Lines> {
   const line = lines[at];
   if (line?.verb !== "wake") return;
   for (const node of line.nodes) {
-    for (let end = Math.min(lines.length, at + longest); end > at + 2; end--) {
+    for (let end = Math.min(lines.length, at + maxReplacedLines); end > at + 2; end--) {
       const voters = lines
         .slice(at, end)
         .flatMap((each) => (each.verb === "deliver" && each.to.includes(node) ? each.from : []));
@@ -85,7 +85,7 @@ function* elections(lines: Lines, at: number): Generator<Lines> {
  * Replaces several lines with one `talk`: the nodes send each other messages until they are silent.
  */
 function* conversations(lines: Lines, at: number): Generator<Lines> {
-  const rest = lines.slice(at, at + longest);
+  const rest = lines.slice(at, at + maxReplacedLines);
   const isTalk = rest.findIndex(({ verb }) => !["deliver", "sync", "once", "talk"].includes(verb));
   for (let end = isTalk === -1 ? rest.length : isTalk; end > 1; end--) {
     const nodes = rest.slice(0, end).reduce<readonly NodeId[]>((all, line) => {

@@ -51,7 +51,7 @@ function answerText(accounts: readonly ClusterAccount[]): string {
 }
 
 /** Of a longer series of one rule in one file, only the first findings are printed. */
-const [longestSeries, shownOfSeries] = [5, 3];
+const [maxSeriesLength, shownOfSeries] = [5, 3];
 
 /** The last finding that is printed of a long series tells of the others, in one more indented line. */
 function folded(findings: readonly PrintedFinding[]): readonly PrintedFinding[] {
@@ -62,7 +62,7 @@ function folded(findings: readonly PrintedFinding[]): readonly PrintedFinding[] 
   );
   for (const series of all.values()) {
     const [last, next] = [series[shownOfSeries - 1], series[shownOfSeries]];
-    if (series.length <= longestSeries || last === undefined || next?.line == null) continue;
+    if (series.length <= maxSeriesLength || last === undefined || next?.line == null) continue;
     // Each failed test is another matter.
     if (last.code === "tester-complaint") continue;
     const more = `${series.length - shownOfSeries} more of this kind`;

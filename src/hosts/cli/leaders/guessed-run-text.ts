@@ -7,7 +7,7 @@ import {
 import { shownText } from "../../../sources/text/index.ts";
 import { aligned } from "../../../views/wording/index.ts";
 
-const longestQuote = 160;
+const maxQuoteLength = 160;
 
 /** The leaders of a run whose wording is guessed, each with its line. Without leaders, the lines that look like wins. */
 export function guessedRunText(
@@ -24,7 +24,7 @@ export function guessedRunText(
       return [
         ...reading,
         logPlaceText(file, line),
-        shownText(text.replaceAll("\t", " "), longestQuote),
+        shownText(text.replaceAll("\t", " "), maxQuoteLength),
       ];
     }),
   );

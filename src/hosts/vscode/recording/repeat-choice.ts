@@ -5,7 +5,7 @@ import { realTimeLaneCount, type Repeat } from "../../../sources/go-tests/index.
 import { refuse, type Refused } from "../ui/notifications.ts";
 
 const millisPerMinute = 60_000;
-const longestMinutes = 24 * 60;
+const maxMinutes = 24 * 60;
 const maxTimes = 100_000;
 
 /** Asks the user how often or how long to repeat a test. Answers undefined if the user cancels. */
@@ -33,12 +33,12 @@ export function repeatNamed(raw: unknown): Repeat | undefined {
   if (times === undefined && minutes === undefined) return undefined;
   const isGood =
     isWithin(times ?? 1, maxTimes) &&
-    isWithin(minutes ?? 1, longestMinutes) &&
+    isWithin(minutes ?? 1, maxMinutes) &&
     isWithin(atOnce ?? 1, 64);
   if (!isGood) return undefined;
   return {
     times: times === undefined ? maxTimes : Number(times),
-    millis: Number(minutes ?? longestMinutes) * millisPerMinute,
+    millis: Number(minutes ?? maxMinutes) * millisPerMinute,
     atOnce: atOnce === undefined ? realTimeLaneCount() : Number(atOnce),
   };
 }

@@ -56,7 +56,7 @@ export const leaderSendsHeartbeats = stallDetector(
       const text = `node ${wait.leadership.node} leads term ${wait.leadership.term}, but sends nothing to node ${wait.follower} for ${durationText(wait.quiet)}, until that node starts an election`;
       const cause = `it waits for the reply of ${observedNodesText(awaitedBy(wait))}, which the tester has cut off`;
       // Unless heartbeats come often enough at other times, the open call may be chance.
-      const comeOftenEnough = interval !== undefined && interval <= longestInterval;
+      const comeOftenEnough = interval !== undefined && interval <= maxIntervalMillis;
       const why = comeOftenEnough
         ? { cause }
         : { possibleCauses: [maybe(cause), maybe("it sends heartbeats too rarely")] };
@@ -99,12 +99,12 @@ function isNeglected(needless: NeedlessElection, interval: Millis | undefined): 
 function isTooEarly({ last, quiet }: NeedlessElection, interval: Millis | undefined): boolean {
   const hasGotHeartbeat = last.call.request.kind !== "RequestVote";
   if (!hasGotHeartbeat || interval === undefined) return false;
-  const comeOftenEnough = interval <= longestInterval;
+  const comeOftenEnough = interval <= maxIntervalMillis;
   return quiet < (comeOftenEnough ? 1.1 * interval : shortestTimeout);
 }
 
 /** The lab allows ten heartbeats a second, and many solutions send somewhat fewer. */
-const longestInterval: Millis = 140;
+const maxIntervalMillis: Millis = 140;
 
 /** The nodes that cannot answer, and that the leader called in its last round. */
 function awaitedBy({ leadership, last, election }: NeedlessElection): readonly NodeNumber[] {

@@ -13,7 +13,7 @@ interface SeenTerm {
 type TermOfNode = CallsInTerm<"RequestVote" | "AppendEntries">;
 
 /** The request of an election that had already begun may leave this much later. */
-const longestDelay: Millis = 60;
+const maxDelayMillis: Millis = 60;
 
 /** A node sees a newer term, and then starts elections in older terms, or goes on leading. */
 export const newerTermIsAdopted = stallDetector(
@@ -69,7 +69,7 @@ function isBeforeElection({ call, term, time }: SeenTerm, current: TermOfNode): 
   const { first, node } = current;
   const isElection = first.call.request.kind === "RequestVote";
   const isInRequest = call.to === node;
-  const isWellBefore = time < first.sent - longestDelay;
+  const isWellBefore = time < first.sent - maxDelayMillis;
   return isElection && isInRequest && term >= current.term && isWellBefore;
 }
 

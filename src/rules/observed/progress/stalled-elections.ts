@@ -25,7 +25,7 @@ import {
 } from "./stall.ts";
 
 /** A new leader may send its first heartbeat only at its next tick, which comes within this time. */
-const longestTick: Millis = 120;
+const maxTickMillis: Millis = 120;
 
 /** A candidate gets the votes of a majority, and has time to lead, but never sends AppendEntries. */
 export const majorityMakesLeader = stallDetector(
@@ -92,12 +92,12 @@ function unusedWin(
   const voters = [...new Set(granted.map(({ call }) => call.to))];
   const last = granted.find(({ call }) => call.to === voters[majorityOf(cluster.members) - 2]);
   if (last?.heard === undefined) return undefined;
-  const hadTimeToLead = end - last.heard >= longestTick;
+  const hadTimeToLead = end - last.heard >= maxTickMillis;
   const hasLed = exchangesOf(calm.exchanges, "AppendEntries", "InstallSnapshot").some(
     ({ call }) => call.from === node && call.request.term === term,
   );
   if (hasLed || !hadTimeToLead) return undefined;
-  const awaited = awaitedIn(exchanges, end - longestTick);
+  const awaited = awaitedIn(exchanges, end - maxTickMillis);
   return { node, term, last, awaited, votes: voters.length + 1, idle: end - last.heard };
 }
 
@@ -120,7 +120,7 @@ export const votesAreAskedAtOnce = stallDetector(
         const waited = Math.min(last.ended ?? end, end) - last.sent;
         const asked = exchanges.filter(({ sent }) => sent < end).map(({ call }) => call.to);
         const left = calm.nodes.filter((other) => other !== node && !asked.includes(other));
-        return left.length > 0 && waited >= longestTick ? [{ ...last, left, waited }] : [];
+        return left.length > 0 && waited >= maxTickMillis ? [{ ...last, left, waited }] : [];
       },
     );
     const [first] = blocked;
@@ -182,7 +182,7 @@ function hasSilencedLeader(
   });
   if (last === undefined) return false;
   const silence = endOfTerm(from, request.term, cluster) - last.sent;
-  return silence > 2 * (heartbeatInterval(cluster) ?? longestTick);
+  return silence > 2 * (heartbeatInterval(cluster) ?? maxTickMillis);
 }
 
 /** The longest series of votes that the node refused while nothing else could reset its election timer. */

@@ -28,7 +28,7 @@ import {
 type Append = ExchangeOf<"AppendEntries">;
 
 /** One step of an entry, such as sending or applying it, takes a correct node far less than this. */
-const longestStep: Millis = 0.7 * patience;
+const maxStepMillis: Millis = 0.7 * patience;
 
 /** The last index that the request vouches for; 0 if its place in the log is not known. */
 function lastIndexIn({ call: { request } }: Append): LogIndex {
@@ -66,7 +66,7 @@ function unsent(
   const duration = last.sent - Math.max(time, calm.from);
   // The follower may have got the entry before the calm time.
   const mayHold = time < calm.from && (call.request.prevLogIndex ?? index) >= index;
-  if (mayHold || duration < longestStep) return undefined;
+  if (mayHold || duration < maxStepMillis) return undefined;
   const why = whatIsSent(answered);
   const text = `Start on node ${node} accepts ${command} as entry ${index}, but in ${durationText(duration)} no ${call.method} to node ${follower} carries this entry`;
   const clues = [callerClue(call, ["nextIndex"])];
@@ -181,7 +181,7 @@ function uncommittedIn(
   const accepted = exchanges.filter((each) => {
     const { request, reply } = each.call;
     const isOwn = request.entries.at(-1)?.term === term && lastIndexIn(each) > commit;
-    const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - longestStep;
+    const isHeardLongAgo = (each.heard ?? Infinity) <= last.sent - maxStepMillis;
     return isOwn && reply?.isGranted === true && isHeardLongAgo;
   });
   const index = Math.min(...accepted.map(lastIndexIn));
@@ -219,7 +219,7 @@ export const committedIsApplied = stallDetector(
       const least = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
       const committing = appends.filter((each) => commitKnownTo(node, each) >= least);
       const [first] = committing;
-      if (first === undefined || calm.until - first.sent < longestStep) return [];
+      if (first === undefined || calm.until - first.sent < maxStepMillis) return [];
       return [{ node, lastApplied, first, committing }];
     });
     // If the leader does not apply either, the cause is not in the follower's handler.

@@ -60,7 +60,7 @@ export interface ReplacementInOutput {
    * The most entries that the log had between the node's start and this replacement. If the log file has more
    * entries than that, it was saved after the replacement.
    */
-  readonly longest: number;
+  readonly maxLogLength: number;
 }
 
 /** Goes through the lines once. Skips lines without a term, because they prove nothing. */
@@ -81,7 +81,9 @@ export function committedOnDisk(
   replacements: readonly ReplacementInOutput[],
   entries: number,
 ): number {
-  const unsure = replacements.filter(({ longest }) => entries <= longest).map(({ from }) => from);
+  const unsure = replacements
+    .filter(({ maxLogLength }) => entries <= maxLogLength)
+    .map(({ from }) => from);
   return Math.min(committed?.index ?? 0, ...unsure.map((from) => from - 1));
 }
 
@@ -101,7 +103,7 @@ class Gathered implements OutputFacts {
   /**
    * The most entries that the log has had since the node started; Infinity until the node output tells the start.
    */
-  #longest = Infinity;
+  #maxLogLength = Infinity;
   /** What the node last said to be committed since it started. */
   #commit: CommittedInOutput | null = null;
   readonly #believed = new Set<string>();
@@ -129,13 +131,13 @@ class Gathered implements OutputFacts {
         if (this.committed !== null && said.from <= this.committed.index) {
           this.droppedCommitted.push({ line, committedLine: this.committed.line });
         }
-        this.replacements.push({ from: said.from, longest: this.#longest });
+        this.replacements.push({ from: said.from, maxLogLength: this.#maxLogLength });
         return;
       case "logBegins":
         this.logBegins.set(said.file, said.after);
         return;
       case "stores":
-        this.#longest = Math.max(this.#longest, said.last);
+        this.#maxLogLength = Math.max(this.#maxLogLength, said.last);
         return;
       case "leads":
       case "wrote":
@@ -157,7 +159,7 @@ class Gathered implements OutputFacts {
     const index = Math.min(kept, entries);
     this.committed = this.committed === null || index === 0 ? null : { ...this.committed, index };
     this.replacements = [];
-    this.#longest = entries;
+    this.#maxLogLength = entries;
     this.#commit = null;
     this.#life++;
   }

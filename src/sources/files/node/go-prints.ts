@@ -40,10 +40,10 @@ export function printsIn(text: string): readonly GoPrint[] {
 }
 
 const maxCalls = 2_000;
-const longestCall = 2_000;
+const maxCallLength = 2_000;
 
 function argumentsIn(text: string, code: string, open: number): readonly string[] {
-  const close = closing(code.slice(0, open + longestCall), open);
+  const close = closing(code.slice(0, open + maxCallLength), open);
   const given: string[] = [];
   let [start, depth] = [open + 1, 0];
   for (let at = open + 1; at <= close; at++) {

@@ -41,7 +41,7 @@ const pieceBytes = 256 * 1024;
 const maxSlicedLength = 500;
 
 /** A hint quotes the line that it has guessed. The text of this many guesses is kept, up to this length. */
-const [maxQuotes, longestQuote] = [20_000, 500];
+const [maxQuotes, maxQuoteLength] = [20_000, 500];
 
 /** A log about Raft has at least this many statements. A single one may be there by chance. */
 export const fewestStatements = 2;
@@ -274,12 +274,12 @@ async function readText(
 function endOfWholeLines(text: string): number {
   const newline = text.lastIndexOf("\n");
   const start = text.lastIndexOf("\n", newline - 1) + 1;
-  if (newline < 1 || text.length - start > longestContinued) return newline + 1;
+  if (newline < 1 || text.length - start > maxContinuedLength) return newline + 1;
   return spanAround(text, start, newline).from;
 }
 
 /** Two lines that belong together are shorter than this. */
-const longestContinued = 2_000;
+const maxContinuedLength = 2_000;
 
 /** The text of a file up to the byte `end`. A file that was compressed with gzip is read to its end. */
 export async function* piecesOf(
@@ -419,9 +419,9 @@ class Reading implements ReadSoFar {
 
 /** The start of a long line is copied, because a slice would keep the whole line in memory. */
 function quoteOf(line: string): string {
-  return line.length <= longestQuote
+  return line.length <= maxQuoteLength
     ? line
-    : Buffer.from(`${line.slice(0, longestQuote)}…`).toString();
+    : Buffer.from(`${line.slice(0, maxQuoteLength)}…`).toString();
 }
 
 /** This makes a copy of the line. A slice of the text would keep the whole piece in memory. */

@@ -7,7 +7,7 @@ export async function printOfLine(
   written: string,
   folders: readonly string[],
 ): Promise<FoundPrint | null> {
-  const line = withoutColours(written.slice(0, longestLine));
+  const line = withoutColours(written.slice(0, maxLineLength));
   for (const folder of folders) {
     const found = bestFor(line, await printsBelow(folder));
     if (found !== null) return found;
@@ -15,7 +15,7 @@ export async function printOfLine(
   return null;
 }
 
-const longestLine = 1_000;
+const maxLineLength = 1_000;
 
 /** Finds the call that fits the line. If several fit, the one with the most fixed text is returned. */
 export function bestFor<Print extends FoundPrint>(

@@ -2,7 +2,7 @@ import { decodedName, pathInArchive } from "./archive-names.ts";
 import type { ArchiveMember } from "./zip-members.ts";
 
 const block = 512;
-const longestName = 64 * 1024;
+const maxNameBytes = 64 * 1024;
 
 /**
  * The files in a tar archive, in the forms of POSIX and of GNU. A file can be read only until the next one is asked
@@ -28,7 +28,7 @@ export async function* tarMembers(
     if (type === "S") await skipGnuHoles(tape, header);
     const end = tape.position + bytes;
     if (type === "L" || type === "x") {
-      const text = await tape.read(Math.min(bytes, longestName));
+      const text = await tape.read(Math.min(bytes, maxNameBytes));
       extended = type === "L" ? new Map([["path", fieldIn(text, 0, bytes)]]) : paxFieldsIn(text);
     } else if (type !== "K") {
       if (extended.get("GNU.sparse.major") === "1") await skipPaxHoles(tape, end);

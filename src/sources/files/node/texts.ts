@@ -17,14 +17,14 @@ export function sectionText(section: string): string {
 }
 
 /** Returns a text on one line, cut after `maxLength` characters, and with its invisible characters written out. */
-export function oneLine(text: string, maxLength = longestShown): string {
+export function oneLine(text: string, maxLength = defaultMaxLength): string {
   const shown = text.length > maxLength ? `${text.slice(0, maxLength)}…` : text;
   return shown.replace(unseen, (character) => {
     return `\\u{${(character.codePointAt(0) ?? 0).toString(16).padStart(4, "0")}}`;
   });
 }
 
-const longestShown = 1_000;
+const defaultMaxLength = 1_000;
 
 /** Control characters, line ends, halves of characters, and marks that change the direction of writing. */
 const unseen = /[\p{Cc}\p{Cf}\p{Cs}\p{Zl}\p{Zp}]/gu;

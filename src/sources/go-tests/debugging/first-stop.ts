@@ -44,7 +44,7 @@ export async function orderFor(
 }
 
 /** Other goroutines work while a step waits for a lock. The search ends after so many statements of them all. */
-const longestStep = 100_000;
+const maxStatementsPerStep = 100_000;
 
 /**
  * The way from the first stop to the line that a diagnosis shows: the last statement at that line in the step,
@@ -75,7 +75,7 @@ export async function wayToShownLine(
     return staying(`that ${what} had not run${who} by then`);
   }
   const steps = [statement, shown.laterStep ?? statement];
-  const order = { last: { node, sites }, end: Math.max(...steps) + longestStep };
+  const order = { last: { node, sites }, end: Math.max(...steps) + maxStatementsPerStep };
   const found = await scout(built, order, foundStatementSchema, signal, (each) => {
     return each.statement < statement ? shown.isAssignment : steps.includes(each.step);
   });

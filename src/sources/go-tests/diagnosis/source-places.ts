@@ -17,7 +17,7 @@ const guessingRules: readonly (BookRuleId | null)[] = [
   "vote-for-up-to-date-log",
 ];
 
-const longestCode = 160;
+const maxCodeLength = 160;
 
 /**
  * The lines that a finding names, or else at most one function of Raft, which is in `code`. A stack may name any
@@ -80,5 +80,5 @@ export function functionPlace({ file, name, line }: StudentFunction): SourcePlac
 }
 
 export function shortenedCode(text: string): string {
-  return text.length > longestCode ? `${text.slice(0, longestCode)}…` : text;
+  return text.length > maxCodeLength ? `${text.slice(0, maxCodeLength)}…` : text;
 }

@@ -215,7 +215,7 @@ export class FaultFinder {
     if (top === undefined) return undefined;
     const node = this.#watch?.nodeIn(own);
     const long = own.findIndex((frame, depth) => {
-      return depth === maxHelpers || this.#code.lengthOf(frame) > longestHelper;
+      return depth === maxHelpers || this.#code.lengthOf(frame) > maxHelperLines;
     });
     const callers = own.slice(1, long === -1 ? own.length : long + 1);
     const isLog = /log|entr/i.test(this.#code.statementOf(top));
@@ -255,7 +255,7 @@ function clearerOf(watched: Hang | undefined, left: Hang | undefined): Hang | un
 const hasOtherCause = /\bnil\b|channel|mutex|WaitGroup|concurrent map|interface conversion/i;
 
 /** A function of this many lines only looks something up, so its caller has probably made the mistake. */
-const longestHelper = 12;
+const maxHelperLines = 12;
 
 /** A panic is followed through at most this many helpers. */
 const maxHelpers = 3;

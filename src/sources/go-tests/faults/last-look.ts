@@ -23,7 +23,7 @@ interface HeldLock {
 }
 
 /** A function may hand its lock to another goroutine. That goroutine has released it long before this. */
-const longestHandOver: Millis = 250;
+const maxHandOverMillis: Millis = 250;
 
 const maxLocations = 6;
 
@@ -69,7 +69,7 @@ export class LastLook {
       // The source alone may miss an Unlock, so the recorded Lock must confirm it.
       if (!isSameLine(this.#code.lineOf(lock.taker), blockage.taken)) continue;
       const isOnlyTaker = blockage.call !== undefined && !this.#isBusyIn(lock.taker, lock.life);
-      const isCertain = isOnlyTaker || lock.heldFor >= longestHandOver;
+      const isCertain = isOnlyTaker || lock.heldFor >= maxHandOverMillis;
       return { kind: "hang", node: lock.life.node, blockage, isCertain };
     }
     return undefined;
@@ -105,7 +105,7 @@ export class LastLook {
 
   #leftLock({ life, heldFor, taker, caller }: HeldLock): readonly Hang[] {
     // A node that works on may use this lock as a gate.
-    const isStanding = Math.min(heldFor, life.silentFor) >= longestHandOver;
+    const isStanding = Math.min(heldFor, life.silentFor) >= maxHandOverMillis;
     const mayBeLeftToCaller = caller !== undefined && this.#isBusyIn(caller, life);
     if (!isStanding || mayBeLeftToCaller) return [];
     const taken = this.#code.lineOf(taker);

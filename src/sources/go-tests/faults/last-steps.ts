@@ -9,7 +9,7 @@ type FactOf<Kind> = Extract<ObservedFact, { readonly kind: Kind }>;
 /** Null for a message that is neither a command nor a snapshot. */
 type Applied = FactOf<"applied" | "restored"> | null;
 
-const longestValue = 40;
+const maxValueLength = 40;
 const maxFields = 12;
 
 /** Follows one test, and says what the tester and the network last gave to each node, and got from it. */
@@ -131,5 +131,5 @@ function counted(count: number, thing: string): string {
 }
 
 function cut(text: string): string {
-  return text.length > longestValue ? `${text.slice(0, longestValue)}…` : text;
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text;
 }

@@ -13,7 +13,7 @@ export interface ProcessRun {
   readonly buildFolder?: string | undefined;
   readonly signal?: AbortSignal | undefined;
   /** A Go program that still runs after this time has to print its stacks and end. */
-  readonly longestMillis?: number;
+  readonly timeoutMillis?: number;
   readonly onOutput?: (text: string) => void;
 }
 
@@ -34,7 +34,7 @@ const patienceMillis = 2000;
  */
 export function runProcess(run: ProcessRun): Promise<Ended | null> {
   const { program, parameters, folder, environment, signal, onOutput = () => {} } = run;
-  const { longestMillis, buildFolder } = run;
+  const { timeoutMillis, buildFolder } = run;
   const isWindows = process.platform === "win32";
   if (signal?.aborted === true) return Promise.resolve(null);
   return new Promise((resolve, reject) => {
@@ -73,7 +73,7 @@ export function runProcess(run: ProcessRun): Promise<Ended | null> {
       wasTooLong = true;
       end("SIGQUIT");
     };
-    if (longestMillis !== undefined) timers.push(setTimeout(endLate, longestMillis));
+    if (timeoutMillis !== undefined) timers.push(setTimeout(endLate, timeoutMillis));
     signal?.addEventListener("abort", stop, { once: true });
     for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding("utf8").on("data", onOutput);

@@ -17,8 +17,8 @@ interface Open {
   readonly lines: string[];
 }
 
-const longestLine = 2000;
-const longestReport = 400;
+const maxLineLength = 2000;
+const maxReportLines = 400;
 /** A test that finds a race in every round must not fill the memory. */
 const maxReports = 100;
 const lastLinesKept = 50;
@@ -36,8 +36,8 @@ export class GoReports {
 
   add(text: string): void {
     const lines = (this.#rest + text).split("\n");
-    this.#rest = (lines.pop() ?? "").slice(-longestLine);
-    for (const line of lines) this.#take(line.slice(-longestLine).trimEnd());
+    this.#rest = (lines.pop() ?? "").slice(-maxLineLength);
+    for (const line of lines) this.#take(line.slice(-maxLineLength).trimEnd());
     this.#last = [...this.#last, ...lines.slice(-lastLinesKept)].slice(-lastLinesKept);
   }
 
@@ -77,7 +77,7 @@ export class GoReports {
     const open = this.#panic;
     const hasStack = open !== undefined && open.lines.length > 0;
     if (hasStack) {
-      if (line === "" || line.startsWith("created by ") || open.lines.push(line) > longestReport)
+      if (line === "" || line.startsWith("created by ") || open.lines.push(line) > maxReportLines)
         this.#endPanic();
       return;
     }
@@ -106,7 +106,7 @@ export class GoReports {
     if (line.endsWith("WARNING: DATA RACE")) this.#race = { message: "", lines: [] };
     if (this.#race === undefined) return;
     const { lines } = this.#race;
-    if (lines.push(line) <= longestReport && line !== "==================") return;
+    if (lines.push(line) <= maxReportLines && line !== "==================") return;
     this.#race = undefined;
     const [one, other] = lines.flatMap((head, at) => {
       const how = /^(?:Previous )?(?:atomic )?(read|write) at 0x/i.exec(head)?.[1];

@@ -17,7 +17,7 @@ export interface TestFailure {
   readonly fatal: string | undefined;
 }
 
-const longestLine = 2000;
+const maxLineLength = 2000;
 const maxLogged = 100;
 
 /**
@@ -103,7 +103,7 @@ function loggedBeginIn(line: string): number {
 
 /** A complaint is at the beginning of a long line, and a mark after a long print is at its end. */
 function shortened(line: string): string {
-  return line.length <= 2 * longestLine
+  return line.length <= 2 * maxLineLength
     ? line
-    : line.slice(0, longestLine) + line.slice(-longestLine);
+    : line.slice(0, maxLineLength) + line.slice(-maxLineLength);
 }

@@ -5,7 +5,7 @@ import { TestFailures, testMarkIn } from "./test-failures.ts";
 
 /** We keep only the last characters of the output, at least this many. The program's last words are at the end. */
 const keptLength = 64 * 1024;
-const longestVerdict = 500;
+const maxVerdictLength = 500;
 
 /** The complaints of the lab's tester in its verdict on a test. */
 export function complaintsIn(verdict: string): readonly TesterComplaint[] {
@@ -54,7 +54,7 @@ function commandIn(verdict: string): string | null {
 /** A student may log many lines through the test. The reason why it failed comes after them. */
 function lastThatFit(lines: readonly string[]): readonly string[] {
   let length = -1;
-  const tooMany = lines.findLastIndex((line) => (length += line.length + 1) > longestVerdict);
+  const tooMany = lines.findLastIndex((line) => (length += line.length + 1) > maxVerdictLength);
   return lines.slice(Math.min(tooMany + 1, lines.length - 1));
 }
 
@@ -80,7 +80,7 @@ export class TesterOutput {
     if (failure === undefined) return undefined;
     const told = failure.logged.map((line) => line.trim());
     const reasons = failure.fatal === undefined ? lastThatFit(told) : [failure.fatal, ...told];
-    return reasons.join("\n").slice(0, longestVerdict);
+    return reasons.join("\n").slice(0, maxVerdictLength);
   }
 
   /**
@@ -92,7 +92,7 @@ export class TesterOutput {
     const last = standstillIn(lines)?.words ?? panicIn(lines) ?? lines.at(-1) ?? "";
     // If a client's goroutine fails the test, only that goroutine ends, and the test waits for it for ever.
     const words = /^deadlock: |test timed out/.test(last) ? (this.#failures.fatal ?? last) : last;
-    return words.slice(0, longestVerdict);
+    return words.slice(0, maxVerdictLength);
   }
 
   get #lastLines(): readonly string[] {

@@ -26,7 +26,7 @@ interface OpenCall {
 const full = "The recording reached its size limit. It does not show what happened after that.";
 
 /** The rules wait at most this long for the evidence that decides between two readings. */
-const longestDoubt: Millis = 1000;
+const maxDoubtMillis: Millis = 1000;
 
 /** Turns records into facts. It finds out which node calls which, and gives the calls the paper's names. */
 export class Interpreter {
@@ -97,7 +97,8 @@ export class Interpreter {
     // Time must not go back, but several processes write records, and the wall clock may be set back.
     this.#time = Math.max(this.#time, (record.micros - this.#start) / 1000);
     const time = this.#time;
-    const isOver = record.kind === "testEnded" || time > (this.#unsureSince ?? time) + longestDoubt;
+    const isOver =
+      record.kind === "testEnded" || time > (this.#unsureSince ?? time) + maxDoubtMillis;
     const settled = isOver ? this.settle() : [];
     const own = this.#happened(record);
     const news = this.#conventions.takeNews();

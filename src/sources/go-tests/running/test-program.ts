@@ -88,7 +88,7 @@ export async function runProgram(
   { environment, onOutput, signal }: Omit<TestOrder, "go">,
 ): Promise<Ran> {
   const { path, parameters, searchPath, packageName, servers, missing } = program;
-  const longestMillis = longestRun(parameters);
+  const timeoutMillis = killTimeoutMillis(parameters);
   const begin = performance.now();
   const ended = await runProcess({
     // Like Go, we give both streams of the tests one pipe. With two pipes, lines could change their order.
@@ -99,7 +99,7 @@ export async function runProgram(
     environment: { ...environment, ...(searchPath !== undefined && { PATH: searchPath }) },
     signal,
     onOutput,
-    ...(longestMillis !== undefined && { longestMillis }),
+    ...(timeoutMillis !== undefined && { timeoutMillis }),
   });
   if (ended === null) return { exitCode: null, missing };
   const seconds = ((performance.now() - begin) / 1000).toFixed(3);
@@ -128,17 +128,17 @@ const signalNames: Partial<Record<NodeJS.Signals, string>> = { SIGKILL: "killed"
  * Tests that reach their timeout end by themselves. If they hang so badly that they cannot, `go test` ends
  * them a minute later. Undefined if they have no timeout.
  */
-export function longestRun(parameters: readonly string[]): Millis | undefined {
+export function killTimeoutMillis(parameters: readonly string[]): Millis | undefined {
   const timeout = parameters.find((each) => each.startsWith("-test.timeout=")) ?? "";
   // Go writes a time like `10m0s`.
   const parts = [...timeout.matchAll(/([\d.]{1,20})(ms|[hms])/g)];
   const millis = parts.reduce((sum, [, count, unit = ""]) => {
     return sum + Number(count) * (unitMillis[unit] ?? 0);
   }, 0);
-  return millis === 0 ? undefined : Math.min(millis + 60_000, longestDelay);
+  return millis === 0 ? undefined : Math.min(millis + 60_000, maxTimerDelayMillis);
 }
 
 const unitMillis: Readonly<Record<string, Millis>> = { h: 3_600_000, m: 60_000, s: 1000, ms: 1 };
 
 /** A timer with a longer delay would end at once. */
-const longestDelay: Millis = 2 ** 31 - 1;
+const maxTimerDelayMillis: Millis = 2 ** 31 - 1;

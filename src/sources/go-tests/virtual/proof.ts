@@ -25,7 +25,7 @@ export interface ProofOrder {
 const buildShare = 0.95;
 
 /** The proof takes a fraction of a second. In real time it would take a minute. */
-const longestProofMillis = 30_000;
+const selfTestTimeoutMillis = 30_000;
 
 /**
  * Builds a small test with the patch, and runs it: one seed twice, the second time with prints, and then
@@ -49,7 +49,7 @@ export async function flawOfPatch(order: ProofOrder): Promise<string | undefined
       const schedule = join(folder, `schedule-${runs.length}`);
       const { isOk, output } = await outputOf(program, [], folder, {
         signal: order.signal,
-        longestMillis: longestProofMillis,
+        timeoutMillis: selfTestTimeoutMillis,
         environment: {
           ...order.environment,
           RAFTLAB_SEED: seed,

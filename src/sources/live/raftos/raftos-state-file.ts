@@ -170,18 +170,18 @@ async function readState(path: string, source: StateSource): Promise<string | un
     const { size } = await file.stat();
     // Every part of a state comes from the snapshot or from a command.
     const { log, snapshot } = source;
-    let longest = 2 + (snapshot?.data.length ?? 0);
+    let maxLength = 2 + (snapshot?.data.length ?? 0);
     for (
       let index = (snapshot?.index ?? 0) + 1;
-      index <= lastIndex(log) && longest < size;
+      index <= lastIndex(log) && maxLength < size;
       index++
     ) {
       const entry = entryAt(log, index);
-      if (entry?.kind === "command") longest += entry.command.length;
+      if (entry?.kind === "command") maxLength += entry.command.length;
     }
     // Our file is ASCII. If it holds any other byte, `latin1` turns that byte into a character that
     // we never write.
-    return size > longest ? undefined : await file.readFile("latin1");
+    return size > maxLength ? undefined : await file.readFile("latin1");
   } finally {
     await file.close();
   }

@@ -27,7 +27,7 @@ type State =
   | { readonly kind: "closed" };
 
 /** The pause before the next attempt to connect. It doubles each time, until a connection lasts. */
-const pauseMillis = { first: 20, longest: 500 };
+const pauseMillis = { first: 20, max: 500 };
 
 /**
  * The connection on which one node sends messages to another. The other node answers on a connection
@@ -108,10 +108,10 @@ export class PeerConnection {
   #lost(socket: WebSocket): void {
     const state = this.#state;
     if (!this.#isCurrent(socket)) return;
-    const lasted = state.kind === "open" && performance.now() - state.since > pauseMillis.longest;
+    const lasted = state.kind === "open" && performance.now() - state.since > pauseMillis.max;
     if (lasted) this.#pause = pauseMillis.first;
     const timer = setTimeout(() => this.#dial(), this.#pause);
-    this.#pause = Math.min(this.#pause * 2, pauseMillis.longest);
+    this.#pause = Math.min(this.#pause * 2, pauseMillis.max);
     this.#enter({ kind: "waiting", timer });
   }
 

@@ -39,7 +39,7 @@ const justBefore: Millis = 20_000;
 /** A connection to a leader that hangs is given up only after a timeout. */
 const justAfter: Millis = 10_000;
 /** A node tells of a delay when it is over. Longer ones are not looked for. */
-const longestDelay: Millis = 600_000;
+const maxDelayMillis: Millis = 600_000;
 /** At most this many lines of one log are looked at on each side of a change. */
 const maxLinesPerSide = 20;
 const maxClues = 2;
@@ -223,7 +223,7 @@ export class ChangeSigns {
         const after = at.time + shift - time;
         if (
           after + justBefore < 0 ||
-          after > Math.min(ahead, writers === null ? longestDelay : justAfter)
+          after > Math.min(ahead, writers === null ? maxDelayMillis : justAfter)
         )
           continue;
         if (writers === null || at.said.kind !== "hasTrouble") {

@@ -11,7 +11,7 @@ interface Series {
 }
 
 /** After a longer silence the node may have been paused or started again, so both lines are kept. */
-const longestSilence: Millis = 10_000;
+const maxSilenceMillis: Millis = 10_000;
 /** A program may repeat a complaint many times a second. Within this time, only the first line is kept. */
 const sameTrouble: Millis = 5_000;
 /** A closed connection shows the moment at which a node ended, so a later one is kept much sooner. */
@@ -111,7 +111,7 @@ const aboutEntries: ReadonlySet<Kind> = new Set(["appends", "commits", "applies"
 function isRepeat(before: Statement, next: Statement): boolean {
   const silence = Math.abs((next.time ?? 0) - (before.time ?? 0));
   return (
-    silence <= longestSilence &&
+    silence <= maxSilenceMillis &&
     before.ownTerm === next.ownTerm &&
     before.isGuess === next.isGuess &&
     JSON.stringify(before.said) === JSON.stringify(next.said)

@@ -162,7 +162,7 @@ function fitRun(
   return { start, end: at, taken };
 }
 
-const longestValue = 64;
+const maxValueLength = 64;
 const number = /^\d{1,15}(?!\d)/;
 const name = /^[\p{L}\p{N}_]+(?:[.:-][\p{L}\p{N}_]+)*$/u;
 const time = /^(?:[\d/-]{6,10}[T ])?\d\d:\d\d:\d\d(?:[.,]\d{1,9})?|^\d{1,15}(?:\.\d{1,9})?/;
@@ -173,7 +173,7 @@ function endOfValue(
   at: number,
   next: string | null,
 ): number | null {
-  const part = line.slice(at, at + longestValue);
+  const part = line.slice(at, at + maxValueLength);
   if (place === "term" || place === "index") {
     const found = number.exec(part);
     return found === null ? null : at + found[0].length;
@@ -184,7 +184,7 @@ function endOfValue(
   const space = /\s/.exec(part.slice(begins));
   const word = part.slice(0, space === null ? part.length : begins + space.index);
   const found =
-    next === null ? -1 : line.slice(at, at + longestValue + next.length).indexOf(next, begins);
+    next === null ? -1 : line.slice(at, at + maxValueLength + next.length).indexOf(next, begins);
   const length = found === -1 || found > word.length ? word.length : found;
   if (place === "time") return at + length;
   return name.test(word.slice(0, length)) ? at + length : null;

@@ -5,7 +5,7 @@ import { statementsInStep, termOf, type NodeStatement } from "../runs/node-state
 export type OwnClaim = "stands" | "votes" | "leads";
 
 /** etcd prints its members and its role before the line of its start, and at most this long before it. */
-const longestPrelude: Millis = 1000;
+const maxPreludeMillis: Millis = 1000;
 const preludeKinds: ReadonlySet<string> = new Set(["follows", "names", "isCalled", "starts"]);
 
 /** What the later lines of a cluster will say. Lines are named by their places among the statements. */
@@ -50,5 +50,5 @@ export class LinesAhead {
 
 function isPreludeOf(start: NodeStatement, { said, time, isGuess }: NodeStatement): boolean {
   if (isGuess || time === null || start.time === null) return false;
-  return preludeKinds.has(said.kind) && start.time - time <= longestPrelude;
+  return preludeKinds.has(said.kind) && start.time - time <= maxPreludeMillis;
 }

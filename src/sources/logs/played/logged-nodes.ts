@@ -31,7 +31,7 @@ export interface OpenTrace {
 }
 
 /** A node that has said that it stops may go on printing for this long, while it hands over its work. */
-const longestShutdown: Millis = 10_000;
+const maxShutdownMillis: Millis = 10_000;
 
 /**
  * Turns the lines of one cluster into the events of its nodes. Only a line that tells of a change gives an
@@ -88,7 +88,7 @@ export class LoggedNodes {
     }
     if (this.#node(id).life.kind === "running" || said.kind === "stops") return;
     const stopped = this.#stopTimes.get(id) ?? null;
-    const isStopping = time !== null && stopped !== null && time - stopped <= longestShutdown;
+    const isStopping = time !== null && stopped !== null && time - stopped <= maxShutdownMillis;
     if (!isStopping) this.#mention(id, { kind: "runs" });
   }
 

@@ -17,7 +17,7 @@ import { leaderNamedIn, termOf, type NodeStatement } from "../runs/node-statemen
 import { followInSteps } from "../runs/nodes.ts";
 import { lengthText } from "../lines/shown-time.ts";
 import type { PlacedStatement } from "../lines/statement.ts";
-import { judgeLonelyCandidates, longestPause } from "./lonely-candidates.ts";
+import { judgeLonelyCandidates, maxElectionPauseMillis } from "./lonely-candidates.ts";
 import { lineReference, placeOfLine, related } from "./places.ts";
 
 const storm: ProblemKind = { rule: "election-storm", severity: "warning" };
@@ -145,7 +145,7 @@ function seriesIn(elections: readonly Election[]): readonly (readonly Election[]
   const all: Election[][] = [[]];
   for (const each of elections) {
     const pause = (each.at.time ?? NaN) - (all.at(-1)?.at(-1)?.at.time ?? NaN);
-    if (each.hasLeader || pause > longestPause) all.push([]);
+    if (each.hasLeader || pause > maxElectionPauseMillis) all.push([]);
     if (!each.hasLeader) all.at(-1)?.push(each);
   }
   return all.filter(({ length }) => length >= fewestInSeries);

@@ -17,7 +17,7 @@ const kind: ProblemKind = { rule: "elections-without-leader", severity: "warning
 /** A node may fail this often by chance, or while the others are restarted. */
 const fewestTries = 6;
 /** After a longer pause, a new series of elections begins. */
-export const longestPause: Millis = 60_000;
+export const maxElectionPauseMillis: Millis = 60_000;
 /** A finding lists at most this many refusals. */
 const maxRefusals = 3;
 
@@ -115,7 +115,7 @@ function seriesIn({ statements }: LoggedCluster): readonly Series[] {
     // A student's candidate may print a line for each node that it asks.
     if (statement.isGuess && last !== undefined && isSameTry(last, statement)) continue;
     const before = last?.time ?? null;
-    const isLate = before !== null && time !== null && time - before > longestPause;
+    const isLate = before !== null && time !== null && time - before > maxElectionPauseMillis;
     if (series !== undefined && !isLate) {
       if (series.tries.push(statement) === fewestTries) all.push(series);
       continue;
@@ -134,7 +134,7 @@ function isSameTry(one: NodeStatement, other: NodeStatement): boolean {
 type Refusal = NodeStatementOf<"refuses">;
 
 function refusalsOf(all: readonly Refusal[], first: NodeStatement, last: NodeStatement) {
-  const [from, to] = [first.time ?? -Infinity, (last.time ?? Infinity) + longestPause];
+  const [from, to] = [first.time ?? -Infinity, (last.time ?? Infinity) + maxElectionPauseMillis];
   return all.filter(
     ({ said, time }) =>
       (time ?? from) >= from && (time ?? to) <= to && said.candidate === first.node,

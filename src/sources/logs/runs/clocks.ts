@@ -53,7 +53,7 @@ export function* comparedClocks(logs: readonly Statements[], areWhole: boolean) 
     return [{ node: first.node, ahead: own, at, proof }];
   });
   const clockError = messages.reduce(
-    (max, message) => Math.max(max, 0 - longestTime(message, ahead)),
+    (max, message) => Math.max(max, 0 - maxDelayMillis(message, ahead)),
     Math.max(0, ...[...skews.values()].map(({ error }) => error)),
   );
   const isZoneFound = [...skews.values()].some((skew) => Math.abs(skew.ahead) >= quarterHour);
@@ -67,7 +67,9 @@ function* agreeAtFirst(clocks: readonly Statements[]): Generator<void, boolean> 
     clocks.map((lines) => lines.slice(0, statementsInStep / 5)),
   );
   const receivers = new Set(messages.map(({ to }) => to));
-  return receivers.size === clocks.length && messages.every((each) => longestTime(each, []) >= 0);
+  return (
+    receivers.size === clocks.length && messages.every((each) => maxDelayMillis(each, []) >= 0)
+  );
 }
 
 /** Tells by how much a clock is wrong. */
@@ -107,7 +109,7 @@ interface Sent {
 }
 
 /** How long a message took at most, if the clocks are so far ahead. The journal leaves out parts of a second. */
-function longestTime({ from, to, millis, received }: Sent, ahead: readonly Millis[]): Millis {
+function maxDelayMillis({ from, to, millis, received }: Sent, ahead: readonly Millis[]): Millis {
   const leftOut = (received.time ?? 1) % 1000 === 0 ? 1000 : 0;
   return millis + leftOut + (ahead[from] ?? 0) - (ahead[to] ?? 0);
 }
@@ -191,7 +193,7 @@ function skewsOf(messages: readonly Sent[], zones: readonly Millis[]) {
   const at = (from: number, to: number): Millis => max[from]?.[to] ?? Infinity;
   const limit = (from: number, to: number, millis: Millis) =>
     max[from]?.splice(to, 1, Math.min(millis, at(from, to)));
-  for (const each of messages) limit(each.from, each.to, longestTime(each, zones) + printedLate);
+  for (const each of messages) limit(each.from, each.to, maxDelayMillis(each, zones) + printedLate);
   for (const over of clocks) {
     for (const from of clocks)
       for (const to of clocks) limit(from, to, at(from, over) + at(over, to));

@@ -51,13 +51,13 @@ export function namesOfFiles(groups: readonly (readonly Statements[])[]): NewNam
 /** Such a name tells the program, the role, or how the lines were caught. */
 const noName =
   /^(?:[\d_:T -]{0,40}|(?:std)?(?:out|err)|output|nohup|logs?|var|server|node|raft|app|run|debug|(?:sys|journal)(?:log)?|messages|controller|leader|follower|old|new|before|after|etcd|consul|nomad|vault|rqlite|kafka|nats|tikv|cockroach|rabbit(?:mq)?|mongo(?:db?)?)$|\(from line /i;
-const longestName = 40;
+const maxNameLength = 40;
 
 /** A part of the path, counted from its end, without the suffixes of a log or an archive. Empty if it names no node. */
 function nameIn(file: string, depth: number): string {
   const part = file.split(/[/\\]/).at(-depth) ?? "";
   const [name = ""] = part.split(/\.(?:log|txt|out|err|jsonl?|csv|gz|tar|tgz|zip)\b/i);
-  return noName.test(name) || name.startsWith(".") || name.length > longestName ? "" : name;
+  return noName.test(name) || name.startsWith(".") || name.length > maxNameLength ? "" : name;
 }
 
 /** Calls each node by its file. Empty unless each has files of its own, under a name that no other node has. */

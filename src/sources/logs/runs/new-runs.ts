@@ -15,7 +15,7 @@ const pause: Millis = 60_000;
 /** A quiet cluster that prints no terms may pause for minutes, but hardly for so long. */
 const longPause: Millis = 3_600_000;
 /** No candidate waits so long for its votes. */
-const longestCandidacy: Millis = 10_000;
+const maxCandidacyMillis: Millis = 10_000;
 /** How many lines after a sign are read to decide about it. */
 const linesAhead = 400;
 /** A thread may print a request for a vote this many lines after the win. */
@@ -277,7 +277,7 @@ class RunSoFar {
     // causes just that. But a node that has had a leader cannot be a candidate in term 1 of the same run.
     // If the nodes print their starts, a new run would show them.
     const isLate = hasClock
-      ? apart >= (win.term === 1 ? 2 * moment : longestCandidacy)
+      ? apart >= (win.term === 1 ? 2 * moment : maxCandidacyMillis)
       : win.term === 1 && winner.hadLeader < stood && winner.life === "unknown";
     const hadSteppedDown = winner.followed > first.at;
     if (standsAgain || (isSameWinner ? hadSteppedDown : isLate))

@@ -25,7 +25,7 @@ const openingLines = 30;
 /** Earlier times are those of lines without a year, or of a clock that starts at 0. */
 const firstWithYear = Date.UTC(2002, 0);
 /** A cluster may print nothing for so long while it has no leader. */
-const longestSilence: Millis = 10_000;
+const maxSilenceMillis: Millis = 10_000;
 /** Two clocks without a date may be those of different days or runs, unless they are this close. */
 const shortPause: Millis = 60_000;
 
@@ -175,7 +175,8 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
   const [terms, pause] = [termsAcross(older.last, opening), pauseBetween(older, newer)];
   const kind = opening[0]?.said.kind ?? "";
   // A follower may print nothing about the first election. Then each of its runs begins with a leader at work.
-  const isInterrupted = pause === null ? kind === "knowsLeader" : Math.abs(pause) > longestSilence;
+  const isInterrupted =
+    pause === null ? kind === "knowsLeader" : Math.abs(pause) > maxSilenceMillis;
   const entriesBeginAgain = firstIndex === 1 && older.firstIndex > 0;
   const mayOpenQuietly =
     firstTerm <= lastFirstTerm && needsLeader.has(kind) && (isInterrupted || entriesBeginAgain);
@@ -186,7 +187,7 @@ function continuation(older: Edges, newer: Edges, isRotated: boolean): "sure" | 
   }
   // A clock that counts from the start of its program shows about the same times in each run.
   const clockGoesOn =
-    Math.abs(pause ?? Infinity) <= (isRotated ? longestSilence : moment) &&
+    Math.abs(pause ?? Infinity) <= (isRotated ? maxSilenceMillis : moment) &&
     (newer.began ?? 0) >= 2 * moment;
   if (!clockGoesOn) return "none";
   return kind === "stands" ? "likely" : "sure";

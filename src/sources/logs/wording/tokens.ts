@@ -1,6 +1,6 @@
 import type { Term } from "../../../raft/index.ts";
 import { identifierOf, type Identifier, type RoleWord, type TermOwner } from "./identifier.ts";
-import { compoundOf, longestChineseWord, plainWord } from "./vocabulary.ts";
+import { compoundOf, maxChineseWordLength, plainWord } from "./vocabulary.ts";
 
 /** A piece of a line. Articles and most punctuation make no token. */
 export interface WordingToken {
@@ -121,7 +121,7 @@ class Scanner {
   }
 
   #chinese(start: number): void {
-    for (let length = longestChineseWord; length > 0; length--) {
+    for (let length = maxChineseWordLength; length > 0; length--) {
       const word = this.#line.slice(start, start + length);
       if (plainWord(word) === undefined) continue;
       this.#at = start + word.length;

@@ -4,7 +4,7 @@ export function plainWord(written: string): string | undefined {
 }
 
 /** The longest Chinese entry has this many characters. */
-export const longestChineseWord = 4;
+export const maxChineseWordLength = 4;
 
 /** Each word of the grammar, with the ways in which students write it. The empty word is left out. */
 const spellings: Readonly<Record<string, string>> = {

@@ -3,7 +3,7 @@ import type { Call, UntimedFact, NodeNumber, Reply } from "../../../rules/observ
 import type { OpenRequest, RequestWithReply, Pairs } from "./pairs.ts";
 
 /** After this time the rules stop waiting for a reply. It still counts if it comes. */
-const longestWait: Millis = 2000;
+const maxWaitMillis: Millis = 2000;
 
 /** The rules wait for so many replies at most. Each one costs them time at every other message. */
 const maxOpen = 100;
@@ -43,7 +43,7 @@ export class Exchanges {
   arrive(asked: OpenRequest, time: Millis): void {
     asked.arrived = time;
     for (const oldest of this.#open) {
-      if (this.#open.size < maxOpen && time - (oldest.arrived ?? 0) < longestWait) break;
+      if (this.#open.size < maxOpen && time - (oldest.arrived ?? 0) < maxWaitMillis) break;
       this.fail(oldest, time);
     }
     this.#open.add(asked);

@@ -3,7 +3,7 @@ import type { MessageFields } from "./message-fields.ts";
 import { contradictsName, hintsOfName, requestByFields } from "./message-kind.ts";
 
 const maxSets = 100;
-const longestSet = 2000;
+const maxSetLength = 2000;
 
 /** Learns whether a program puts one set of fields into all its messages, and which guesses are in doubt. */
 export class FieldSets {
@@ -39,5 +39,5 @@ export class FieldSets {
 }
 
 function setOf({ payload }: MessageFields): string {
-  return Object.keys(payload).toSorted().join().slice(0, longestSet);
+  return Object.keys(payload).toSorted().join().slice(0, maxSetLength);
 }

@@ -50,7 +50,7 @@ type UnderWay =
 /** So many requests are remembered for a reply that names its request. */
 const maxRemembered = 5000;
 
-const longestName = 120;
+const maxNameLength = 120;
 
 const allKinds = ["RequestVote", "PreVote", "AppendEntries", "InstallSnapshot"] as const;
 
@@ -218,7 +218,7 @@ export class MessageReader {
   }
 
   #opened(seen: SeenMessage, asked: OpenRequest | undefined): Opened {
-    const own = seen.name.slice(0, longestName);
+    const own = seen.name.slice(0, maxNameLength);
     const guessed = fieldsOfMessage(seen.values);
     const type = guessed.texts.get("type");
     const isInner = type !== undefined && !own.includes(type) && hintsOfName(type).subject;
@@ -239,7 +239,7 @@ export class MessageReader {
     asked: OpenRequest | undefined,
   ): MethodCorrection | undefined {
     const { methods } = this.#corrections;
-    const own = methods.get(name) ?? methods.get(seen.name.slice(0, longestName));
+    const own = methods.get(name) ?? methods.get(seen.name.slice(0, maxNameLength));
     const correction = own ?? methods.get(asked?.call.method ?? "");
     if (correction?.is === undefined || correction.is === "other") return correction;
     const terms = this.#pairs

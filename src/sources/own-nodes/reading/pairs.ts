@@ -40,7 +40,7 @@ export interface RequestWithReply {
 const maxWaiting = 48;
 
 /** If a node is silent about a request for a vote for so long, it has probably dropped the request. */
-const longestThought: Millis = 1000;
+const maxVoteDelayMillis: Millis = 1000;
 
 /** Ties replies to requests on a wire that does not. A node may answer in any order, or not at all. */
 export class Pairs {
@@ -163,7 +163,7 @@ interface Link {
 }
 
 function isOvertaken({ shown, arrived = 0 }: OpenRequest, newest: OpenRequest): boolean {
-  return shown.term < newest.shown.term && (newest.arrived ?? 0) - arrived >= longestThought;
+  return shown.term < newest.shown.term && (newest.arrived ?? 0) - arrived >= maxVoteDelayMillis;
 }
 
 function isAlike(one: OpenRequest, other: OpenRequest | undefined): boolean {

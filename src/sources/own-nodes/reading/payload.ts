@@ -106,19 +106,19 @@ export function byName<Value extends object>(
   };
 }
 
-const longestText = 60;
+const maxTextLength = 60;
 const maxFields = 24;
 
 /** The fields for the trace, each with its value as a short text. */
 export function shortPayload(payload: Payload): readonly (readonly [string, string])[] {
   const names = Object.keys(payload).slice(0, maxFields);
-  return names.map((name) => [name.slice(0, longestText), shortText(payload[name])]);
+  return names.map((name) => [name.slice(0, maxTextLength), shortText(payload[name])]);
 }
 
 function shortText(value: unknown): string {
   if (Array.isArray(value) && value.length > 0) return counted(value.length, "element");
-  if (isJsonObject(value)) return `{${Object.keys(value).join(", ").slice(0, longestText)}}`;
+  if (isJsonObject(value)) return `{${Object.keys(value).join(", ").slice(0, maxTextLength)}}`;
   const text = typeof value === "string" ? value : (JSON.stringify(value) ?? "");
   // A slice would keep the whole text in memory.
-  return text.length <= longestText ? text : `${structuredClone(text.slice(0, longestText))}…`;
+  return text.length <= maxTextLength ? text : `${structuredClone(text.slice(0, maxTextLength))}…`;
 }

@@ -42,7 +42,7 @@ const afterLostLog: Rules = ["committed-stays", "log-matching"];
 
 /** Only a leader's next request shows its commit, and a client may have heard of it up to this long before. */
 const earlyCommits: Rules = ["only-success-is-counted", "quorum-holds-committed"];
-const longestHeartbeat: Millis = 3000;
+const maxHeartbeatMillis: Millis = 3000;
 
 /** The rules remember something about each term, so they stop after this many. */
 const termLimit = 10_000;
@@ -325,7 +325,9 @@ export class MessageVerdicts {
     const first = errors.reduce((time, { at }) => Math.min(time, at.time), Infinity);
     const isToldFirst = others.some((each) => errors.includes(each) && each.at.time === first);
     const isEarly = ({ at, rule }: Finding) => {
-      return at.time <= first + (isToldFirst && earlyCommits.includes(rule) ? longestHeartbeat : 0);
+      return (
+        at.time <= first + (isToldFirst && earlyCommits.includes(rule) ? maxHeartbeatMillis : 0)
+      );
     };
     const [proved, suspects] = [errors.filter(isEarly), this.#findings.filter(isEarly)];
     const restart = suspects.find(({ rule }) => aboutRestarts.includes(rule));

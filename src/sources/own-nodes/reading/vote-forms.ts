@@ -27,7 +27,7 @@ export interface VoteForm {
 const plainWords = new Set("request req ask for vote votes handle raft rpc message msg".split(" "));
 
 const maxForms = 16;
-const longestKey = 200;
+const maxKeyLength = 200;
 
 /**
  * Tells a trial election (dissertation §9.6) from a real one, whatever its name. Requests with different names
@@ -67,7 +67,7 @@ export class VoteForms {
       ...parts,
       ...flags.map((field) => (payload[field] ? field : `${field}: false`)),
     ];
-    const own = [name, ...marks.toSorted()].join(" with ").slice(0, longestKey);
+    const own = [name, ...marks.toSorted()].join(" with ").slice(0, maxKeyLength);
     const key = this.#forms.has(own) || this.#forms.size < maxForms ? own : "…";
     const known = this.#forms.get(key);
     if (known !== undefined) return known;

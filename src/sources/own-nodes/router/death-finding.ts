@@ -12,7 +12,7 @@ export interface SightedDeath extends ProcessDeath {
 }
 
 const namesError = /error|exception|panic|fatal/i;
-const longestQuote = 160;
+const maxQuoteLength = 160;
 const trialExcuse = `Raft Lab had sent it trial calls to learn how a client writes and reads, and one of these guesses may have killed it. To avoid them, describe the calls under "client" in ${setupName}`;
 
 const raceExcuse =
@@ -29,7 +29,8 @@ export function deathFinding(
   const errors = lastLines.filter((line) => namesError.test(line) && !/^\s/.test(line));
   // Python may fail once more while it ends after an exception, and that failure explains nothing.
   const error = errors.findLast((line) => !line.startsWith("Fatal Python error")) ?? errors.at(-1);
-  const quote = error && (error.length > longestQuote ? `${error.slice(0, longestQuote)}…` : error);
+  const quote =
+    error && (error.length > maxQuoteLength ? `${error.slice(0, maxQuoteLength)}…` : error);
   const name = /^\d/.test(id) ? `node ${id}` : id;
   // Only timing decides this, and raftos's own example does not guard against it.
   const isRace = hasLed && error?.startsWith("raftos.exceptions.NotALeaderException") === true;

@@ -2,7 +2,7 @@ import type { Millis } from "../../../raft/index.ts";
 import type { WireMessage } from "../wire.ts";
 
 /** A real network also gives up some seconds after a host has stopped answering. */
-const longestHang: Millis = 5000;
+const maxHangMillis: Millis = 5000;
 
 /** The calls whose message has met a cut link. Nothing tells the caller of a cut, so it goes on waiting. */
 export class HangingCalls {
@@ -17,7 +17,7 @@ export class HangingCalls {
   add(message: WireMessage): void {
     const [oldest] = this.#timers.keys();
     if (oldest !== undefined && this.#timers.size >= this.#maxCalls) this.#fail(oldest);
-    const timer = setTimeout(() => this.#fail(message), longestHang);
+    const timer = setTimeout(() => this.#fail(message), maxHangMillis);
     this.#timers.set(message, timer);
   }
 

@@ -51,7 +51,7 @@ const placeCount = 256;
  * If a run ends with more heartbeat events than this, they are not written. They would delay the stop, and
  * push the user's work out of the file.
  */
-const longestLastRest = 20_000;
+const maxTrailingIdleEvents = 20_000;
 
 /**
  * Saves the run of a live cluster to a file while it goes on, so that the run can be opened after the
@@ -115,7 +115,7 @@ export class RunKeeper {
     this.#isClosing = true;
     if (this.#timer !== undefined) void this.keep();
     await this.settled();
-    const isShort = this.#options.history.count - this.#last <= longestLastRest;
+    const isShort = this.#options.history.count - this.#last <= maxTrailingIdleEvents;
     if (isShort || this.#lacksNotes) await this.keep();
     this.#isEnded = true;
   }

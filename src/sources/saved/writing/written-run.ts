@@ -49,7 +49,7 @@ const pieceLength = 64 * 1024;
  * After this many pauses of the encoder, the extension host can do other work, even if there is no text
  * to write yet.
  */
-const longestPause = 64;
+const maxPausesPerChunk = 64;
 
 /** The text of all that a history keeps. The run may go on while it is read, but later events are not in it. */
 export function wholeRun(
@@ -166,7 +166,7 @@ function* inPieces(
   const take = (line: string): boolean => {
     if (line === "") pauses++;
     else text += `${line}\n`;
-    return text.length >= pieceLength || pauses >= longestPause;
+    return text.length >= pieceLength || pauses >= maxPausesPerChunk;
   };
   const piece = (): WrittenPiece => {
     // A blank line has no meaning in the file. But to write it gives the disk and other code time to

@@ -19,7 +19,7 @@ import {
 
 const columns = 80;
 const indent = "    ";
-const longestName = 26;
+const maxNameWidth = 26;
 const pointsWidth = "by hand".length;
 
 /** The table of marks for a terminal of 80 columns. Below each submission it says why points are missing. */
@@ -28,7 +28,7 @@ export function tableText(marked: MarkedClass): string {
   const names = namesIn(submissions);
   const heads = task.requirements.map(({ id }) => id);
   const rest = ["", ...heads, " ".repeat(pointsWidth)].join("  ").length;
-  const room = Math.min(longestName, columns - rest);
+  const room = Math.min(maxNameWidth, columns - rest);
   const shown = submissions.map(({ folder }) => cut(visible(names.get(folder) ?? folder), room));
   const width = Math.max("submission".length, ...shown.map(widthOf));
   const lines = submissions.flatMap((submission, at) => {

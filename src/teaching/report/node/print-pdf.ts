@@ -133,7 +133,7 @@ const quietFlags = [
 ];
 
 /** Chrome makes a socket 46 bytes below its TMPDIR, and fails if that path has more than 107 bytes. */
-const longestTemporaryPath = 60;
+const maxTemporaryPathChars = 60;
 
 /** Resolves when the browser has ended. Rejects if it cannot be started. */
 function runBrowser(
@@ -144,7 +144,7 @@ function runBrowser(
 ): Promise<void> {
   signal.throwIfAborted();
   // We end the browser before it has removed its own temporary files. In our folder, they go with it.
-  const fits = Buffer.byteLength(folder) <= longestTemporaryPath;
+  const fits = Buffer.byteLength(folder) <= maxTemporaryPathChars;
   // VS Code can inherit the variable that puts Edge into a compatibility layer. Windows ignores the case of its name.
   const inherited = Object.entries(process.env).filter(([name]) => !/^__COMPAT_LAYER$/i.test(name));
   const env = { ...Object.fromEntries(inherited), ...(fits && { TMPDIR: folder }) };

@@ -65,7 +65,7 @@ export const wholeZoom: Zoom = {
   isUnlimited: true,
 };
 
-function longestZoom({ isUnlimited }: Zoom): Millis {
+function maxZoomMillis({ isUnlimited }: Zoom): Millis {
   return isUnlimited === true ? Number.MAX_SAFE_INTEGER : maxLength;
 }
 
@@ -88,7 +88,7 @@ export function zoomAfter(
   whole: TimeSpan,
 ): Zoom {
   const mayExceed = zoom.isHeld && zoom.isUnlimited !== true;
-  const max = mayExceed ? maxLength : Math.min(longestZoom(zoom), whole.to - whole.from);
+  const max = mayExceed ? maxLength : Math.min(maxZoomMillis(zoom), whole.to - whole.from);
   const length = Math.max(
     shortestZoom({ length: whole.to - whole.from }),
     Math.min(zoom.length, max),
@@ -121,7 +121,7 @@ export function zoomReleased(
 
 /** Zooms in or out. The time `about` stays at its place. */
 export function zoomedBy(zoom: Zoom, factor: number, about: Millis): Zoom {
-  const length = Math.max(shortestZoom(zoom), Math.min(longestZoom(zoom), zoom.length * factor));
+  const length = Math.max(shortestZoom(zoom), Math.min(maxZoomMillis(zoom), zoom.length * factor));
   const part = (zoom.to - about) / zoom.length;
   return { ...zoom, length, to: about + part * length };
 }

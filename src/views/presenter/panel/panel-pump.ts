@@ -13,7 +13,7 @@ const unattendedRestMillis = 100;
  * A step of a played past is at most this long. So the past does not jump ahead after the host was
  * busy.
  */
-const longestTick = 100;
+const maxTickMillis = 100;
 
 /** The parts of a session that the pump needs. */
 export interface Pumped {
@@ -43,7 +43,7 @@ export class PanelPump extends Pump<PanelUpdate> {
       const time = page.now();
       if (!isAsked && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
         return undefined;
-      if (session.isPlaying) session.tick(Math.min(time - ticked, longestTick));
+      if (session.isPlaying) session.tick(Math.min(time - ticked, maxTickMillis));
       ticked = time;
       const update = session.nextUpdate();
       if (session.isPlaying || !session.runs || hasNews(update)) lastNews = time;

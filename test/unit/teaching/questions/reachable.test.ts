@@ -8,7 +8,7 @@ const histories = Array.from({ length: drawn(120) }, (_, seed) => {
   const shape = {
     size: seed % 2 === 0 ? 3 : 5,
     terms: 6,
-    longest: 7,
+    maxLogLength: 7,
     mayMissFirst: seed % 3 === 0,
   };
   return reachableStates(new Chance(seed), shape);

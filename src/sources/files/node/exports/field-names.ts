@@ -59,12 +59,12 @@ export function plainFieldName(name: string): string {
 }
 
 /** This is asked of every string in JSON, and most of those are long. */
-const longestTextField = 10;
+const maxTextFieldLength = 10;
 
 export function isTextField(name: unknown): boolean {
   return (
     typeof name === "string" &&
-    name.length <= longestTextField &&
+    name.length <= maxTextFieldLength &&
     textFields.includes(plainFieldName(name))
   );
 }

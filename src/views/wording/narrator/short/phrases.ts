@@ -17,11 +17,11 @@ export function nodeName(id: NodeId): string {
 }
 
 /** A command or a value is cut to this many characters. */
-const longest = 40;
+const maxCommandChars = 40;
 
 /** `x=1` */
 export function commandWords(command: string): string {
-  return typedCommand(command, longest);
+  return typedCommand(command, maxCommandChars);
 }
 
 /** `x=1`, or `no-op`. Empty for an entry with which a node has started, because only its term matters. */
@@ -75,5 +75,5 @@ export function placedWords(
 /** What a read has returned: `x is 1`. */
 export function readWords(name: string, value: string | null, say: Say): string {
   if (value === null) return say("{0} is not set", name);
-  return say("{0} is {1}", name, valueText(value, longest));
+  return say("{0} is {1}", name, valueText(value, maxCommandChars));
 }

@@ -39,7 +39,7 @@ const maxBlockedMillis = 10;
  * With the preset watch, at least this percentage of elections must be over in time: within six
  * seconds if it is the first election of a cluster, and within eight after a crash.
  */
-const leastInTime = 95;
+const minPercentInTime = 95;
 const sizesElected = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 const electionSeeds = 4000;
 
@@ -219,7 +219,7 @@ async function elections(): Promise<void> {
       figures[`elections_${size}_${which}_in_${seconds}_s`] = Math.round(inTime * 10) / 10;
       // Two nodes split their votes whenever both stand for election, because each needs the vote
       // of the other.
-      if (size === 2 || inTime >= leastInTime) continue;
+      if (size === 2 || inTime >= minPercentInTime) continue;
       broken.push(`${size} nodes: ${inTime.toFixed(1)} % in ${seconds} s, ${what}`);
     }
   }

@@ -9,7 +9,7 @@ interface Chart {
   readonly title: string;
   readonly curves: readonly Curve[];
   /** The least height of the axis. */
-  readonly least: number;
+  readonly min: number;
   readonly limit?: number;
 }
 
@@ -27,7 +27,7 @@ export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
     {
       title: "Heap after a collection, in megabytes; dashed: the most it may be",
       curves: [{ colour: "#1f5fd0", of: ({ heap }) => heap }],
-      least: maxHeap,
+      min: maxHeap,
       limit: maxHeap,
     },
     {
@@ -36,12 +36,12 @@ export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
         { colour: "#8c959f", of: ({ maxDelay }) => maxDelay },
         { colour: "#b3261e", of: ({ delay }) => delay },
       ],
-      least: 10,
+      min: 10,
     },
     {
       title: "Longest slice, in milliseconds of the thread's own processor time; dashed: the goal",
       curves: [{ colour: "#1f5fd0", of: ({ maxSlice }) => maxSlice }],
-      least: maxSliceMillis,
+      min: maxSliceMillis,
       limit: maxSliceMillis,
     },
   ];
@@ -57,8 +57,8 @@ export function drawSoak(samples: readonly Sample[], maxHeap: number): string {
 }
 
 function drawChart(chart: Chart, samples: readonly Sample[], top: number): readonly string[] {
-  const { title, curves, least, limit } = chart;
-  const highest = Math.max(least, ...curves.flatMap(({ of }) => samples.map(of))) * 1.05;
+  const { title, curves, min, limit } = chart;
+  const highest = Math.max(min, ...curves.flatMap(({ of }) => samples.map(of))) * 1.05;
   const minutes = lengthOf(samples);
   const across = (at: number) => short(area.left + ((area.right - area.left) * at) / minutes);
   const up = (value: number) => short(top + area.top + area.height * (1 - value / highest));

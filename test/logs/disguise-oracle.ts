@@ -135,14 +135,14 @@ class Truth {
       const first =
         last - contact <= heartbeatMillis && !isChallenged ? last : Math.min(last, contact);
       const { kind, earliest, latest, leaderless } = ending;
-      const isLeastSure = leaderless?.mayHaveHadLeader === false;
+      const isMinSure = leaderless?.mayHaveHadLeader === false;
       const isRight = {
         kind:
           kind === "unknown" ||
           (kind === "crashed" ? real.hasCrashed : !real.hasCrashed && kind !== "stopped"),
         earliest: earliest === null || simulated(earliest) <= last + tolerance,
-        latest: !isLeastSure || simulated(latest) >= first - tolerance,
-        least: !isLeastSure || leaderless.least <= won - first + tolerance,
+        latest: !isMinSure || simulated(latest) >= first - tolerance,
+        least: !isMinSure || leaderless.min <= won - first + tolerance,
         most: (leaderless?.max ?? Infinity) >= won - last - tolerance,
       };
       const truth = `it ended from ${first} to ${last}, and the next won at ${won}`;

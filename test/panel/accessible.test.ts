@@ -68,10 +68,10 @@ const looks: readonly Look[] = [
 ];
 
 /**
- * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
+ * The minimum contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
  * (§1.4.6).
  */
-const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 /** These pages have few texts on purpose. */
 const fewestTexts: Readonly<Record<string, number>> = { empty: 3, tour: 19 };
@@ -134,7 +134,7 @@ async function faultsOn(
   theme: PreviewTheme,
   fewest: number,
 ): Promise<readonly string[]> {
-  const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+  const { measured, faint } = await measureContrast(page, minContrast[theme]);
   assert(measured > fewest, `only ${measured} texts`);
   const overflow = await page.evaluate(
     () => document.documentElement.scrollWidth - document.documentElement.clientWidth,

@@ -7,7 +7,7 @@ import { measureContrast } from "./contrast.ts";
 import { drawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
-const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 function item(id: string, state: Item["state"], text = "", isPrimary?: boolean): Item {
   const button = isPrimary === undefined ? null : { key: id, label: `Do ${id}`, isPrimary };
@@ -56,7 +56,7 @@ test("the list can be read by all in every theme in the narrowest side bar, and 
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of ["dark", "light", "hc-dark", "hc-light"] as const) {
     await wear(theme);
-    const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+    const { measured, faint } = await measureContrast(page, minContrast[theme]);
     assert(measured > 8, `only ${measured} texts`);
     assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
   }

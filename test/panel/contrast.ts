@@ -11,21 +11,21 @@ export interface FaintText {
  * Measures the contrast of every visible text, also in pictures, by the formula of WCAG 2.2 (§1.4.3). The
  * background of a text is the colour that is painted under its middle.
  *
- * Answers how many texts there are, and which ones have less contrast than `least`.
+ * Answers how many texts there are, and which ones have less contrast than `min`.
  */
 export function measureContrast(
   page: Page,
-  least: number,
+  min: number,
 ): Promise<{
   readonly measured: number;
   readonly lowest: number;
   readonly faint: readonly FaintText[];
 }> {
-  return page.evaluate(measure, least);
+  return page.evaluate(measure, min);
 }
 
 /** Runs in the page, so it cannot use anything outside this function. */
-function measure(least: number): { measured: number; lowest: number; faint: FaintText[] } {
+function measure(min: number): { measured: number; lowest: number; faint: FaintText[] } {
   interface Colour {
     readonly rgb: readonly number[];
     readonly alpha: number;
@@ -105,7 +105,7 @@ function measure(least: number): { measured: number; lowest: number; faint: Fain
     const ratio = (Math.max(one, other) + 0.05) / (Math.min(one, other) + 0.05);
     measured++;
     lowest = Math.min(lowest, ratio);
-    if (ratio >= least) continue;
+    if (ratio >= min) continue;
     const name = `${element.tagName.toLowerCase()}.${element.getAttribute("class") ?? ""}`;
     faint.push({ text: (element.textContent ?? "").slice(0, 40), element: name, ratio });
   }

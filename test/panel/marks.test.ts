@@ -14,10 +14,10 @@ import { drawn } from "./preview.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 /**
- * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
+ * The minimum contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
  * (§1.4.6).
  */
-const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 const themes = ["dark", "light", "hc-dark", "hc-light"] as const;
 
 const picture = join(import.meta.dirname, "../../out/pictures/newest/marks.png");
@@ -42,7 +42,7 @@ for (const width of [400, 1600]) {
         if (isWide) wrong.push("the page must be scrolled sideways");
         for (const theme of themes) {
           await wear(theme);
-          const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+          const { measured, faint } = await measureContrast(page, minContrast[theme]);
           assert(measured > 20, `only ${measured} texts`);
           wrong.push(
             ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),
@@ -174,7 +174,7 @@ test("all answers to one question are on one page, as text, and can be exported"
   assert(await page.locator("main").evaluate((main) => main.scrollWidth <= main.clientWidth));
   for (const theme of themes) {
     await wear(theme);
-    const { faint } = await measureContrast(page, leastContrast[theme]);
+    const { faint } = await measureContrast(page, minContrast[theme]);
     assert.deepEqual([...faint, ...(await faultsOf(page, theme))], [], theme);
   }
   await press("Export Answers…");

@@ -21,10 +21,10 @@ const looks = [
 ] as const;
 
 /**
- * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
+ * The minimum contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
  * (§1.4.6).
  */
-const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 
 const server = await serverOfPage("node-output");
 
@@ -41,7 +41,7 @@ for (const [nodes, isPast, width] of looks) {
         await page.locator(".line").first().waitFor();
         for (const theme of themes) {
           await wear(theme);
-          const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+          const { measured, faint } = await measureContrast(page, minContrast[theme]);
           assert(measured > 10, `only ${measured} texts`);
           wrong.push(
             ...faint.map(({ text, ratio }) => `${theme}: “${text}” has ${ratio.toFixed(2)}`),

@@ -21,10 +21,10 @@ import { measureContrast } from "./contrast.ts";
 import { serverOfPage } from "./server-of-page.ts";
 
 /**
- * The least contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
+ * The minimum contrast of a text. WCAG 2.2 asks for 4.5; the high-contrast themes are for users who need 7
  * (§1.4.6).
  */
-const leastContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
+const minContrast = { dark: 4.5, light: 4.5, "hc-dark": 7, "hc-light": 7 };
 const themes = ["light", "hc-dark", "hc-light", "dark"] as const;
 
 /** The page in a window of 1024×768 and of 1440×900, beside the side bar. */
@@ -157,7 +157,7 @@ function flawsOfBoard(): readonly string[] {
   ].flatMap((all) =>
     all.filter((one) => all.some((other) => one !== other && meet(one.box, other.box))),
   );
-  const [leastRows, leastArrow] = boxesOf(".log-row").length > 4 ? [9, 20] : [4, 70];
+  const [minRows, minArrow] = boxesOf(".log-row").length > 4 ? [9, 20] : [4, 70];
   const list = document.querySelector(".letters")?.getBoundingClientRect() ?? new DOMRect();
   const rows = boxesOf(".letter").filter(
     ({ box }) => box.top > list.top - 2 && box.bottom < list.bottom + 2,
@@ -170,8 +170,8 @@ function flawsOfBoard(): readonly string[] {
   );
   return [
     ...overlaps.map(({ name }) => `overlaps: ${name}`),
-    ...(rows < Math.min(waiting, leastRows) ? [`shows ${rows} of ${waiting} messages`] : []),
-    ...(arrow < leastArrow ? [`has an arrow of ${Math.round(arrow)} px`] : []),
+    ...(rows < Math.min(waiting, minRows) ? [`shows ${rows} of ${waiting} messages`] : []),
+    ...(arrow < minArrow ? [`has an arrow of ${Math.round(arrow)} px`] : []),
   ];
 }
 
@@ -260,7 +260,7 @@ test("puzzles, films and questions can be read by all, in every theme", async ()
     await wear(theme);
     for (const screen of [crowded, won, sampleScreen(sampleQuestion(mistake))]) {
       await show(screen);
-      const { measured, faint } = await measureContrast(page, leastContrast[theme]);
+      const { measured, faint } = await measureContrast(page, minContrast[theme]);
       assert(measured > 20, `only ${measured} texts`);
       wrong.push(
         ...faint.map(({ text, ratio }) => `${theme}: “${text.trim()}” has ${ratio.toFixed(2)}`),

@@ -15,7 +15,7 @@ interface Claim {
   /**
    * The limits for a correct core. In 300 seeds of 200 trials each, no value came close to them.
    */
-  readonly least: number;
+  readonly min: number;
   readonly max: number;
 }
 
@@ -31,7 +31,7 @@ const claims: readonly Claim[] = [
     paper: "consistently",
     measure: (figure) => partOver(lineOf(figure, 150, 150), 10_000),
     text: percentText,
-    least: 0.4,
+    min: 0.4,
     max: 1,
   },
   {
@@ -40,7 +40,7 @@ const claims: readonly Claim[] = [
     paper: timeText(told.median155),
     measure: (figure) => median(lineOf(figure, 150, 155)),
     text: timeText,
-    least: 200,
+    min: 200,
     max: 430,
   },
   {
@@ -49,7 +49,7 @@ const claims: readonly Claim[] = [
     paper: timeText(told.longest200),
     measure: (figure) => longest(lineOf(figure, 150, 200)),
     text: timeText,
-    least: 250,
+    min: 250,
     max: 1200,
   },
   {
@@ -58,7 +58,7 @@ const claims: readonly Claim[] = [
     paper: timeText(told.mean24),
     measure: (figure) => mean(lineOf(figure, 12, 24)),
     text: timeText,
-    least: 28,
+    min: 28,
     max: 45,
   },
   {
@@ -67,7 +67,7 @@ const claims: readonly Claim[] = [
     paper: timeText(told.longest24),
     measure: (figure) => longest(lineOf(figure, 12, 24)),
     text: timeText,
-    least: 60,
+    min: 60,
     max: 300,
   },
   {
@@ -77,7 +77,7 @@ const claims: readonly Claim[] = [
     measure: (figure) =>
       Math.min(...allLines(figure).map((line) => shortest(line) / minimum(line))),
     text: percentText,
-    least: 0.5,
+    min: 0.5,
     max: 0.65,
   },
   {
@@ -86,7 +86,7 @@ const claims: readonly Claim[] = [
     paper: "–",
     measure: (figure) => Math.max(...allLines(figure).filter(isSpread).map(medianError)),
     text: percentText,
-    least: 0,
+    min: 0,
     max: 0.2,
   },
 ];
@@ -94,7 +94,7 @@ const claims: readonly Claim[] = [
 export function judge(figure: Figure16): readonly Judgement[] {
   return claims.map(({ measure, ...claim }) => {
     const value = measure(figure);
-    return { ...claim, value, holds: value >= claim.least && value <= claim.max };
+    return { ...claim, value, holds: value >= claim.min && value <= claim.max };
   });
 }
 

@@ -44,8 +44,8 @@ await writeFile(join(out, pictureName), pictureOf(figure));
 await writeFile(join(out, "README.md"), pageOf(report, pictureName));
 
 const broken = report.judgements.filter(({ holds }) => !holds);
-for (const { about, text, value, least, max } of broken) {
-  console.log(`DOES NOT HOLD: ${about}: ${text(value)}, not ${text(least)} to ${text(max)}`);
+for (const { about, text, value, min, max } of broken) {
+  console.log(`DOES NOT HOLD: ${about}: ${text(value)}, not ${text(min)} to ${text(max)}`);
 }
 console.log(`${out} written after ${((performance.now() - started) / 1000).toFixed(1)} s`);
 const figures: Figures = {

@@ -67,8 +67,8 @@ function aboutJitter({ figure, jitter }: Report): string {
 }
 
 function aboutLongest({ longestOf200, series }: Report): string {
-  const [least, max] = [longestOf200[0] ?? 0, longestOf200.at(-1) ?? 0];
-  return `**The longest of ${thousands(series.trials)} trials depends mostly on chance.** For 150–200 ms, five seeds give ${timeText(least)} to ${timeText(max)}.`;
+  const [min, max] = [longestOf200[0] ?? 0, longestOf200.at(-1) ?? 0];
+  return `**The longest of ${thousands(series.trials)} trials depends mostly on chance.** For 150–200 ms, five seeds give ${timeText(min)} to ${timeText(max)}.`;
 }
 
 function lineTable(figure: Figure16): string {
@@ -84,8 +84,8 @@ function lineTable(figure: Figure16): string {
 function judgementTable(judgements: readonly Judgement[]): string {
   return table(
     ["", "here", "in the paper", "must be"],
-    judgements.map(({ about, value, paper, least, max, text }) => {
-      return [about, text(value), paper, `${text(least)} to ${text(max)}`];
+    judgements.map(({ about, value, paper, min, max, text }) => {
+      return [about, text(value), paper, `${text(min)} to ${text(max)}`];
     }),
   );
 }

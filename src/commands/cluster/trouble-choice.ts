@@ -106,9 +106,9 @@ function judgementOf(text: string, isAcceptable: boolean, message: string): Text
 
 /** Reads `200` or `200-800`; undefined for any other text. */
 export function delayIn(text: string): Trouble["delay"] | undefined {
-  const [, least, max = least] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
-  if (least === undefined || max === undefined) return undefined;
-  const delay = { min: Number(least), max: Number(max) };
+  const [, min, max = min] = /^\s*(\d{1,7})(?:\s*[-–]\s*(\d{1,7}))?\s*$/.exec(text) ?? [];
+  if (min === undefined || max === undefined) return undefined;
+  const delay = { min: Number(min), max: Number(max) };
   return delay.min <= delay.max && delay.max <= longestDelay ? delay : undefined;
 }
 

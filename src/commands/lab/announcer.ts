@@ -6,7 +6,7 @@ export type Show = (severity: Severity, text: string, more: number) => void;
 /** Texts that come within this time are shown together: a start may find a problem at every node. */
 const gatherMillis = 300;
 
-/** The least time from one notification to the next of the same severity. */
+/** The minimum time from one notification to the next of the same severity. */
 export const restMillis = 10_000;
 
 /**

@@ -214,11 +214,11 @@ export function trueFailures({ tests, failures }: LabCheck): readonly CheckedFai
     if (doubtful.some(({ seed }) => seed === null)) return true;
     const runs = tests.find(({ name }) => name === test)?.runs[way] ?? 0;
     const failed = runsIn(doubtful.filter((each) => each.way === way));
-    return runs >= leastToDecide && 2 * failed > runs;
+    return runs >= minRunsToDecide && 2 * failed > runs;
   });
 }
 
-const leastToDecide = 3;
+const minRunsToDecide = 3;
 
 /** The tests that wait for a run in real time, because the tester has failed only seeds that are excused. */
 export function undecidedTests(check: LabCheck): readonly string[] {

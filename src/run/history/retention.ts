@@ -41,7 +41,7 @@ export interface Totals {
 }
 
 /** One large snapshot can exceed `keepCharacters`. The user still sees this many full chunks then. */
-const leastChunks = 4;
+const minChunks = 4;
 
 /** How many of the oldest chunks are beyond a limit. The last chunk has just begun. */
 export function spareChunks(chunks: readonly Totals[], retention: Retention): number {
@@ -57,7 +57,7 @@ export function spareChunks(chunks: readonly Totals[], retention: Retention): nu
     chunks,
     ({ characters }) => now.characters - characters <= keepCharacters,
   );
-  return Math.max(byEvents, byEntries, Math.min(byText, chunks.length - 1 - leastChunks));
+  return Math.max(byEvents, byEntries, Math.min(byText, chunks.length - 1 - minChunks));
 }
 
 /**

@@ -21,8 +21,8 @@ export class CutPlaces {
   }
 
   add(place: CutPlace): void {
-    const least = (this.#places.at(-1)?.bytes ?? -Infinity) + this.#apart;
-    if (place.bytes >= least) this.#places = [...this.#places, place];
+    const min = (this.#places.at(-1)?.bytes ?? -Infinity) + this.#apart;
+    if (place.bytes >= min) this.#places = [...this.#places, place];
   }
 
   /** Call this with everything that is written to the file. Each text begins with a new line. */

@@ -134,8 +134,8 @@ export class Setting {
   }
 }
 
-export function wholeNumber(least: number, max: number): v.GenericSchema<unknown, number> {
-  return v.pipe(v.number(), v.integer(), v.minValue(least), v.maxValue(max));
+export function wholeNumber(min: number, max: number): v.GenericSchema<unknown, number> {
+  return v.pipe(v.number(), v.integer(), v.minValue(min), v.maxValue(max));
 }
 
 export function mistakeAt(text: string, span: Span, sentence: string): SettingMistake {

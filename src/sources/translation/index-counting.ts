@@ -190,8 +190,8 @@ export class IndexCounting {
     const { term, prevLogIndex, entries } = request;
     if (entries.at(-1)?.term !== term) return;
     const before = this.#test.held.get(node);
-    const least = before?.term === term ? before.index : 0;
-    this.#test.held.set(node, { term, index: Math.max(least, prevLogIndex + entries.length) });
+    const min = before?.term === term ? before.index : 0;
+    this.#test.held.set(node, { term, index: Math.max(min, prevLogIndex + entries.length) });
   }
 
   /** Compares our count with a command that the tester has received. */

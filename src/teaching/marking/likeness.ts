@@ -65,10 +65,10 @@ function ownValueIn(command: string): string | undefined {
 
 /**
  * Two clocks may agree by chance. So two submissions count as the same run only if they share at least
- * `leastTimes` times, and these are at least the share `leastShare` of the shorter node output.
+ * `minTimes` times, and these are at least the share `minShare` of the shorter node output.
  */
-const leastTimes = 10;
-const leastShare = 0.1;
+const minTimes = 10;
+const minShare = 0.1;
 
 /**
  * Finds submissions that hold the same run. Data from the hand-out does not count. Data that more than half
@@ -106,7 +106,7 @@ export function likenessesIn(
   const pairs = [...shared].flatMap(([one, counts]) =>
     [...counts].flatMap(([other, count]) => {
       const shorter = Math.min(sizes.get(one) ?? 0, sizes.get(other) ?? 0);
-      const isEnough = count >= leastTimes && count >= leastShare * shorter;
+      const isEnough = count >= minTimes && count >= minShare * shorter;
       return isEnough ? [[one, other] as const] : [];
     }),
   );
@@ -133,7 +133,7 @@ export function commonRunNotes(
   handout: readonly Traits[],
 ): readonly string[] {
   const beginningOf = ({ times, run }: Traits) =>
-    times.size < leastTimes ? (run ?? []) : [...times].slice(0, leastTimes).join();
+    times.size < minTimes ? (run ?? []) : [...times].slice(0, minTimes).join();
   const known = new Set(handout.flatMap(beginningOf));
   const byRun = new Map<string, string[]>();
   for (const [folder, traits] of submissions) {

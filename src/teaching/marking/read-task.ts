@@ -79,8 +79,8 @@ function taskIn(root: Setting): Task {
   return { ...task, practice, requirements: [...requirements, { id: "practice", points }] };
 }
 
-function numberIn(setting: Setting, least: number, max: number): number | undefined {
-  return setting.read(wholeNumber(least, max), `a whole number from ${least} to ${max}`);
+function numberIn(setting: Setting, min: number, max: number): number | undefined {
+  return setting.read(wholeNumber(min, max), `a whole number from ${min} to ${max}`);
 }
 
 const maxQuestions = 50;

@@ -43,10 +43,10 @@ export function nodeOutputModelAfter(
 const timeWidth = 66;
 
 /**
- * The least width of a column in pixels: a narrower one cannot be read. If there are more columns than fit,
+ * The minimum width of a column in pixels: a narrower one cannot be read. If there are more columns than fit,
  * the user scrolls sideways.
  */
-export const leastColumn = 190;
+export const minColumnWidth = 190;
 
 /** The arrangement that the user has chosen. If they have not chosen, columns if they fit. */
 export function arrangementFor(
@@ -54,7 +54,7 @@ export function arrangementFor(
   nodes: number,
   width: number,
 ): Arrangement {
-  return chosen ?? (timeWidth + nodes * leastColumn <= width ? "columns" : "merged");
+  return chosen ?? (timeWidth + nodes * minColumnWidth <= width ? "columns" : "merged");
 }
 
 const state = v.object({ arrangement: v.nullable(v.picklist(["columns", "merged"])) });

@@ -25,7 +25,7 @@ export class Frames {
   /** How long each of the newest frames took for script, layout and paint. */
   readonly #costs = Array.from({ length: frameCount }, () => 0);
   /** The pause after each frame is at least this long. */
-  leastPauseMillis = 0;
+  minPauseMillis = 0;
   #isDue = false;
   /** True from the start of a frame until the pause after it has ended. */
   #isPausing = false;
@@ -65,7 +65,7 @@ export class Frames {
     this.#costs.push(costMillis);
     const usual = this.#costs.toSorted((a, b) => a - b)[Math.floor(frameCount / 2)] ?? 0;
     const needed = Math.min((usual - cheapMillis) * pausePerMilli, maxPauseMillis);
-    const millis = Math.max(needed, this.leastPauseMillis);
+    const millis = Math.max(needed, this.minPauseMillis);
     clearTimeout(this.#pause);
     if (millis > 0) this.#pause = setTimeout(() => this.#endPause(), millis);
     else this.#endPause();

@@ -202,7 +202,7 @@ class Page {
     const isAtRest = this.#attention.isAtRest(now);
     const time = this.#clock.at(isReduced ? now - (now % hopMillis) : now, isAtRest);
     const pause = this.#isUnattended ? pauseMillis.unattended : pauseMillis.atRest;
-    this.#frames.leastPauseMillis = isAtRest ? pause : 0;
+    this.#frames.minPauseMillis = isAtRest ? pause : 0;
     this.#drawParts(now, time, isAtRest);
     if (isReduced) {
       clearTimeout(this.#hop);

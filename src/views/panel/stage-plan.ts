@@ -66,22 +66,22 @@ export const railWidth = 312;
  * From the first width on, Details always has a column for the inspector. From the second width on, such a
  * column fits beside a ring that stands above the log table.
  */
-const [widthForRail, leastForRail] = [1280, 720];
+const [widthForRail, minForRail] = [1280, 720];
 /** Below this width the log table is drawn small. */
 export const narrowBelow = 520;
 /**
  * From the first width on, a ring fits beside the log table. From the second width on, the ring always
  * stands there.
  */
-const [leastForBoth, leastForWide] = [580, 880];
+const [minForBoth, minForWide] = [580, 880];
 /** Beside the log table, a ring may be this much lower, because the rows show what it leaves out. */
 const lowerBeside = 20;
 /** The height of the prints and the variables if they stand side by side. */
-const splitHeight = { least: 130, enough: 190, good: 280 };
+const splitHeight = { min: 130, enough: 190, good: 280 };
 /** The height of the flattest ring, of a flat one, and of a round one with room for its messages. */
 const ringHeight = { min: 130, low: 190, full: 344 };
-const [oneEvent, twoEvents, leastEvents] = [40, 64, 96];
-/** The least height of the inspector, which shows a node's state and buttons. Details adds its tabs. */
+const [oneEvent, twoEvents, minDetailedEvents] = [40, 64, 96];
+/** The minimum height of the inspector, which shows a node's state and buttons. Details adds its tabs. */
 const [minInspector, inspectorTabs] = [120, 30];
 
 /** Ways to save height, from the best page to the lowest one. */
@@ -123,7 +123,7 @@ function withoutInspector(room: StageRoom): StagePlan {
     const withRing = beside(room);
     return withRing?.hasLanes === true ? withRing : withoutRing(room);
   }
-  if (room.width >= leastForWide) return beside(room) ?? withoutRing(room);
+  if (room.width >= minForWide) return beside(room) ?? withoutRing(room);
   const ofLesson = room.isLesson === true ? forLesson(room) : undefined;
   const stacked = above(room);
   // If the rows must shrink to fit below the ring even without lanes, the ring is larger beside them.
@@ -134,7 +134,7 @@ function withoutInspector(room: StageRoom): StagePlan {
 
 /** The inspector takes the place of the events, and moves the other parts as little as possible. */
 function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
-  const forRing = plan.ring === "above" ? heightOfRing(room.nodes).least - lowerBeside : 0;
+  const forRing = plan.ring === "above" ? heightOfRing(room.nodes).min - lowerBeside : 0;
   const needed = minInspector + (room.showsDetails ? inspectorTabs : 0);
   const free = (saving: Saving) => heightBelowTable(room, saving) - forRing;
   const lower = { ...plan, isLow: true };
@@ -146,7 +146,7 @@ function withInspector(plan: StagePlan, room: StageRoom): StagePlan {
     const hasLegend = plan.hasLegend && plan.ring === "beside";
     return { ...roomy, hasLegend, hasEvents: false, inspector, belowHeight };
   }
-  const minWidth = plan.ring === "beside" ? leastForBoth + railWidth : leastForRail;
+  const minWidth = plan.ring === "beside" ? minForBoth + railWidth : minForRail;
   if (room.width >= minWidth) return { ...plan, inspector: "rail" };
   if (plan.ring !== "none") return { ...plan, hasEvents: false, inspector: "table" };
   return { ...plan, ...lowest(room.nodes), hasEvents: false, inspector: "below" };
@@ -171,7 +171,7 @@ function slide(room: StageRoom): StagePlan {
   const isHigh = heightWithout(room, savings[0]) >= ringHeight.full;
   const hasLanes = room.isLog === true || (room.showsDetails && isHigh);
   const saving = hasLanes ? savings[0] : savings[2];
-  const isBeside = room.width >= leastForBoth && room.nodes <= maxNodesInRing;
+  const isBeside = room.width >= minForBoth && room.nodes <= maxNodesInRing;
   const plan = (isBeside ? beside(room) : (above(room) ?? narrow(room))) ?? withoutRing(room);
   const fits =
     plan.ring === "beside" && heightWithout(room, saving) >= heightOfLogTable(room, false);
@@ -198,7 +198,7 @@ function spokenOf(focus: NonNullable<StageRoom["focus"]>, parts: StageRoom): Sta
     }
     case "timeline": {
       // The lanes are explained as the ring over time, so the ring stays above them.
-      const hasLanes = parts.height - parts.timeline.lanes >= heightOfRing(1).least;
+      const hasLanes = parts.height - parts.timeline.lanes >= heightOfRing(1).min;
       return { ...nothing, ring: "alone", hasTimeline: true, hasLanes };
     }
     default:
@@ -217,10 +217,10 @@ function heightWithout({ height, timeline }: StageRoom, { hasTimeline, hasLanes 
   return height - (hasLanes ? timeline.lanes : hasTimeline ? timeline.run : 0);
 }
 
-/** The least height of a ring, and the height at which it looks good. */
-function heightOfRing(nodes: number): { readonly least: number; readonly good: number } {
-  if (nodes === 1) return { least: 150, good: 180 };
-  return nodes <= 5 ? { least: 190, good: 250 } : { least: 230, good: 300 };
+/** The minimum height of a ring, and the height at which it looks good. */
+function heightOfRing(nodes: number): { readonly min: number; readonly good: number } {
+  if (nodes === 1) return { min: 150, good: 180 };
+  return nodes <= 5 ? { min: 190, good: 250 } : { min: 230, good: 300 };
 }
 
 function heightBelowTable(room: StageRoom, saving: Saving): number {
@@ -230,7 +230,7 @@ function heightBelowTable(room: StageRoom, saving: Saving): number {
 /** A good ring, the log table, and at least two events, one below the other. */
 function above(room: StageRoom): StagePlan | undefined {
   const { good } = heightOfRing(room.nodes);
-  const minEvents = room.showsDetails ? leastEvents : twoEvents;
+  const minEvents = room.showsDetails ? minDetailedEvents : twoEvents;
   const saving = savingsFor(room).find((each) => heightBelowTable(room, each) >= good + minEvents);
   if (saving === undefined) return undefined;
   const belowHeight = Math.max(minEvents, heightBelowTable(room, saving) - ringHeight.full);
@@ -247,24 +247,24 @@ function above(room: StageRoom): StagePlan | undefined {
 /** In a narrow page the ring stays above the log table, even at the cost of the events and the timeline. */
 function narrow(room: StageRoom): StagePlan | undefined {
   if (room.nodes > maxFullHeightRows) return undefined;
-  const { least, good } = heightOfRing(room.nodes);
+  const { min, good } = heightOfRing(room.nodes);
   const fits = (height: number) => (each: Saving) => heightBelowTable(room, each) >= height;
   const withTimeline = room.hasBeats === true ? [] : savings.slice(2);
   const saving =
     withTimeline.find(fits(good)) ??
-    [...withTimeline.slice(-1), withoutTimeline].find(fits(least - lowerBeside));
+    [...withTimeline.slice(-1), withoutTimeline].find(fits(min - lowerBeside));
   if (saving === undefined) return undefined;
   const hasLegend = fits(good)(saving);
   return { ring: "above", ...saving, hasLegend, hasEvents: false, inspector: "none" };
 }
 
 function beside(room: StageRoom): StagePlan | undefined {
-  if (room.width < leastForBoth) return undefined;
-  const { least, good } = heightOfRing(room.nodes);
+  if (room.width < minForBoth) return undefined;
+  const { min, good } = heightOfRing(room.nodes);
   const fits = (saving: Saving, below: number) =>
-    heightWithout(room, saving) >= least - lowerBeside && heightBelowTable(room, saving) >= below;
+    heightWithout(room, saving) >= min - lowerBeside && heightBelowTable(room, saving) >= below;
   const saving =
-    savingsFor(room).find((each) => fits(each, leastEvents)) ??
+    savingsFor(room).find((each) => fits(each, minDetailedEvents)) ??
     savingsFor(room).find((each) => fits(each, 0)) ??
     lowest(room.nodes);
   // The rows of a small cluster gain nothing if the ring goes, so it stays as long as it can be read.
@@ -284,29 +284,29 @@ function forLesson(room: StageRoom): StagePlan | undefined {
   const plan = beside(room);
   const below = heightBelowTable(room, savings[2]);
   if (plan === undefined || below < 0 || (plan.hasLanes && !plan.isLow)) return plan;
-  return { ...plan, ...savings[2], hasEvents: below >= leastEvents };
+  return { ...plan, ...savings[2], hasEvents: below >= minDetailedEvents };
 }
 
 /** The prints and the variables get their room first. What is left goes to the timeline, the ring and the lanes. */
 function split(room: StageRoom): StagePlan {
   const { nodes, width } = room;
-  const { least, good } = heightOfRing(nodes);
+  const { min, good } = heightOfRing(nodes);
   const tableIn = (part: number, isLow: boolean) =>
     heightOfLogTable({ ...room, width: width * part }, isLow);
   const rest = { hasLegend: false, hasEvents: true, inspector: "split" } as const;
   const [withLanes, withoutLanes] = [savings[1], savings[3]];
-  const leastRing = Math.max(least - lowerBeside, tableIn(0.5, true));
+  const minRing = Math.max(min - lowerBeside, tableIn(0.5, true));
   const spare = heightWithout(room, withoutLanes) - splitHeight.enough;
-  if (width >= leastForBoth && nodes <= maxFullHeightRows && spare >= leastRing) {
-    const goodRing = Math.max(good, leastRing);
+  if (width >= minForBoth && nodes <= maxFullHeightRows && spare >= minRing) {
+    const goodRing = Math.max(good, minRing);
     const hasLanes =
       room.showsDetails && heightWithout(room, withLanes) >= goodRing + splitHeight.good;
-    const pictureHeight = Math.min(goodRing, (leastRing + spare) / 2);
+    const pictureHeight = Math.min(goodRing, (minRing + spare) / 2);
     const isLow = tableIn(0.5, false) > pictureHeight;
     return { ring: "beside", hasTimeline: true, hasLanes, isLow, ...rest, pictureHeight };
   }
   const table = tableIn(1, true);
-  const hasTimeline = heightWithout(room, withoutLanes) >= table + splitHeight.least;
+  const hasTimeline = heightWithout(room, withoutLanes) >= table + splitHeight.min;
   const saving = hasTimeline ? withoutLanes : lowest(nodes);
   const height = heightWithout(room, saving);
   // The rows of a large cluster scroll.
@@ -315,7 +315,7 @@ function split(room: StageRoom): StagePlan {
 }
 
 function withoutRing(room: StageRoom): StagePlan {
-  const below = room.isLog === true ? 0 : leastEvents;
+  const below = room.isLog === true ? 0 : minDetailedEvents;
   const saving =
     savingsFor(room).find((each) => heightBelowTable(room, each) >= below) ??
     (heightBelowTable(room, savings[3]) >= 0 ? savings[3] : lowest(room.nodes));

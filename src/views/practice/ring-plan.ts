@@ -114,8 +114,8 @@ function buttonRoomAt({ x, y }: Xy, centre: Xy, reach: number, room: RingRoom): 
     const below = { y: y + reach + 3, height: height - y - reach - 3 };
     if (isMiddle) return { ...below, side: "row", x: 0, width };
     const half = Math.min(width / 2 - 3, widestRow);
-    const [least, max] = isLeft ? [0, width / 2 - 3 - half] : [width / 2 + 3, width - half];
-    return { ...below, side: "row", x: Math.max(least, Math.min(max, x - half / 2)), width: half };
+    const [min, max] = isLeft ? [0, width / 2 - 3 - half] : [width / 2 + 3, width - half];
+    return { ...below, side: "row", x: Math.max(min, Math.min(max, x - half / 2)), width: half };
   }
   if (isMiddle) return { side: "row", x: 0, y: 0, width, height: buttonRow - 2 };
   const left = Math.max(0, Math.min(width - cornerWidth, x - cornerWidth / (isLeft ? 1.4 : 3.5)));

@@ -127,7 +127,7 @@ function placesOn({ from, to }: MessageWay): readonly Xy[] {
 }
 
 /** The free pixels that a token wants around it. */
-const leastGap = 2;
+const minGap = 2;
 
 function isFree(
   { at, radius }: Disc,
@@ -135,7 +135,7 @@ function isFree(
   lines: readonly MessageWay[],
   { width, height, buttons }: Ground,
 ): boolean {
-  const room = radius + leastGap;
+  const room = radius + minGap;
   return (
     Math.min(at.x, at.y, width - at.x, height - at.y) >= room &&
     taken.every((disc) => distanceBetween(at, disc.at) >= disc.radius + room) &&

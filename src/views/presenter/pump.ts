@@ -14,7 +14,7 @@ export interface PumpOptions<Update> {
   readonly subject: () => PumpSubject<Update> | undefined;
   /** The update to send while there is nothing to show. */
   readonly closed: () => Update;
-  /** The least time between two updates. */
+  /** The minimum time between two updates. */
   readonly restMillis: () => number;
   /** Sends an update to the page. Settles when the page has it or will never get it. */
   readonly post: (update: Update) => PromiseLike<unknown>;

@@ -31,8 +31,8 @@ const blockMarkup = /(?<=^ {0,3})[#+=-]|[.)](?<=^ {0,3}\d{1,9}.)(?=\s|$)|#(?= *$
 /** Some programs that show Markdown turn plain addresses into links, even right after a word. */
 const addressMarks = /(?<=https?|ftp|mailto):|(?<=www)\.|@/gi;
 
-/** The backticks to put around code: at least `least`, and more than stand together in the code. */
-export function fenceAround(code: string, least = 1): string {
+/** The backticks to put around code: at least `min`, and more than stand together in the code. */
+export function fenceAround(code: string, min = 1): string {
   const rows = code.match(/`+/g) ?? [];
-  return "`".repeat(rows.reduce((max, { length }) => Math.max(max, length + 1), least));
+  return "`".repeat(rows.reduce((max, { length }) => Math.max(max, length + 1), min));
 }

@@ -188,7 +188,7 @@ function* mistakesInEnd(
       text: `ends at ${truly}, not from ${clock(earliest)} to ${clock(latest)}`,
     };
   } else if (leaderless !== null) {
-    const stated = { from: leaderless.least, to: leaderless.max ?? Infinity };
+    const stated = { from: leaderless.min, to: leaderless.max ?? Infinity };
     if (!overlapsOne(stated, lengths)) {
       const truly = lengths.map((each) => windowText(each, seconds)).join(" or ");
       yield {
@@ -246,8 +246,8 @@ function mayBeHandover(real: TrueLeadership, timeoutMillis: Millis): boolean {
 
 function widthOf(ending: Ending | null): JudgedEnd["width"] {
   if (ending?.leaderless == null) return "none";
-  const { least, max } = ending.leaderless;
-  return max === null ? "open" : max - least;
+  const { min, max } = ending.leaderless;
+  return max === null ? "open" : max - min;
 }
 
 /** The lengths that count as the time without a leader. Without a next win, any length up to `end` does. */
@@ -301,11 +301,11 @@ function statedLongest(line: string): TimeWindow | "unknown" | null {
   const value = Number(second) * scale;
   const rounding = scale / 2 / 10 ** (second.split(".")[1]?.length ?? 0);
   if (bound === "at most " || bound === "under ") return { from: 0, to: value };
-  const least = first === undefined ? value : Number(first) * scale;
-  if (bound === "at least ") return { from: least, to: Infinity };
+  const min = first === undefined ? value : Number(first) * scale;
+  if (bound === "at least ") return { from: min, to: Infinity };
   return first === undefined
     ? { from: value - rounding, to: value + rounding }
-    : { from: least, to: value };
+    : { from: min, to: value };
 }
 
 function overlapsOne(stated: TimeWindow, windows: readonly TimeWindow[]): boolean {

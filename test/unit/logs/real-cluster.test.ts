@@ -30,8 +30,8 @@ function withEnding(row: number, change: Partial<Ending>) {
   }));
 }
 
-function withLength(row: number, least: number, max: number | null) {
-  return withEnding(row, { leaderless: { least, max, nodes: [], mayHaveHadLeader: false } });
+function withLength(row: number, min: number, max: number | null) {
+  return withEnding(row, { leaderless: { min, max, nodes: [], mayHaveHadLeader: false } });
 }
 
 function withRows(change: (rows: readonly Leadership[]) => readonly Leadership[]) {

@@ -96,14 +96,14 @@ for (const [language, lines] of [
  * measurement larger.
  */
 function cost(grammar: Tokenizer, line: string): number {
-  let least = Infinity;
+  let min = Infinity;
   for (let run = 0; run < 5; run++) {
     const start = process.cpuUsage();
     grammar.count(line);
     const { user, system } = process.cpuUsage(start);
-    least = Math.min(least, (user + system) / 1000);
+    min = Math.min(min, (user + system) / 1000);
   }
   // Very small costs are below what the clock and the call themselves take, so they are raised to
   // that. Windows counts processor time in steps of 16 ms.
-  return Math.max(least, process.platform === "win32" ? 16 : 0.25);
+  return Math.max(min, process.platform === "win32" ? 16 : 0.25);
 }

@@ -188,9 +188,9 @@ function notesOf({
 function endText({ basis, from, end }: Leadership, ending: Ending | null, offset: number): string {
   if (ending?.kind === "crashed" || ending?.kind === "silent" || ending?.kind === "lostMajority") {
     const { kind, earliest, latest, noticed } = ending;
-    const [least, max] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
-    const lasted = least > 0.98 * max ? lengthText(max) : boundsText(least, max);
-    const isKnown = basis === "win" && least > 0 && max < 10 * least;
+    const [min, max] = [(earliest ?? NaN) - (from ?? NaN), latest - (from ?? NaN)];
+    const lasted = min > 0.98 * max ? lengthText(max) : boundsText(min, max);
+    const isKnown = basis === "win" && min > 0 && max < 10 * min;
     const when = isKnown
       ? `after ${lasted}`
       : `by ${logTimeText(Math.min(latest, noticed), offset)}`;

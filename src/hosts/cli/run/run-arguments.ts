@@ -43,9 +43,9 @@ export function readRunArguments(parsed: ParsedWords<typeof runOptions>): OwnNod
     throw new UsageError(`--wire must be one of ${wireNames.join(", ")}, not ${values.wire}`);
   }
   for (const name of ["nodes", "task", "seed"] as const) {
-    const [text, [least, max]] = [values[name], ranges[name]];
-    if (text === undefined || (/^\d+$/.test(text) && least <= +text && +text <= max)) continue;
-    throw new UsageError(`--${name} needs a whole number from ${least} to ${max}, not ${text}`);
+    const [text, [min, max]] = [values[name], ranges[name]];
+    if (text === undefined || (/^\d+$/.test(text) && min <= +text && +text <= max)) continue;
+    throw new UsageError(`--${name} needs a whole number from ${min} to ${max}, not ${text}`);
   }
   const seconds = numberIn(values.seconds);
   if (seconds !== undefined && !(seconds > 0 && seconds <= maxSeconds)) {

@@ -17,7 +17,7 @@ import { nodesView, type CommandId } from "../ui/manifest.ts";
 import { changedNodes, clusterText, nodeRow, stoppedRow, type NodeRow } from "./node-row.ts";
 import { Throttle } from "../ui/throttle.ts";
 
-/** The least time between two updates. VS Code itself waits 200 ms when they come faster. */
+/** The minimum time between two updates. VS Code itself waits 200 ms when they come faster. */
 const restMillis = 250;
 /** If VS Code has not fetched a change after this time, we assume that it has missed it. */
 const retryMillis = 5000;

@@ -70,8 +70,8 @@ function wrongValueText(key: keyof Link, allowed: string, say: Say): string {
   return say("In this link, “{0}” must be {1}.", key, allowed);
 }
 
-function rangeText(least: number, max: number, say: Say): string {
-  return say("a whole number from {0} to {1}", least, max);
+function rangeText(min: number, max: number, say: Say): string {
+  return say("a whole number from {0} to {1}", min, max);
 }
 
 function allowedValues(say: Say): Readonly<Record<keyof Link, string>> {

@@ -123,13 +123,13 @@ function refusesCurrentTerm({ request, reply }: Call): boolean {
 
 /** Undefined if the voter's log may be the newer one, or is not known well enough. */
 function advantageOf(theirs: LogEnd, log: RebuiltLog): Advantage | undefined {
-  const { ownTerm, maxLastIndex, least } = log;
+  const { ownTerm, maxLastIndex, minLastIndex } = log;
   const term = ownTerm ?? log.termAt(maxLastIndex);
   if (term === undefined || maxLastIndex === Infinity) return undefined;
   // A node that has led may have any number of entries that it has never sent.
   const newestEnd = { index: ownTerm === undefined ? maxLastIndex : Infinity, term };
   if (isNewer(newestEnd, theirs)) return undefined;
   if (theirs.term === term) return theirs.index > maxLastIndex ? "longer" : log.end && "equal";
-  if (theirs.index < least) return "newerButShorter";
+  if (theirs.index < minLastIndex) return "newerButShorter";
   return theirs.index >= maxLastIndex ? "newer" : undefined;
 }

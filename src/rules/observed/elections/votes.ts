@@ -258,9 +258,9 @@ function voterEnds(call: Call, cluster: ObservedCluster): readonly (LogEnd | und
   const log = cluster.logs.settled(call.to, call);
   if (log === undefined || hasRestarted || mayBeEmptied || !cluster.audit.isSound) return [];
   const mayKeepOldTail =
-    replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.least;
+    replaced !== undefined && replaced.index + replaced.removed.length - 1 > log.minLastIndex;
   if (mayKeepOldTail) return [];
-  const index = Math.min(log.least, short?.index ?? Infinity);
+  const index = Math.min(log.minLastIndex, short?.index ?? Infinity);
   const term = log.termAt(index);
   return term === undefined ? [] : [{ index, term }, log.oldestEnd];
 }

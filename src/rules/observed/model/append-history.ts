@@ -40,10 +40,11 @@ export class AppendHistory {
     const conflict = log.conflictIn(stretch);
     if ("hasPlaceholder" in call.request) this.withPlaceholder ??= call;
     this.mayBeEmptied = end === 0;
-    if (conflict === undefined && end < log.least) {
+    if (conflict === undefined && end < log.minLastIndex) {
       // A heartbeat that names no entry is no late request.
       if (end > 0 && end <= (this.short?.index ?? end)) this.short = { call, index: end };
-    } else if (first <= (this.short?.index ?? 0) + 1 || end > log.least) this.short = undefined;
+    } else if (first <= (this.short?.index ?? 0) + 1 || end > log.minLastIndex)
+      this.short = undefined;
     this.shown = Math.max(Math.min(this.shown, (conflict ?? Infinity) - 1), first - 1);
     if (end < first) return;
     if (conflict !== undefined) {
@@ -53,13 +54,17 @@ export class AppendHistory {
       }
       this.replaced = { call, index: conflict, removed };
     }
-    const count = Math.min(end, log.least, (conflict ?? Infinity) - 1) - first + 1;
+    const count = Math.min(end, log.minLastIndex, (conflict ?? Infinity) - 1) - first + 1;
     if (count > 0) {
-      const { count: before = 0, since = Math.max(end, log.least) } = this.repeated ?? {};
+      const { count: before = 0, since = Math.max(end, log.minLastIndex) } = this.repeated ?? {};
       this.repeated = { call, index: first, count: before + count, since };
     }
-    if (conflict !== undefined || end > log.least) {
-      this.extended = { call, first: conflict ?? Math.max(first, log.least + 1), index: end };
+    if (conflict !== undefined || end > log.minLastIndex) {
+      this.extended = {
+        call,
+        first: conflict ?? Math.max(first, log.minLastIndex + 1),
+        index: end,
+      };
       [this.refused, this.hasRestarted] = [undefined, false];
     }
   }

@@ -36,7 +36,7 @@ interface OddReply {
 }
 
 /** A wrong answer to a request explains a failed test only if the node has kept giving it, this often. */
-const leastRepeats = 3;
+const minRepeats = 3;
 
 /** At most this many applied entries wait for a handler to end. */
 const maxUnchecked = 100;
@@ -95,7 +95,7 @@ export class LogAudit {
   get mistake(): ShownMistake | undefined {
     if (this.#isForeign) return undefined;
     const lasting = [...this.#oddReplies.values()].find((oddReply) => {
-      return oddReply.isLoss || oddReply.count >= leastRepeats;
+      return oddReply.isLoss || oddReply.count >= minRepeats;
     });
     const misplaced = this.#hasEmptyEntries ? undefined : this.#firstEntries.mistake;
     return misplaced ?? this.#mistake ?? lasting?.mistake;
@@ -161,7 +161,7 @@ export class LogAudit {
     }
     const mistake = wrongLastEntry(this.#suspect(call.from), call, claim);
     this.#mistake ??= { ...mistake, at: call.requestEvent };
-    const seemsToLackEntries = claim.index < this.#logs.of(call.from).least;
+    const seemsToLackEntries = claim.index < this.#logs.of(call.from).minLastIndex;
     if (!seemsToLackEntries) return;
     const otherwise = wrongLastIndex(this.#suspect(call.from), call);
     this.#otherwise = { index: claim.index, mistake: { ...otherwise, at: call.requestEvent } };
@@ -259,7 +259,8 @@ export class LogAudit {
     const isNeverFilledIn = reply?.isGranted === false && reply.term === 0 && !this.#hasAccepted;
     if (isNeverFilledIn && !isHeartbeat(call)) {
       this.#noteOddReply(call, previous, wrongRefusal(this.#suspect(to), call, previous));
-    } else if (isRefusedForLog) this.#checkRefusal(call, previous, Math.min(committed, log.least));
+    } else if (isRefusedForLog)
+      this.#checkRefusal(call, previous, Math.min(committed, log.minLastIndex));
   }
 
   /** The follower refuses, although it holds the previous entry. Its log is committed up to `committed`. */
@@ -337,7 +338,7 @@ export class LogAudit {
     // The entries travel in a form that we cannot read.
     this.#isForeign ||= !this.#hasSentEntries && this.#logs.of(node).ownTerm === undefined;
     const log = this.#logs.of(node);
-    const entry = index <= log.least ? log.entryAt(index) : undefined;
+    const entry = index <= log.minLastIndex ? log.entryAt(index) : undefined;
     const wanted = entry?.kind === "command" ? entry.command : undefined;
     const { repeated, withPlaceholder } = this.#logs.historyOf(node);
     const { since = index } = repeated ?? {};

@@ -53,7 +53,7 @@ export function wrongLastEntry(suspect: Suspect, call: Call, claim: LogEnd): Log
   const wrongIndex = wrongLastIndex(suspect, call);
   // No entry of the candidate's term exists before its election.
   if (claim.term >= term) return wrongTerm;
-  if (claim.index >= log.least) {
+  if (claim.index >= log.minLastIndex) {
     const otherwise = claim.index > log.maxLastIndex ? wrongIndex : wrongTerm;
     return extraEntry(suspect, claim, shown) ?? otherwise;
   }
@@ -85,10 +85,13 @@ function wrongCandidacy(
   call: Call,
   field: "lastLogIndex" | "lastLogTerm",
 ): LogMistake {
-  const own = log.oldestEnd === undefined ? `entry ${log.least}` : loggedEntryText(log.oldestEnd);
+  const own =
+    log.oldestEnd === undefined ? `entry ${log.minLastIndex}` : loggedEntryText(log.oldestEnd);
   const end = log.end === undefined ? `reaches ${own}` : logEndText(log.end);
   const shown =
-    log.end === undefined && log.least === 0 ? "its messages show no such entry" : `its log ${end}`;
+    log.end === undefined && log.minLastIndex === 0
+      ? "its messages show no such entry"
+      : `its log ${end}`;
   const text = `node ${node} asks for votes in term ${call.request.term} with ${sentFieldText(call, field)}, but ${shown}`;
   const advice = "The request must name the last entry of the log";
   return wrongRequest(node, call, { text, advice });
@@ -256,7 +259,7 @@ export function missedEntry(
 export function shortList(suspect: Suspect, length: number): LogMistake | undefined {
   const { log, history } = suspect;
   // The list may begin with a placeholder. Even if it does not, it lacks the entry `length` + 1.
-  const isTooShort = length < log.least;
+  const isTooShort = length < log.minLastIndex;
   const reachesLastRequest = length >= (history.extended?.first ?? Infinity) - 1;
   if (!isTooShort || !reachesLastRequest) return undefined;
   const shown = `it panics at the end of a list of length ${length}`;
@@ -339,7 +342,7 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
   if (hasRestarted) return lostAtRestart(suspect, index, shown);
   if (short !== undefined && short.index < index) {
     const { call } = short;
-    const text = `node ${call.to} holds entries up to ${suspect.log.least} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
+    const text = `node ${call.to} holds entries up to ${suspect.log.minLastIndex} when it gets ${call.method} from node ${call.from} that ends with entry ${short.index}, and later ${shown}`;
     const cause = "it has cut its log, although no entry conflicts";
     const clues = [{ kind: "handler", method: call.method, log: "cut" }] as const;
     return { ...wrongStore(call, { text, cause }), clues };
@@ -357,7 +360,7 @@ function lostEntry(suspect: Suspect, index: LogIndex, shown: string): LogMistake
 function lostAtRestart({ node, log, saved }: Suspect, index: LogIndex, shown: string): LogMistake {
   const placed = saved?.placed;
   const last = placed && lastIndexOf(placed);
-  const text = `node ${node} had entries up to ${log.least} before it crashed, but after the restart ${shown}`;
+  const text = `node ${node} had entries up to ${log.minLastIndex} before it crashed, but after the restart ${shown}`;
   const mistake = { rule: "log-survives-restart", node, text, call: null } as const;
   const save = { kind: "save" } as const;
   const read = { kind: "restart" } as const;

@@ -19,21 +19,21 @@ export interface LogStretch {
  * What the log of a node must be if the node has done what its messages say.
  *
  * Messages do not show everything: a leader has entries that it has not sent yet, and a follower may remove
- * entries that its leader lacks. So the length lies between `least` and `maxLastIndex`, and the term at an index may
+ * entries that its leader lacks. So the length lies between `minLastIndex` and `maxLastIndex`, and the term at an index may
  * be unknown. A known term says what the entry is if the log is that long.
  */
 export class RebuiltLog {
   /** Sparse, by index. We know only the term of an entry that a request has named but not carried. */
   #known: (Entry | { readonly term: Term } | undefined)[] = [];
-  #least: LogIndex = 0;
+  #minLastIndex: LogIndex = 0;
   #maxLastIndex: LogIndex = 0;
   #ownTerm: Term | undefined;
   /** A leader may send its entries before it saves them. A crash can lose those after this index. */
   #saved: LogIndex = Infinity;
 
   /** The log reaches at least this index. */
-  get least(): LogIndex {
-    return this.#least;
+  get minLastIndex(): LogIndex {
+    return this.#minLastIndex;
   }
 
   /** The log reaches at most this index, apart from entries of `ownTerm`. Infinity if that is unknown. */
@@ -48,12 +48,12 @@ export class RebuiltLog {
 
   /** The log must reach this index even after a crash. */
   get promised(): LogIndex {
-    return Math.min(this.#least, this.#saved);
+    return Math.min(this.#minLastIndex, this.#saved);
   }
 
   /** The log is at least as up-to-date as this; undefined if that is unknown. */
   get oldestEnd(): LogEnd | undefined {
-    return this.#endAt(this.#least);
+    return this.#endAt(this.#minLastIndex);
   }
 
   /** The log is at most as up-to-date as this; undefined if that is unknown. */
@@ -63,7 +63,7 @@ export class RebuiltLog {
 
   /** The last entry; undefined unless it is known exactly. */
   get end(): LogEnd | undefined {
-    return this.#least === this.#maxLastIndex ? this.newestEnd : undefined;
+    return this.#minLastIndex === this.#maxLastIndex ? this.newestEnd : undefined;
   }
 
   termAt(index: LogIndex): Term | undefined {
@@ -77,7 +77,7 @@ export class RebuiltLog {
 
   /** Whether the log surely has an entry of this term at this index. */
   holds(index: LogIndex, term: Term): boolean {
-    return index === 0 || (index <= this.#least && this.termAt(index) === term);
+    return index === 0 || (index <= this.#minLastIndex && this.termAt(index) === term);
   }
 
   /** Whether the log surely has no entry of this term at this index. */
@@ -98,12 +98,12 @@ export class RebuiltLog {
 
   /** Whether the log may end with this entry. */
   mayEndWith({ index, term }: LogEnd): boolean {
-    return index >= this.#least && !this.lacks(index, term);
+    return index >= this.#minLastIndex && !this.lacks(index, term);
   }
 
   /** The last index at which both logs surely have the same entry; 0 if we know of none. */
   matchWith(other: RebuiltLog): LogIndex {
-    for (let index = Math.min(this.#least, other.least); index > 0; index--) {
+    for (let index = Math.min(this.#minLastIndex, other.minLastIndex); index > 0; index--) {
       const term = this.termAt(index);
       if (term === undefined) return 0;
       if (other.holds(index, term)) return index;
@@ -113,23 +113,23 @@ export class RebuiltLog {
 
   forget(): void {
     this.#known = [];
-    [this.#least, this.#maxLastIndex, this.#ownTerm] = [0, Infinity, undefined];
+    [this.#minLastIndex, this.#maxLastIndex, this.#ownTerm] = [0, Infinity, undefined];
   }
 
   /** The node says as a candidate that its log ends with this entry. */
   endWith({ index, term }: LogEnd): void {
     this.#know(index, term);
     this.#cutAfter(index);
-    [this.#least, this.#saved] = [index, Infinity];
+    [this.#minLastIndex, this.#saved] = [index, Infinity];
   }
 
   /** The node has won the election of this term. From now on, it may append entries that we do not see. */
   lead(term: Term): void {
-    if (this.#least < this.#maxLastIndex || this.#ownTerm !== undefined) {
-      this.#cutAfter(this.#least);
+    if (this.#minLastIndex < this.#maxLastIndex || this.#ownTerm !== undefined) {
+      this.#cutAfter(this.#minLastIndex);
       this.#maxLastIndex = Infinity;
     }
-    [this.#ownTerm, this.#saved] = [term, this.#least];
+    [this.#ownTerm, this.#saved] = [term, this.#minLastIndex];
   }
 
   /** The node sends these entries of its own log. */
@@ -148,11 +148,11 @@ export class RebuiltLog {
    */
   accept(stretch: LogStretch, reach: LogIndex): void {
     const { term, prevLogIndex, prevLogTerm, entries } = stretch;
-    const isPlaced = prevLogIndex <= this.#least || this.termAt(prevLogIndex) !== undefined;
+    const isPlaced = prevLogIndex <= this.#minLastIndex || this.termAt(prevLogIndex) !== undefined;
     const isMatch = prevLogTerm === undefined || !this.lacks(prevLogIndex, prevLogTerm);
     if (!isMatch) this.forget();
     // Entries that the log only may have had need not be the ones before this request.
-    else if (!isPlaced) this.#known.fill(undefined, this.#least + 1, prevLogIndex);
+    else if (!isPlaced) this.#known.fill(undefined, this.#minLastIndex + 1, prevLogIndex);
     const conflict = this.conflictIn(stretch);
     if (conflict !== undefined) this.#cutAfter(conflict - 1);
     const last = entries.at(-1)?.term;
@@ -173,12 +173,12 @@ export class RebuiltLog {
 
   /** The node may have removed the entries after this index. */
   mayCutAfter(index: LogIndex): void {
-    this.#least = Math.max(0, Math.min(this.#least, index));
+    this.#minLastIndex = Math.max(0, Math.min(this.#minLastIndex, index));
   }
 
   /** The node may have removed the entry at this index, and all entries of the same term. */
   mayCutTermAt(index: LogIndex): void {
-    if (index > this.#least) return;
+    if (index > this.#minLastIndex) return;
     const term = this.termAt(index);
     let first = term === undefined ? 1 : index;
     while (first > 1 && this.termAt(first - 1) === term) first--;
@@ -194,8 +194,8 @@ export class RebuiltLog {
     if (prevLogTerm !== undefined) this.#know(prevLogIndex, prevLogTerm);
     let index = prevLogIndex;
     for (const entry of entries) this.#known[++index] = entry;
-    this.#least = Math.max(this.#least, endOf(stretch));
-    this.#maxLastIndex = Math.max(this.#maxLastIndex, this.#least);
+    this.#minLastIndex = Math.max(this.#minLastIndex, endOf(stretch));
+    this.#maxLastIndex = Math.max(this.#maxLastIndex, this.#minLastIndex);
   }
 
   #know(index: LogIndex, term: Term): void {
@@ -204,8 +204,8 @@ export class RebuiltLog {
 
   #cutAfter(index: LogIndex): void {
     this.#known.length = Math.min(this.#known.length, index + 1);
-    [this.#least, this.#maxLastIndex, this.#ownTerm] = [
-      Math.min(this.#least, index),
+    [this.#minLastIndex, this.#maxLastIndex, this.#ownTerm] = [
+      Math.min(this.#minLastIndex, index),
       index,
       undefined,
     ];

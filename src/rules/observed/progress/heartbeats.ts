@@ -27,7 +27,7 @@ interface NeedlessElection {
 const complaints = ["noLeader", "noAgreement", "leaderChanges"] as const;
 
 /** On a busy machine, a correct leader is late once in a while. */
-const leastElections = 3;
+const minElections = 3;
 
 /** No solution has an election timeout below this, so a follower that is faster was not waiting for it. */
 const shortestTimeout: Millis = 90;
@@ -152,7 +152,7 @@ function needlessElectionsIn(
     .slice(-maxLeaderships)
     .flatMap((leadership) => needlessElectionAgainst(leadership, cluster) ?? []);
   const elections = all.filter(isOfKind);
-  const isCause = elections.length >= Math.max(leastElections, all.length / 2);
+  const isCause = elections.length >= Math.max(minElections, all.length / 2);
   const lastsIntoCalm = elections.some(({ election }) => election.sent >= calm.from);
   return isCause && lastsIntoCalm ? elections : [];
 }

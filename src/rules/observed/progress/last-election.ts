@@ -7,7 +7,7 @@ import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { callsByTerm, durationText } from "./stall.ts";
 
 /** We do not know the election timeout. The time until the first election is our only measure of it. */
-const longSilence = { least: 6000, firstTimeouts: 3 };
+const longSilence = { min: 6000, firstTimeouts: 3 };
 
 /** Nobody wins an election, and nobody begins another one. It is a hint, because a timeout may be very long. */
 export const candidateTriesAgain: ObservedDetector = {
@@ -43,7 +43,7 @@ function lostElection(end: ClusterFact, { past, members }: ObservedCluster) {
   if (calm === undefined || last?.call.request.kind !== "RequestVote") return undefined;
   const silence: Millis = calm.until - last.sent;
   const firstTimeout = past.exchanges[0]?.sent ?? 0;
-  const isLong = silence >= Math.max(longSilence.least, longSilence.firstTimeouts * firstTimeout);
+  const isLong = silence >= Math.max(longSilence.min, longSilence.firstTimeouts * firstTimeout);
   const candidacies = callsByTerm(calm.exchanges, "RequestVote").filter(({ term }) => {
     return term === last.call.request.term;
   });

@@ -7,7 +7,7 @@ import { complaint, ofMessages } from "../model/needs.ts";
 import { complains } from "../model/test-end.ts";
 
 /** So many elections in a row are not split by chance. */
-const leastSplit = 4;
+const minSplit = 4;
 
 /**
  * If the tester complains that no node leads, or that nothing was agreed on, says whether most elections
@@ -51,7 +51,7 @@ export const electionsAreApart: ObservedDetector = {
       if (!complains(fact, "noLeader", "noAgreement") || last === undefined) return;
       const split = [...candidates.values()].filter(({ size }) => size > 1).length;
       const areMostSplit = split > candidates.size / 2;
-      if (split < leastSplit || !areMostSplit) return;
+      if (split < minSplit || !areMostSplit) return;
       // A voter that refuses because of a split vote is in that term already.
       const areVotersBehind = refusedEarly.size > split / 2;
       const behind = `in ${refusedEarly.size} terms, a voter refused while it was still in an older term`;

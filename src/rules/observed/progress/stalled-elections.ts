@@ -133,7 +133,7 @@ export const votesAreAskedAtOnce = stallDetector(
 );
 
 /** The other nodes time out so often while a node refuses them, before we call its own timer too late. */
-const leastRefusals = 4;
+const minRefusals = 4;
 
 /** A node refuses one candidate after the other, and its own election timeout never comes. */
 export const refusalKeepsTimer = stallDetector(
@@ -146,7 +146,7 @@ export const refusalKeepsTimer = stallDetector(
       const terms = new Set(refused.map(({ call }) => call.request.term));
       const duration = (refused.at(-1)?.sent ?? 0) - (refused[0]?.sent ?? 0);
       const isLong = duration >= Math.max(patience, (calm.until - calm.from) / 3);
-      if (terms.size < leastRefusals || !isLong) return [];
+      if (terms.size < minRefusals || !isLong) return [];
       const from = refused[0]?.sent ?? 0;
       const open = openCallOf(node, from, from + duration, cluster);
       return [{ node, refused, duration, open }];

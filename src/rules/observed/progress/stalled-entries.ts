@@ -216,8 +216,8 @@ export const committedIsApplied = stallDetector(
     const appends = exchangesOf(calm.exchanges, "AppendEntries");
     const idle = lacking(calm, cluster).flatMap((node) => {
       const { lastApplied } = services.of(node);
-      const least = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
-      const committing = appends.filter((each) => commitKnownTo(node, each) >= least);
+      const minIndex = Math.max(lastApplied + 1, Number.isFinite(wanted) ? wanted : 0);
+      const committing = appends.filter((each) => commitKnownTo(node, each) >= minIndex);
       const [first] = committing;
       if (first === undefined || calm.until - first.sent < maxStepMillis) return [];
       return [{ node, lastApplied, first, committing }];

@@ -22,7 +22,7 @@ interface Lag {
 }
 
 /** A leader may need a few tries to find where the logs match, and may repeat a request meanwhile. */
-const leastTries = 5;
+const minTries = 5;
 
 /** The lags that took much of the time, of followers that lack the last command. The longest comes first. */
 function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
@@ -33,16 +33,18 @@ function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
       const sent = leadership.exchanges.filter(({ call }) => call.to === follower);
       const refusals = refusalsIn(sent, cluster);
       const [first, last] = [refusals[0], refusals.at(-1)];
-      if (first === undefined || last === undefined || refusals.length < leastTries) return [];
+      if (first === undefined || last === undefined || refusals.length < minTries) return [];
       const done = sent.find((each) => hasTakenEntries(each) && each.sent > last.sent);
       const duration = (done?.sent ?? Math.min(end, last.sent + patience / 2)) - first.sent;
       const match = done?.call.request.prevLogIndex;
       return [{ leader, follower, duration, refusals, match, isLast: end === calm.until }];
     });
   });
-  const least = Math.max(patience, (calm.until - calm.from) / 5);
+  const minDuration = Math.max(patience, (calm.until - calm.from) / 5);
   return lags
-    .filter(({ duration, match }) => duration >= (match === undefined ? least : 2.5 * least))
+    .filter(
+      ({ duration, match }) => duration >= (match === undefined ? minDuration : 2.5 * minDuration),
+    )
     .toSorted((one, other) => other.duration - one.duration);
 }
 
@@ -63,7 +65,7 @@ export const nextIndexFindsMatch = stallDetector(
     const match = lag.match ?? (lag.isLast ? lastMatch(leader, follower, cluster) : undefined);
     const refuses = `node ${follower} refuses ${method} of node ${leader} ${counted(refusals.length, "time")}`;
     const blame = { call, at: first.call.replyEvent, because: [call.replyEvent] };
-    const late = indexes.slice(-leastTries);
+    const late = indexes.slice(-minTries);
     const hasNeverAccepted = lag.match === undefined;
     const refusesWhatMatches = late.every((index) => index <= (match ?? 0));
     if (hasNeverAccepted && refusesWhatMatches) {

@@ -6,7 +6,7 @@ import { hasTakenEntries, refusalsIn } from "./refusals.ts";
 import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
 
 /** A leader may repeat a snapshot a few times, until it hears the reply. */
-const leastRepeats = 5;
+const minRepeats = 5;
 
 /** A follower needs entries that the leader has replaced by a snapshot, and does not get past them. */
 export const snapshotReachesFollower = stallDetector(
@@ -36,7 +36,7 @@ function repeated(
   const since = first.heard + patience / 10;
   const later = exchangesOf(received, "AppendEntries").filter(({ sent }) => sent > since);
   const duration = last.sent - first.sent;
-  const isRepeatedForLong = same.length >= leastRepeats && duration >= patience;
+  const isRepeatedForLong = same.length >= minRepeats && duration >= patience;
   const getsPastSnapshot = later.some(hasTakenEntries);
   if (!isRepeatedForLong || getsPastSnapshot) return undefined;
   const { call } = first;
@@ -85,7 +85,7 @@ function neverSent(
   const mayNeedSnapshot = lastApplied < snapshotIndex;
   if (!mayNeedSnapshot) return undefined;
   // The leader has gone back as far as its log reaches. It is then refused there, or it sends nothing more.
-  const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= leastRepeats;
+  const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= minRepeats;
   const isSilent = last.sent - (appends.at(-1) ?? first).sent >= patience;
   if (!isAtStart && !isSilent) return undefined;
   const applied = lastApplied === 0 ? "nothing" : `only up to entry ${lastApplied}`;

@@ -103,7 +103,7 @@ function note(sent: Map<string, Traffic>, call: Call, time: Millis): void {
 }
 
 /** Fewer heartbeats may be a short burst, and are too small to exceed the tester's limits. */
-const leastHeartbeats = 100;
+const minHeartbeats = 100;
 
 /** Many solutions pass with two or three times the ten heartbeats a second that the lab allows. */
 const highestRate = 40;
@@ -111,7 +111,7 @@ const highestRate = 40;
 /** The heartbeats a second to each follower; undefined unless they come far too often. */
 function excessiveRateOf({ receivers, from, until, heartbeats }: Traffic): number | undefined {
   const rate = Math.round((1000 * heartbeats) / receivers.size / Math.max(until - from, 1));
-  return heartbeats < leastHeartbeats || rate <= highestRate ? undefined : rate;
+  return heartbeats < minHeartbeats || rate <= highestRate ? undefined : rate;
 }
 
 /** No test that counts messages passes at this many heartbeats a second. */
@@ -137,7 +137,7 @@ class IdleHeartbeats {
       count: 0,
     }));
     const [count, millis] = [link.count++, time - link.since];
-    if (count < leastHeartbeats || millis < minFloodMillis) return;
+    if (count < minHeartbeats || millis < minFloodMillis) return;
     const rate = Math.round((1000 * count) / millis);
     if (rate >= floodRate) this.flood ??= { call, rate };
   }

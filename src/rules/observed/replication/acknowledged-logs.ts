@@ -52,7 +52,7 @@ export class AcknowledgedLogs {
   }
 
   /** The node's log must reach this index. */
-  leastIndexOf(node: NodeNumber): LogIndex {
+  minIndexOf(node: NodeNumber): LogIndex {
     const { committed, acknowledged } = this.#of(node);
     return Math.max(committed, acknowledged?.end.index ?? 0);
   }

@@ -52,7 +52,7 @@ function candidacyIn(fact: ClusterFact) {
 function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
   const asked = candidacyIn(fact);
   if (asked !== undefined) {
-    const index = logs.leastIndexOf(asked.from);
+    const index = logs.minIndexOf(asked.from);
     // Some candidates name one entry too few, so only an empty log in place of two entries or more counts.
     const claimsEmptyLog = asked.request.lastLogIndex === 0;
     if (!claimsEmptyLog || index < 2) return undefined;
@@ -63,7 +63,7 @@ function lossIn(fact: ClusterFact, logs: AcknowledgedLogs) {
   if (call === undefined) return undefined;
   const { prevLogIndex: index, term } = call.request;
   const isRefusedForLog = call.reply?.isGranted === false && call.reply.term === term;
-  const hasHeldPrevious = index !== 0 && index <= logs.leastIndexOf(call.to);
+  const hasHeldPrevious = index !== 0 && index <= logs.minIndexOf(call.to);
   const isOfNewestLeader = term >= logs.of(call.to).leaderTerm;
   if (!isRefusedForLog || !hasHeldPrevious || !isOfNewestLeader) return undefined;
   return { node: call.to, call, held: { index }, act: "it refuses what follows that entry" };

@@ -43,7 +43,7 @@ interface Leadership {
 const maxOld = 50;
 
 /** We trust nextIndex as evidence after it has stayed where it was for so many requests, although calls have failed. */
-const leastSteady = 3;
+const minSteady = 3;
 
 /** A leader uses nextIndex within a heartbeat. */
 const beforePanic: Millis = 500;
@@ -98,7 +98,7 @@ class Leaderships {
 
   /** Whether only replies move nextIndex. Some programs move it when they send, or when a call fails. */
   get isSteady(): boolean {
-    return !this.#movesWithoutReply && this.#steadyRequests >= leastSteady;
+    return !this.#movesWithoutReply && this.#steadyRequests >= minSteady;
   }
 
   /** The leadership in which the request is sent; undefined if its sender has led a later term since. */

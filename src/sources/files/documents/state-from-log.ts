@@ -7,7 +7,7 @@ import type { StoredEntryLine } from "./log-line.ts";
  * lowest and the highest.
  */
 export interface StateOrigin {
-  readonly least: number;
+  readonly min: number;
   readonly max: number;
 }
 
@@ -20,15 +20,15 @@ export function explain(
   entries: readonly StoredEntryLine[],
 ): StateOrigin | undefined {
   const walk = new Walk(state);
-  let least: number | undefined = walk.isState ? 0 : undefined;
+  let min: number | undefined = walk.isState ? 0 : undefined;
   let max = 0;
   for (const [at, entry] of entries.entries()) {
     walk.apply(entry);
     if (!walk.isState) continue;
-    least ??= at + 1;
+    min ??= at + 1;
     max = at + 1;
   }
-  return least === undefined ? undefined : { least, max };
+  return min === undefined ? undefined : { min, max };
 }
 
 /**

@@ -209,8 +209,8 @@ function stateHover(document: StateDocument, place: Position, judgement: Judgeme
   const owner = ownerOf(judgement.view, document);
   const lines: Line[] = owner === undefined ? [] : [[text(`This is ${owner}'s state machine.`)]];
   if (explained !== undefined && log !== undefined) {
-    const { least, max } = explained;
-    const upTo = least === max ? `${least}` : `${least} to ${max}`;
+    const { min, max } = explained;
+    const upTo = min === max ? `${min}` : `${min} to ${max}`;
     lines.push([
       text(
         `The state after applying the first ${upTo} of ${counted(log.shape.entries.length, "entry", "entries")} in the log. `,
@@ -221,7 +221,7 @@ function stateHover(document: StateDocument, place: Position, judgement: Judgeme
   if (found === undefined)
     return lines.length === 0 ? null : { range: rangeIn(content, 0, content.length), lines };
   const [name, member] = found;
-  const wrote = explained === undefined ? undefined : lastWriter(log, name, explained.least);
+  const wrote = explained === undefined ? undefined : lastWriter(log, name, explained.min);
   if (wrote !== undefined)
     lines.unshift([text(`Set by entry ${wrote.index} of term ${wrote.term}.`)]);
   return lines.length === 0

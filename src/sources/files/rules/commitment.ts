@@ -71,8 +71,8 @@ function stateWitnesses(view: FolderView, explanations: Explanations): readonly 
     const explained = explanations.get(file);
     const log = view.logOf.get(node);
     // The node applied these entries to reach its state, and a node applies only committed entries.
-    if (explained === undefined || log === undefined || explained.least === 0) return [];
-    const index = log.shape.firstIndex + explained.least - 1;
+    if (explained === undefined || log === undefined || explained.min === 0) return [];
+    const index = log.shape.firstIndex + explained.min - 1;
     const place = { file, range: wholeRange(text) };
     return [{ log, index, term: termKnown(view, log), how: "stateMachine", place } as const];
   });

@@ -252,12 +252,12 @@ function rangeAtEnd(text: string): TextRange {
   return { start: { ...end, character: Math.max(0, end.character - 1) }, end };
 }
 
-function explanation(log: LogDocument, { least, max }: StateOrigin, view: FolderView): string {
+function explanation(log: LogDocument, { min, max }: StateOrigin, view: FolderView): string {
   const node = nodeOfFileText(view, log);
   const last = log.shape.firstIndex + max - 1;
-  return least === max
+  return min === max
     ? `Applying the log of ${node} up to entry ${last} produces this state.`
-    : `Applying the log of ${node} up to any entry from ${least} to ${last} produces this state.`;
+    : `Applying the log of ${node} up to any entry from ${min} to ${last} produces this state.`;
 }
 
 function lineOf(log: LogDocument, line: number, message: string): RelatedPlace {

@@ -6,7 +6,7 @@ const pieceLength = 256 * 1024;
  * How long we wait before we read again, if the file has not grown. Waking up costs processor time, so the
  * pause grows with the time that the tests have run. Short tests still end without a noticeable delay.
  */
-const pause = { leastMillis: 25, maxMillis: 100, share: 0.02 };
+const pause = { minMillis: 25, maxMillis: 100, share: 0.02 };
 /** After this time, reading pauses so that the process can do its other work. */
 const sliceMillis = 8;
 
@@ -36,7 +36,7 @@ export async function followFile(
         if (wasOver) return true;
         caughtUp(true);
         const millis = pause.share * (performance.now() - opened);
-        await setTimeout(Math.min(Math.max(millis, pause.leastMillis), pause.maxMillis));
+        await setTimeout(Math.min(Math.max(millis, pause.minMillis), pause.maxMillis));
         continue;
       }
       if (isEnough()) return false;

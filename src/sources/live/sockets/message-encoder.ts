@@ -2,7 +2,7 @@ import { charactersOf, type Entry } from "../../../raft/index.ts";
 import { encodeFrame, type MessageFrame } from "./frames.ts";
 
 /** A message with fewer characters of commands is cheap to encode, so its text is not kept. */
-const leastCharacters = 1024;
+const minCharacters = 1024;
 
 /**
  * Encodes the messages of one node. A leader sends the same entries to all its peers, one after the other.
@@ -15,7 +15,7 @@ export class MessageEncoder {
   /** The text decodes to the same frame as that of `encodeFrame`. */
   readonly encode = (frame: MessageFrame): string => {
     const { kind, id, message } = frame;
-    if (message.kind !== "AppendEntries" || charactersOf(message.entries) < leastCharacters) {
+    if (message.kind !== "AppendEntries" || charactersOf(message.entries) < minCharacters) {
       return encodeFrame(frame);
     }
     const { entries, ...others } = message;

@@ -202,7 +202,7 @@ function* accountOf(
     (first !== undefined && placedAt(first.log, first.line)?.statement.isOfStudent === true);
   const changes = endings.flatMap((ending, row): readonly ToldSpell[] => {
     if (ending?.leaderless == null) return [];
-    const { least: millis, max, nodes, mayHaveHadLeader } = ending.leaderless;
+    const { min: millis, max, nodes, mayHaveHadLeader } = ending.leaderless;
     const isListed =
       millis >= notableSpell || (!isOfStudent && !ending.isHandover && millis >= 100);
     const from = Math.min(ending.latest - lines.grain, leaderships[row + 1]?.from ?? Infinity);
@@ -466,7 +466,7 @@ function changeOfLeader(facts: Facts): Remarkable {
     // That a node is stopped at the end of its log is the usual way for a log to end.
     const isShutdown = row === endings.length - 1 && ending?.kind === "stopped";
     if (ending === null || isShutdown || (ending.isHandover && signs[row] === noSigns)) return [];
-    return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.least ?? 0) };
+    return { ...ending, row, millis: ending.isHandover ? 0 : 1 + (ending.leaderless?.min ?? 0) };
   });
   const worst = longestOf(changes);
   // A node that was down learns of a change, but not how it came about.

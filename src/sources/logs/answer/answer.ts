@@ -115,7 +115,7 @@ function leadersText(accounts: readonly ClusterAccount[]): string {
   const count = leadershipsText(accounts);
   if (first === undefined) return count;
   const spans = accounts.flatMap(({ history }) => history.span ?? []);
-  const from = spans.reduce((least, span) => Math.min(least, span.from), Infinity);
+  const from = spans.reduce((min, span) => Math.min(min, span.from), Infinity);
   const to = spans.reduce((max, span) => Math.max(max, span.to), -Infinity);
   const isTimed = spans.length === accounts.length && to > from;
   const time = isTimed ? spanText(from, to, first.history.offset) : "";

@@ -32,12 +32,12 @@ export interface Ending {
 }
 
 export interface TimeWithoutLeader {
-  readonly least: Millis;
+  readonly min: Millis;
   /** Null if `earliest` is. */
   readonly max: Millis | null;
   /** The nodes whose lines show it. */
   readonly nodes: readonly string[];
-  /** True if the lines leave open whether other nodes had a leader. Then `least` holds only for `nodes`. */
+  /** True if the lines leave open whether other nodes had a leader. Then `min` holds only for `nodes`. */
   readonly mayHaveHadLeader: boolean;
 }
 
@@ -118,10 +118,10 @@ export function leadershipEndingOf(
     won < Infinity && (next?.first.place ?? 0) > claim.first.place && next?.mayBeOlder !== true;
   const isKnown = (next?.basis === "win" || isNamedByWitness) && isInOrder && !hasGapAfter;
   const { kind, evidence = null } = found;
-  const least = Math.max(0, won - latest);
+  const min = Math.max(0, won - latest);
   const isLeftByMinority = !announced && kind === "unknown" && needed < deciding;
   const mayMissTerms = signs.nodeCount < deciding && next?.term !== (claim.term ?? NaN) + 1;
-  const mayHaveHadLeader = least > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
+  const mayHaveHadLeader = min > 0 && (isNamedByWitness || isLeftByMinority || mayMissTerms);
   const max = earliest === null ? null : won + grain - earliest;
   // A node that was down cannot tell who led in the terms that it has missed.
   const wasDown = mayMissTerms && left.length === 0 && (kind === "stopped" || kind === "crashed");
@@ -129,7 +129,7 @@ export function leadershipEndingOf(
   const clocksDiffer = bound > latest + delay;
   const leaderless =
     isKnown && !wasDown && !clocksDiffer && lines.showsWins
-      ? { least, max, nodes, mayHaveHadLeader }
+      ? { min, max, nodes, mayHaveHadLeader }
       : null;
   const isPrompt = (kind === "stopped" || kind === "steppedDown") && won - gaveUp < closing + grain;
   const noticed = announced ? gaveUp : Math.min(gaveUp, deposed);
@@ -244,15 +244,15 @@ function lossOfLeader(
   signs: ChangeSigns,
 ) {
   const timeouts = timeoutsOf(left);
-  const { least } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
-  const unheard = (timeouts[0]?.time ?? won) - least;
+  const { min } = signs.timeoutAt(timeouts[0] ?? claim.first.at);
+  const unheard = (timeouts[0]?.time ?? won) - min;
   // A follower that times out much later than the first one was itself held up.
   const heardAt = timeouts.map((at) => (at.time ?? 0) - signs.timeoutAt(at).max);
   const heard = Math.max(...heardAt.filter((time) => time <= unheard)) - delay;
   const recent = losses.filter(({ time }) => time >= heard);
   const firsts = firstOfEach([...left, ...recent], "node");
   // One follower may be cut off while the leader keeps its majority. But then the leader would complain of it.
-  const ofAll = least > 0 && silentSince <= unheard ? unheard : Infinity;
+  const ofAll = min > 0 && silentSince <= unheard ? unheard : Infinity;
   const gone = Math.min(gaveUp, deposed, firsts[needed - 1]?.time ?? won, ofAll);
   // The system closes the connections of a process when it ends. A pause or a cut cable closes none.
   const named = recent.find(({ peer }) => peer === claim.leader)?.time ?? Infinity;

@@ -129,10 +129,10 @@ export class ChangeSigns {
     const printed = recent.findLast((each) => each.log === log);
     // These programs allow only multiples of their shortest timeout, which is 1 s.
     const isOfHashicorp = /Consul|Nomad|Vault/.test(placedAt(log, line)?.statement.program ?? "");
-    const { least = isOfHashicorp ? 800 : 0, max = Infinity } = printed?.said.timeout ?? {};
+    const { min = isOfHashicorp ? 800 : 0, max = Infinity } = printed?.said.timeout ?? {};
     // Vault waits longer for a while after its start.
     const isYoung = printed?.said.kind === "isConfigured" && (time ?? 0) - printed.time < 2 * max;
-    return { least, max: isYoung ? Infinity : max };
+    return { min, max: isYoung ? Infinity : max };
   }
 
   /** The connections that were lost just before this time, in order. */

@@ -81,7 +81,7 @@ export function gapsIn(
       const best = all.reduce((one, other) => (isOfTerm(one) && !isOfTerm(other) ? other : one));
       const { kind, step, node = step.at.node, line = step.at.line } = best;
       const evidence = { kind, node, file: step.at.log.file, line };
-      const place = all.reduce((least, each) => Math.min(least, each.step.place), Infinity);
+      const place = all.reduce((min, each) => Math.min(min, each.step.place), Infinity);
       const to = all.reduce((max, each) => Math.max(max, each.terms?.to ?? 0), 0);
       const terms = all[0]?.terms ? { from: all[0].terms.from, to } : null;
       return { before, terms, ...gapSpanOf(statements, claims, before), evidence, place };

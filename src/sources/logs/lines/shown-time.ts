@@ -45,15 +45,14 @@ export function elapsedText(from: Millis, to: Millis): string {
  * A length between two bounds, rounded outwards: `5 to 13 s`, `1.3 to 2.2 s`, `at most 0.6 s`. If `max` is unknown,
  * or too high to be of use, it is `at least 5 s`.
  */
-export function boundsText(least: Millis, max: Millis | null): string {
-  const high = usefulUpperBound(least, max);
-  const width = (high ?? Infinity) - least;
+export function boundsText(min: Millis, max: Millis | null): string {
+  const high = usefulUpperBound(min, max);
+  const width = (high ?? Infinity) - min;
   const [unit, name] =
-    least >= 36e6 ? [36e5, "h"] : least >= 600_000 && width > 1000 ? [60_000, "min"] : [1000, "s"];
-  const isCoarse =
-    unit > 1000 || (high === null ? least >= 10_000 : width > 3_000 && least >= 1000);
-  const step = isCoarse ? unit : (high === null ? least : width) < 100 ? 10 : 100;
-  const [low, top] = [Math.floor(least / step), Math.max(1, Math.ceil((high ?? 0) / step))];
+    min >= 36e6 ? [36e5, "h"] : min >= 600_000 && width > 1000 ? [60_000, "min"] : [1000, "s"];
+  const isCoarse = unit > 1000 || (high === null ? min >= 10_000 : width > 3_000 && min >= 1000);
+  const step = isCoarse ? unit : (high === null ? min : width) < 100 ? 10 : 100;
+  const [low, top] = [Math.floor(min / step), Math.max(1, Math.ceil((high ?? 0) / step))];
   const text = (steps: number) => String((steps * step) / unit);
   if (high === null) return `at least ${text(low)} ${name}`;
   if (low === 0) return `at most ${text(top)} ${name}`;

@@ -104,7 +104,7 @@ interface SideRemarks {
 
 /** When a follower times out, its leader has been gone for at least and at most this long. */
 export interface FollowerTimeout {
-  readonly least: Millis;
+  readonly min: Millis;
   readonly max: Millis;
 }
 

@@ -185,9 +185,7 @@ function memberIn(member: string | null, isPrimary: boolean): Statement["said"] 
 /** A member waits up to 15% longer than its timeout. Heartbeats come every 2 s. */
 function timeoutIn(text: string): Pick<StatementContent, "timeout"> {
   const millis = Number(/"electionTimeout(?:Period)?Millis":(\d{1,9})/.exec(text)?.[1] ?? 0);
-  return millis === 0
-    ? {}
-    : { timeout: { least: Math.max(0, millis - 2_000), max: 1.15 * millis } };
+  return millis === 0 ? {} : { timeout: { min: Math.max(0, millis - 2_000), max: 1.15 * millis } };
 }
 
 function termIn(text: string): number | null {

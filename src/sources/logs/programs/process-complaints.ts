@@ -103,10 +103,9 @@ function timeoutIn(line: string): FollowerTimeout | null {
   const lease = /\bLeaderLeaseTimeout:(\d{1,15})/.exec(line)?.[1];
   // The timer of hashicorp/raft looks only every one or two timeouts whether one has passed.
   if (lease !== undefined)
-    return { least: (1.6 * Number(lease)) / 1e6, max: (6 * Number(lease)) / 1e6 };
+    return { min: (1.6 * Number(lease)) / 1e6, max: (6 * Number(lease)) / 1e6 };
   // The timeout of NATS cannot be set. Since version 2.7 it is at least 2 s, with a heartbeat each 0.5 s.
-  if (/\[INF\] {3}Version: {2}2\.(?:[7-9]|\d\d)\./.test(line))
-    return { least: 1_500, max: Infinity };
+  if (/\[INF\] {3}Version: {2}2\.(?:[7-9]|\d\d)\./.test(line)) return { min: 1_500, max: Infinity };
   const election = /(?:"election-timeout":"|etcdserver: election = )([\d.ms]{2,12})/.exec(
     line,
   )?.[1];
@@ -115,7 +114,7 @@ function timeoutIn(line: string): FollowerTimeout | null {
   const interval = /"heartbeat-interval":"([\d.ms]{2,12})/.exec(line)?.[1];
   // etcd counts whole intervals, of which a timeout has at least five.
   const tick = interval === undefined ? millis / 5 : 1000 * goSeconds(interval);
-  return { least: millis - 2 * tick, max: 2 * millis };
+  return { min: millis - 2 * tick, max: 2 * millis };
 }
 
 /** Reads a line in which a known program complains of a slow disk or loop, a lost connection, or silence. */

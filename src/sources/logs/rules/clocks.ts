@@ -7,12 +7,12 @@ import { placeOfLine, related } from "./places.ts";
 const clocks: ProblemKind = { rule: "clocks-differ", severity: "information" };
 
 /** A smaller difference in milliseconds is corrected, too, but it misleads nobody who reads the logs. */
-const leastTold = 100;
+const minReportedSkewMillis = 100;
 
 /** Reports each pair of nodes whose clocks differ, and each node whose times were corrected. */
 export function judgeClocks(cluster: LoggedCluster, found: Findings): void {
   for (const wrong of cluster.wrongClocks) {
-    if (Math.abs(wrong.ahead) < leastTold) continue;
+    if (Math.abs(wrong.ahead) < minReportedSkewMillis) continue;
     const { at, proof } = wrong;
     const sign =
       proof.length > 0

@@ -163,8 +163,8 @@ class RunSoFar {
     if (said.kind === "follows") past.followed = at;
     if (needsLeader.has(said.kind)) past.hadLeader = Math.min(past.hadLeader, at);
     // A node that stands or votes is in term 1 at least.
-    const least = term ?? (electing.has(said.kind) ? 1 : 0);
-    if (least > past.term) [past.term, past.entered] = [least, at];
+    const min = term ?? (electing.has(said.kind) ? 1 : 0);
+    if (min > past.term) [past.term, past.entered] = [min, at];
   }
 
   #doubt(at: number): void {

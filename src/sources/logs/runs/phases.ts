@@ -35,7 +35,7 @@ interface OpenRun {
 }
 
 /** Threads print their lines a little out of order, and no test is silent for a minute. */
-const [leastPause, maxPauseMillis]: readonly [Millis, Millis] = [-1_000, 60_000];
+const [minPauseMillis, maxPauseMillis]: readonly [Millis, Millis] = [-1_000, 60_000];
 
 function goesOn(open: OpenRun | undefined, lines: readonly NodeStatement[]): boolean {
   // If the program prints no wins, nothing tells a new cluster from the old one.
@@ -43,7 +43,7 @@ function goesOn(open: OpenRun | undefined, lines: readonly NodeStatement[]): boo
   const { test, groups } = open.section;
   const ended = groups.get("")?.findLast(({ time }) => time !== null)?.time ?? NaN;
   const pause = (lines.find(({ time }) => time !== null)?.time ?? NaN) - ended;
-  if (pause < leastPause || pause > maxPauseMillis) return false;
+  if (pause < minPauseMillis || pause > maxPauseMillis) return false;
   const terms = termsAcross(open.last, lines);
   // A cluster without a test was started for the test whose name comes now.
   return terms === "goOn" || (terms === "rise" && test === null);

@@ -21,16 +21,16 @@ export class CommitCounting {
   }
 
   /**
-   * `shift` turns the program's prevLogIndex into the paper's. `least` is an index that the leader surely calls
+   * `shift` turns the program's prevLogIndex into the paper's. `min` is an index that the leader surely calls
    * committed, and `guess` the one that it probably means.
    */
   read(
     value: number,
     shift: number,
     majorityHolds: () => LogIndex,
-  ): { readonly least: LogIndex; readonly guess: LogIndex; readonly isExact: boolean } {
+  ): { readonly min: LogIndex; readonly guess: LogIndex; readonly isExact: boolean } {
     this.#first ??= value;
-    if (value <= Math.min(this.#first, 1)) return { least: 0, guess: 0, isExact: true };
+    if (value <= Math.min(this.#first, 1)) return { min: 0, guess: 0, isExact: true };
     const expected = this.#expected(shift);
     if (value > this.#highest) {
       this.#highest = value;
@@ -41,7 +41,7 @@ export class CommitCounting {
     const isKnown = this.#commits >= enoughCommits;
     const offset = Math.max(this.#ahead, expected);
     return {
-      least: value + shift - (isKnown ? offset : 1),
+      min: value + shift - (isKnown ? offset : 1),
       guess: value + shift - (isKnown ? this.#ahead : expected),
       isExact: isKnown && this.#ahead === expected,
     };

@@ -141,9 +141,9 @@ export class Requests {
     const entries = this.#entriesOf(name, { from, term }, index, carried);
     const prevLogTerm = index === 0 ? 0 : named && Math.max(named, 0);
     const commit = numbers.get("leaderCommit");
-    const { least, guess, isExact } =
+    const { min, guess, isExact } =
       commit === undefined
-        ? { least: 0, guess: 0, isExact: true }
+        ? { min: 0, guess: 0, isExact: true }
         : this.#commits.read(commit, this.shift, () => this.#majorityHolds(from));
     // Without the places of all entries, we do not know what a majority holds.
     const knowsHolders = !this.#isLost && !this.#gaps.has("unreadEntries");
@@ -153,7 +153,7 @@ export class Requests {
       request: {
         ...common,
         prevLogIndex: this.#isLost ? undefined : index,
-        leaderCommit: !this.#isLost && this.#sent.isOfThisRun(least) ? least : undefined,
+        leaderCommit: !this.#isLost && this.#sent.isOfThisRun(min) ? min : undefined,
         mayCommitMore: !isExact,
         sent,
       },

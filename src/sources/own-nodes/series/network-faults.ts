@@ -141,7 +141,7 @@ export async function repeatRequest(stage: SeriesStage): Promise<void> {
 }
 
 /** So many messages meet the bad network. */
-const disturbedMessages = { wanted: 100, least: 10 };
+const disturbedMessages = { wanted: 100, min: 10 };
 
 /** Loses messages, and lets the others overtake each other. That shows a leader that misreads a late reply. */
 export async function disturb(stage: SeriesStage): Promise<void> {
@@ -154,5 +154,5 @@ export async function disturb(stage: SeriesStage): Promise<void> {
   );
   const before = messages.count;
   await stage.until(() => messages.count - before >= disturbedMessages.wanted, entryPatience);
-  if (messages.count - before >= disturbedMessages.least) stage.reached.add("lossy-network");
+  if (messages.count - before >= disturbedMessages.min) stage.reached.add("lossy-network");
 }

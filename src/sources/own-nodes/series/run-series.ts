@@ -38,7 +38,7 @@ export interface SeriesResult {
 const calmSeconds = 10;
 
 /** Some courses prescribe election timeouts of 5 to 10 seconds, and a vote may be split. */
-const electionPatience = { least: 10_000, max: 30_000 };
+const electionPatience = { min: 10_000, max: 30_000 };
 
 /** The first commits show how a program counts its entries. A fault before them would be misread. */
 const warmUp = { writes: 8, max: 5000, withoutClients: 500 };
@@ -59,10 +59,10 @@ export async function runSeries(
   signal: AbortSignal,
 ): Promise<SeriesResult> {
   const stopping = new AbortController();
-  const { least, max } = electionPatience;
+  const { min, max } = electionPatience;
   const stage = new SeriesStage(control, {
     seed,
-    patience: Math.min(max, Math.max(least, 3000 * (seconds ?? calmSeconds))),
+    patience: Math.min(max, Math.max(min, 3000 * (seconds ?? calmSeconds))),
     onStep,
     signal: AbortSignal.any([signal, stopping.signal]),
   });

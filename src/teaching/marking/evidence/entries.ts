@@ -2,7 +2,7 @@ import { type FolderView, type LogDocument } from "../../../sources/files/index.
 import { countFound, type LackingNodes } from "./count.ts";
 import { partly, untold, type RequirementEvidence } from "./found.ts";
 
-/** The least numbers of nodes and entries that a task requires. */
+/** The minimum numbers of nodes and entries that a task requires. */
 export interface Wanted {
   readonly nodes: number;
   readonly entries: number;

@@ -194,7 +194,7 @@ function crashFound(
 
 function entriesFound(
   run: Run,
-  { nodes: least, entries }: Wanted,
+  { nodes: minNodes, entries }: Wanted,
   named: (node: NodeId) => string,
   place: { readonly file: string; readonly line: null },
 ): RequirementEvidence {
@@ -202,8 +202,8 @@ function entriesFound(
   if (run.history.isObserved && !isRunOfOwnNodes(run)) {
     return untold("A recorded test does not show the whole log of each node.", place);
   }
-  if (nodes.length < least) {
-    const reason = `The run has only ${nodes.length} of ${least} nodes.`;
+  if (nodes.length < minNodes) {
+    const reason = `The run has only ${nodes.length} of ${minNodes} nodes.`;
     return { ...missed(reason, place), shortfall: { kind: "fewNodes" } };
   }
   const [log = emptyLog, ...others] = nodes.map((node) => node.log);

@@ -20,7 +20,7 @@ export interface SceneLayout {
 
 /** The room that a node needs on its outer side. */
 const margin = 140;
-const leastHeight = 520;
+const minHeight = 520;
 
 /**
  * Where up to five nodes and two clients stand, in a room with this ratio of width to height. The places do not
@@ -28,8 +28,8 @@ const leastHeight = 520;
  */
 export function sceneLayout(nodes: number, clients: number, ratio: number): SceneLayout {
   if (nodes > 3) return ratio < 1.15 ? fiveUpright() : fiveAcross(ratio);
-  const width = within(ratio * leastHeight, 570, 1000);
-  const height = within(width / ratio, leastHeight, 720);
+  const width = within(ratio * minHeight, 570, 1000);
+  const height = within(width / ratio, minHeight, 720);
   if (nodes === 1) {
     const at = (part: number): ScenePlace => ({ x: width * part, y: height / 2, side: -1 });
     return {
@@ -61,16 +61,16 @@ export function sceneLayout(nodes: number, clients: number, ratio: number): Scen
 
 /** The first two nodes stand apart from the others, so that a straight line can cut them off. */
 function fiveAcross(ratio: number): SceneLayout {
-  const width = within(ratio * leastHeight, 940, 1200);
+  const width = within(ratio * minHeight, 940, 1200);
   const top = (part: number): ScenePlace => ({ x: width * part, y: margin, side: -1 });
   const bottom = (part: number): ScenePlace => ({
     x: width * part,
-    y: leastHeight - margin,
+    y: minHeight - margin,
     side: 1,
   });
   return {
     width,
-    height: leastHeight,
+    height: minHeight,
     nodes: [top(0.3), bottom(0.16), bottom(0.56), top(0.7), bottom(0.86)],
     clients: [top(0.055), top(0.945)],
     cells: 2,
@@ -107,6 +107,6 @@ export function wallBetween(
   return walls.find(({ gap }) => gap > 2.4 * sceneSizes.radius);
 }
 
-function within(value: number, least: number, max: number): number {
-  return Math.round(Math.max(least, Math.min(max, value)));
+function within(value: number, min: number, max: number): number {
+  return Math.round(Math.max(min, Math.min(max, value)));
 }

@@ -34,7 +34,7 @@ export const cellFonts = {
   prefix: "10px mono",
   noOp: "10px",
 };
-/** The least width of a cell that is not text, and the gap between its two texts. */
+/** The minimum width of a cell that is not text, and the gap between its two texts. */
 export const [cellPadding, prefixGap] = [9, 4];
 
 /** Stands for a no-op in a cell that is too narrow for the word. */

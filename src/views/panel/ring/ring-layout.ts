@@ -27,7 +27,7 @@ export interface SideArea {
 const maxLabelledNodes = 9;
 /** In a ring with more nodes, the user could not tell them apart. */
 export const maxNodesInRing = 31;
-/** The least distance between two circles on the ring. */
+/** The minimum distance between two circles on the ring. */
 const gap = 12;
 
 /** The height of a line of text beside a node. */
@@ -59,7 +59,7 @@ export function ringLayout(
     // In a flatter ring, the link between two nodes would touch a third.
     if (inner.x < 0 || inner.y < (count > 2 ? 1.1 * radius : 0)) return null;
     const { centre, places } = ellipse(ids, { x: width / 2, y: height / 2 }, inner);
-    if (leastDistance([...places.values()]) < 2 * radius + minGap) return null;
+    if (minDistance([...places.values()]) < 2 * radius + minGap) return null;
     return { radius, kind, centre, places, fields: new Map() };
   };
   const labelMargin = { x: 26, y: 18 + labelLines * labelLineHeight };
@@ -101,7 +101,7 @@ function ellipse(
 }
 
 /** The distance between the two places that are closest to each other. */
-export function leastDistance(places: readonly Point[]): number {
+export function minDistance(places: readonly Point[]): number {
   const all = places.flatMap(({ x, y }, at) =>
     places.slice(at + 1).map((other) => Math.hypot(other.x - x, other.y - y)),
   );

@@ -2,8 +2,8 @@ import type { NodeId } from "../../../raft/index.ts";
 import { cutPart } from "./flight-place.ts";
 import type { Ends } from "../cluster/link-look.ts";
 import {
-  leastDistance,
   maxNodesInRing,
+  minDistance,
   nodeSize,
   readableRadius,
   type Box,
@@ -21,7 +21,7 @@ const margin = { top: 14, other: 6 };
 const fieldGap = 26;
 /** In a larger space, the fields do not grow any more. */
 const maxSize = { width: 760, height: 520 };
-const leastRadius = 9;
+const minRadius = 9;
 /** Sides in one row are easier to read, so their nodes may be this much smaller than those in several rows. */
 const sideBySideBonus = 6;
 
@@ -44,7 +44,7 @@ export function sideLayout(sides: Sides, width: number, height: number): RingLay
   const layouts = sides.flatMap((_, at) => {
     const columns = sides.length - at;
     const boxes = boxesOf(sides, columns, space);
-    for (let radius = wanted; radius >= leastRadius; radius--) {
+    for (let radius = wanted; radius >= minRadius; radius--) {
       const layout = { kind, radius, centre, ...filled(boxes, radius, kind) };
       if (fits(layout)) return [{ layout, worth: radius - (at === 0 ? 0 : sideBySideBonus) }];
     }
@@ -146,9 +146,9 @@ function reachIn(box: Box, count: number, radius: number, kind: RingLayout["kind
 
 function fits({ places, fields, radius, kind }: RingLayout): boolean {
   // Nodes grow large only if that leaves room for an entry to travel between them.
-  const gap = radius === leastRadius ? 2 : kind === "full" ? Math.max(26, 5 * (radius - 22)) : 12;
+  const gap = radius === minRadius ? 2 : kind === "full" ? Math.max(26, 5 * (radius - 22)) : 12;
   return (
-    leastDistance([...places.values()]) >= 2 * radius + gap &&
+    minDistance([...places.values()]) >= 2 * radius + gap &&
     [...fields.values()].every(({ box }) => {
       return box.width >= 2 * radius + 20 && box.height >= 2 * radius + 30;
     })
@@ -164,8 +164,8 @@ export function cutOn({ from, to }: LinkLane, ends: Ends, { fields }: RingLayout
   if (field === undefined || field === fields.get(ends.to)) return cutPart;
   const { left, top, width, height } = field.box;
   const beyond = fieldGap / 2;
-  const partAt = (start: number, end: number, least: number, length: number) => {
-    const edge = end > start ? least + length + beyond : least - beyond;
+  const partAt = (start: number, end: number, min: number, length: number) => {
+    const edge = end > start ? min + length + beyond : min - beyond;
     return end === start ? Infinity : (edge - start) / (end - start);
   };
   const part = Math.min(partAt(from.x, to.x, left, width), partAt(from.y, to.y, top, height));

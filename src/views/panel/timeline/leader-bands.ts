@@ -10,7 +10,7 @@ export interface LeaderBand extends LeaderSpan, TimeSpan {
 export interface BarOptions {
   readonly left: number;
   readonly right: number;
-  /** The widths that a band needs for its texts, the least first. */
+  /** The widths that a band needs for its texts, the smallest first. */
   readonly wantedWidths: (span: LeaderSpan) => readonly number[];
 }
 

@@ -70,11 +70,11 @@ function maxZoomMillis({ isUnlimited }: Zoom): Millis {
 }
 
 /**
- * The playhead moves freely between the parts `least` and `max` of the lanes. If it leaves them,
+ * The playhead moves freely between the parts `min` and `max` of the lanes. If it leaves them,
  * the lanes move so that it stands at `back`.
  */
-const liveReach = { least: 0.3, max: 0.96, back: 0.78 };
-const pastReach = { least: 0.04, max: 0.96, back: 0.5 };
+const liveReach = { min: 0.3, max: 0.96, back: 0.78 };
+const pastReach = { min: 0.04, max: 0.96, back: 0.5 };
 
 /**
  * Moves the lanes if the shown moment would not be visible. They move in leaps and stand still in
@@ -97,7 +97,7 @@ export function zoomAfter(
   const reach = position === "live" ? liveReach : pastReach;
   const part = (time - (zoom.to - length)) / length;
   const isAtStart = zoom.to - length <= whole.from && part >= 0 && part <= reach.max;
-  if (zoom.length === length && (isAtStart || (part >= reach.least && part <= reach.max)))
+  if (zoom.length === length && (isAtStart || (part >= reach.min && part <= reach.max)))
     return zoom;
   const wanted = Math.min(time + length * (1 - reach.back), whole.to);
   const to = Math.max(whole.from + length, wanted);
@@ -155,16 +155,16 @@ export function scaleOf({ from, to }: TimeSpan, left: number, right: number): Sc
 const longSteps = [10, 20, 30, 60, 120, 300, 600, 1200, 1800, 3600].map((each) => each * 1000);
 
 /**
- * A round time that is not shorter than `least`. Up to ten seconds, it is 1, 2 or 5 times a power
+ * A round time that is not shorter than `min`. Up to ten seconds, it is 1, 2 or 5 times a power
  * of ten.
  */
-export function roundStep(least: Millis): Millis {
+export function roundStep(min: Millis): Millis {
   const hour = 3_600_000;
-  if (least > 5000) {
-    return longSteps.find((step) => step >= least) ?? Math.ceil(least / hour) * hour;
+  if (min > 5000) {
+    return longSteps.find((step) => step >= min) ?? Math.ceil(min / hour) * hour;
   }
-  const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)));
-  const step = [1, 2, 5, 10].find((each) => each * power >= least) ?? 10;
+  const power = 10 ** Math.floor(Math.log10(Math.max(min, 1)));
+  const step = [1, 2, 5, 10].find((each) => each * power >= min) ?? 10;
   return step * power;
 }
 

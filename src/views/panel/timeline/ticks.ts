@@ -3,7 +3,7 @@ import { logClockAt } from "../cluster/moment-time.ts";
 import type { Source } from "../protocol/protocol.ts";
 import { ticksIn, type TimeSpan } from "./model.ts";
 
-/** The least distance between the times below the lanes, in pixels. */
+/** The minimum distance between the times below the lanes, in pixels. */
 const tickGaps = { seconds: 90, time: 90, day: 140, count: 90 };
 
 /** The times to write below the lanes, and their distance. In a played log they are round by its own clock. */

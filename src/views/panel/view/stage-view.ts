@@ -16,8 +16,8 @@ import { TimelineView } from "../timeline/view/timeline-view.ts";
 import { ToolbarView } from "../toolbar/view/toolbar-view.ts";
 import type { ViewContext, View } from "../drawing/view/view.ts";
 
-/** The least height of the picture in pixels, however low the page is. */
-const leastPicture = 60;
+/** The minimum height of the picture in pixels, however low the page is. */
+const minPictureHeight = 60;
 
 interface StageHandlers {
   readonly onResize: () => void;
@@ -177,7 +177,7 @@ export class StageView implements View {
     const timeline = plan.hasLanes ? room.timeline.lanes : plan.hasTimeline ? room.timeline.run : 0;
     // A height below 0 would make the whole grid invalid. All sizes that are measured later would
     // then be wrong.
-    const height = Math.max(leastPicture, plan.pictureHeight ?? room.height - timeline);
+    const height = Math.max(minPictureHeight, plan.pictureHeight ?? room.height - timeline);
     style.setProperty("--picture-height", `${Math.round(height)}px`);
     style.setProperty("--below-height", `${Math.round(plan.belowHeight ?? 0)}px`);
     dataset["ring"] = plan.ring;

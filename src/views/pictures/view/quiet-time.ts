@@ -18,7 +18,7 @@ import {
  * Quiet time is cut short if it fills at least this share of a diagram. It is then this many pixels
  * wide.
  */
-const [leastShare, cutWidth] = [0.4, 56];
+const [minShare, cutWidth] = [0.4, 56];
 /** The distance between the times below the lanes, in pixels. */
 const tickGap = 90;
 
@@ -43,7 +43,7 @@ export function quietIn(
     if (next - time > quiet.to - quiet.from) quiet = { from: time, to: next };
   }
   const length = quiet.to - quiet.from;
-  if (length < (to - from) * leastShare) return null;
+  if (length < (to - from) * minShare) return null;
   // A little quiet time stays at both sides, so that the user sees what comes before and after the
   // cut.
   const rest = Math.min((to - from - length) * 0.12, length / 4);

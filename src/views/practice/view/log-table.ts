@@ -111,7 +111,7 @@ export function logKey(
 
 /** The height for which the panel has designed an entry. */
 const designed = 20;
-const leastWidth = 26;
+const minWidth = 26;
 
 /**
  * The widths of the columns, before they are magnified as far as they fit. If they do not fit in the panel's
@@ -120,13 +120,13 @@ const leastWidth = 26;
 function columnsOf({ board, width, height }: LogTable, indexes: readonly number[]) {
   const wantedAt = (index: number) => {
     const letters = Math.max(0, ...board.nodes.map(({ log }) => log[index - 1]?.text.length ?? 0));
-    return letters === 0 ? leastWidth : 31 + Math.min(letters, 16) * commandSize * characterWidth;
+    return letters === 0 ? minWidth : 31 + Math.min(letters, 16) * commandSize * characterWidth;
   };
   const wanted = indexes.reduce((sum, index) => sum + wantedAt(index), 0);
-  const least = indexes.length * leastWidth;
-  const share = wanted <= width ? 1 : Math.max(0, width - least) / Math.max(1, wanted - least);
+  const min = indexes.length * minWidth;
+  const share = wanted <= width ? 1 : Math.max(0, width - min) / Math.max(1, wanted - min);
   return {
-    widthAt: (index: number) => leastWidth + (wantedAt(index) - leastWidth) * share,
+    widthAt: (index: number) => minWidth + (wantedAt(index) - minWidth) * share,
     scale: Math.max(1, Math.min(height / designed, width / wanted)),
   };
 }

@@ -116,6 +116,6 @@ export function showNewMessages(main: HTMLElement): void {
 export function showInList(item: Element): void {
   const list = item.parentElement;
   if (list === null || !(item instanceof HTMLElement)) return;
-  const least = item.offsetTop + item.offsetHeight - list.clientHeight;
-  list.scrollTop = Math.min(Math.max(list.scrollTop, least), item.offsetTop);
+  const min = item.offsetTop + item.offsetHeight - list.clientHeight;
+  list.scrollTop = Math.min(Math.max(list.scrollTop, min), item.offsetTop);
 }

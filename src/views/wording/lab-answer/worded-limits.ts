@@ -58,8 +58,8 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
     .filter(({ state }) => state === "passed")
     .map((test) => gradedCountOf([test]).runs)
     .toSorted((one, other) => one - other);
-  const [least, usual] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
-  if (least === undefined || usual === undefined) return [];
+  const [min, usual] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
+  if (min === undefined || usual === undefined) return [];
   if (usual < fewSeeds) {
     return [say("Most tests that passed had only a few runs, so even a frequent bug may remain.")];
   }
@@ -68,7 +68,7 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
     say(
       "A test that passed had about {0} runs, and at least {1}. That most likely finds a bug that appears once in {2} runs, but may miss a rarer one.",
       usual,
-      least,
+      min,
       Math.floor(usual / 3),
     ),
   ];

@@ -20,13 +20,13 @@ const backgrounds = {
 /**
  * WCAG asks for a contrast of 4.5, and of 7 if the user has chosen high contrast (§1.4.3, §1.4.6).
  */
-const leastContrast = { dark: 4.5, light: 4.5, highContrast: 7, highContrastLight: 7 };
+const minContrast = { dark: 4.5, light: 4.5, highContrast: 7, highContrastLight: 7 };
 
 /**
  * The least distances in CIE L*a*b*, in which the eye just notices a difference of 2.3. `next` is
  * for terms that follow each other, which matter most.
  */
-const leastDistance = {
+const minDistance = {
   dark: { next: 40, any: 25 },
   light: { next: 38, any: 24 },
   highContrast: { next: 45, any: 26 },
@@ -63,7 +63,7 @@ for (const kind of kinds) {
   test(`${kind}: a text on each can be read, and each on the editor`, () => {
     for (const colour of manifest.contributes.colors.map(({ defaults }) => defaults[kind])) {
       const ratio = contrast(colour, backgrounds[kind]);
-      assert(ratio >= leastContrast[kind], `${colour}: ${ratio.toFixed(2)}`);
+      assert(ratio >= minContrast[kind], `${colour}: ${ratio.toFixed(2)}`);
     }
   });
 
@@ -81,9 +81,9 @@ for (const kind of kinds) {
         for (const [to, other] of set.entries()) {
           if (to <= at) continue;
           const isNext = to - at === 1 || (at === 0 && to === set.length - 1);
-          const least = leastDistance[kind][isNext ? "next" : "any"];
+          const min = minDistance[kind][isNext ? "next" : "any"];
           const far = distance(one, other, matrix);
-          assert(far >= least, `${one} and ${other}: ${far.toFixed(1)}`);
+          assert(far >= min, `${one} and ${other}: ${far.toFixed(1)}`);
         }
       }
     });

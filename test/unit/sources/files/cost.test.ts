@@ -13,7 +13,7 @@ const maxTimes = 15;
 /**
  * The least cost that counts, in milliseconds of processor time. The clock is too coarse for less.
  */
-const leastCost = 20;
+const minCostMillis = 20;
 
 function costOf(files: Readonly<Record<string, string>>): number {
   const start = process.cpuUsage();
@@ -27,7 +27,7 @@ function costOf(files: Readonly<Record<string, string>>): number {
   condensedProblems(folder);
   folder.tokens(one.log, 0, Number.POSITIVE_INFINITY);
   const { user, system } = process.cpuUsage(start);
-  return Math.max((user + system) / 1_000, leastCost);
+  return Math.max((user + system) / 1_000, minCostMillis);
 }
 
 const object = (count: number, member: (at: number) => string) =>

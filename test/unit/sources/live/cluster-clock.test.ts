@@ -125,8 +125,8 @@ test("at twice the speed twice as much time passes", async (context) => {
   const passed = clock.read() - from;
   // However busy the machine is, the time that passed on the clock lies between two measurements of
   // real time.
-  const [least, max] = [2 * (end - start) - 0.01, 2 * (performance.now() - before) + 0.01];
-  assert(passed >= least && passed <= max, `${passed} is not from ${least} to ${max}`);
+  const [min, max] = [2 * (end - start) - 0.01, 2 * (performance.now() - before) + 0.01];
+  assert(passed >= min && passed <= max, `${passed} is not from ${min} to ${max}`);
 });
 
 test("a turn ends before it keeps the process from its other work, and the rest comes later", async (context) => {

@@ -47,7 +47,7 @@ for (const [sentence, costOf, expected] of [
 
 test("a fast page pauses too if it is asked to", (t) => {
   const { frames, pass } = moving(t, () => 4);
-  frames.leastPauseMillis = 24;
+  frames.minPauseMillis = 24;
   assert.equal(pass(960), 30);
 });
 

@@ -22,7 +22,7 @@ export interface LassoOptions {
 }
 
 /** If the pointer moves less than this many pixels, it is a click and not a lasso. */
-const leastWay = 5;
+const minDragDistance = 5;
 
 /** Lets the user choose nodes by drawing a line around them or across them. */
 export class Lasso {
@@ -61,7 +61,7 @@ export class Lasso {
     const here = pointOf(event, corner);
     if (start === undefined) return;
     const isBegun = points.length > 1;
-    if (!isBegun && Math.hypot(here.x - start.x, here.y - start.y) < leastWay) return;
+    if (!isBegun && Math.hypot(here.x - start.x, here.y - start.y) < minDragDistance) return;
     // From now on, the lasso gets all events of the pointer. When the user lets go, nothing else is
     // clicked.
     if (!isBegun) capturePointer(this.#picture, event);

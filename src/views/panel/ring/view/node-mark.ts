@@ -67,9 +67,9 @@ function isSame(drawn: Drawn, before: Drawn | null): boolean {
 }
 
 /** A node with a smaller radius shows only its name and its term, without signs. */
-const leastForSigns = 21;
+const minLargeRadius = 21;
 /** A name with a smaller font size, in pixels, could not be read. */
-const leastNameSize = 8.5;
+const minNameSize = 8.5;
 
 /** Screen readers read the label of the node instead of these texts. */
 const words = { "text-anchor": "middle", "aria-hidden": "true" };
@@ -159,7 +159,7 @@ export class NodeMark {
     set(this.#track, { d: isDown || !hasTrack ? "" : circle(this.#timerRadius(node, radius)) });
     set(this.#halo, { d: circle(radius + (kind === "full" ? 12 : 7)) });
     this.#blame.draw(blame, 0.8 * radius + 2, -0.8 * radius - 2);
-    if (radius < leastForSigns) this.#drawSmall(node, scene, mark);
+    if (radius < minLargeRadius) this.#drawSmall(node, scene, mark);
     else this.#drawLarge(node, scene, mark);
     // If the nodes have text beside them, there is also room for the votes around them.
     if (kind === "full") {
@@ -207,7 +207,7 @@ export class NodeMark {
   }
 
   #timerRadius({ role, life }: NodePicture, radius: number): number {
-    const isSmall = radius < leastForSigns;
+    const isSmall = radius < minLargeRadius;
     if (role === "candidate" && life === "running") return radius * 1.16 + (isSmall ? 3 : 5);
     // The timer of a leader must clear the corners of its square.
     return Math.max(radius + (isSmall ? 4 : 7), role === "leader" ? radius * 1.27 : 0);
@@ -286,9 +286,9 @@ export class NodeMark {
  */
 function fitted(name: string, names: readonly string[], room: number, wanted: number) {
   const size = sizeIn(room, names, wanted);
-  if (size >= leastNameSize) return { text: name, size };
+  if (size >= minNameSize) return { text: name, size };
   const short = shortNames(names);
-  const shortSize = Math.max(leastNameSize, sizeIn(room, [...short.values()], wanted));
+  const shortSize = Math.max(minNameSize, sizeIn(room, [...short.values()], wanted));
   const text = cutToFit(short.get(name) ?? name, room, `600 ${shortSize}px`);
   return { text, size: shortSize };
 }

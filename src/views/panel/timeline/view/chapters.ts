@@ -9,7 +9,7 @@ const font = "400 10.5px";
 const edge = 5;
 const signWidth = 12;
 /** With less room than this, a name is left out. */
-const leastName = 24;
+const minName = 24;
 
 /** Shows the tests of a recording above the timeline, each with its name and its verdict. */
 export class TimelineChapters {
@@ -57,7 +57,7 @@ class ChapterMark {
 
 /** Shortens a name until it fits. Its end stays, because it names the part of the lab. */
 function fitting(name: string, room: number): string {
-  if (room < leastName) return "";
+  if (room < minName) return "";
   if (textWidth(name, font) <= room) return name;
   let length = name.length - 1;
   while (length > 1 && textWidth(`…${name.slice(-length)}`, font) > room) length--;

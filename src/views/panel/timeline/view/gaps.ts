@@ -6,7 +6,7 @@ import type { Scale } from "../model.ts";
 import type { LanesScene, RunScene } from "./scene.ts";
 
 /** A gap is at least this wide, in pixels, so that a short one can be seen. */
-const leastWidth = 4;
+const minWidth = 4;
 
 interface Box {
   readonly x: number;
@@ -26,8 +26,8 @@ export class TimelineGaps {
   draw({ picture, shape, scale, say }: RunScene, lanes: LanesScene | null): void {
     const placed = ({ from, to, text }: UnknownSpan, { at }: Scale) => {
       if (at(to) < shape.left || at(from) > shape.right) return [];
-      const x = Math.min(Math.max(shape.left, at(from)), shape.right - leastWidth);
-      return [{ x, width: Math.max(leastWidth, Math.min(shape.right, at(to)) - x), text }];
+      const x = Math.min(Math.max(shape.left, at(from)), shape.right - minWidth);
+      return [{ x, width: Math.max(minWidth, Math.min(shape.right, at(to)) - x), text }];
     };
     const band = { y: shape.band, height: shape.bandHeight, words: [say("unknown"), "?"] };
     const frame = { y: shape.lanes - 2, height: shape.lanesEnd - shape.lanes + 2, words: [] };

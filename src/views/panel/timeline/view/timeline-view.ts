@@ -252,14 +252,11 @@ export class TimelineView implements View {
     const key = `${shown} ${clock.seq && !clock.runs ? clock.seq : 0} ${clock.position}`;
     if (key === this.#told) return;
     this.#told = key;
-    const [least, max] = [
-      Math.round(timeline.start),
-      Math.round(Math.max(timeline.end, clock.end)),
-    ];
+    const [min, max] = [Math.round(timeline.start), Math.round(Math.max(timeline.end, clock.end))];
     set(this.#svg, {
-      "aria-valuemin": least,
+      "aria-valuemin": min,
       "aria-valuemax": max,
-      "aria-valuenow": Math.max(least, Math.min(max, shown)),
+      "aria-valuenow": Math.max(min, Math.min(max, shown)),
       "aria-valuetext": momentText(picture, time),
     });
   }

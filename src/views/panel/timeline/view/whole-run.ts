@@ -10,7 +10,7 @@ import type { RunScene } from "./scene.ts";
 import type { TimelineShape } from "./shape.ts";
 import { textSize } from "../../drawing/view/text-size.ts";
 
-/** The least distance between two marks, in pixels. */
+/** The minimum distance between two marks, in pixels. */
 const markGap = 13;
 
 /**

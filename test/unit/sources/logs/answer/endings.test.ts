@@ -161,7 +161,7 @@ test("bounds are rounded outwards, and an upper one that is of no use is left ou
     [1500, 3_600_000],
   ] as const;
   assert.deepEqual(
-    bounds.map(([least, max]) => boundsText(least, max)),
+    bounds.map(([min, max]) => boundsText(min, max)),
     [
       "1.3 to 2.3 s",
       "5 to 13 s",

@@ -173,9 +173,9 @@ const expected: Readonly<Record<string, readonly string[]>> = {
     "RabbitMQ metadata store leads in 2",
   ],
   "op-10-mongodb.log": [
-    'replica set names ["db-a:27017","db-b:27017","db-c:27017"] {"least":8000,"max":11500}',
+    'replica set names ["db-a:27017","db-b:27017","db-c:27017"] {"min":8000,"max":11500}',
     'replica set db-a:27017 names ["db-a:27017"]',
-    'replica set knowsLeader {"least":8000,"max":11500}',
+    'replica set knowsLeader {"min":8000,"max":11500}',
     "replica set asks in 4",
     "replica set stands in 5",
     "replica set counts db-b:27017 in 5",

@@ -235,7 +235,7 @@ test("of many nodes those whose logs end alike share a row; leader, candidates a
   assert.equal(model.columns[3]?.copies, 38, "grouping hides no copies");
 });
 
-test("the row of several nodes promises no more than the least of them", () => {
+test("the row of several nodes promises no more than the one that is furthest behind", () => {
   const many: Record<string, Partial<NodePicture> & { readonly log: string }> = {
     n1: leads("111", 3),
   };

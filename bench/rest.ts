@@ -19,7 +19,7 @@ const windowMillis = 8000;
 
 /**
  * Measures the processor time that nine live nodes need while no client asks for anything. They run
- * at the usual speed.
+ * at the default speed.
  */
 export async function measureRest(): Promise<RestFigures> {
   const never = new AbortController().signal;

@@ -25,7 +25,7 @@ export const lengthLimit = 4 * 1024 * 1024;
  * length.
  */
 export function reformat(text: string): string | undefined {
-  if (isOneUsualMember(text)) return text;
+  if (isOneSimpleMember(text)) return text;
   const reader = readerOf(text);
   const value = reader?.value();
   return reader?.overflowed === true ? undefined : value;
@@ -37,30 +37,30 @@ export function reformat(text: string): string | undefined {
  * text that `reformat` refuses, and for JSON that is no object.
  */
 export function memberTextsOf(text: string): ReadonlyMap<string, string> | undefined {
-  const usual = usualMembersOf(text);
-  if (usual !== undefined) return usual;
+  const simple = simpleMembersOf(text);
+  if (simple !== undefined) return simple;
   const reader = readerOf(text);
   const members = reader?.isAtObject() === true ? reader.members() : undefined;
   return reader?.overflowed === true ? undefined : members;
 }
 
 /** A name, its value and what follows: another member or the end. In Python's form, and without escapes. */
-const usualMember =
+const simpleMember =
   /"([ !#-[\]-~]*)": ("[ !#-[\]-~]*"|0|-?[1-9]\d*|true|false|null)(?:, (?=")|\}$)/y;
 
 /**
  * The members of an object that is in Python's form already, if all its values are simple, as in nearly
  * every command. This takes a seventh of the time of a `Reader`.
  */
-function usualMembersOf(text: string): ReadonlyMap<string, string> | undefined {
+function simpleMembersOf(text: string): ReadonlyMap<string, string> | undefined {
   if (text.length > lengthLimit || !text.startsWith("{")) return undefined;
   const members = new Map<string, string>();
-  usualMember.lastIndex = 1;
+  simpleMember.lastIndex = 1;
   do {
-    const found = usualMember.exec(text);
+    const found = simpleMember.exec(text);
     if (found?.[1] === undefined || found[2] === undefined) return undefined;
     members.set(found[1], found[2]);
-  } while (usualMember.lastIndex < text.length);
+  } while (simpleMember.lastIndex < text.length);
   return members;
 }
 
@@ -68,10 +68,10 @@ function usualMembersOf(text: string): ReadonlyMap<string, string> | undefined {
  * Whether the text is an object with one simple value, in Python's form. With several members, a name could
  * appear twice.
  */
-function isOneUsualMember(text: string): boolean {
+function isOneSimpleMember(text: string): boolean {
   if (text.length > lengthLimit || !text.startsWith("{")) return false;
-  usualMember.lastIndex = 1;
-  return usualMember.test(text) && usualMember.lastIndex === text.length;
+  simpleMember.lastIndex = 1;
+  return simpleMember.test(text) && simpleMember.lastIndex === text.length;
 }
 
 /** Makes a JSON object from values that are JSON texts already. */

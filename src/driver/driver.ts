@@ -62,7 +62,7 @@ export interface DriverOptions {
   readonly application?: Application;
   /**
    * How long the cluster remembers the session of a silent client. All nodes must use the same time. If
-   * missing, it is the usual time. If `application` is given, its own sessions decide this.
+   * missing, it is the default time. If `application` is given, its own sessions decide this.
    */
   readonly sessionMillis?: Millis;
   readonly seed: number;

@@ -128,7 +128,7 @@ export type LifeHappening =
       readonly timing: Timing;
       /** If missing, the node does only what Figure 2 says. */
       readonly extensions?: Extensions;
-      /** If missing, the usual limits apply. */
+      /** If missing, the default limits apply. */
       readonly limits?: Limits;
       /** The rules of Raft that this node ignores. If missing, it follows all of them. */
       readonly ignoring?: readonly RuleId[];

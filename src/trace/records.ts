@@ -9,7 +9,7 @@ export const partLength = 64 * 1024;
 
 /**
  * A record with up to this many characters takes one line. This is enough for an InstallSnapshot with a
- * chunk of the usual size.
+ * chunk of the default size.
  */
 const recordWeight = 2 * partLength;
 

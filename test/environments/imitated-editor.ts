@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Diagnostic } from "vscode-languageserver";
-import { usualTiming } from "../../src/hosts/language-server/followed-lab.ts";
+import { defaultLabTiming } from "../../src/hosts/language-server/followed-lab.ts";
 import { TestEditor, uriOf, type Endable } from "../unit/hosts/language-server/test-editor.ts";
 import type { Imitation } from "./imitation.ts";
 
@@ -26,7 +26,9 @@ export class ImitatedEditor {
   static async open(folder: string, imitation: Imitation, test: Endable): Promise<ImitatedEditor> {
     // The server's own watcher gets the real system's events, which would hide that WSL has none.
     const readsAhead = imitation.environment.fileEvents !== "never";
-    const editor = new ImitatedEditor(await TestEditor.open(test, { ...usualTiming, readsAhead }));
+    const editor = new ImitatedEditor(
+      await TestEditor.open(test, { ...defaultLabTiming, readsAhead }),
+    );
     const listener = (path: string) => setTimeout(() => editor.#takeEvent(path), eventDelayMillis);
     imitation.fileEvents.on(folder, listener);
     test.after(() => {

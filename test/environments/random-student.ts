@@ -10,7 +10,7 @@ import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import type { Action } from "../../src/cluster/index.ts";
 import { Chance } from "../../src/sources/simulator/chance.ts";
-import { markSubmission, usualTask } from "../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { writeReport } from "../../src/teaching/report/index.ts";
 import { leaderIn } from "../../src/trace/index.ts";
 import type { ImitatedEditor } from "./imitated-editor.ts";
@@ -157,7 +157,7 @@ export class RandomStudent {
   async #checkMarks(submission: string, shown: number): Promise<void> {
     const { points, requirements, uncounted, problem } = await markSubmission(
       submission,
-      usualTask,
+      defaultTask,
     );
     const missed = requirements
       .filter(({ verdict }) => verdict !== "met")

@@ -229,7 +229,7 @@ export const dialects: readonly Dialect[] = [
   {
     name: "RabbitMQ",
     line(node, time, happened) {
-      // At its usual level, RabbitMQ prints no line about an election that has no leader.
+      // At its default level, RabbitMQ prints no line about an election that has no leader.
       const server = (which: number) => `{'%2F_mail','rabbit@rabbit-${which}'}`;
       const line = (text: string) =>
         `[pod/rabbit-${node}/rabbitmq] ${date(time).slice(0, 23).replace("T", " ")}000+00:00 [info] <0.${500 + node}.0> queue 'mail' in vhost '/': ${text}`;

@@ -140,9 +140,9 @@ function appendSent(
 suite("a planted bug is named", { concurrency: 4 }, () => {
   for (const [at, [bug, { mistake, breaks, alike = [], script }]] of provocations.entries()) {
     // The wires take turns, so that each bug and each wire is tested in every run.
-    const usualWire = testedWires[at % testedWires.length];
+    const defaultWire = testedWires[at % testedWires.length];
     for (const wire of testedWires) {
-      void test(`${wire}: a node that ${mistake}`, repetition(wire !== usualWire), async () => {
+      void test(`${wire}: a node that ${mistake}`, repetition(wire !== defaultWire), async () => {
         const setup = setupOf(smallRaft(wire, { bug, byHand: true }));
         const { findings } = await runNodes(setup, async (nodes) => {
           const [a = "", b = "", c = ""] = nodes.ids;

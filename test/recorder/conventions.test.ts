@@ -17,13 +17,13 @@ before(async () => {
   await cp(join(import.meta.dirname, "lab"), root, { recursive: true });
   await cp(join(import.meta.dirname, "styles.go"), join(folder, "styles.go"));
   let text = await readFile(join(folder, "raft.go"), "utf8");
-  for (const [usual, styled] of [
+  for (const [original, styled] of [
     ["rf.peers[i].Call(", "rf.call(i, "],
     ["[]Entry{{}}", "emptyLog()"],
     ["e.Encode(rf.log)", "e.Encode(savedLog(rf.log))"],
   ] as const) {
-    assert(text.includes(usual), usual);
-    text = text.replaceAll(usual, styled);
+    assert(text.includes(original), original);
+    text = text.replaceAll(original, styled);
   }
   await writeFile(join(folder, "raft.go"), text);
 });

@@ -13,10 +13,10 @@ async function recorded(task: Partial<RecordingTask>) {
   process.env["RAFT_BREAK"] = "entries-are-saved";
   const { path: go } = (await findGo()) ?? assert.fail("there is no Go on this machine");
   const folder = join(import.meta.dirname, "lab", "raft");
-  const usual = { folder, go, run: agree, names: [agree], repeat: null, keep: 100_000 };
+  const defaults = { folder, go, run: agree, names: [agree], repeat: null, keep: 100_000 };
   let output = "";
   const run = new Run(
-    recordingSource({ ...usual, ...task }, (news) => {
+    recordingSource({ ...defaults, ...task }, (news) => {
       if (news.kind === "output") output += news.text;
     }),
   );

@@ -124,8 +124,8 @@ export class Disguise {
 
   /** The ways in which it differs from the paper. */
   toString(): string {
-    const usual = new Map(Object.entries(new Disguise(0, {}).ways));
-    const own = Object.entries(this.ways).filter(([name, way]) => usual.get(name) !== way);
+    const standard = new Map(Object.entries(new Disguise(0, {}).ways));
+    const own = Object.entries(this.ways).filter(([name, way]) => standard.get(name) !== way);
     return `disguise ${this.#seed} (${own.map((each) => each.join(": ")).join(", ")})`;
   }
 
@@ -336,14 +336,14 @@ export class Disguise {
 
   /** A student with odd or meaningless names has them for a third of all things, and plausible ones otherwise. */
   #nameOf(struct: string, name: string): string {
-    const usual = name === "EntryTerm" ? "Term" : name;
+    const standard = name === "EntryTerm" ? "Term" : name;
     const [plausible, odd] = otherNames[name]?.split(" | ") ?? [];
     const { names } = this.ways;
-    if (names === "paper" || plausible === undefined || odd === undefined) return usual;
+    if (names === "paper" || plausible === undefined || odd === undefined) return standard;
     // The index and the term of one entry are named alike.
     const stem = name.length > 5 && !name.startsWith("Entry") ? name.slice(0, 7) : name;
     const isUnusual = names !== "plausible" && this.chance(`unusual ${stem}`) < 1 / 3;
-    if (!isUnusual) return this.#pick(`${struct} ${name}`, [usual, ...plausible.split(" ")]);
+    if (!isUnusual) return this.#pick(`${struct} ${name}`, [standard, ...plausible.split(" ")]);
     if (names === "odd") return this.#pick(stem, odd.split(" "));
     return `F${Object.keys(otherNames).indexOf(name)}`;
   }

@@ -202,12 +202,12 @@ function partition(neighbour: number): SampleCluster {
 function disturbed(): SampleCluster {
   const cluster = healthy(5, 23);
   const leader = cluster.leader ?? "n1";
-  const usual = { min: 0, max: 0 };
+  const noDelay = { min: 0, max: 0 };
   const slow = { min: 300, max: 900 };
   const others = cluster.simulator.members.map(({ id }) => id).filter((id) => id !== leader);
   const troubles = [
     { delay: slow, loss: 0 },
-    { delay: usual, loss: 0.3 },
+    { delay: noDelay, loss: 0.3 },
     { delay: slow, loss: 0.3 },
   ];
   for (const [at, trouble] of troubles.entries()) {

@@ -5,11 +5,11 @@ import { test } from "node:test";
 import * as v from "valibot";
 import { stepKeys } from "../../src/hosts/vscode/ui/manifest.ts";
 import {
+  defaultLabTask,
   extraStep,
   labStepsOf,
   stepGuides,
   titleOf,
-  usualLab,
 } from "../../src/teaching/checklist/steps.ts";
 import { labQuestions } from "../../src/teaching/report/index.ts";
 import { sayIn } from "../../src/views/wording/index.ts";
@@ -22,9 +22,9 @@ const read = (path: string) => readFileSync(join(root, path), "utf8");
 const readTexts = () =>
   v.parse(v.record(v.string(), v.string()), JSON.parse(read("package.nls.json")));
 
-const steps = labStepsOf(usualLab).map((id) => ({
+const steps = labStepsOf(defaultLabTask).map((id) => ({
   id,
-  title: titleOf(id, usualLab, sayIn({})),
+  title: titleOf(id, defaultLabTask, sayIn({})),
   question: labQuestions(sayIn({}))[id],
   ...(stepGuides[id] ?? assert.fail(`the step ${id} has no guide`)),
 }));

@@ -7,7 +7,7 @@ import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { suite, test } from "node:test";
 import { storyIn } from "../../src/sources/saved/index.ts";
-import { markSubmission, usualTask } from "../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../src/teaching/marking/index.ts";
 import { versionNamed } from "../../tools/vscode-server.mjs";
 import { repetition } from "../support/drawn.ts";
 import { until } from "../support/until.ts";
@@ -122,7 +122,7 @@ suite(`the lab in several sittings in VS Code ${version}`, () => {
         assert(killed > 0 || accident === "reload");
         const marked = await markSubmission(
           join(workbench.workspace, "lab-report.html"),
-          usualTask,
+          defaultTask,
         );
         assert.equal(marked.points, 10);
       },

@@ -52,8 +52,8 @@ export async function runTask(task: Task): Promise<Done> {
 
 /** The command that runs this seed again, alone. */
 export function commandFor(profile: Profile, seed: number): string {
-  const isUsual = profile === "mixed";
-  return `npm run seeds -- 1 --seed ${seed}${isUsual ? "" : ` --profile ${profile}`}`;
+  const isDefault = profile === "mixed";
+  return `npm run seeds -- 1 --seed ${seed}${isDefault ? "" : ` --profile ${profile}`}`;
 }
 
 parentPort?.on("message", (task: Task) => {

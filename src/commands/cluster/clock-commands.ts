@@ -35,11 +35,11 @@ export async function setSpeed(
   return (await performAction(running, { kind: "setSpeed", speed }, title, host)) ?? { speed };
 }
 
-const usualSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
+const presetSpeeds: readonly number[] = [0.1, 0.25, 0.5, 1, 2, 5, 10];
 
 async function chosenSpeed(running: RunningCluster, host: Host): Promise<number | undefined> {
   const another = { label: host.say("Another Speed…"), description: "", speed: null };
-  const choice = await pickSpeed(usualSpeeds, running.watch.view.speed, [another], host);
+  const choice = await pickSpeed(presetSpeeds, running.watch.view.speed, [another], host);
   return choice?.speed === null ? askSpeed(running, host) : choice?.speed;
 }
 

@@ -5,7 +5,7 @@ import type { CommandParts } from "../lab/command.ts";
 import type { Panel } from "../lab/panel.ts";
 import { pickSpeed } from "./speed-choice.ts";
 
-const usualSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];
+const presetSpeeds: readonly number[] = [0.01, 0.02, 0.05, 0.1, 0.25, 1];
 
 /** True if the panel plays a run on which nobody can act: a scenario, a saved run or a recorded test. */
 export function isPlayed({ otherRun, guide }: Panel): boolean {
@@ -20,7 +20,7 @@ export async function setPlaybackSpeed(
   const { session } = panel;
   if (session === undefined) return undefined;
   const speed =
-    speedArgument(raw) ?? (await pickSpeed(usualSpeeds, session.speed, [], host))?.speed;
+    speedArgument(raw) ?? (await pickSpeed(presetSpeeds, session.speed, [], host))?.speed;
   if (speed === undefined || speed === null) return undefined;
   const { slowest, fastest } = speedRange;
   const isInRange = speed >= slowest && speed <= fastest;

@@ -6,14 +6,14 @@ export interface SpeedItem extends PickItem {
   readonly speed: number | null;
 }
 
-/** Lets the user choose the present speed, one of the usual ones, or one of the other items. */
+/** Lets the user choose the present speed, one of the presets, or one of the other items. */
 export function pickSpeed(
-  usual: readonly number[],
+  presetSpeeds: readonly number[],
   now: number,
   others: readonly SpeedItem[],
   host: Host,
 ): Promise<SpeedItem | undefined> {
-  const speeds = [...new Set([...usual, now])].toSorted((one, other) => one - other);
+  const speeds = [...new Set([...presetSpeeds, now])].toSorted((one, other) => one - other);
   const items = speeds.map((speed): SpeedItem => ({
     label: host.say("{0} ×", speed),
     description: [

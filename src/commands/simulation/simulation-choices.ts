@@ -19,7 +19,7 @@ export const maxSeed = 2 ** 32 - 1;
 const loss = 0.1;
 
 /**
- * Takes the given options, and the usual ones for the rest. If the size is not given, asks the user for it,
+ * Takes the given options, and the defaults for the rest. If the size is not given, asks the user for it,
  * and for more options if they want. Answers undefined if the user cancels, and a text if a given option is
  * wrong.
  */

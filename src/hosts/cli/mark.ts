@@ -5,6 +5,7 @@ import {
   answersCsvText,
   classroom50Text,
   csvText,
+  defaultTask,
   exampleTask,
   findTask,
   gradescopeText,
@@ -17,7 +18,6 @@ import {
   peopleInZip,
   singleText,
   tableText,
-  usualTask,
   writeResults,
   type MarkedClass,
   type MarkedSubmission,
@@ -136,7 +136,7 @@ async function refuseZippedClass(path: string): Promise<void> {
   );
 }
 
-/** The task in `file`, or else in the folder `nearby`, and the folder of its file; undefined for the usual task. */
+/** The task in `file`, or else in the folder `nearby`, and the folder of its file; undefined for the default task. */
 async function taskFor(
   file: string | undefined,
   nearby: string | undefined,
@@ -144,7 +144,7 @@ async function taskFor(
 ): Promise<{ readonly task: Task; readonly folder: string | undefined }> {
   if (file !== undefined) return { task: await taskAt(file), folder: dirname(file) };
   const found = nearby === undefined ? undefined : await findTask(nearby);
-  if (found === undefined) return { task: usualTask, folder: undefined };
+  if (found === undefined) return { task: defaultTask, folder: undefined };
   if (found.problem !== null) throw new UsageError(found.problem);
   const task = await taskOfText(found.path, found.text);
   err(`The task is ${oneLine(found.path)}.\n`);

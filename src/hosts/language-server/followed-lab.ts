@@ -50,7 +50,7 @@ export interface LabTiming {
   readonly readsAhead?: boolean;
 }
 
-export const usualTiming: LabTiming = {
+export const defaultLabTiming: LabTiming = {
   quiet: 150,
   maxDelayMillis: 600,
   patience: 1_000,

@@ -30,7 +30,7 @@ import {
 } from "../../sources/files/index.ts";
 import type { FileKind } from "../../sources/text/index.ts";
 import { decodeHighlightsParameters, documentHighlights } from "./document-highlights.ts";
-import { usualTiming, type LabTiming } from "./followed-lab.ts";
+import { defaultLabTiming, type LabTiming } from "./followed-lab.ts";
 import { Labs, type Editor, type DocumentInLab } from "./labs.ts";
 import { isLinesFile, LinesDiagnostics } from "./lines-diagnostics.ts";
 import { linesFileName, printOfLine, Slices } from "../../sources/files/node/index.ts";
@@ -58,7 +58,7 @@ interface Abilities {
 }
 
 /** Answers an editor's requests about the files of labs. The caller must start the connection. */
-export function serve(connection: Connection, timing: LabTiming = usualTiming): void {
+export function serve(connection: Connection, timing: LabTiming = defaultLabTiming): void {
   let abilities: Abilities = {
     watches: false,
     refreshesTokens: false,

@@ -1,8 +1,8 @@
 /** Starts the language server. It is a separate process that VS Code talks to. */
 import { createConnection, ProposedFeatures } from "vscode-languageserver/node";
-import { usualTiming } from "./followed-lab.ts";
+import { defaultLabTiming } from "./followed-lab.ts";
 import { serve } from "./serve.ts";
 
 const connection = createConnection(ProposedFeatures.all);
-serve(connection, { ...usualTiming, readsAhead: true });
+serve(connection, { ...defaultLabTiming, readsAhead: true });
 connection.listen();

@@ -32,7 +32,7 @@ export interface ThreadChannel<Word> {
 export interface Thread {
   readonly module: string;
   readonly job: string;
-  /** The limit of its heap, in place of the usual one. */
+  /** The limit of its heap, in place of the default. */
   readonly heapMegabytes?: number;
 }
 

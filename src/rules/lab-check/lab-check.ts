@@ -22,7 +22,7 @@ export interface LabCheck {
   readonly replays: readonly CounterexampleReplay[];
   /** Whether only the earlier failures have run with this code, after a save. */
   readonly isReplayOnly: boolean;
-  /** What kept the check from its usual way, in whole sentences. */
+  /** What kept the check from running normally, in whole sentences. */
   readonly notes: readonly string[];
   /** The loops that stop virtual time. Each has one note. */
   readonly notedLoops?: readonly string[];

@@ -26,8 +26,8 @@ import { Prints } from "./prints.ts";
 import { Replaced, type DatedReplacement } from "./replaced.ts";
 import {
   charactersIn,
+  defaultRetention,
   spareChunks,
-  usualRetention,
   type Retention,
   type Totals,
 } from "./retention.ts";
@@ -101,7 +101,7 @@ export class History {
 
   constructor(options: HistoryOptions = {}) {
     const { from = beginning, landed, ...retention } = options;
-    this.#retention = { ...usualRetention, ...retention };
+    this.#retention = { ...defaultRetention, ...retention };
     this.#timeline = new Timeline(from);
     this.#journeys = new Journeys(from, landed);
     this.#commits = new Commits(clusterCommit(from));

@@ -14,7 +14,7 @@ export interface Retention {
   readonly keepLanded: number;
 }
 
-export const usualRetention: Retention = {
+export const defaultRetention: Retention = {
   keep: 200_000,
   keepEntries: Infinity,
   keepCharacters: Infinity,

@@ -193,11 +193,11 @@ export class LiveNetwork {
     const { from, to } = message;
     const { delayMillis } = this.#options;
     const disturbance = disturbanceOf(this.#links, from, to);
-    const usual =
+    const baseArrival =
       delayMillis === null ? this.#options.clock.now : this.#inOrder(message, delayMillis);
     // Later messages may overtake a message that a user's disturbance delays. Otherwise they would still
     // wait behind it after the disturbance has ended.
-    return disturbance === undefined ? usual : usual + within(disturbance.delay);
+    return disturbance === undefined ? baseArrival : baseArrival + within(disturbance.delay);
   }
 
   #inOrder(message: Message, delayMillis: Range): Millis {

@@ -45,24 +45,24 @@ export function weatherOf({ delayMillis }: Preset): Weather {
   return { ...fairWeather, delay: delayMillis ?? fairWeather.delay };
 }
 
-/** How long a message or a write takes: `usual`, and with the probability `rare` also `more`. */
+/** How long a message or a write takes: `base`, and with the probability `rare` also `more`. */
 export interface Delay {
-  readonly usual: TimeRange;
+  readonly base: TimeRange;
   readonly rare: number;
   readonly more: TimeRange;
 }
 
 export function messageDelay({ delay, spike, spikeDelay }: Weather): Delay {
-  return { usual: delay, rare: spike, more: spikeDelay };
+  return { base: delay, rare: spike, more: spikeDelay };
 }
 
 export function diskDelay({ disk, stall, stallDelay }: Weather): Delay {
-  return { usual: disk, rare: stall, more: stallDelay };
+  return { base: disk, rare: stall, more: stallDelay };
 }
 
 export function drawDelay(
-  { usual, rare, more }: Delay,
+  { base, rare, more }: Delay,
   chance: { within(range: TimeRange): Millis; happens(probability: number): boolean },
 ): Millis {
-  return chance.within(usual) + (chance.happens(rare) ? chance.within(more) : 0);
+  return chance.within(base) + (chance.happens(rare) ? chance.within(more) : 0);
 }

@@ -401,8 +401,8 @@ class FieldShift {
   }
 
   /** Completes the requests that wait, if the shift is established by now. */
-  catchUp(usual: number): void {
-    if (this.beside(usual) === undefined) return;
+  catchUp(defaultShift: number): void {
+    if (this.beside(defaultShift) === undefined) return;
     for (const write of this.#postponed?.splice(0) ?? []) write();
   }
 
@@ -410,26 +410,28 @@ class FieldShift {
     if (this.isOpen) [this.#postponed, this.wasLeftOut] = [undefined, true];
   }
 
-  /** The shift of this field if prevLogIndex has the shift `usual`; undefined if it is not established. */
-  beside(usual: number): number | undefined {
+  /** The shift of this field if prevLogIndex has the shift `defaultShift`; undefined if it is not established. */
+  beside(defaultShift: number): number | undefined {
     // -1 and 0 may stand for "no entry" alone. A higher value for an empty log can only be a length.
-    if (usual === this.own || this.own < 0) return this.own;
+    if (defaultShift === this.own || this.own < 0) return this.own;
     // A prevLogIndex that is the next index says nothing about a field that begins at 0.
-    if (usual < 0 && this.own === 0) return 0;
+    if (defaultShift < 0 && this.own === 0) return 0;
     return this.#seen.times >= this.#needed ? this.#seen.shift : undefined;
   }
 
   /** Notes that this value can name no index after `highest`. That may leave only one of the two shifts. */
-  limit(value: number, highest: LogIndex, usual: number): void {
-    const [shift, other] = [usual, this.own].filter((each) => value + each <= highest);
-    if (this.beside(usual) !== undefined || shift === undefined || other !== undefined) return;
+  limit(value: number, highest: LogIndex, defaultShift: number): void {
+    const [shift, other] = [defaultShift, this.own].filter((each) => value + each <= highest);
+    if (this.beside(defaultShift) !== undefined || shift === undefined || other !== undefined)
+      return;
     this.#seen = { shift, times: this.#needed };
   }
 
   /** Notes that the field had this value when it should have named this index. */
-  observe(value: number, index: LogIndex, usual: number): void {
+  observe(value: number, index: LogIndex, defaultShift: number): void {
     const shift = index - value;
-    if (this.beside(usual) !== undefined || (shift !== usual && shift !== this.own)) return;
+    if (this.beside(defaultShift) !== undefined || (shift !== defaultShift && shift !== this.own))
+      return;
     this.#seen = { shift, times: shift === this.#seen.shift ? this.#seen.times + 1 : 1 };
   }
 }

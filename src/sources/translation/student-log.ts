@@ -191,8 +191,8 @@ export class StudentLog {
     const places = placesOf(list, entries, !isStale);
     if (before === undefined) {
       // Before the first snapshot, a list begins with entry 1, or with a placeholder before entry 1.
-      const usual = hasPlaceholder || first.entry.term === 0 ? 0 : 1;
-      return commonest(places) ?? (this.#offered === 0 ? usual : undefined);
+      const defaultStart = hasPlaceholder || first.entry.term === 0 ? 0 : 1;
+      return commonest(places) ?? (this.#offered === 0 ? defaultStart : undefined);
     }
     const beginsAsBefore = !this.#isLost && first.entry === before.list[0]?.entry;
     // The placeholder of a snapshot proves nothing: it looks the same after the next snapshot.

@@ -20,7 +20,7 @@ import type { StudentLog } from "./student-log.ts";
 const tester = "tester";
 
 /** How long we assume that a message takes, if we do not know yet when it arrives. */
-const usualDelay: Millis = 50;
+const defaultDelayMillis: Millis = 50;
 
 type OnRead = (node: NodeNumber, variables: ReadVariables, at: TraceEvent) => void;
 
@@ -229,7 +229,7 @@ export class TraceWriter {
     const message = requestMessage(call, this.#members);
     const isLost = call.returned !== undefined && call.arrived === undefined;
     const arrival =
-      isLost || call.barrier !== null ? null : (call.arrived ?? this.#time + usualDelay);
+      isLost || call.barrier !== null ? null : (call.arrived ?? this.#time + defaultDelayMillis);
     const original = { method: call.method, fields: shortFields(call.values) };
     call.requestEvent = this.#node(from, { kind: "sent", id, message, arrival, original });
     if (arrival === null) {
@@ -243,7 +243,8 @@ export class TraceWriter {
     this.#states.reply(call, reply, this.#needsMessages(to));
     const { reply: id } = idsOf(call);
     const { returned } = call;
-    const arrival = returned?.isOk === false ? null : (returned?.time ?? this.#time + usualDelay);
+    const arrival =
+      returned?.isOk === false ? null : (returned?.time ?? this.#time + defaultDelayMillis);
     const message = replyMessage(call, reply);
     const original = { method: call.method, fields: shortFields(reply.values) };
     call.replyEvent = this.#node(to, { kind: "sent", id, message, arrival, original });

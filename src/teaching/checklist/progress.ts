@@ -8,7 +8,7 @@ import {
 /** How far a student has come, by the judge of `raft-lab mark`. */
 export interface LabProgress {
   readonly task: Task;
-  /** Null if the workspace has no task file. If the file has a problem, `task` is the usual one. */
+  /** Null if the workspace has no task file. If the file has a problem, `task` is the default one. */
   readonly taskFile: {
     readonly path: string;
     readonly name: string;

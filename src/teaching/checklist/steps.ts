@@ -1,6 +1,6 @@
 import { unreachable } from "../../raft/index.ts";
 import type { Say } from "../../views/wording/index.ts";
-import { usualTask, type RequirementId, type Task } from "../marking/index.ts";
+import { defaultTask, type RequirementId, type Task } from "../marking/index.ts";
 
 // The steps of the lab: their order and their words. The list in the side bar reads them while it runs.
 // `UPDATE=1 npm run check` writes the walkthrough, the lab's README and the manual's steps from them.
@@ -8,9 +8,9 @@ import { usualTask, type RequirementId, type Task } from "../marking/index.ts";
 export type LabStepId = "tour" | RequirementId | "report";
 
 /** The lab without a teacher's task. The second crash gives no points, so that stored reports keep their marks. */
-export const usualLab: Task = {
-  ...usualTask,
-  requirements: usualTask.requirements.flatMap((each) =>
+export const defaultLabTask: Task = {
+  ...defaultTask,
+  requirements: defaultTask.requirements.flatMap((each) =>
     each.id === "crash" ? [each, { id: "majority", points: 0 }] : [each],
   ),
 };
@@ -103,7 +103,7 @@ export interface StepGuide {
   readonly buttons: readonly { readonly command: string; readonly argument?: object }[];
 }
 
-/** A guide for each step of the usual lab. */
+/** A guide for each step of the default lab. */
 export const stepGuides: Partial<Record<LabStepId, StepGuide>> = {
   tour: {
     text: "**Take the Guided Tour** if Raft is new to you. In about seven minutes, you see what Raft is for, elect a leader, crash it, and split the network.",

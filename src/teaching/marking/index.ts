@@ -14,7 +14,13 @@ export { UnreadableSubmission } from "./reading/held-file.ts";
 export { markReport } from "./mark-one.ts";
 export { judgePractice } from "./mark-practice.ts";
 export { judgeEvidence } from "./judge.ts";
-export { exampleTask, isPracticeAlone, usualTask, type RequirementId, type Task } from "./task.ts";
+export {
+  defaultTask,
+  exampleTask,
+  isPracticeAlone,
+  type RequirementId,
+  type Task,
+} from "./task.ts";
 export { classroom50Text, gradescopeText, missingForClassroom50 } from "./results/autograders.ts";
 export { answerSheetOf } from "./results/answer-sheet.ts";
 export { answersCsvText, csvText } from "./results/csv.ts";

@@ -3,7 +3,7 @@ import { parseSettings, wholeNumber, type Setting } from "../../sources/settings
 import { ownPuzzleId } from "../answers/index.ts";
 import { itemsOf } from "./evidence/practice.ts";
 import { pointsIn, practiceIn, quotedIds } from "./read-practice.ts";
-import { requirementIds, usualTask, type Requirement, type Task } from "./task.ts";
+import { defaultTask, requirementIds, type Requirement, type Task } from "./task.ts";
 
 /** A mistake in a task file. */
 export interface TaskProblem {
@@ -18,7 +18,7 @@ export type ReadTask =
   | { readonly kind: "problems"; readonly problems: readonly TaskProblem[] };
 
 /**
- * Reads a task file, which is JSON with comments. What the file leaves out is taken from the usual task. But a
+ * Reads a task file, which is JSON with comments. What the file leaves out is taken from the default task. But a
  * file that has `practice`, and says nothing about a cluster, asks for no cluster.
  */
 export function readTask(text: string): ReadTask {
@@ -61,18 +61,18 @@ function taskIn(root: Setting): Task {
   const top = root.object(taskKeys);
   const practice = top("practice").isGiven ? practiceIn(top("practice")) : undefined;
   const asksForCluster = practice === undefined || top("nodes").isGiven || top("entries").isGiven;
-  const usual = asksForCluster ? usualTask.requirements : [];
+  const defaults = asksForCluster ? defaultTask.requirements : [];
   const requirements = top("points").isGiven
     ? requirementsIn(top("points"), practice !== undefined)
-    : usual;
+    : defaults;
   const paths = `a list of paths, such as ["handout", "sample/node1.log"]`;
   const task = {
-    nodes: numberIn(top("nodes"), 1, 100) ?? usualTask.nodes,
-    entries: numberIn(top("entries"), 0, 1_000_000) ?? usualTask.entries,
+    nodes: numberIn(top("nodes"), 1, 100) ?? defaultTask.nodes,
+    entries: numberIn(top("entries"), 0, 1_000_000) ?? defaultTask.entries,
     requirements,
     handout:
-      top("handout").read(v.array(v.pipe(v.string(), v.nonEmpty())), paths) ?? usualTask.handout,
-    questions: questionsIn(top("questions")) ?? usualTask.questions,
+      top("handout").read(v.array(v.pipe(v.string(), v.nonEmpty())), paths) ?? defaultTask.handout,
+    questions: questionsIn(top("questions")) ?? defaultTask.questions,
   };
   if (practice === undefined) return task;
   const points = itemsOf(practice).reduce((sum, { most: max }) => sum + max, 0);

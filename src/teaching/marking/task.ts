@@ -40,11 +40,11 @@ export interface Requirement {
 }
 
 /**
- * The usual lab has three nodes. A leader writes an entry and crashes, and another leader follows it. The
+ * The default lab has three nodes. A leader writes an entry and crashes, and another leader follows it. The
  * crashed node often stays down, so it holds only what the first leader wrote. That is why one entry is
  * enough.
  */
-export const usualTask: Task = {
+export const defaultTask: Task = {
   nodes: 3,
   entries: 1,
   requirements: (["leader", "crash", "entries", "agree", "rules"] as const).map((id) => ({
@@ -85,7 +85,7 @@ export function requirementText(id: RequirementId, { entries }: Task): string {
 }
 
 /**
- * The text that `raft-lab mark --example` prints: the usual task, with every property that a task can have.
+ * The text that `raft-lab mark --example` prints: the default task, with every property that a task can have.
  */
 export const exampleTask = `// What a Raft lab has to show, for raft-lab mark and for Raft Lab: Mark a Class… in VS Code.
 {

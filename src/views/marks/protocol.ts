@@ -12,7 +12,7 @@ export type MarksUpdate = {
 export interface Marks {
   /** The name of the folder with the submissions. */
   readonly folder: string;
-  /** The name of the file with the task; null for the usual task. */
+  /** The name of the file with the task; null for the default task. */
   readonly task: string | null;
   /** How many nodes and entries the task asks for. */
   readonly nodes: number;

@@ -63,8 +63,8 @@ export class Frames {
   #pauseAfter(costMillis: number): void {
     this.#costs.shift();
     this.#costs.push(costMillis);
-    const usual = this.#costs.toSorted((a, b) => a - b)[Math.floor(frameCount / 2)] ?? 0;
-    const needed = Math.min((usual - cheapMillis) * pausePerMilli, maxPauseMillis);
+    const median = this.#costs.toSorted((a, b) => a - b)[Math.floor(frameCount / 2)] ?? 0;
+    const needed = Math.min((median - cheapMillis) * pausePerMilli, maxPauseMillis);
     const millis = Math.max(needed, this.minPauseMillis);
     clearTimeout(this.#pause);
     if (millis > 0) this.#pause = setTimeout(() => this.#endPause(), millis);

@@ -5,7 +5,7 @@ import { ElementLook } from "./styles.ts";
 import { sans } from "./text-width.ts";
 
 /** The values that an SVG viewer uses for attributes that are missing. */
-const usual: Readonly<Record<string, string>> = {
+const defaults: Readonly<Record<string, string>> = {
   fill: "#000000",
   stroke: "none",
   "stroke-width": "1",
@@ -133,7 +133,7 @@ function referenceTo(element: PageElement): string {
 }
 
 function shapeOf(name: string, values: ElementLook["values"], shape: string): string {
-  const isSeen = [values["fill"] ?? usual["fill"], values["stroke"] ?? "none"].some(
+  const isSeen = [values["fill"] ?? defaults["fill"], values["stroke"] ?? "none"].some(
     (colour) => colour !== "none" && colour !== "transparent",
   );
   return isSeen ? `<${name}${shape}${looks(values, painted)}/>` : "";
@@ -156,8 +156,8 @@ function looks(values: ElementLook["values"], names: readonly string[]): string 
   const hasLine = (values["stroke"] ?? "none") !== "none";
   return names
     .map((name) => {
-      const value = (values[name] ?? usual[name] ?? "").replace("transparent", "none");
-      if (value === usual[name] || value === sans || value === "") return "";
+      const value = (values[name] ?? defaults[name] ?? "").replace("transparent", "none");
+      if (value === defaults[name] || value === sans || value === "") return "";
       return name.startsWith("stroke") && !hasLine ? "" : ` ${name}="${value.replace(/px$/, "")}"`;
     })
     .join("");

@@ -7,7 +7,7 @@ import { gzipSync } from "node:zlib";
 import { runCommandLine } from "../../../src/hosts/cli/command-line.ts";
 import { LabFolder } from "../../../src/sources/files/index.ts";
 import { carriedFiles, carriedHtml, openRun } from "../../../src/sources/saved/index.ts";
-import { markClass, usualTask } from "../../../src/teaching/marking/index.ts";
+import { defaultTask, markClass } from "../../../src/teaching/marking/index.ts";
 import { carry } from "../../../src/teaching/report/node/carry.ts";
 import { sayIn } from "../../../src/views/wording/index.ts";
 import { folderWith, reportWith, rowsOf, zipWith } from "../../marking/class-with.ts";
@@ -44,7 +44,7 @@ test("a report that still has its run gets its points under any name", async (t)
     "dee/report": Buffer.from(`\ufeff${html}`, "utf16le"),
     "eve/report.html.bak": html,
   });
-  assert.deepEqual(rowsOf(await markClass(folder, usualTask)), [
+  assert.deepEqual(rowsOf(await markClass(folder, defaultTask)), [
     "anna: 10",
     "ben: 10",
     "cem: 10",
@@ -58,7 +58,7 @@ test("a report that still has its run gets its points under any name", async (t)
   assert.equal((await run("report", join(folder, "cem/report.mhtml"), "--out", out)).code, 0);
   assert.match(await readFile(out, "utf8"), /^\*\*Name:\*\* student-a$/m);
   const renamed = await folderWith(t, { "anna/report.txt": await readFile(out) });
-  assert.deepEqual(rowsOf(await markClass(renamed, usualTask)), ["anna: by hand"]);
+  assert.deepEqual(rowsOf(await markClass(renamed, defaultTask)), ["anna: by hand"]);
 });
 
 test("a report that a browser saved without its run is marked by hand, with the cause", async (t) => {
@@ -68,7 +68,7 @@ test("a report that a browser saved without its run is marked by hand, with the 
     "cem/report.txt": text,
     "dee/report.txt": text.replaceAll("VS Code", "VS\r\n  Code"),
   });
-  const { submissions } = await markClass(folder, usualTask);
+  const { submissions } = await markClass(folder, defaultTask);
   const single = "as one file, which drops the data embedded in the report";
   assert.deepEqual(
     submissions.map(({ byHand, remarks }) => [byHand, remarks.join().split(". ")[0]]),

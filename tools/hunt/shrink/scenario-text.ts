@@ -64,11 +64,11 @@ function headingsOf({
   const beyond = { preVote, checkQuorum, lease: lease !== undefined };
   const extensions = Object.entries(beyond).flatMap(([name, isOn]) => (isOn ? [name] : []));
   const { entries } = limits.message;
-  const isUsual = timing === paperTiming;
+  const isDefault = timing === paperTiming;
   return [
     `nodes   ${size}`,
     ...(seed === 1 ? [] : [`seed    ${seed}`]),
-    ...(isUsual
+    ...(isDefault
       ? []
       : [`timing  election ${min}..${max} ms heartbeat ${timing.heartbeatMillis} ms`]),
     ...(extensions.length === 0 ? [] : [`extensions ${extensions.join(" ")}`]),

@@ -60,24 +60,24 @@ export async function startCluster(
   if (settings.kind === "bad") {
     return refuse(settings.text, offerSetting(settings.setting));
   }
-  const { folder: usual, preset, extensions, quickElections, snapshotAfter } = settings;
-  const looking = l10n.t("Reading the folder {0}", usual.shown);
+  const { folder: defaults, preset, extensions, quickElections, snapshotAfter } = settings;
+  const looking = l10n.t("Reading the folder {0}", defaults.shown);
   let contents: FolderContents;
   let elsewhere: readonly FoundCluster[] = [];
   try {
-    contents = await withProgressIfLong(looking, () => inspectFolder(usual.path));
+    contents = await withProgressIfLong(looking, () => inspectFolder(defaults.path));
     // The lab's folder may have another name now, or the user has opened that folder itself.
     if (contents.kind === "nothing" && argument.size === null && settings.workspace !== null) {
       elsewhere = await clustersWithin(settings.workspace);
     }
   } catch (error) {
-    return refuseAccess(usual, error, parts.channel);
+    return refuseAccess(defaults, error, parts.channel);
   }
   if (contents.kind === "unusable" && !argument.startAnew) {
-    return refuseFiles(usual, contents.problems, argument, parts.channel);
+    return refuseFiles(defaults, contents.problems, argument, parts.channel);
   }
 
-  const choice = await chosenSize(argument, contents, elsewhere, usual, parts);
+  const choice = await chosenSize(argument, contents, elsewhere, defaults, parts);
   if (choice === undefined) return undefined;
   if (!sizes.includes(choice.size)) return refuse(l10n.t("A cluster has 1 to 9 nodes."));
   await parts.extension.globalState.update(rememberedSize, choice.size);

@@ -1,9 +1,9 @@
 import type { Job, Thread } from "../../../platform/node/index.ts";
 import {
+  defaultTask,
   findTask,
   markClass,
   openTask,
-  usualTask,
   type MarkedClass,
   type TaskProblem,
 } from "../../../teaching/marking/index.ts";
@@ -18,7 +18,7 @@ export interface ClassToMark {
 export type MarkingProgress = readonly [done: number, all: number];
 
 export type Marking =
-  /** `task` is the path of its file; null for the usual task. */
+  /** `task` is the path of its file; null for the default task. */
   | { readonly kind: "marked"; readonly marked: MarkedClass; readonly task: string | null }
   | { readonly kind: "unreadTask"; readonly problem: string }
   | {
@@ -38,7 +38,7 @@ export const markJob: Job<ClassToMark, MarkingProgress, Marking> = async (
   if (file !== undefined && read?.kind === "problems") {
     return { kind: "wrongTask", task: file.path, problems: read.problems };
   }
-  const task = read?.kind === "task" ? read.task : usualTask;
+  const task = read?.kind === "task" ? read.task : defaultTask;
   const progress = (...told: MarkingProgress) => link.say(told);
   const marked = await markClass(folder, task, { progress, thread });
   return { kind: "marked", marked, task: file?.path ?? null };

@@ -36,7 +36,7 @@ type MarkAgain = () => Promise<ClassMarks | Refused | undefined>;
 export interface ClassMarks {
   readonly folder: Uri;
   readonly marked: MarkedClass;
-  /** The file with the task; null for the usual task. */
+  /** The file with the task; null for the default task. */
   readonly task: Uri | null;
 }
 

@@ -26,19 +26,19 @@ export async function chosenSetupFile(isAgain: boolean, extension: ExtensionCont
   if (isAgain && last !== undefined) return last;
   const root = workspaceOnDisk();
   if (root === undefined) return refuse(l10n.t("Open the folder with your program first."));
-  const usual = Uri.joinPath(root, setupName);
+  const defaultFile = Uri.joinPath(root, setupName);
   const files = await setupFiles(last);
-  const hasUsual = files.some(({ path }) => path === usual.path);
-  if (hasUsual && files.length === 1) return usual;
+  const hasDefault = files.some(({ path }) => path === defaultFile.path);
+  if (hasDefault && files.length === 1) return defaultFile;
   const written = files.map((file): Way => ({
     label: l10n.t("Start {0}", workspace.asRelativePath(file)),
     choose: () => Promise.resolve(file),
   }));
   const title = l10n.t("Looking for your node's program");
   const propose = () => proposeSetup(root.fsPath, () => fittingPythons(extension.globalState));
-  const proposal = hasUsual ? undefined : await withProgressIfLong(title, propose);
+  const proposal = hasDefault ? undefined : await withProgressIfLong(title, propose);
   // The search for a Python may take seconds, in which the student may have pressed the button twice.
-  if (!hasUsual && (await pathExists(usual.fsPath))) return undefined;
+  if (!hasDefault && (await pathExists(defaultFile.fsPath))) return undefined;
   // The list Your Lab has offered these very scripts.
   if (isAgain && files.length === 0 && proposal?.wire === "raftos")
     return await newSetup(root, proposal);

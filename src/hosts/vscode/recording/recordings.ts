@@ -21,7 +21,7 @@ import type {
 import { confirmed } from "../ui/ask.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { Throttle } from "../ui/throttle.ts";
-import { CheckCommands, checkNamed, usualCheck } from "./check/check-commands.ts";
+import { CheckCommands, checkNamed, defaultCheckMode } from "./check/check-commands.ts";
 import { CheckedLabs } from "./check/checked-labs.ts";
 import { CodeLenses } from "./code-lenses.ts";
 import { DebugCommands } from "./debug-commands.ts";
@@ -290,7 +290,7 @@ export class Recordings implements Disposable {
       if (first === undefined || token.isCancellationRequested) return;
       const isWholeLab = this.tests.filter(({ lab }) => lab === first.lab).length === tests.length;
       const only = isWholeLab ? undefined : tests.map(({ name }) => name);
-      await this.#checks.check(first.lab, { ...usualCheck, only }, token);
+      await this.#checks.check(first.lab, { ...defaultCheckMode, only }, token);
     }
   }
 

@@ -6,12 +6,12 @@ import { refuse, type Refused } from "../ui/notifications.ts";
 /** A search asks no question. It ends after this time, unless a seed fails or the user stops it. */
 export const searchMinutes = 5;
 
-export const usualSearch: Search = { seeds: Infinity, millis: searchMinutes * 60_000 };
+export const defaultSearchOptions: Search = { seeds: Infinity, millis: searchMinutes * 60_000 };
 
 /** Reads `{ seeds, minutes }` from a command's arguments. */
 export function searchNamed(raw: unknown): Search | Refused {
   const { seeds, minutes } = fieldsOf(raw);
-  if (seeds === undefined && minutes === undefined) return usualSearch;
+  if (seeds === undefined && minutes === undefined) return defaultSearchOptions;
   if (!isLimit(seeds) || !isLimit(minutes)) {
     return refuse(l10n.t("To limit a search, specify a whole number of seeds or minutes."));
   }

@@ -4,7 +4,7 @@ import { pickOne } from "../ui/ask.ts";
 import type { GoLab, Repeat, Search, Seed } from "../../../sources/go-tests/index.ts";
 import { refuse, type Refused } from "../ui/notifications.ts";
 import { chosenRepeat, repeatNamed } from "./repeat-choice.ts";
-import { searchNamed, usualSearch } from "./search-choice.ts";
+import { defaultSearchOptions, searchNamed } from "./search-choice.ts";
 
 /** How to run a test: with or without the race detector; once, repeatedly, or in virtual time. */
 export interface TestMode {
@@ -30,7 +30,7 @@ export interface WayItem {
   readonly ask: () => Promise<TestMode | Refused | undefined>;
 }
 
-/** The first is the usual one. */
+/** The first is the default. */
 export function wayItems(): readonly WayItem[] {
   const once = (isRace: boolean) => ({
     description: l10n.t("once, in real time"),
@@ -42,7 +42,7 @@ export function wayItems(): readonly WayItem[] {
     description: l10n.t("many seeds, in virtual time"),
     isVirtual: true,
     hasLens: !isRace,
-    ask: () => Promise.resolve({ isRace, repeat: null, search: usualSearch }),
+    ask: () => Promise.resolve({ isRace, repeat: null, search: defaultSearchOptions }),
   });
   const repeat = (isRace: boolean) => ({
     description: l10n.t("many runs, in real time"),

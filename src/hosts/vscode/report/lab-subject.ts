@@ -51,8 +51,8 @@ export function ownAnswers(): Uri | undefined {
 /** The lab's folder, if it has files of nodes. */
 async function labFolder({ extension }: Parts): Promise<Uri | undefined> {
   const settings = readSettings(extension);
-  const usual = settings.kind === "bad" ? undefined : settings.folder.path;
-  const path = isLastRunOfOwnProgram(extension) ? lastRunFolder(extension) : usual;
+  const defaultFolder = settings.kind === "bad" ? undefined : settings.folder.path;
+  const path = isLastRunOfOwnProgram(extension) ? lastRunFolder(extension) : defaultFolder;
   if (path === undefined) return undefined;
   const folder = Uri.file(path);
   const entries = await workspace.fs.readDirectory(folder).then(undefined, () => []);

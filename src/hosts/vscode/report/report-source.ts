@@ -153,11 +153,11 @@ export async function chooseSubject(
       ? [...(showsOther ? [shown] : []), whole]
       : [first, ...earlier];
   const finished = await finishedFilesItems();
-  const usual = finished.length > 0 ? own.filter((each) => each !== nothingYet) : own;
+  const defaultItems = finished.length > 0 ? own.filter((each) => each !== nothingYet) : own;
   const chosen = await pickOne({
     title: l10n.t("Write Lab Report"),
     placeholder: l10n.t("What is the report about?"),
-    items: [...usual, ...finished, ...(hasPrevious ? [before] : []), run, folder],
+    items: [...defaultItems, ...finished, ...(hasPrevious ? [before] : []), run, folder],
     active: undefined,
   });
   return await chosen?.choose();

@@ -23,9 +23,9 @@ export const linkLimits = {
 };
 
 /** The number of nodes of a simulation whose link does not say. */
-export const usualNodes = 5;
+export const defaultLinkNodeCount = 5;
 /** The seed of a link that has only settings, such as `#nodes=3`. */
-const usualSeed = 1;
+const defaultSeed = 1;
 
 const flag = v.pipe(
   v.picklist(["", "0", "1"]),
@@ -84,7 +84,7 @@ export function linkText(link: Link): string {
     check,
     branch,
     seed,
-    nodes: nodes !== usualNodes && nodes,
+    nodes: nodes !== defaultLinkNodeCount && nodes,
     timing: timing !== "watch" && timing,
     lossy: link.lossy === true && 1,
     without: link.without?.join(","),
@@ -111,7 +111,7 @@ export function readLink(text: string): Link | LinkProblem {
   if (given.has("check") && !given.has("at")) return "cut";
   const read = v.safeParse(fields, Object.fromEntries(given));
   if (!read.success) return v.parse(v.keyof(fields), read.issues[0].path?.[0].key);
-  const link = hasOnlySettings(read.output) ? { ...read.output, seed: usualSeed } : read.output;
+  const link = hasOnlySettings(read.output) ? { ...read.output, seed: defaultSeed } : read.output;
   if ((given.get("v") ?? "1") !== "1" || !isOnePlace(link)) return "damaged";
   const actions = link.do ?? [];
   const isLate = actions.some(({ time }) => time > linkLimits.millis);

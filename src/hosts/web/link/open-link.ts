@@ -11,7 +11,7 @@ import type { Run } from "../../../run/index.ts";
 import type { Say } from "../../../views/wording/index.ts";
 import { fingerprint } from "./fingerprint.ts";
 import { rootOf, startLinkOf, type LinkParts } from "./link-of.ts";
-import { linkLimits, linkText, usualNodes, type Link, type LinkProblem } from "./link.ts";
+import { defaultLinkNodeCount, linkLimits, linkText, type Link, type LinkProblem } from "./link.ts";
 
 export interface LinkOpening {
   readonly signal: AbortSignal;
@@ -171,7 +171,13 @@ async function startFor(
   replaces: ShownRun | undefined,
   parts: LinkParts,
 ): Promise<Repetition["start"] | undefined> {
-  const { seed, branch: seq, nodes: size = usualNodes, timing = null, without = [] } = link;
+  const {
+    seed,
+    branch: seq,
+    nodes: size = defaultLinkNodeCount,
+    timing = null,
+    without = [],
+  } = link;
   if (seq === undefined) {
     const isUnreliable = link.lossy === true;
     return { kind: "new", seed, size, speed: null, timing, isUnreliable, without };

@@ -17,10 +17,10 @@ export async function startSeeded(
   { size, seed, events }: typeof opening,
   parts: WebParts,
 ): Promise<void> {
-  const usual = { speed: null, timing: null, isUnreliable: false, without: [] };
+  const defaults = { speed: null, timing: null, isUnreliable: false, without: [] };
   await repeatSimulation(
     {
-      start: { kind: "new", size, seed, ...usual },
+      start: { kind: "new", size, seed, ...defaults },
       script: { actions: [], events },
       limits: { events: Infinity, millis: Infinity, flights: Infinity },
       pauses: false,

@@ -235,10 +235,10 @@ function whyGranted(
     ? [maybe("it has not read its log back after its restart", { kind: "restart" })]
     : [];
   const isLongEnough = theirs.index >= own.index;
-  const usual = isLongEnough
+  const commonCauses = isLongEnough
     ? [maybe("it compares the lengths before the last terms", compares), skips]
     : [skips, maybe("it compares them wrongly", compares)];
-  return { possibleCauses: [...usual, ...restarts] };
+  return { possibleCauses: [...commonCauses, ...restarts] };
 }
 
 /** How the voter's log ended while it handled the request: by its saved states, or else by its messages. */

@@ -137,7 +137,7 @@ function whyUncommitted(
     { variable: "matchIndex", index, isReached } as const,
   ];
   const commits = { kind: "commit", variables: ["matchIndex"] } as const;
-  const usual = [
+  const commonCauses = [
     {
       ...maybe("a majority in matchIndex does not raise commitIndex", {
         kind: "commit",
@@ -152,7 +152,7 @@ function whyUncommitted(
   ];
   const all = Array.from({ length: cluster.members }, (_, each) => each);
   const others = all.filter((each) => !holders.includes(each));
-  if (others.length === 0 || !hasOnlyCommittedWithAll(cluster, stuck)) return usual;
+  if (others.length === 0 || !hasOnlyCommittedWithAll(cluster, stuck)) return commonCauses;
   const withAll = [
     {
       ...maybe("it wants more than a majority, or does not count itself", commits),
@@ -167,7 +167,7 @@ function whyUncommitted(
     },
   ];
   // A leader that has never committed anything may fail to do so with all nodes, too.
-  return commit === 0 ? [...withAll, ...usual.slice(1)] : withAll;
+  return commit === 0 ? [...withAll, ...commonCauses.slice(1)] : withAll;
 }
 
 function uncommittedIn(

@@ -34,7 +34,7 @@ interface Scope {
 }
 
 /** The end of a check cuts one seed short in each lane. That is worth a note only if it has run longer than this. */
-const usualMillis: Millis = 60_000;
+const longRunMillis: Millis = 60_000;
 
 /**
  * Gives the lanes their orders, and books what they report. It follows each failure to its end, before the plan's
@@ -100,7 +100,7 @@ export class Dispatcher {
 
   #book(lane: Lane, outcome: LaneOutcome): void {
     this.#plan.spend(outcome.test, outcome.millis);
-    if (outcome.kind === "unended" && outcome.millis > usualMillis && lane.failed === undefined) {
+    if (outcome.kind === "unended" && outcome.millis > longRunMillis && lane.failed === undefined) {
       this.#shared.change((check) => withUnendedNote(check, outcome.seed));
     }
     if (outcome.kind === "void" || outcome.kind === "unended") return;

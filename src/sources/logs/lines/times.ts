@@ -63,7 +63,7 @@ export function journalTime(text: string): ShownTime | null {
 }
 
 /**
- * Reads a clock of any usual form at a position of a line; null if there is none. `end` is a position in the
+ * Reads a clock of any common form at a position of a line; null if there is none. `end` is a position in the
  * whole line.
  */
 export function clockAt(line: string, at: number): ShownTime | null {

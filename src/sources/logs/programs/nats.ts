@@ -17,7 +17,7 @@ export const metaGroup = "group _meta_";
 
 /**
  * Reads a line that the server of NATS wrote about one of its Raft groups: `_meta_`, or that of a stream or a
- * consumer. At its usual level the server says only who leads; elections are at the level "debug".
+ * consumer. At its default level the server says only who leads; elections are at the level "debug".
  */
 export function readNatsLine(line: string): Statement | null {
   const found = lines.exec(line);

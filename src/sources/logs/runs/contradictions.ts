@@ -306,11 +306,11 @@ function winBelowCandidacy(logs: readonly Statements[]): Doubt | undefined {
     }
   }
   const isFixedText = printed.length > 1 && new Set(printed).size === 1;
-  const isUsual = below.length > 1 && 2 * below.length >= printed.length;
+  const isCommon = below.length > 1 && 2 * below.length >= printed.length;
   const withoutTerm = (at: NodeStatement) => [
     at.said.kind === "leads" ? { ...at, said: { ...at.said, term: null } } : at,
   ];
-  return below[0] && { ...below[0], reread: (isFixedText || isUsual) && withoutTerm };
+  return below[0] && { ...below[0], reread: (isFixedText || isCommon) && withoutTerm };
 }
 
 /** In `Leader 7 sends a heartbeat`, the number is the term if another node leads term 7, and node 7 has no line. */

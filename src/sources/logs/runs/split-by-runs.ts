@@ -9,7 +9,7 @@ interface Spoken {
   readonly statements: readonly NodeStatement[];
   readonly speakers: ReadonlySet<string>;
   /** The speakers whose names come again in every run, each in one spelling. */
-  readonly usual: ReadonlySet<string>;
+  readonly mainNodes: ReadonlySet<string>;
 }
 
 /**
@@ -23,14 +23,14 @@ export function splitByRuns(
   if (logs.length < 2) return [logs];
   const spoken = logs.map((statements): Spoken => {
     const speakers = new Set(statements.map(({ node }) => node));
-    const usual = isOfStudent(statements)
+    const mainNodes = isOfStudent(statements)
       ? [...speakers].map(nodeIdentityOf)
       : [...speakers].filter((node) => !isUnique(node));
     // A file without terms, wins and entries, such as a node's saved state, does not show a second run.
     const showsRun = statements.some(
       (each) => termOf(each) !== null || each.said.kind === "leads" || "index" in each.said,
     );
-    return { statements, speakers, usual: new Set(showsRun ? usual : []) };
+    return { statements, speakers, mainNodes: new Set(showsRun ? mainNodes : []) };
   });
   const runs = splitByPrograms(spoken).flatMap(splitByNodes);
   return runs.map((run) => run.map(({ statements }) => statements));
@@ -61,9 +61,11 @@ function wayOfNaming(node: string): string | undefined {
  * one node each stay together if they have dates, because their times and terms then show the runs.
  */
 function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
-  const ofSeveral = new Set(speakingElsewhere(logs).filter(({ usual }) => usual.size > 1));
+  const ofSeveral = new Set(speakingElsewhere(logs).filter(({ mainNodes }) => mainNodes.size > 1));
   const others = logs.filter((log) => !ofSeveral.has(log));
-  const areDated = others.every(({ statements, usual }) => usual.size < 2 && hasDate(statements));
+  const areDated = others.every(
+    ({ statements, mainNodes }) => mainNodes.size < 2 && hasDate(statements),
+  );
   const ofOne = new Set(areDated ? [] : speakingElsewhere(others));
   const together = others.filter((log) => !ofOne.has(log));
   const alone = [...ofSeveral, ...ofOne].map((log) => [log]);
@@ -72,7 +74,9 @@ function splitByNodes(logs: readonly Spoken[]): readonly (readonly Spoken[])[] {
 
 /** The logs of which a node speaks in another of these logs, too. */
 function speakingElsewhere(logs: readonly Spoken[]): readonly Spoken[] {
-  const nodes = logs.flatMap(({ usual }) => [...usual]);
+  const nodes = logs.flatMap(({ mainNodes }) => [...mainNodes]);
   const counts = grouped(nodes, (node) => node);
-  return logs.filter(({ usual }) => [...usual].some((node) => counts.get(node)?.length !== 1));
+  return logs.filter(({ mainNodes }) =>
+    [...mainNodes].some((node) => counts.get(node)?.length !== 1),
+  );
 }

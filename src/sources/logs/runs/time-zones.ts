@@ -36,14 +36,14 @@ export function* zonesOf(clocks: readonly (readonly NodeStatement[])[], areWhole
   }
   // Of zones with as many nodes, the one with the earliest times is taken for right.
   const sure = [...found.values()].filter((shift) => typeof shift === "number");
-  const [[usual] = [0]] = [...grouped(sure, (shift) => shift)].toSorted(
+  const [[commonest] = [0]] = [...grouped(sure, (shift) => shift)].toSorted(
     ([one, some], [other, more]) => more.length - some.length || one - other,
   );
   const zones = clocks.map((_, clock) => found.get(clock));
   const at = clocks[zones.indexOf("unsure")]?.[0];
   const text = "one log does not overlap the others in time, and may be in another time zone";
   return {
-    zones: zones.map((shift) => (typeof shift === "number" ? shift - usual : 0)),
+    zones: zones.map((shift) => (typeof shift === "number" ? shift - commonest : 0)),
     contradiction: at && { at, text },
   };
 }

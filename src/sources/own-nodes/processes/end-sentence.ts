@@ -30,7 +30,7 @@ export async function sentenceOfFailure(failure: string, launch: Launch): Promis
     : `The program "${program}" was not found. For the file of this name, write "./${program}", or ${interpreter}.`;
 }
 
-/** How a process has ended by itself, with the cause if its last lines show a usual one. */
+/** How a process has ended by itself, with the cause if its last lines show a common one. */
 export function sentenceOfExit(
   { code, signal }: { readonly code?: unknown; readonly signal?: unknown },
   lastLines: readonly string[],
@@ -44,7 +44,7 @@ export function sentenceOfExit(
   return code === 0 ? `${how} A node must keep running until it is stopped.` : how;
 }
 
-/** Whether these lines show a usual reason why a program cannot start. */
+/** Whether these lines show a common reason why a program cannot start. */
 export function hasStartTrouble(lastLines: readonly string[]): boolean {
   return causeIn(lastLines.join("\n")) !== undefined;
 }

@@ -37,7 +37,7 @@ export interface ProcessDeath {
   readonly how: string;
   /** The line of the student's code that its stack names. */
   readonly place?: SourcePlace | undefined;
-  /** True if its last lines show a usual reason why a program cannot start, such as a taken port. */
+  /** True if its last lines show a common reason why a program cannot start, such as a taken port. */
   readonly isLikeFailedStart: boolean;
 }
 

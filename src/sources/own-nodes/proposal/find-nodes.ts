@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import { commandLineOf, maxOwnNodes, usualNodeCount, type WireName } from "../setup/index.ts";
+import { commandLineOf, defaultOwnNodeCount, maxOwnNodes, type WireName } from "../setup/index.ts";
 import { exampleClusterOf } from "./example-cluster.ts";
 import { findFixedNodes, type FixedNodes } from "./fixed-nodes.ts";
 import { nodeArgumentsOf, type NodeArguments } from "./node-arguments.ts";
@@ -41,7 +41,7 @@ export function findNodes(
     ? (portsOfScripts(program) ?? portsOfList(inList) ?? portsOfExamples(shown, example))
     : undefined;
   const ofScripts = starts.length > 1 ? starts.length : undefined;
-  const ofExamples = shown.length > 1 ? shown.length : usualNodeCount(wire);
+  const ofExamples = shown.length > 1 ? shown.length : defaultOwnNodeCount(wire);
   const count = Math.min(fixed?.ports.length ?? told.count ?? ofScripts ?? ofExamples, maxOwnNodes);
   const lines = Array.from(
     { length: Math.min(count, Math.max(shown.length, starts.length)) },
@@ -80,7 +80,7 @@ function idsOf(
   shown: readonly NodeArguments[],
   list: FixedNodes | undefined,
   count: number,
-  usualFirst: string,
+  defaultFirst: string,
 ): readonly string[] {
   // A port that is used as an id would be wrong, because the nodes get other ports.
   const ofExamples = shown.flatMap(({ id = "" }) =>
@@ -91,7 +91,7 @@ function idsOf(
   const fits = (name: string) =>
     told.id === undefined ? !told.hasNumberAsId || /^\d{1,3}$/.test(name) : name === told.id;
   if (list?.firstId === undefined && list?.names?.some(fits) === true) return list.names;
-  return [list?.firstId ?? told.id ?? usualFirst];
+  return [list?.firstId ?? told.id ?? defaultFirst];
 }
 
 /** A program that looks up its port as in `PORTS[NODE_ID - 1]` counts its nodes from 1. */

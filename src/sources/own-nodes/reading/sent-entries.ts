@@ -89,8 +89,8 @@ export class SentEntries {
   }
 }
 
-/** An entry that does not show its term gets the `usual` one. */
-export function entryOfCarried({ term, command }: CarriedEntry, usual: Term): Entry {
-  const own = Math.max(term ?? usual, 0);
+/** An entry that does not show its term gets `defaultTerm`. */
+export function entryOfCarried({ term, command }: CarriedEntry, defaultTerm: Term): Entry {
+  const own = Math.max(term ?? defaultTerm, 0);
   return command === null ? { kind: "noOp", term: own } : { kind: "command", term: own, command };
 }

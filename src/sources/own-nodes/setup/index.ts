@@ -13,10 +13,10 @@ export {
   type SetupReading,
 } from "./read-setup.ts";
 export {
+  defaultOwnNodeCount,
   maxOwnNodes,
   runNameOf,
   setupName,
-  usualNodeCount,
   wireNames,
   type ClientCallSetup,
   type ClientSetup,

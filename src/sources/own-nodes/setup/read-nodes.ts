@@ -3,7 +3,7 @@ import { wholeNumber, type Setting } from "../../settings/index.ts";
 import { shellMistakeIn, wordsOfCommand } from "./command-words.ts";
 import { fillText, placeholderMistakeIn, placeholdersIn } from "./placeholders.ts";
 import { filledTextIn, filledTextsIn, plainTextIn } from "./read-texts.ts";
-import { maxOwnNodes, usualNodeCount, type NodeAddress, type NodeSetup } from "./setup.ts";
+import { defaultOwnNodeCount, maxOwnNodes, type NodeAddress, type NodeSetup } from "./setup.ts";
 
 /** The keys that one node may have. At the top of the file, they count for all nodes. */
 export const nodeKeys = ["id", "address", "command", "environment"] as const;
@@ -44,7 +44,7 @@ function listIn(top: Top): readonly Own[] {
   const expected = `a number from 1 to ${maxOwnNodes}, or a list of as many`;
   const count = nodes.isGiven
     ? nodes.read(wholeNumber(1, maxOwnNodes), expected)
-    : usualNodeCount(top("wire").ifFits(v.string()));
+    : defaultOwnNodeCount(top("wire").ifFits(v.string()));
   return Array.from({ length: count ?? 1 }, () => () => undefined);
 }
 

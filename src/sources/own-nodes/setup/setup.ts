@@ -67,7 +67,7 @@ export const wireNames = ["maelstrom", "udp", "grpc", "http", "raftos"] as const
 export type WireName = (typeof wireNames)[number];
 
 /** Northeastern's course always runs five nodes, and many of its programs take 3 as the majority. */
-export function usualNodeCount(wire: unknown): number {
+export function defaultOwnNodeCount(wire: unknown): number {
   return wire === "udp" ? 5 : 3;
 }
 

@@ -4,7 +4,7 @@ import { find, writeAtomically } from "../../../platform/node/index.ts";
 import type { TraceEvent } from "../../../trace/index.ts";
 import { withStart } from "./with-start.ts";
 
-/** Five nodes at the usual speed need about one copy an hour, so this is enough for a day of work. */
+/** Five nodes at the default speed need about one copy an hour, so this is enough for a day of work. */
 const maxCopies = 8;
 
 /**

@@ -39,7 +39,7 @@ export interface RunKeeperOptions {
   readonly failed: (error: unknown) => void;
 }
 
-const usualLimit = 32 * 1024 * 1024;
+const defaultLimit = 32 * 1024 * 1024;
 
 /** The keeper waits this long after an event, so that one write takes the next events, too. */
 const waitMillis = 1000;
@@ -244,12 +244,12 @@ export class RunKeeper {
 
   /** Sets the limit of a new file. If the state of the cluster is large, there is still room for events. */
   #makeRoom(): void {
-    const { limit = usualLimit } = this.#options;
+    const { limit = defaultLimit } = this.#options;
     this.#limit = Math.max(limit, this.#bytes + limit / 2);
   }
 
   #noPlaces(): CutPlaces {
-    const { limit = usualLimit } = this.#options;
+    const { limit = defaultLimit } = this.#options;
     return new CutPlaces(limit / placeCount);
   }
 

@@ -38,12 +38,12 @@ export interface StoryKeeperOptions {
   /** The folder of the cluster. */
   readonly folder: string;
   readonly about: RunAbout;
-  readonly limits?: Partial<typeof usualLimits>;
+  readonly limits?: Partial<typeof defaultLimits>;
   /** Is called once, if a file could not be written in several tries. After that, nothing more is saved. */
   readonly failed: (error: unknown) => void;
 }
 
-const usualLimits = {
+const defaultLimits = {
   ...storyLimits,
   /** After more heartbeat events than this, the next work begins a new part. */
   restEvents: 1000,
@@ -86,7 +86,7 @@ interface OpenPart {
  */
 export class StoryKeeper {
   readonly #options: StoryKeeperOptions;
-  readonly #limits: typeof usualLimits;
+  readonly #limits: typeof defaultLimits;
   readonly #unsubscribe: Unsubscribe;
   readonly #finder: MilestoneFinder;
   readonly #hold: FolderHold | undefined;
@@ -108,7 +108,7 @@ export class StoryKeeper {
 
   constructor(options: StoryKeeperOptions) {
     this.#options = options;
-    this.#limits = { ...usualLimits, ...options.limits };
+    this.#limits = { ...defaultLimits, ...options.limits };
     this.#finder = new MilestoneFinder(options.history);
     this.#hold = holdOver(join(options.folder, storyFolderName));
     this.#unsubscribe = options.cluster.subscribe((event) => {

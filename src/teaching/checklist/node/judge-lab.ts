@@ -21,7 +21,7 @@ import {
 import { asAsked, isDraftReport, readSource, typedIn } from "../../report/index.ts";
 import { isFindingInFiles } from "../files-standing.ts";
 import type { FileError, LabProgress } from "../progress.ts";
-import { usualLab } from "../steps.ts";
+import { defaultLabTask } from "../steps.ts";
 
 /** The paths of a student's work. None of them has to exist. */
 export interface LabPlaces {
@@ -118,15 +118,18 @@ async function labIn(folder: string): Promise<LabFolder | null> {
 
 async function taskIn(workspace: string | null): Promise<Pick<LabProgress, "task" | "taskFile">> {
   const file = workspace === null ? undefined : await findTask(workspace);
-  if (file === undefined) return { task: usualLab, taskFile: null };
+  if (file === undefined) return { task: defaultLabTask, taskFile: null };
   const { path } = file;
   const name = basename(path);
-  const usual = (problem: string) => ({ task: usualLab, taskFile: { path, name, problem } });
-  if (file.problem !== null) return usual(`${file.problem.replace(path, name)}.`);
+  const withDefaultTask = (problem: string) => ({
+    task: defaultLabTask,
+    taskFile: { path, name, problem },
+  });
+  if (file.problem !== null) return withDefaultTask(`${file.problem.replace(path, name)}.`);
   const read = await openTask(file);
   if (read.kind === "task") return { task: read.task, taskFile: { path, name, problem: null } };
   const [first] = read.problems;
-  return usual(`${name}, line ${first?.line}: ${first?.text}`);
+  return withDefaultTask(`${name}, line ${first?.line}: ${first?.text}`);
 }
 
 async function reportAt(

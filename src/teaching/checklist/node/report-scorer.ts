@@ -1,10 +1,10 @@
 import type { Say } from "../../../views/wording/index.ts";
 import { markReport, type Task } from "../../marking/index.ts";
 import type { ReportScorer } from "../../report/index.ts";
-import { titleOf, usualLab } from "../steps.ts";
+import { defaultLabTask, titleOf } from "../steps.ts";
 
 /** Marks reports as the teacher will, and names the steps as the list does. */
-export function reportScorer(say: Say, task: Task = usualLab): ReportScorer {
+export function reportScorer(say: Say, task: Task = defaultLabTask): ReportScorer {
   return async (html) => {
     const requirements = await markReport(Buffer.from(html), task);
     return requirements.map(({ id, points, most, verdict }) => {

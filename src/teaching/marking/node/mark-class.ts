@@ -17,7 +17,7 @@ import {
 import type { MarkedClass, MarkedSubmission } from "../marked.ts";
 import { remarksOnNames, withNameRemarks } from "../name-remarks.ts";
 import { sameReportNotes } from "../same-reports.ts";
-import { usualTask, type Task } from "../task.ts";
+import { defaultTask, type Task } from "../task.ts";
 import { readClassFolder } from "./class-folder.ts";
 import { markApart } from "./mark-apart.ts";
 
@@ -60,7 +60,7 @@ export async function markClass(
   const given = await readHandout(handout, { task, forms, readsAll: true }, options);
   const traits = new Map(marked.map((each) => [each.submission.folder, each.traits]));
   const lacksTask =
-    task === usualTask &&
+    task === defaultTask &&
     marked.some(({ submission }) => submission.remarks.includes(unaskedPractice));
   const submissions = withNameRemarks(marked.map(({ submission }) => submission));
   return {

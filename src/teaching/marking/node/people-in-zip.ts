@@ -31,14 +31,14 @@ async function peopleAmong(files: readonly HeldFile[]): Promise<readonly string[
   for (const names of work) {
     const name = names[depth] ?? "";
     const kind = names.length > depth + 1 ? "folder" : "file";
-    const isOfOneLab = usualNames.has(name) || (kind === "file" && nodeOf(name) !== null);
+    const isOfOneLab = defaultNames.has(name) || (kind === "file" && nodeOf(name) !== null);
     if (!isOfOneLab) entries.set(name, { name, kind, isWork: true });
   }
   return handInsAmong([...entries.values()]).handIns.map(({ name }) => name);
 }
 
 /** The folder of one student's lab has these side by side. */
-const usualNames = new Set(["lab-report.html", "lab-report.pdf", answersFileName]);
+const defaultNames = new Set(["lab-report.html", "lab-report.pdf", answersFileName]);
 
 async function isWork(file: HeldFile): Promise<boolean> {
   const name = heldFileName(file);

@@ -30,7 +30,7 @@ export type PdfResult =
   | { readonly kind: "notWritten"; readonly reason: string };
 
 /** A report takes a few seconds. The first start of a browser on an old computer takes much longer. */
-const usualLimitMillis = 60_000;
+const defaultTimeoutMillis = 60_000;
 
 /**
  * Prints the HTML of a report to a PDF file. The browser gets only the harmless part of the page, no network,
@@ -86,7 +86,7 @@ async function inOwnFolder<Result>(
 async function printIn(
   folder: string,
   html: string,
-  { browser, say, signal, limitMillis = usualLimitMillis }: PrintOptions,
+  { browser, say, signal, limitMillis = defaultTimeoutMillis }: PrintOptions,
 ): Promise<Buffer | string> {
   const [page, pdf] = [join(folder, "report.html"), join(folder, "report.pdf")];
   await writeFile(page, safePage(html));

@@ -26,11 +26,11 @@ type Network = Pick<Picture, "cutLinks" | "disturbances">;
 
 export function wayOf(picture: Network, { from, to }: Ends): LinkDirection {
   const isCut = picture.cutLinks.some((link) => link.from === from && link.to === to);
-  const { delay, loss } = disturbanceOf(picture, from, to) ?? usual;
+  const { delay, loss } = disturbanceOf(picture, from, to) ?? noFault;
   return { isCut, delay, loss };
 }
 
-const usual = { delay: { min: 0, max: 0 }, loss: 0 };
+const noFault = { delay: { min: 0, max: 0 }, loss: 0 };
 
 /** What a user has done to the network, in a few words; empty if nothing. */
 export function faultsText(picture: Network & Pick<Picture, "members">, say: Say): string {

@@ -46,8 +46,8 @@ function dress(context: CanvasRenderingContext2D, element: Element): void {
   context.setLineDash(dashes === "" ? [] : dashes.split(/[ ,]+/).map(Number));
 }
 
-function colourOf(element: Element, name: string, usual: string): string {
-  const colour = element.getAttribute(name) ?? usual;
+function colourOf(element: Element, name: string, fallback: string): string {
+  const colour = element.getAttribute(name) ?? fallback;
   return colour === "none" ? "transparent" : colour;
 }
 
@@ -79,7 +79,7 @@ function pathOf(element: Element): Path2D | null {
 const sides: Readonly<Record<string, CanvasTextAlign>> = { middle: "center", end: "right" };
 
 function write(context: CanvasRenderingContext2D, element: Element, family: string): void {
-  const of = (name: string, usual: string) => element.getAttribute(name) ?? usual;
+  const of = (name: string, fallback: string) => element.getAttribute(name) ?? fallback;
   context.font = `${of("font-weight", "400")} ${of("font-size", "11")}px ${of("font-family", family)}`;
   context.textAlign = sides[of("text-anchor", "start")] ?? "left";
   const [x, y] = [numberOf(element, "x"), numberOf(element, "y")];
@@ -87,7 +87,7 @@ function write(context: CanvasRenderingContext2D, element: Element, family: stri
   context.fillText(element.textContent, x, y);
 }
 
-function numberOf(element: Element, name: string, usual = 0): number {
+function numberOf(element: Element, name: string, fallback = 0): number {
   const value = element.getAttribute(name);
-  return value === null ? usual : Number(value);
+  return value === null ? fallback : Number(value);
 }

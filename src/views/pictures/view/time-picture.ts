@@ -46,7 +46,7 @@ export function timePicture(
   span: PictureRequest["span"],
 ): PictureSheet {
   const { start, end } = picture.timeline;
-  const { from, to } = span ?? usualSpan(picture);
+  const { from, to } = span ?? defaultSpan(picture);
   // After the end of the run, there is room for a text about the last event.
   const begin = Math.max(start, from);
   const window = { from: begin, to: Math.min(end + (end - begin) * 0.1, to) };
@@ -115,7 +115,7 @@ function areKnown({ messages, clock }: Picture, { from, to }: TimeSpan): boolean
 }
 
 /** The part of the run that the panel's lanes show at first, around the moment. */
-function usualSpan({ timeline, timing, clock }: Picture): TimeSpan {
+function defaultSpan({ timeline, timing, clock }: Picture): TimeSpan {
   const zoom = firstZoom(timing.heartbeatMillis);
   const whole = { from: timeline.start, to: Number.POSITIVE_INFINITY };
   return spanOf(zoomAfter(zoom, clock.time, clock.position, whole));

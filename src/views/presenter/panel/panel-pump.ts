@@ -2,7 +2,7 @@ import type { PanelUpdate } from "../../panel/index.ts";
 import { Pump, type PumpOptions } from "../pump.ts";
 
 /** Thirty updates a second at most. */
-const usualRestMillis = 33;
+const defaultIntervalMillis = 33;
 /** If no update has had an event for `quietAfterMillis`, only heartbeats move, and twenty are enough. */
 const [quietRestMillis, quietAfterMillis] = [50, 3000];
 /** Between two heartbeats, the page moves its clock on by itself. Each update costs VS Code more than a frame. */
@@ -55,7 +55,7 @@ export class PanelPump extends Pump<PanelUpdate> {
     };
     const restMillis = () => {
       if (isUnattended()) return unattendedRestMillis;
-      return isQuiet() ? quietRestMillis : usualRestMillis;
+      return isQuiet() ? quietRestMillis : defaultIntervalMillis;
     };
     super({ ...page, restMillis, subject });
   }

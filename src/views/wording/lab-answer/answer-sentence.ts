@@ -47,10 +47,10 @@ function verdictOn({ state, tests }: PartAnswer, unread: LabAnswer["unread"]): V
     return own.doubtful + race.doubtful > 0 || unread.some(({ test }) => test === name);
   });
   if (state === "notTried" && hasOpenFailure) return "undecided";
-  const isUsual = tests.some(({ own, race, real }) =>
+  const failsMostly = tests.some(({ own, race, real }) =>
     [own, race, real].some(({ runs, failed }) => 2 * failed > runs),
   );
-  return state === "fails" && !isUsual ? "failsSometimes" : state;
+  return state === "fails" && !failsMostly ? "failsSometimes" : state;
 }
 
 function ofOnePart(verdict: Verdict, name: string, say: Say): string {

@@ -58,18 +58,18 @@ function reachTexts(tests: readonly TestAnswer[], say: Say): readonly string[] {
     .filter(({ state }) => state === "passed")
     .map((test) => gradedCountOf([test]).runs)
     .toSorted((one, other) => one - other);
-  const [min, usual] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
-  if (min === undefined || usual === undefined) return [];
-  if (usual < fewSeeds) {
+  const [min, median] = [seeds[0], seeds[Math.floor((seeds.length - 1) / 2)]];
+  if (min === undefined || median === undefined) return [];
+  if (median < fewSeeds) {
     return [say("Most tests that passed had only a few runs, so even a frequent bug may remain.")];
   }
   // In n runs, a bug that shows in 3 of n runs is missed with a chance of 5 %.
   return [
     say(
       "A test that passed had about {0} runs, and at least {1}. That most likely finds a bug that appears once in {2} runs, but may miss a rarer one.",
-      usual,
+      median,
       min,
-      Math.floor(usual / 3),
+      Math.floor(median / 3),
     ),
   ];
 }

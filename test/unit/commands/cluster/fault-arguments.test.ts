@@ -29,8 +29,8 @@ test("a program names groups, a link, its trouble and a message", () => {
   const link = { from: "n1", to: "n2" };
   assert.deepEqual(linkArgument(link), { ...link, isOneWay: false });
   assert.deepEqual(linkArgument({ ...link, isOneWay: true }), { ...link, isOneWay: true });
-  const usual = { min: 0, max: 0 };
-  assert.deepEqual(troubleArgument({ loss: 0.5 }), { delay: usual, loss: 0.5 });
+  const noDelay = { min: 0, max: 0 };
+  assert.deepEqual(troubleArgument({ loss: 0.5 }), { delay: noDelay, loss: 0.5 });
   assert.deepEqual(troubleArgument({ delay: 9 }), { delay: { min: 9, max: 9 }, loss: 0 });
   const delay = { min: 1, max: 2 };
   assert.deepEqual(troubleArgument({ delay, loss: 1 }), { delay, loss: 1 });

@@ -292,7 +292,7 @@ async function status(
   change: Readonly<Record<string, string | undefined>> = {},
   path = "/",
 ): Promise<number | undefined> {
-  const usual = {
+  const defaults = {
     connection: "Upgrade",
     upgrade: "websocket",
     host: hostOf(port),
@@ -300,7 +300,7 @@ async function status(
     "sec-websocket-key": "dGhlIHNhbXBsZSBub25jZQ==",
     "sec-websocket-protocol": `${protocol}, t.${token}`,
   };
-  const headers = Object.entries({ ...usual, ...change }).flatMap(([name, value]) =>
+  const headers = Object.entries({ ...defaults, ...change }).flatMap(([name, value]) =>
     value === undefined ? [] : [[name, value] as const],
   );
   return await new Promise((resolve, reject) => {

@@ -116,8 +116,8 @@ test("disturbed links delay and lose what is sent over them, until that is ended
   assert(flightTimes().every((millis) => millis === null));
   run.act({ kind: "healAll" });
   run.go(2000);
-  const usual = flightTimes();
-  assert(usual.length > 0 && usual.every((millis) => millis !== null && millis <= 15));
+  const baseline = flightTimes();
+  assert(baseline.length > 0 && baseline.every((millis) => millis !== null && millis <= 15));
 });
 
 test("a message that a user drops does not arrive, one that is held back is late", () => {
@@ -218,14 +218,14 @@ test("what cannot be done to a cluster is refused with the reason", () => {
   const run = new Run();
   const { leader, follower } = run;
   const landed = run.events.find((event) => event.kind === "received")?.id ?? -1;
-  const usual = { min: 0, max: 0 };
+  const baseline = { min: 0, max: 0 };
   const refusals: readonly (readonly [Action, string])[] = [
     [{ kind: "partition", groups: [["n1", "n7"]] }, "unknownNode"],
     [{ kind: "partition", groups: [["n1"], ["n2", "n1"]] }, "inTwoGroups"],
     [{ kind: "partition", groups: [["n1", "n1"]] }, "inTwoGroups"],
-    [{ kind: "disturb", from: "n7", to: null, delay: usual, loss: 0 }, "unknownNode"],
-    [{ kind: "disturb", from: null, to: null, delay: usual, loss: 1.1 }, "badLoss"],
-    [{ kind: "disturb", from: null, to: null, delay: usual, loss: Number.NaN }, "badLoss"],
+    [{ kind: "disturb", from: "n7", to: null, delay: baseline, loss: 0 }, "unknownNode"],
+    [{ kind: "disturb", from: null, to: null, delay: baseline, loss: 1.1 }, "badLoss"],
+    [{ kind: "disturb", from: null, to: null, delay: baseline, loss: Number.NaN }, "badLoss"],
     [{ kind: "disturb", from: null, to: null, delay: { min: 2, max: 1 }, loss: 0 }, "badDelay"],
     [{ kind: "disturb", from: null, to: null, delay: { min: -1, max: 1 }, loss: 0 }, "badDelay"],
     [{ kind: "dropMessage", message: landed }, "notInFlight"],

@@ -6,7 +6,7 @@ import { clusterNow } from "../../../../src/hosts/vscode/checklist/cluster-now.t
 import { aboutOf, saveRun } from "../../../../src/sources/saved/index.ts";
 import { checklistOf, type WindowSituation } from "../../../../src/teaching/checklist/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
-import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { labQuestions, saveAnswers, writeReport } from "../../../../src/teaching/report/index.ts";
 import type { Checklist } from "../../../../src/views/checklist/index.ts";
 import { ListState } from "../../../../src/views/checklist/list-state.ts";
@@ -137,7 +137,7 @@ test("a node that is still down is named with its button, for the cause that the
     ],
     done: ["tour", "leader", "crash"],
   });
-  const { points, requirements } = await markSubmission(one.places.folder, usualTask);
+  const { points, requirements } = await markSubmission(one.places.folder, defaultTask);
   assert.deepEqual([points, requirements[2]?.reason], [8, reason]);
 });
 

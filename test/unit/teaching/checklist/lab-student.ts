@@ -11,7 +11,7 @@ import {
   type WindowSituation,
 } from "../../../../src/teaching/checklist/index.ts";
 import { judgeLab } from "../../../../src/teaching/checklist/node/index.ts";
-import { usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { sayIn } from "../../../../src/views/wording/index.ts";
 import { finishedRun } from "../../../support/finished-run.ts";
@@ -79,8 +79,8 @@ export async function labStudent(
   };
 }
 
-/** The usual lab without its second crash, for the tests of the other steps. */
+/** The default lab without its second crash, for the tests of the other steps. */
 export function withOneCrash(progress: LabProgress): LabProgress {
   const requirements = progress.requirements.filter(({ id }) => id !== "majority");
-  return progress.taskFile === null ? { ...progress, task: usualTask, requirements } : progress;
+  return progress.taskFile === null ? { ...progress, task: defaultTask, requirements } : progress;
 }

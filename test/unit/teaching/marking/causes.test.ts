@@ -2,8 +2,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import {
+  defaultTask,
   judgeEvidence,
-  usualTask,
   type RequirementId,
   type Task,
 } from "../../../../src/teaching/marking/index.ts";
@@ -18,7 +18,7 @@ async function judged(id: RequirementId, steps: readonly string[], wanted: Parti
   const run = await finishedRun({ about: null, recorded: "everything" }, events);
   const rest = { about: null, members: [], verdicts: new Map(), bookmarks: [], problem: null };
   const opened = { kind: "run", run, history: run.history, ...rest } as const;
-  const task = { ...usualTask, ...wanted, requirements: [{ id, points: 2 }] };
+  const task = { ...defaultTask, ...wanted, requirements: [{ id, points: 2 }] };
   const [byFiles, byRun] = [
     { lab, folder: "", run: null },
     { lab: null, folder: "", run: { file: "run", opened } },

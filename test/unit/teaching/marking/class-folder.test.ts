@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { symlink } from "node:fs/promises";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { findTask, markClass, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, findTask, markClass } from "../../../../src/teaching/marking/index.ts";
 import {
   folderWith,
   fullMarks,
@@ -16,7 +16,7 @@ import {
 const zip = zipWith(fullMarks);
 
 async function marked(t: TestContext, files: Contents) {
-  return markClass(await folderWith(t, files), usualTask);
+  return markClass(await folderWith(t, files), defaultTask);
 }
 
 async function rows(t: TestContext, files: Contents): Promise<readonly string[]> {
@@ -181,7 +181,7 @@ test("without a course site, files with the same name before the ending are one 
 test("a linked folder has a row that says why it was not read", async (t) => {
   const folder = await folderWith(t, prefixed("anna/", fullMarks));
   await symlink(join(folder, "anna"), join(folder, "ben"), "junction");
-  assert.deepEqual(rowsOf(await markClass(folder, usualTask)), [
+  assert.deepEqual(rowsOf(await markClass(folder, defaultTask)), [
     "anna: 10",
     "ben: ben is a link, and Raft Lab does not follow links. Put a copy in its place.",
   ]);

@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { test } from "node:test";
 import {
   answersCsvText,
+  defaultTask,
   markClass,
   markSubmission,
   pathsIn,
   readTask,
-  usualTask,
 } from "../../../../src/teaching/marking/index.ts";
 import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import {
@@ -66,7 +66,7 @@ test("the exported answers stand under their questions, and each cell stays text
     "green.pdf": "%PDF",
     "red.html": pageWith("1234", { "How?": "2/3", "@Own?": "Größe <b>" }),
   });
-  assert.deepEqual(answersCsvText(await markClass(folder, usualTask)).split("\r\n"), [
+  assert.deepEqual(answersCsvText(await markClass(folder, defaultTask)).split("\r\n"), [
     "\ufeffsubmission,folder,report,name,student number,Why?,How?,'@Own?,points,of,run",
     `blue,blue.html,blue.html,Team,'007,"'=HYPERLINK(""x"")","One,\ntwo",,,10,`,
     "green,green.pdf,,,,,,,,10,",
@@ -77,7 +77,7 @@ test("the exported answers stand under their questions, and each cell stays text
 
 test("the exported answers end with the points, the first leader and the time of its replacement", async (t) => {
   const report = await read("test/released/6086e86/3-class/class/student-a/lab-report.html");
-  const marked = await markClass(await folderWith(t, { "a.html": report }), usualTask);
+  const marked = await markClass(await folderWith(t, { "a.html": report }), defaultTask);
   assert.match(
     answersCsvText(marked),
     /,10,10,"node3 wins the first election\. .* node2 takes over 2\.02 s later\..*"\r\n$/,
@@ -101,7 +101,7 @@ test("reports with the same name, number or long answers are named together, and
     "g.html": page("", "", `${long} PICTURE`).replace("PICTURE", '<img src="g.png">'),
     "h.html": page("", "", `${long} PICTURE`).replace("PICTURE", '<img src="h.png">'),
   });
-  assert.deepEqual((await markClass(folder, usualTask)).notes, [
+  assert.deepEqual((await markClass(folder, defaultTask)).notes, [
     "The reports of a and b have the same name, student number and answers.",
     "The reports of e and f have the same student number.",
   ]);
@@ -110,7 +110,7 @@ test("reports with the same name, number or long answers are named together, and
 test("an answer that is not shown whole says so", async (t) => {
   const page = pageWith("", { "Why?": "x".repeat(20_001), "How?": "PICTURE" });
   const folder = await folderWith(t, { "a.html": page.replace("PICTURE", '<img src="a.png">') });
-  const { reports } = await markSubmission(folder, usualTask);
+  const { reports } = await markSubmission(folder, defaultTask);
   assert.deepEqual(
     reports[0]?.answers.map(({ answer }) => answer.split("\n").at(-1)),
     ["[The rest is in the report.]", "[A picture is in the report.]"],
@@ -130,7 +130,7 @@ longTest(
       /<main>\s*<p class="warning">Do not hand in this draft/,
     );
     const typed = 'lab-report.html: no name, number "007", 0 of 5 answered.';
-    const draft = await markSubmission(report, usualTask);
+    const draft = await markSubmission(report, defaultTask);
     assert.deepEqual(remarksWithReports(draft), [
       "lab-report.html is a draft: it has answers, but no run.",
       typed,
@@ -139,7 +139,7 @@ longTest(
     await one.does();
     await one.writesReport();
     assert.doesNotMatch(await readFile(report, "utf8"), /Do not hand in/);
-    assert.deepEqual(remarksWithReports(await markSubmission(report, usualTask)), [typed]);
+    assert.deepEqual(remarksWithReports(await markSubmission(report, defaultTask)), [typed]);
   },
 );
 
@@ -149,7 +149,7 @@ test("a student's workspace is one submission, whose report is listed first", as
     ...prefixed("raft-lab/", fullMarks),
     ...prefixed("raft-lab-runs/1/", fullMarks),
   });
-  const { submissions } = await markClass(root, usualTask);
+  const { submissions } = await markClass(root, defaultTask);
   assert.deepEqual(
     submissions.map(({ points }) => points),
     [10],
@@ -165,8 +165,8 @@ longTest("a run that most of the class has gets a note, unless it was handed out
     Object.fromEntries([1, 2, 3, 4, 5].map((at) => [`${at}.html`, report])),
   );
   assert.match(
-    (await markClass(folder, usualTask)).notes.join(),
+    (await markClass(folder, defaultTask)).notes.join(),
     /^5 of 5 submissions contain the same run/,
   );
-  assert.deepEqual((await markClass(folder, { ...usualTask, handout: ["1.html"] })).notes, []);
+  assert.deepEqual((await markClass(folder, { ...defaultTask, handout: ["1.html"] })).notes, []);
 });

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
 import { judgeEvidence } from "../../../../src/teaching/marking/judge.ts";
-import { usualTask, type Task } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, type Task } from "../../../../src/teaching/marking/index.ts";
 
 /**
  * The marks of a folder with these files, by requirement: `met`, `half` of the points, `no` or `?`.
@@ -12,7 +12,7 @@ function judged(files: Readonly<Record<string, string>>, task: Partial<Task> = {
   for (const [name, text] of Object.entries(files)) lab.set(name, text);
   const { requirements } = judgeEvidence(
     { lab, folder: "", run: null },
-    { ...usualTask, nodes: 2, ...task },
+    { ...defaultTask, nodes: 2, ...task },
   );
   return Object.fromEntries(
     requirements.map(({ id, verdict, points }) => {
@@ -81,7 +81,7 @@ test("a damaged log is the reason why no entry is on every node", () => {
   lab.set("127.0.0.1_8000.log", log(1, 2));
   lab.set("127.0.0.1_8001.log", "\ufffd\u0007 x\ufffd\n\ufffd}");
   const evidence = { lab, folder: "", run: null };
-  const { requirements } = judgeEvidence(evidence, { ...usualTask, nodes: 2 });
+  const { requirements } = judgeEvidence(evidence, { ...defaultTask, nodes: 2 });
   const entries = requirements.find(({ id }) => id === "entries");
   assert.equal(entries?.points, 0);
   assert.equal(entries.reason, "127.0.0.1_8001.log is damaged: no line of it is an entry.");

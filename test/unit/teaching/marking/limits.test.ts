@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test, type TestContext } from "node:test";
 import { gzipSync } from "node:zlib";
-import { markClass, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markClass } from "../../../../src/teaching/marking/index.ts";
 import { limits } from "../../../../src/teaching/marking/reading/held-file.ts";
 import {
   folderWith,
@@ -19,7 +19,7 @@ async function rowWith(t: TestContext, files: Contents) {
     ...prefixed("anna/", files),
     "ben.zip": zipWith(fullMarks),
   });
-  const marked = await markClass(folder, usualTask);
+  const marked = await markClass(folder, defaultTask);
   assert.equal(rowsOf(marked)[1], "ben: 10");
   return marked.submissions[0] ?? assert.fail();
 }

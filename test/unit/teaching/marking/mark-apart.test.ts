@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { join } from "node:path";
-import { usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask } from "../../../../src/teaching/marking/index.ts";
 import { markApart } from "../../../../src/teaching/marking/node/mark-apart.ts";
 import { folderWith, fullMarks } from "../../../marking/class-with.ts";
 import { longTest } from "../../../support/long-test.ts";
@@ -16,7 +16,7 @@ longTest(
     });
     const rows: string[] = [];
     await markApart(
-      { handIns, standard: { task: usualTask, forms: [] } },
+      { handIns, standard: { task: defaultTask, forms: [] } },
       { thread: { module, job: "submissions" }, timeoutSeconds: 3 },
       ({ submission: { name, problem, points } }) => rows.push(`${name}: ${problem ?? points}`),
     );

@@ -2,14 +2,14 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test } from "node:test";
 import { LabFolder } from "../../../../src/sources/files/index.ts";
-import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { judgeEvidence } from "../../../../src/teaching/marking/judge.ts";
 import { savedOwnRun, type OwnRunPlan } from "../../../support/saved-own-run.ts";
 
 /** The requirements that are not met, each with its verdict and its reason. */
 async function lost(plan: OwnRunPlan): Promise<readonly string[]> {
   const run = { file: "run.rafttrace", opened: await savedOwnRun(plan) };
-  return judgeEvidence({ lab: null, folder: "", run }, { ...usualTask, entries: 3 })
+  return judgeEvidence({ lab: null, folder: "", run }, { ...defaultTask, entries: 3 })
     .requirements.filter(({ verdict }) => verdict !== "met")
     .map(({ id, verdict, reason }) => `${id} ${verdict}: ${reason}`);
 }
@@ -39,7 +39,7 @@ test("files that agree do not excuse a rule that the messages of own nodes break
     file: "run.rafttrace",
     opened: await savedOwnRun({ entries: 1, finding: "proved" }),
   };
-  const { requirements } = judgeEvidence({ lab, folder: "", run }, usualTask);
+  const { requirements } = judgeEvidence({ lab, folder: "", run }, defaultTask);
   assert.deepEqual(
     requirements.filter(({ verdict }) => verdict !== "met").map(({ id }) => id),
     ["rules"],
@@ -56,7 +56,7 @@ test("a run of release 0.5.0 in which raftos broke a rule keeps its points", asy
     import.meta.dirname,
     "../../../fixtures/saved-runs/raftos-violation-0.5.0.rafttrace",
   );
-  const { points, requirements } = await markSubmission(file, usualTask);
+  const { points, requirements } = await markSubmission(file, defaultTask);
   assert.equal(points, 10);
   assert.match(requirements.at(-1)?.reason ?? "", /^raftos itself broke a rule/);
 });

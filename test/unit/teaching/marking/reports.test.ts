@@ -2,11 +2,11 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import {
+  defaultTask,
   markClass,
   markSubmission,
   pathsIn,
   readFileIn,
-  usualTask,
 } from "../../../../src/teaching/marking/index.ts";
 import { remarksWithReports } from "../../../../src/teaching/marking/results/summary.ts";
 import { fieldHtml, questionHtml } from "../../../../src/teaching/report/page/fields.ts";
@@ -29,11 +29,11 @@ const report = await reportWith({ ...files, "run.rafttrace": whole.trace });
 const early = Object.fromEntries(new Lab(1, lab.slice(0, 1)).files);
 
 async function marked(t: TestContext, contents: Contents, handout: readonly string[] = []) {
-  return markClass(await folderWith(t, contents), { ...usualTask, handout });
+  return markClass(await folderWith(t, contents), { ...defaultTask, handout });
 }
 
 async function rowWith(t: TestContext, contents: Contents) {
-  return markSubmission(await folderWith(t, contents), usualTask);
+  return markSubmission(await folderWith(t, contents), defaultTask);
 }
 
 test("a report alone gets full marks: in a folder, in a zip, loose, and by itself", async (t) => {
@@ -44,14 +44,14 @@ test("a report alone gets full marks: in a folder, in a zip, loose, and by itsel
     "sampledee_12_900_report.html": await reportWith({ "run.rafttrace": whole.trace }),
   });
   const rows = ["anna: 10", "ben: 10", "cem: 10", "sampledee: 10"];
-  assert.deepEqual(rowsOf(await markClass(folder, usualTask)), rows);
-  const { points, remarks } = await markSubmission(join(folder, "cem.html"), usualTask);
+  assert.deepEqual(rowsOf(await markClass(folder, defaultTask)), rows);
+  const { points, remarks } = await markSubmission(join(folder, "cem.html"), defaultTask);
   assert.deepEqual([points, remarks], [10, []]);
 });
 
 test("the file that a reason names can be read in the report", async (t) => {
   const root = await folderWith(t, { "cem.html": report });
-  const { uploads, requirements } = await markSubmission(join(root, "cem.html"), usualTask);
+  const { uploads, requirements } = await markSubmission(join(root, "cem.html"), defaultTask);
   const file = requirements[0]?.place?.file ?? "";
   assert((await pathsIn({ root, uploads })).includes(file), file);
   assert.equal(await readFileIn({ root, uploads }, file), files[file.replace("cem.html/", "")]);

@@ -3,13 +3,13 @@ import { test } from "node:test";
 import {
   classroom50Text,
   csvText,
+  defaultTask,
   gradescopeText,
   jsonText,
   markdownText,
   missingForClassroom50,
   singleText,
   tableText,
-  usualTask,
   type MarkedClass,
   type MarkedSubmission,
 } from "../../../../src/teaching/marking/index.ts";
@@ -19,7 +19,7 @@ const bad = '=cmd|"/c calc"!A1 [x](command:a) <script>\u202e';
 
 function submission(name: string, more: Partial<MarkedSubmission> = {}): MarkedSubmission {
   const met = { verdict: "met", points: 2, most: 2, reason: "So it was.", place: null } as const;
-  const requirements = usualTask.requirements.map(({ id }) => ({ id, ...met }));
+  const requirements = defaultTask.requirements.map(({ id }) => ({ id, ...met }));
   const about = { name, folder: `${name}_1`, points: 10, most: 10, problem: null };
   return {
     ...about,
@@ -35,7 +35,7 @@ function submission(name: string, more: Partial<MarkedSubmission> = {}): MarkedS
 
 const unread = submission(bad, { points: 0, requirements: [], problem: `${bad} is encrypted.` });
 const marked: MarkedClass = {
-  task: usualTask,
+  task: defaultTask,
   submissions: [submission("山田太郎"), submission("Anna, B."), unread],
   likenesses: [{ folders: ["山田太郎_1", "Anna, B._1"], reason: "The times are the same." }],
   notes: [`A note on ${bad}.`],
@@ -50,7 +50,7 @@ test("a requirement that is met in part has a sign of its own", () => {
   ] as const;
   const about = { most: 2, reason: "", place: null };
   const requirements = signs.map((sign, at) => {
-    const id = usualTask.requirements[at]?.id ?? "leader";
+    const id = defaultTask.requirements[at]?.id ?? "leader";
     return { id, ...about, ...sign };
   });
   const one = { ...marked, submissions: [submission("Anna", { requirements })] };
@@ -101,7 +101,7 @@ test("the table fits 80 columns, also with wide characters", () => {
 });
 
 test("Gradescope gets a score for each requirement, also of what cannot be read", () => {
-  const result: unknown = JSON.parse(gradescopeText(unread, usualTask));
+  const result: unknown = JSON.parse(gradescopeText(unread, defaultTask));
   assert(typeof result === "object" && result !== null && "tests" in result);
   assert(Array.isArray(result.tests));
   assert.equal(result.tests.length, 5);
@@ -127,7 +127,7 @@ test("Classroom 50 gets what its contract asks for", () => {
   };
   assert.deepEqual(missingForClassroom50({ ...environment, CLASSROOM: "" }), ["CLASSROOM"]);
   const now = new Date(Date.UTC(2026, 5, 1, 14, 33, 11, 250));
-  const text = classroom50Text(submission("anna"), usualTask, environment, now);
+  const text = classroom50Text(submission("anna"), defaultTask, environment, now);
   const { tests, ...result } = JSON.parse(text);
   assert.deepEqual(result, {
     schema: "classroom50/result/v1",
@@ -155,13 +155,13 @@ test("Classroom 50 gets what its contract asks for", () => {
 test("a submission to be marked by hand shows no points in any form", () => {
   const problem = "To be marked by hand: a PDF.";
   const anna = submission("Anna", { points: 0, requirements: [], problem, byHand: true });
-  const one = { task: usualTask, submissions: [anna], likenesses: [], notes: [] };
+  const one = { task: defaultTask, submissions: [anna], likenesses: [], notes: [] };
   assert.match(tableText(one), /^Anna +by hand\n[^]*1 to be marked by hand\.\n$/m);
   assert.match(markdownText(one), /^\| Anna (?:\| +){5}\| by hand \|/m);
   assert.equal(singleText(anna), `${problem}\n`);
   assert.equal(csvText(one).split("\r\n")[1], `Anna,Anna_1,,10,,,,,,${problem},,`);
   assert.equal(JSON.parse(jsonText(one)).submissions[0].byHand, true);
-  const [notice, ...tests] = JSON.parse(gradescopeText(anna, usualTask)).tests;
+  const [notice, ...tests] = JSON.parse(gradescopeText(anna, defaultTask)).tests;
   assert.deepEqual(notice, {
     name: "To be marked by hand",
     score: 0,
@@ -170,15 +170,15 @@ test("a submission to be marked by hand shows no points in any form", () => {
   });
   assert.deepEqual(
     tests.map((each: { visibility?: string }) => each.visibility),
-    usualTask.requirements.map(() => "hidden"),
+    defaultTask.requirements.map(() => "hidden"),
   );
-  const result = JSON.parse(classroom50Text(anna, usualTask, {}, new Date(0)));
+  const result = JSON.parse(classroom50Text(anna, defaultTask, {}, new Date(0)));
   assert.deepEqual([result["max-score"], result.tests[0]["test-name"]], [0, notice.name]);
 });
 
 test("every form has a column for each requirement of the task, and the table still fits", () => {
   for (const ids of [requirementIds, ["rules"] as const]) {
-    const task = { ...usualTask, requirements: ids.map((id) => ({ id, points: 2 })) };
+    const task = { ...defaultTask, requirements: ids.map((id) => ({ id, points: 2 })) };
     const met = { verdict: "met", points: 2, most: 2, reason: "So it was.", place: null } as const;
     const anna = submission("A".repeat(40), { requirements: ids.map((id) => ({ id, ...met })) });
     const one = { task, submissions: [anna], likenesses: [], notes: [] };

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { test } from "node:test";
-import { exampleTask, readTask, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, exampleTask, readTask } from "../../../../src/teaching/marking/index.ts";
 import { requirementIds } from "../../../../src/teaching/marking/task.ts";
 import { puzzleIds } from "../../../../src/teaching/puzzles/index.ts";
 import { questionKinds } from "../../../../src/teaching/questions/index.ts";
@@ -14,8 +14,8 @@ function problemsIn(text: string): readonly string[] {
     : read.problems.map(({ line, text: said }) => `${line}: ${said}`);
 }
 
-test("the example is the usual task", () => {
-  assert.deepEqual(readTask(exampleTask), { kind: "task", task: usualTask });
+test("the example is the default task", () => {
+  assert.deepEqual(readTask(exampleTask), { kind: "task", task: defaultTask });
   // VS Code warns of a comma at the end of a list or an object.
   assert.doesNotMatch(exampleTask, /,(?:\s|\/\/.*\n)*[}\]]/);
 });
@@ -38,7 +38,7 @@ test("the schema knows what a task may say", async () => {
   assert.deepEqual(Object.keys(properties.points.properties), requirementIds);
 });
 
-test("what a task leaves out is as usual, and a requirement without points is not asked for", () => {
+test("what a task leaves out has its default, and a requirement without points is not asked for", () => {
   const read = readTask('{ "entries": 5, "points": { "rules": 0, "leader": 3 } } // short');
   assert(read.kind === "task");
   assert.equal(read.task.nodes, 3);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { causesIn, LabFolder } from "../../../../src/sources/files/index.ts";
-import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { folderWith } from "../../../marking/class-with.ts";
 
 /** A log for each value, from port 8000 on. Its only entry sets that value. */
@@ -54,14 +54,14 @@ test("nodes on different ports or computers are one run", () => {
 
 test("the marks name two runs, and count the nodes of the larger one", async (t) => {
   const folder = await folderWith(t, { ...logsOf("127.0.0.1", 1), ...logsOf("localhost", 2, 2) });
-  const { remarks, requirements } = await markSubmission(folder, usualTask);
+  const { remarks, requirements } = await markSubmission(folder, defaultTask);
   assert.match(remarks.join(), /^This folder has two runs: .* use the files named localhost\./);
   assert.equal(requirements[2]?.reason, "The logs of only 2 of 3 nodes are here.");
 });
 
 test("an entry whose copies differ keeps its points, but is not called committed", async (t) => {
   const folder = await folderWith(t, logsOf("localhost", 1, 1, 2));
-  const entries = (await markSubmission(folder, usualTask)).requirements[2];
+  const entries = (await markSubmission(folder, defaultTask)).requirements[2];
   assert.deepEqual(
     [entries?.points, entries?.reason],
     [2, "1 submitted entry is on every node, but the copies differ."],

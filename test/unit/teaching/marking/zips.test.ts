@@ -3,7 +3,7 @@ import { mkdtemp, rm, symlink, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { markSubmission, readFileIn, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission, readFileIn } from "../../../../src/teaching/marking/index.ts";
 import { Budget, limits } from "../../../../src/teaching/marking/reading/held-file.ts";
 import { openZip } from "../../../../src/teaching/marking/reading/zip-files.ts";
 import { pathInArchive } from "../../../../src/sources/files/node/archive-names.ts";
@@ -22,7 +22,7 @@ async function folder(t: TestContext): Promise<string> {
 async function problemOf(t: TestContext, files: readonly Zipped[], form?: ZipForm) {
   const path = join(await folder(t), "lab.zip");
   await writeFile(path, zipOf(files, form));
-  return (await markSubmission(path, usualTask)).problem;
+  return (await markSubmission(path, defaultTask)).problem;
 }
 
 test("names in zips are read in every code page", () => {
@@ -62,7 +62,7 @@ longTest("a zip cannot fill the memory", async (t) => {
   // The number of files is in the last 22 bytes.
   for (const place of [14, 12]) many.writeUInt16LE(limits.files + 1, many.length - place);
   await writeFile(path, many);
-  const { problem } = await markSubmission(path, usualTask);
+  const { problem } = await markSubmission(path, defaultTask);
   assert.equal(problem, "The zip contains more than 20000 files.");
 });
 
@@ -80,7 +80,7 @@ test("a zip that is damaged does not hide the files beside it", async (t) => {
   const broken = { name: "screenshots.zip", content: "PK" };
   const path = join(await folder(t), "lab.zip");
   await writeFile(path, zipOf([broken, { name: "127.0.0.1_8000.log", content: entry }]));
-  const { problem, remarks } = await markSubmission(path, usualTask);
+  const { problem, remarks } = await markSubmission(path, defaultTask);
   const said = "screenshots.zip is damaged, incomplete, or not a zip.";
   assert.deepEqual([problem, remarks], [null, [said]]);
   assert.equal(await problemOf(t, [broken]), said);
@@ -99,6 +99,6 @@ test("a file in a zip can be read again by its path", async (t) => {
 test("a link does not lead out of a submission", async (t) => {
   const path = await folder(t);
   await symlink("/", join(path, "all"), "junction");
-  const { problem } = await markSubmission(path, usualTask);
+  const { problem } = await markSubmission(path, defaultTask);
   assert.match(problem ?? "", /^all is a link, and Raft Lab does not follow links\./);
 });

@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { History, outageIn } from "../../../../src/run/history/index.ts";
 import { MilestoneFinder } from "../../../../src/sources/saved/story/milestone-finder.ts";
 import { parseScenario, runScenario } from "../../../../src/sources/scenario/index.ts";
-import { ToldRun, usualLab } from "./told-run.ts";
+import { defaultLab, ToldRun } from "./told-run.ts";
 
 function paragraphsOf(run: ToldRun): readonly string[] {
   const section = run.report().sections.find(({ heading }) => heading === "No majority, no leader");
@@ -25,7 +25,7 @@ test("the report tells the second crash, the failed elections, and the way back"
   run.act({ kind: "restart", node: first }).elect();
   assert.equal(paragraphsOf(run)[0], told);
   assert.match(paragraphsOf(run)[1] ?? "", new RegExp(`node${run.leader?.slice(1)} is the leader`));
-  assert.deepEqual(paragraphsOf(usualLab()), []);
+  assert.deepEqual(paragraphsOf(defaultLab()), []);
 });
 
 function historyOf(settings: readonly string[], steps: readonly string[]): History {

@@ -6,19 +6,19 @@ import { LabFolder } from "../../../../src/sources/files/index.ts";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { labQuestions } from "../../../../src/teaching/report/index.ts";
 import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
-import { blocksOf, textOf, ToldRun, usualLab } from "./told-run.ts";
+import { blocksOf, defaultLab, textOf, ToldRun } from "./told-run.ts";
 import { longTest } from "../../../support/long-test.ts";
 
-const usual = usualLab();
-const { history } = usual;
+const defaultRun = defaultLab();
+const { history } = defaultRun;
 const events = history.events(0, history.count);
 const leaders = events.filter((event) => event.kind === "roleChanged" && event.role === "leader");
 const crash = events.find(({ kind }) => kind === "crashed") ?? assert.fail();
 const nameOf = (id: string | null | undefined) => (id ?? "").replace(/^n/, "node");
 
-test("the usual lab has its figures in order, each with what it shows", () => {
+test("the default lab has its figures in order, each with what it shows", () => {
   const drawn: string[] = [];
-  const report = usual.report({}, drawn);
+  const report = defaultRun.report({}, drawn);
   const figures = blocksOf(report, "figure");
   assert.deepEqual(
     figures.map(({ number }) => number),
@@ -94,14 +94,15 @@ test("a candidate's next election is shown, even if only its vote tells of it", 
 test("it says how long the cluster had no leader", () => {
   const took = ((leaders[1]?.time ?? 0) - crash.time) / 1000;
   const [first] =
-    usual.report().sections.find(({ heading }) => heading.startsWith("The crash"))?.blocks ?? [];
+    defaultRun.report().sections.find(({ heading }) => heading.startsWith("The crash"))?.blocks ??
+    [];
   assert(first?.kind === "paragraph");
   assert.match(first.text, new RegExp(`is elected ${took.toFixed(2)} s later`));
 });
 
 test("it begins with what happened, in a few sentences", () => {
   const [first, second] = leaders.map(({ node }) => nameOf(node));
-  const { summary } = usual.report();
+  const { summary } = defaultRun.report();
   assert(summary.startsWith(`${first} wins the first election. ${first} crashes as leader,`));
   assert.match(
     summary,
@@ -124,7 +125,9 @@ test("a vote that came too late did not help the winner", () => {
 });
 
 test("each entry has its leader and the time at which it was committed", () => {
-  const [table] = blocksOf(usual.report(), "table").filter(({ caption }) => caption === "Entries");
+  const [table] = blocksOf(defaultRun.report(), "table").filter(
+    ({ caption }) => caption === "Entries",
+  );
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   const rows = table?.rows.map(([index, , command, by, , where]) => [index, command, by, where]);
   assert.deepEqual(rows, [
@@ -135,7 +138,7 @@ test("each entry has its leader and the time at which it was committed", () => {
     ["5", "z=3", second, "3 of 3"],
   ]);
   assert(table?.rows.every((row) => /^\d+\.\d\d s$/.test(row[4] ?? "")));
-  const texts = blocksOf(usual.report(), "paragraph").map(({ text }) => text);
+  const texts = blocksOf(defaultRun.report(), "paragraph").map(({ text }) => text);
   assert(texts.some((text) => text.startsWith("A no-op is an empty entry")));
 });
 
@@ -151,7 +154,7 @@ test("if many elections fail, those with a winner are shown, and the others are 
 });
 
 test("without their folder, the files of the nodes are those that the nodes have written", () => {
-  const [log, state] = blocksOf(usual.report(), "files");
+  const [log, state] = blocksOf(defaultRun.report(), "files");
   assert.equal(log?.text, "The .log file is the same on node1, node2 and node3.");
   assert.deepEqual(
     log?.files.map(({ copies }) => copies.map(({ name, node }) => `${name} ${node}`)),
@@ -186,7 +189,7 @@ test("files in a folder are shown as they are, and equal ones once under all the
     "127.0.0.1_1.storage": "same",
     "127.0.0.1_2.storage": "same",
   });
-  const [log, storage] = blocksOf(usual.report({ files }), "files");
+  const [log, storage] = blocksOf(defaultRun.report({ files }), "files");
   assert.deepEqual(
     log?.files.map(({ copies, rows }) => [
       ...copies.map(({ name }) => name),
@@ -209,7 +212,7 @@ test("a long file shows its start, its end, and where it differs", () => {
     "127.0.0.1_1.log": lines.join("\n"),
     "127.0.0.1_2.log": lines.with(49, "other").join("\n"),
   });
-  const rows = blocksOf(usual.report({ files }), "files")[0]?.files[1]?.rows ?? [];
+  const rows = blocksOf(defaultRun.report({ files }), "files")[0]?.files[1]?.rows ?? [];
   assert.deepEqual(
     rows.filter(({ kind }) => kind !== "same").map(({ text }) => text),
     ["44 more lines", "other", "41 more lines"],
@@ -226,7 +229,7 @@ function columnsOf(report: Report): readonly Readonly<Record<string, readonly st
 
 test("each node's output has a column of its own, before and after the crash", () => {
   const [first = "", second = ""] = leaders.map(({ node }) => nameOf(node));
-  const report = usual.report();
+  const report = defaultRun.report();
   assert.deepEqual(
     blocksOf(report, "output").map(({ caption }) => caption),
     [`Before ${first} crashes`, `After ${first} crashes`],
@@ -258,7 +261,7 @@ function catchingUp(report: Report): string {
 
 test("it shows how the restarted node got the entries that it missed", () => {
   const [first, second] = leaders.map(({ node }) => nameOf(node));
-  const text = catchingUp(usual.report());
+  const text = catchingUp(defaultRun.report());
   assert.match(
     text,
     /The last index in its log is 3, .* up to index 5\. node\d catches up in [\d.]+ s/,
@@ -286,7 +289,7 @@ test("a node with a conflicting entry has caught up only when that entry is repl
 });
 
 test("the questions come first, and the figures are numbered in order", () => {
-  const report = usual.report();
+  const report = defaultRun.report();
   const figures = blocksOf(report, "figure");
   assert.equal(report.sections[0]?.heading, "Questions");
   assert.match(figures[0]?.caption ?? "", /starts an election in term 1/);
@@ -297,12 +300,12 @@ test("the questions come first, and the figures are numbered in order", () => {
 });
 
 test("the teacher's questions replace ours", () => {
-  const [asked] = blocksOf(usual.report({}, [], { questions: ["Why\n  Raft?"] }), "questions");
+  const [asked] = blocksOf(defaultRun.report({}, [], { questions: ["Why\n  Raft?"] }), "questions");
   assert.deepEqual(asked?.questions, ["Why Raft?"]);
 });
 
 test("the questions stay the same when the student submits more", () => {
-  const run = usualLab();
+  const run = defaultLab();
   const before = blocksOf(run.report(), "questions");
   assert.deepEqual(blocksOf(run.submit("more=1").report(), "questions"), before);
 });
@@ -335,7 +338,7 @@ test("a log that begins with a snapshot of the leader stands beside the others e
 
 test("every run gets the questions of the lab, and none is answered", () => {
   const questions = Object.values(labQuestions(inEnglish));
-  for (const run of [usual, new ToldRun(3, 4).run(100)])
+  for (const run of [defaultRun, new ToldRun(3, 4).run(100)])
     assert.deepEqual(blocksOf(run.report(), "questions"), [{ kind: "questions", questions }]);
   assert(questions.every((text) => text.endsWith("?")));
 });
@@ -344,7 +347,7 @@ test("of a run whose beginning was not kept, the first leader is known, and its 
   const seq = crash.seq - 10;
   const later = new History({ from: history.moment(seq) });
   for (const event of history.events(seq, history.count)) later.take(event);
-  const report = usual.report({ history: later });
+  const report = defaultRun.report({ history: later });
   const [first, second] = leaders.map(({ node }) => nameOf(node));
   assert(report.summary.startsWith(`${first} is the leader when the run begins. ${first} crashes`));
   assert.match(textOf(report), /The beginning of the run was not kept/);
@@ -427,8 +430,8 @@ test("where a node fails, the report names the file and not the folder of its us
 test("a report says so if the beginning of its run is forgotten", () => {
   const later = new History({ from: history.moment(crash.seq) });
   for (const event of events.slice(crash.seq)) later.take(event);
-  assert.match(textOf(usual.report({ history: later })), /The report begins at [\d.]+ s\./);
-  assert.doesNotMatch(textOf(usual.report()), /The report begins at/);
+  assert.match(textOf(defaultRun.report({ history: later })), /The report begins at [\d.]+ s\./);
+  assert.doesNotMatch(textOf(defaultRun.report()), /The report begins at/);
 });
 
 test("a node that missed a submitted entry is shown, and not an earlier one that missed only empty entries", () => {
@@ -457,7 +460,7 @@ function withLateCandidate(pauseMillis: number) {
   const observed = new History();
   for (const event of observer.events) observed.take(event);
   const members = ids.map((id) => ({ id, name: id, address: "" }));
-  const report = usual.report({ history: observed, members, about: null });
+  const report = defaultRun.report({ history: observed, members, about: null });
   const table = blocksOf(report, "table").find(({ caption }) => caption === "Elections");
   return {
     caption: blocksOf(report, "figure")[2]?.caption ?? "",

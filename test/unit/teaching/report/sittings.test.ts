@@ -62,7 +62,7 @@ async function pointsOf(lab: Sittings): Promise<Readonly<Record<string, number>>
   return ofList;
 }
 
-/** The usual lab and a partition. `between` is called after each step. */
+/** The default lab and a partition. `between` is called after each step. */
 async function doLab(lab: Sittings, between: () => Promise<void>): Promise<string> {
   await lab.start();
   await lab.elect();

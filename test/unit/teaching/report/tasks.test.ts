@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { makeRunFolder } from "../../../../src/platform/node/index.ts";
 import { aboutOf, carriedRun, saveRun } from "../../../../src/sources/saved/index.ts";
-import { markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { writeReport } from "../../../../src/teaching/report/index.ts";
 import { savedOwnRun } from "../../../support/saved-own-run.ts";
 
@@ -50,7 +50,7 @@ test("one report shows and carries the newest run of each task, and earns the po
     "writing run2",
     "Task 3: What each node",
   ]);
-  const { requirements } = await markSubmission(join(project, "a.html"), usualTask);
+  const { requirements } = await markSubmission(join(project, "a.html"), defaultTask);
   assert.deepEqual(
     requirements.map(({ points }) => points),
     [2, 2, 2, 2, 2],

@@ -81,8 +81,8 @@ export class ToldRun {
   }
 }
 
-/** The usual lab: a leader, entries, its crash, the next leader, more entries, and its return. */
-export function usualLab(): ToldRun {
+/** The default lab: a leader, entries, its crash, the next leader, more entries, and its return. */
+export function defaultLab(): ToldRun {
   const run = new ToldRun(3, 9).elect().submit("x=1").submit("y=2");
   const first = run.leader ?? "";
   run.act({ kind: "crash", node: first }).elect(first).submit("z=3");

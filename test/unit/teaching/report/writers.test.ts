@@ -3,7 +3,7 @@ import { test } from "node:test";
 import type { Report } from "../../../../src/teaching/report/model.ts";
 import { toHtml } from "../../../../src/teaching/report/to-html.ts";
 import { toMarkdown } from "../../../../src/teaching/report/to-markdown.ts";
-import { usualLab } from "./told-run.ts";
+import { defaultLab } from "./told-run.ts";
 
 /**
  * Texts that a user may have typed. Each would do something if it were taken for more than text.
@@ -106,7 +106,7 @@ function tagsIn(html: string): readonly string[] {
 }
 
 test("the HTML asks for nothing and runs nothing", () => {
-  const html = toHtml(usualLab().report());
+  const html = toHtml(defaultLab().report());
   assert.match(
     html,
     /Content-Security-Policy" content="default-src 'none'; img-src data:; style-src 'unsafe-inline'"/,
@@ -142,7 +142,7 @@ function partsOf(markdown: string): { readonly code: readonly string[]; readonly
 }
 
 test("the pictures of a Markdown report stand in a folder beside it", () => {
-  const { text, pictures } = toMarkdown(usualLab().report(), "my lab-pictures");
+  const { text, pictures } = toMarkdown(defaultLab().report(), "my lab-pictures");
   assert.deepEqual(
     pictures.map(({ name }) => name),
     [1, 2, 3, 4, 5, 6].map((number) => `figure-${number}.svg`),

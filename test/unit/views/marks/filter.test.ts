@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { isFull, markSubmission, usualTask } from "../../../../src/teaching/marking/index.ts";
+import { defaultTask, isFull, markSubmission } from "../../../../src/teaching/marking/index.ts";
 import { isShown } from "../../../../src/views/marks/filter.ts";
 import { folderWith, fullMarks } from "../../../marking/class-with.ts";
 
@@ -15,7 +15,7 @@ test("the page and the marking agree on who is below full marks, also with 0 poi
       { id: "leader", points: leader },
       { id: "partition", points: partition },
     ] as const;
-    const row = await markSubmission(folder, { ...usualTask, requirements });
+    const row = await markSubmission(folder, { ...defaultTask, requirements });
     assert.deepEqual([isShown(row, "failed"), !isFull(row)], [isBelow, isBelow]);
   }
 });

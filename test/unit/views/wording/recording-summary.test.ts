@@ -7,10 +7,10 @@ import { inEnglish } from "../../../../src/views/wording/sentences/index.ts";
 import { diagnosis } from "../../../support/diagnoses.ts";
 
 const exercised = { ...noCoverage.exercised, elections: 1, commits: 3 };
-const usualLine = "Exercised: 58 messages, 1 election, 3 commits, no restart, no snapshot.";
+const defaultLine = "Exercised: 58 messages, 1 election, 3 commits, no restart, no snapshot.";
 
 function linesOf(recorded: Partial<SummedTests>, search?: Partial<SummedSearch>) {
-  const usual = {
+  const defaults = {
     exitCode: 0,
     tests: [{ name: "TestA", outcome: "passed" }],
     messages: 58,
@@ -29,7 +29,10 @@ function linesOf(recorded: Partial<SummedTests>, search?: Partial<SummedSearch>)
     tests: ["TestA"],
   };
   const searched = search === undefined ? null : { ...count, ...search };
-  return verdictLines(recordingSummary({ ...usual, ...recorded }, searched, inEnglish), inEnglish);
+  return verdictLines(
+    recordingSummary({ ...defaults, ...recorded }, searched, inEnglish),
+    inEnglish,
+  );
 }
 
 const unread = { text: "Raft Lab does not know Sync.", advice: 'Add "Sync": "AppendEntries".' };
@@ -47,10 +50,10 @@ const hindered: Coverage = {
 };
 
 test("no error stands with what was exercised, and with what was not", () => {
-  assert.deepEqual(linesOf({}), ["TestA passed: 0 errors, 0 hints.", usualLine]);
+  assert.deepEqual(linesOf({}), ["TestA passed: 0 errors, 0 hints.", defaultLine]);
   assert.deepEqual(linesOf({}, {}), [
     "No failure in 200 seeds (12.3 s). The tester checked 200, and the rules 200.",
-    usualLine,
+    defaultLine,
   ]);
 });
 
@@ -132,7 +135,7 @@ test("a search says how many seeds only the tester judged, and how many had hars
 test("a search says what has judged how many seeds, and keeps unread seeds apart from cut ones", () => {
   assert.deepEqual(linesOf({}, { judged: 60, unread: 139, withVariables: 20 }), [
     "No failure in 200 seeds (12.3 s). The tester checked 200, and the rules 60 (20 with your variables).",
-    usualLine,
+    defaultLine,
     "Not checked by the rules: 139 seeds. To try more seeds, Raft Lab records only some seeds of a long test. The counts above are of the recorded ones.",
     "Not checked by the rules: the end of 1 seed. The recording was too long or empty, so only the tester checked it.",
   ]);

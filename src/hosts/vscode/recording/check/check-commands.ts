@@ -31,7 +31,7 @@ import { markVerdicts } from "./test-verdicts.ts";
 
 export type CheckMode = Omit<CheckRequest, "go">;
 
-export const usualCheck: CheckMode = { way: "own", millis: checkMinutes * 60_000 };
+export const defaultCheckMode: CheckMode = { way: "own", millis: checkMinutes * 60_000 };
 
 /** Reads `{ way, minutes }` from the arguments of a command. */
 export function checkNamed(raw: unknown): CheckMode | Refused {
@@ -173,7 +173,7 @@ export class CheckCommands implements Disposable {
       // Real time is slow, so it is spent on the tests without a result, if there are any.
       const only = action === "real" && open.length > 0 ? open : undefined;
       if (action === "stop") await this.#checked.stop(lab);
-      else await this.check(lab, { ...usualCheck, way: action, only });
+      else await this.check(lab, { ...defaultCheckMode, way: action, only });
       return;
     }
     const bug = result?.answer.bugs.find(({ key }) => key === request.bug);

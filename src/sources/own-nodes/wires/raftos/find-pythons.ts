@@ -17,7 +17,7 @@ export interface RaftosPython {
  * With `folder`, a copy of raftos there counts, too. It is imported, so the user must have agreed to run it.
  */
 export async function findRaftosPythons(folder?: string): Promise<readonly RaftosPython[]> {
-  const waiting = [...usualNames, ...(await pythonsOfEnvironments())].slice(0, maxPythons);
+  const waiting = [...defaultNames, ...(await pythonsOfEnvironments())].slice(0, maxPythons);
   const found: RaftosPython[] = [];
   while (waiting.length > 0 && found.length === 0) {
     const tries = waiting.splice(0, maxAtOnce).map((each) => pythonWithRaftos(each, folder));
@@ -51,7 +51,7 @@ const maxPythons = 40;
 const maxAtOnce = 4;
 
 const isWindows = process.platform === "win32";
-const usualNames = isWindows
+const defaultNames = isWindows
   ? ["python", "py"]
   : ["python3", "python3.7", "python3.6", "python3.8", "python3.9"];
 const placesInEnvironment = isWindows ? ["python.exe", "Scripts/python.exe"] : ["bin/python"];

@@ -180,7 +180,7 @@ test("a link whose run has become another one opens, and says that its picture d
   }
 });
 
-test("a link beyond a limit, or with a start that does not exist, gets a sentence and the usual page", async (context) => {
+test("a link beyond a limit, or with a start that does not exist, gets a sentence and the default page", async (context) => {
   const cases = [
     ["seed=1&do=0:disturb:::3600000:3600000:0,3000000:pause", /too large/],
     ["nodes=10", /^In this link, “nodes” must be a whole number from 1 to 9\.$/],

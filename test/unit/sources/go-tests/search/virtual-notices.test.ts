@@ -8,7 +8,7 @@ import {
 } from "../../../../../src/sources/go-tests/search/virtual-notices.ts";
 
 function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
-  const usual = {
+  const defaults = {
     seeds: 200,
     judged: 200,
     unread: 0,
@@ -17,7 +17,7 @@ function afterSearch(count: Partial<SearchCount>, tests = ["TestA"]): string {
     millis: 12_340,
     tests: ["TestA"],
   };
-  return nothingFoundNotice({ ...usual, ...count }, tests).text;
+  return nothingFoundNotice({ ...defaults, ...count }, tests).text;
 }
 
 test("a search without a failure asks for a real run", () => {

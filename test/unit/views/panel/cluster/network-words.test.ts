@@ -100,7 +100,7 @@ test("a link that is cut one way is told by who hears whom", () => {
 });
 
 test("late and lost messages are told by where they are", () => {
-  const usual = { min: 0, max: 0 };
+  const noDelay = { min: 0, max: 0 };
   const late = { delay: { min: 300, max: 900 }, loss: 0 };
   const told = (...disturbances: Picture["disturbances"]) =>
     sentence(picture(nodes(), { disturbances })).replace(/^.*crashes\. ?/, "");
@@ -109,7 +109,7 @@ test("late and lost messages are told by where they are", () => {
     "Messages on all links: delayed by 300 to 900 ms.",
   );
   assert.equal(
-    told({ from: "n1", to: "n2", delay: usual, loss: 0.2 }),
+    told({ from: "n1", to: "n2", delay: noDelay, loss: 0.2 }),
     "Messages between node1 and node2: 20% lost.",
   );
   assert.equal(
@@ -118,7 +118,7 @@ test("late and lost messages are told by where they are", () => {
   );
   // One link is an exception from the rule for all others.
   assert.equal(
-    told({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: usual, loss: 0 }),
+    told({ from: null, to: null, ...late }, { from: "n1", to: "n2", delay: noDelay, loss: 0 }),
     "10 links are slow or lose messages.",
   );
 });

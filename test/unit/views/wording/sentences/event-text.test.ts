@@ -18,7 +18,7 @@ test("a cluster whose logs are played is not called a test", () => {
   assert.equal(eventText(begins, words), "Beginning of region 8");
 });
 
-test("what a reader of the output sees at the usual level is what changes a cluster", () => {
+test("what a reader of the output sees at the default level is what changes a cluster", () => {
   const shown = new Set(
     events.flatMap((event) =>
       ["trace", "debug"].includes(eventLevelOf(event)) ? [] : [event.kind],

@@ -34,7 +34,7 @@ export function purposeOf(name: string): CallPurpose {
   const parts = nameParts(name);
   const whole = parts.join("");
   const has = (list: readonly string[]) => parts.some((part) => list.includes(part));
-  // `/append` and `LogRequest` are usual names of AppendEntries.
+  // `/append` and `LogRequest` are common names of AppendEntries.
   const mayBeAppend = !has(["client"]) && (whole.includes("append") || /logre[qs]/.test(whole));
   if (mayBeAppend || has(forbiddenWords) || forbiddenParts.some((part) => whole.includes(part)))
     return "forbidden";

@@ -153,8 +153,9 @@ function httpCalls(
   const named = purposeOf(path.replace("{key}", "").replace("{value}", ""));
   const purpose = named === "unknown" && path === "/{key}" ? "general" : named;
   const base = rankOf(purpose, intent) + (route.isInCode ? 0 : 2);
-  const usual = intent === "write" ? ["POST", "PUT"] : ["GET", "POST"];
-  const possible = intent === "write" && purpose === "write" ? [...usual, "GET"] : usual;
+  const defaultVerbs = intent === "write" ? ["POST", "PUT"] : ["GET", "POST"];
+  const possible =
+    intent === "write" && purpose === "write" ? [...defaultVerbs, "GET"] : defaultVerbs;
   const verbs = possible.filter((verb) => route.verbs.size === 0 || route.verbs.has(verb));
   return verbs.flatMap((verb, verbRank) => {
     const isPlainRead = verb === "GET" && intent === "read";

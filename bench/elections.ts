@@ -35,7 +35,7 @@ interface Leader {
 }
 
 /** An election that takes longer is counted as one that never ended. */
-const patienceMillis = 120_000;
+const timeoutMillis = 120_000;
 /**
  * How long a leader leads before it crashes. The time varies, so that the crash comes at any moment
  * between two heartbeats.
@@ -53,7 +53,7 @@ function simulated(size: number, seed: number, preset: Preset): Elections {
   const leaders: Leader[] = [];
   simulator.subscribe((event) => leaders.push(...leaderOf(event)));
   const next = (count: number): Leader | undefined => {
-    simulator.runUntil(simulator.now + patienceMillis, () => leaders.length >= count);
+    simulator.runUntil(simulator.now + timeoutMillis, () => leaders.length >= count);
     return leaders[count - 1];
   };
   const first = next(1);

@@ -13,7 +13,7 @@ import { PanelPump, PanelSession, sessionOptionsOf } from "../src/views/presente
 const snapshotAfterEntries = 10_000;
 
 /** How long a client waits for a leader. */
-const patienceMillis = 30_000;
+const timeoutMillis = 30_000;
 
 /**
  * A live cluster with everything that the extension keeps about it while its panel is open: the
@@ -102,7 +102,7 @@ export class WatchedCluster {
     };
     const cancelling = new AbortController();
     this.#submissions.add(cancelling);
-    const submission = { node: null, command, signal: cancelling.signal, patienceMillis };
+    const submission = { node: null, command, signal: cancelling.signal, timeoutMillis };
     return submit(target, submission).finally(() => this.#submissions.delete(cancelling));
   }
 

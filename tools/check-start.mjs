@@ -4,7 +4,7 @@ import { request } from "playwright-core";
 import { launchChromium } from "./chromium.mjs";
 import { root } from "./npm.mjs";
 
-const patienceMillis = 60_000;
+const timeoutMillis = 60_000;
 const panel = "Raft Cluster";
 
 /**
@@ -52,13 +52,13 @@ async function expectStatus(browser, expected, how, address) {
 export async function checkSight(address, time) {
   await inWindow(address, async (page) => {
     const webviews = page.locator('iframe.webview[src*="extensionId=raft-lab"]');
-    await webviews.nth(1).waitFor({ state: "attached", timeout: patienceMillis });
+    await webviews.nth(1).waitFor({ state: "attached", timeout: timeoutMillis });
     const inPage = (/** @type {string} */ purpose) =>
       webviews.and(page.locator(purpose)).contentFrame().frameLocator("#active-frame");
     const isView = '[src*="purpose=webviewView"]';
     await inPage(`:not(${isView})`)
       .getByRole("button", { name: "Start Raft Cluster" })
-      .waitFor({ timeout: patienceMillis });
+      .waitFor({ timeout: timeoutMillis });
     const tour = inPage(isView).getByRole("button", { name: "Take the Guided Tour" });
     await expectSight(time, page, tour, [panel]);
   });
@@ -72,7 +72,7 @@ async function inWindow(address, look) {
   const browser = await launchChromium();
   try {
     const page = await browser.newPage({ viewport: { width: 1280, height: 800 } });
-    await page.goto(address, { timeout: patienceMillis });
+    await page.goto(address, { timeout: timeoutMillis });
     await look(page);
   } finally {
     await browser.close();
@@ -90,7 +90,7 @@ async function inWindow(address, look) {
  */
 async function expectSight(time, page, sight, expected) {
   try {
-    await sight.waitFor({ timeout: patienceMillis });
+    await sight.waitFor({ timeout: timeoutMillis });
   } finally {
     await page.screenshot({ path: join(root, "out", "pictures", `start-${time}.png`) });
   }

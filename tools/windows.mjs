@@ -15,7 +15,7 @@ import { impossible, unable } from "./wine-limits.mjs";
 import { openWindows } from "./wine.mjs";
 
 /** A process that takes longer is ended. */
-const patienceMillis = 600_000;
+const timeoutMillis = 600_000;
 
 /** So many files of tests that only compute share a process. Starting one takes seconds. */
 const filesTogether = 40;
@@ -101,7 +101,7 @@ async function runFiles(windows, files) {
     parameters: [...flags, ...files],
     environment: { RAFT_LAB_TESTS: "fewer" },
     output,
-    patienceMillis,
+    timeoutMillis,
   });
   const tap = await readFile(output, "utf8");
   const tests = [...testsInTap(tap)];

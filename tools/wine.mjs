@@ -26,7 +26,7 @@ const release = {
  * @typedef {object} NodeRun
  * @property {readonly string[]} parameters
  * @property {string} output the file for what it prints
- * @property {number} patienceMillis Node is ended if it takes longer
+ * @property {number} timeoutMillis Node is ended if it takes longer
  * @property {NodeJS.ProcessEnv} [environment]
  */
 
@@ -90,12 +90,12 @@ class WineFolder {
     // pipe open.
     spawnSync("wineserver", ["-p60"], { env: this.#environment(), stdio: "ignore" });
     const output = join(this.#folder, "begin.txt");
-    const patienceMillis = 180_000;
+    const timeoutMillis = 180_000;
     // By default Wine acts as Windows 7, on which Node refuses to start.
     const version = ["reg", "add", "HKCU\\Software\\Wine", "/v", "Version", "/d", "win10", "/f"];
-    const settled = await this.#run({ parameters: version, output, patienceMillis });
+    const settled = await this.#run({ parameters: version, output, timeoutMillis });
     if (settled !== 0) throw new Error(`Wine does not start (${settled})`);
-    const started = await this.node({ parameters: ["--version"], output, patienceMillis });
+    const started = await this.node({ parameters: ["--version"], output, timeoutMillis });
     if (started !== 0) throw new Error(`Node for Windows does not start under Wine (${started})`);
   }
 
@@ -115,7 +115,7 @@ class WineFolder {
    * @param {NodeRun} run
    * @returns {Promise<number | string>}
    */
-  #run({ parameters, output, patienceMillis, environment = {} }) {
+  #run({ parameters, output, timeoutMillis, environment = {} }) {
     // Under Wine, Node cannot open a pipe of Linux as its output.
     const file = openSync(output, "w");
     return new Promise((resolve) => {
@@ -123,12 +123,12 @@ class WineFolder {
         cwd: root,
         env: { ...this.#environment(), ...environment },
         stdio: ["ignore", file, file],
-        timeout: patienceMillis,
+        timeout: timeoutMillis,
         killSignal: "SIGKILL",
       });
       closeSync(file);
       child.on("error", (error) => resolve(error.message));
-      child.on("close", (code) => resolve(code ?? `ended after ${patienceMillis / 1000} s`));
+      child.on("close", (code) => resolve(code ?? `ended after ${timeoutMillis / 1000} s`));
     });
   }
 

@@ -31,7 +31,7 @@ import type { NodeId } from "./units.ts";
  * The leader waits this many times the longest election timeout for a message from a node that is to be
  * added.
  */
-const patience = 10;
+const maxSilentTimeouts = 10;
 
 /** Starts a change of the members. The leader then takes all further steps by itself. */
 export function changeMembership(step: Step, request: MembershipRequest): void {
@@ -99,7 +99,7 @@ function isBehind(step: Step, role: LeaderRole, node: NodeId): boolean {
 
 function isSilent({ state, now }: Step, role: LeaderRole, node: NodeId): boolean {
   const heard = progressOf(role, node)?.heard ?? now;
-  return now - heard > patience * state.timing.electionTimeoutMillis.max;
+  return now - heard > maxSilentTimeouts * state.timing.electionTimeoutMillis.max;
 }
 
 /** A new node does not answer. Ends the change, and removes all new nodes from the learners again. */

@@ -33,7 +33,7 @@ export interface Submission {
   /** Cancels the submission. */
   readonly signal: AbortSignal;
   /** If there is no leader, the submission waits this long for one. */
-  readonly patienceMillis: number;
+  readonly timeoutMillis: number;
 }
 
 /** The outcome of a submission. */
@@ -65,7 +65,7 @@ export type Submitted =
   | { readonly kind: "nothingYet" }
   /** The submission was cancelled before a node got the command. */
   | { readonly kind: "cancelled" }
-  /** No leader was elected within `patienceMillis`. */
+  /** No leader was elected within `timeoutMillis`. */
   | { readonly kind: "noLeader" }
   /** There is no leader, and none can be elected while the cluster is paused. */
   | { readonly kind: "noLeaderWhilePaused" }
@@ -104,14 +104,14 @@ class Client {
   /** Set when a node has answered that the command was replaced. That matters more than a later refusal. */
   #replaced: Submitted | undefined;
   /** The time at which the wait for a leader ends, on the clock of `performance.now`. */
-  #patienceEnd: number;
+  #deadline: number;
 
   constructor(target: SubmitTarget, submission: Submission) {
     this.#target = target;
     this.#submission = submission;
     this.#session = target.sessions.begin();
     this.#node = submission.node;
-    this.#patienceEnd = this.#newPatienceEnd();
+    this.#deadline = this.#newDeadline();
   }
 
   end(): void {
@@ -159,7 +159,7 @@ class Client {
         this.#doubt = outcome;
         this.#node = null;
         // First another leader must be elected, so the wait begins anew.
-        this.#patienceEnd = this.#newPatienceEnd();
+        this.#deadline = this.#newDeadline();
         return undefined;
       case "answered":
         return await this.#afterAnswer(outcome.answer, outcome.node);
@@ -184,7 +184,7 @@ class Client {
     if (next.kind === "anew") this.#session = this.#target.sessions.beginAnew(next.opened);
     if (answer.kind === "superseded") {
       this.#replaced = { kind: "replaced", node };
-      this.#patienceEnd = this.#newPatienceEnd();
+      this.#deadline = this.#newDeadline();
     }
     if (answer.kind === "notLeader" && this.#node !== null)
       return this.#replaced ?? { ...answer, node };
@@ -213,23 +213,23 @@ class Client {
   }
 
   get #isImpatient(): boolean {
-    return this.#submission.signal.aborted || performance.now() >= this.#patienceEnd;
+    return this.#submission.signal.aborted || performance.now() >= this.#deadline;
   }
 
   /** If the cluster's time passes more slowly, an election takes longer, and the wait must be longer, too. */
-  #newPatienceEnd(): number {
+  #newDeadline(): number {
     const { speed } = this.#target.watch.view;
-    return performance.now() + this.#submission.patienceMillis / Math.min(1, speed);
+    return performance.now() + this.#submission.timeoutMillis / Math.min(1, speed);
   }
 
-  /** Waits until the patience ends at most. Most submissions need no wait, and so no timer. */
+  /** Waits until the deadline at most. Most submissions need no wait, and so no timer. */
   async #patiently(wait: (signal: AbortSignal) => Promise<unknown>): Promise<void> {
     await stoppable(this.#submission.signal, async (signal, stop) => {
       const timer = setTimeout(() => {
         // A timer can be a little early on this clock.
-        this.#patienceEnd = Math.min(this.#patienceEnd, performance.now());
+        this.#deadline = Math.min(this.#deadline, performance.now());
         stop();
-      }, this.#patienceEnd - performance.now());
+      }, this.#deadline - performance.now());
       await wait(signal);
       clearTimeout(timer);
     });

@@ -15,7 +15,7 @@ export interface ClusterClientOptions {
 const againMillis = 50;
 
 /** A node must answer within this time. A leader that is cut off from the other nodes never answers. */
-const patienceMillis = 2000;
+const timeoutMillis = 2000;
 
 /**
  * A client of a whole cluster. It may run in another process than the nodes. It finds the leader, and asks
@@ -102,7 +102,7 @@ function end(connection: Promise<Client>): void {
 
 function silence(): Promise<never> {
   return new Promise((_, fail) => {
-    setTimeout(() => fail(new Error("the node does not answer")), patienceMillis).unref();
+    setTimeout(() => fail(new Error("the node does not answer")), timeoutMillis).unref();
   });
 }
 

@@ -21,7 +21,7 @@ import { until } from "./until.ts";
 const root = join(import.meta.dirname, "..", "..");
 
 /** How long an element may take to appear. */
-const patienceMillis = 40_000;
+const timeoutMillis = 40_000;
 /**
  * How long a list of VS Code may take to show a row. The list closes if something else takes the focus, so
  * after this time it is opened again.
@@ -136,7 +136,7 @@ export class Workbench {
    * chooses Stop It and Start Here, as a user would.
    */
   async reload(): Promise<void> {
-    const loaded = this.page.waitForEvent("load", { timeout: patienceMillis });
+    const loaded = this.page.waitForEvent("load", { timeout: timeoutMillis });
     await this.palette("Developer: Reload Window");
     await loaded;
     await this.#ready();
@@ -146,7 +146,7 @@ export class Workbench {
   async crashTab(): Promise<void> {
     const old = this.page;
     const viewport = old.viewportSize();
-    const crashed = old.waitForEvent("crash", { timeout: patienceMillis });
+    const crashed = old.waitForEvent("crash", { timeout: timeoutMillis });
     // The tab cannot answer this.
     (await old.context().newCDPSession(old)).send("Page.crash").catch(() => {});
     await crashed;
@@ -242,7 +242,7 @@ export class Workbench {
 
   /** Chooses the row of a quick pick that holds `text`. */
   async choose(text: string): Promise<void> {
-    await this.#row(text).click({ timeout: patienceMillis });
+    await this.#row(text).click({ timeout: timeoutMillis });
   }
 
   /** The first row of VS Code's list that holds a text. */
@@ -254,7 +254,7 @@ export class Workbench {
   async answer(text: string): Promise<void> {
     // Keys that are typed before the box has the focus would go to the panel.
     const input = this.page.locator(".quick-input-widget input:focus");
-    await input.waitFor({ timeout: patienceMillis });
+    await input.waitFor({ timeout: timeoutMillis });
     await this.page.keyboard.type(text);
     await this.page.keyboard.press("Enter");
   }
@@ -290,7 +290,7 @@ export class Workbench {
     await this.#pick("Control+p", join(this.workspace, name), last);
     await this.page
       .locator(".editor-group-container.active > .title", { hasText: title })
-      .waitFor({ timeout: patienceMillis });
+      .waitFor({ timeout: timeoutMillis });
   }
 
   /** Changes the theme as a user does, and waits until the workbench shows it. */

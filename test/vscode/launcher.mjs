@@ -20,7 +20,7 @@ import { answerRequests } from "./window.mjs";
 const environment = process.env;
 const version = versionNamed(environment["RAFT_LAB_VSCODE_VERSION"] ?? "newest");
 const pictures = resolve(environment["RAFT_LAB_PICTURES"] ?? `out/pictures/${version}`);
-const patienceSeconds = Number(environment["RAFT_LAB_TIMEOUT_SECONDS"] ?? 300);
+const timeoutSeconds = Number(environment["RAFT_LAB_TIMEOUT_SECONDS"] ?? 300);
 
 /** Messages that the workbench prints in every run. RAFT_LAB_VERBOSE=1 shows them. */
 const workbenchTalk =
@@ -99,8 +99,8 @@ async function launch() {
   const ended = new Promise((answer, fail) => {
     // On a busy machine, all tests together may take long. The run fails only if a single test hangs.
     const hanging = setTimeout(
-      () => fail(new Error(`no test has ended for ${patienceSeconds} s`)),
-      patienceSeconds * 1000,
+      () => fail(new Error(`no test has ended for ${timeoutSeconds} s`)),
+      timeoutSeconds * 1000,
     );
     const hear = (/** @type {string} */ kind, /** @type {readonly unknown[]} */ values) => {
       if (/^[✔✖-] /.test(String(values[0]))) hanging.refresh();

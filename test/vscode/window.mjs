@@ -5,7 +5,7 @@ import { basename, join } from "node:path";
 /** @typedef {import("playwright-core").Page} Page */
 
 /** How long an element may take to appear. */
-const patienceMillis = 10_000;
+const timeoutMillis = 10_000;
 
 /**
  * @param {object} options
@@ -84,17 +84,17 @@ async function perform(request, page, pictures) {
       // would be keys of the panel.
       await page
         .locator(".quick-input-widget input:focus")
-        .fill(`>${request.text}`, { timeout: patienceMillis });
+        .fill(`>${request.text}`, { timeout: timeoutMillis });
       return [];
     case "nameFile": {
       const field = page.locator(".quick-input-widget input:focus");
       // The dialog writes a name into the field once it has read the folder.
       for (
-        const end = Date.now() + patienceMillis;
+        const end = Date.now() + timeoutMillis;
         Date.now() < end;
         await page.waitForTimeout(50)
       ) {
-        if ((await field.inputValue({ timeout: patienceMillis })).includes(".")) break;
+        if ((await field.inputValue({ timeout: timeoutMillis })).includes(".")) break;
       }
       // The whole path is filled in at once. After each typed letter, the dialog would read a folder.
       await field.fill(request.path);
@@ -102,7 +102,7 @@ async function perform(request, page, pictures) {
     }
     case "click": {
       const element = await find(page, request.selector);
-      await element.click({ timeout: patienceMillis, button: request.button ?? "left" });
+      await element.click({ timeout: timeoutMillis, button: request.button ?? "left" });
       // A menu of VS Code ignores clicks in its first 100 ms. The next one closes it.
       if (request.selector.startsWith(".monaco-menu")) {
         for (let turn = 0; turn < 5; turn++) {
@@ -114,7 +114,7 @@ async function perform(request, page, pictures) {
       return [];
     }
     case "hover":
-      await (await find(page, request.selector)).hover({ timeout: patienceMillis });
+      await (await find(page, request.selector)).hover({ timeout: timeoutMillis });
       return [];
     case "texts":
       await find(page, request.selector);
@@ -133,7 +133,7 @@ async function perform(request, page, pictures) {
  * @param {string} selector
  */
 export async function find(page, selector) {
-  const deadline = performance.now() + patienceMillis;
+  const deadline = performance.now() + timeoutMillis;
   while (performance.now() < deadline) {
     const all = page.frames().map((frame) => frame.locator(selector).first());
     const seen = await Promise.all(all.map(isSeen));

@@ -16,7 +16,7 @@ interface Submission {
 }
 
 /** How long a client waits for an answer before it asks again. */
-const patienceMillis = 700;
+const timeoutMillis = 700;
 
 /** The maximum number of requests under way. A client that would exceed this gives up. */
 const maxPendingRequests = 50;
@@ -63,7 +63,7 @@ export class StormClients {
     const again = this.#again;
     this.#again = [];
     for (const [id, submission] of this.#open) {
-      if (now - submission.since < patienceMillis) continue;
+      if (now - submission.since < timeoutMillis) continue;
       // The first request stays with its node, which may still commit it.
       this.#open.delete(id);
       again.push({ ...submission, isInDoubt: true });

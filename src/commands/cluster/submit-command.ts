@@ -11,7 +11,7 @@ import type { RunningCluster } from "../lab/running-cluster.ts";
 import { crashedNodes, nodeNamed, pickNode, runningNodes } from "./node-choice.ts";
 
 /** A submission waits this long for a leader. With the slowest timing, an election takes half of it. */
-const patienceMillis = 10_000;
+const timeoutMillis = 10_000;
 
 /** A healthy cluster commits sooner, even with the slowest timing. A notification would only cover its logs. */
 const progressDelayMillis = 3000;
@@ -66,7 +66,7 @@ async function submitAndWait(
   host: Host,
 ): Promise<Submitted> {
   const cancelling = new AbortController();
-  const result = submit(running, { node, command, signal: cancelling.signal, patienceMillis });
+  const result = submit(running, { node, command, signal: cancelling.signal, timeoutMillis });
   if (running.watch.view.paused) await offerResume(result, running, host);
   return host.withProgressIfLong(
     host.say("Submitting an entry: it is not committed yet"),

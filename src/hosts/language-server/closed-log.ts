@@ -48,7 +48,7 @@ export interface ClosedLogOptions {
   readonly forms: readonly LineForm[];
   readonly room: Room;
   /** A last line without an end counts as unfinished for this time, in milliseconds. */
-  readonly patience: number;
+  readonly settleMillis: number;
   /** True if a file is read on, although its beginning says nothing of Raft. */
   readonly readsOn: boolean;
   /** Called after each piece, so that other work can be done. */
@@ -58,14 +58,14 @@ export interface ClosedLogOptions {
 /** Reads the first piece of a file, and the rest only if the file is a log about Raft that is not too long. */
 export async function readClosedLog(
   path: string,
-  { forms, room, patience, readsOn, rest }: ClosedLogOptions,
+  { forms, room, settleMillis, readsOn, rest }: ClosedLogOptions,
 ): Promise<ClosedLog> {
   const read = await withFile(path, async (file): Promise<ClosedLog> => {
     const { size, mtimeMs } = await file.stat();
     const { buffer, bytesRead } = await file.read(Buffer.alloc(bytesLookedAt), 0, bytesLookedAt, 0);
     if (!(await mayHoldLogs(basename(path), buffer.subarray(0, bytesRead))))
       return { kind: "notOfRaft", bytes: 0 };
-    if (Date.now() - mtimeMs < patience && !(await isFinished(file, size))) {
+    if (Date.now() - mtimeMs < settleMillis && !(await isFinished(file, size))) {
       return { kind: "unfinished" };
     }
     const soFar: { bytes: number; end: "notOfRaft" | "tooLong" | null } = { bytes: 0, end: null };

@@ -58,7 +58,7 @@ interface Look {
 export class ClosedLogs {
   readonly #path: string;
   readonly #folder: LabFolder;
-  readonly #patience: number;
+  readonly #settleMillis: number;
   readonly #host: ClosedLogsHost;
   /** The name of the log with which the others are compared; null if there is none. */
   #compared: string | null = null;
@@ -78,13 +78,13 @@ export class ClosedLogs {
   #pause = 0;
 
   /**
-   * `folder` gets the logs that were read. After `patience` milliseconds, half a line at the end of a file
+   * `folder` gets the logs that were read. After `settleMillis` milliseconds, half a line at the end of a file
    * counts.
    */
-  constructor(path: string, folder: LabFolder, patience: number, host: ClosedLogsHost) {
+  constructor(path: string, folder: LabFolder, settleMillis: number, host: ClosedLogsHost) {
     this.#path = path;
     this.#folder = folder;
-    this.#patience = patience;
+    this.#settleMillis = settleMillis;
     this.#host = host;
     this.#versions = new FileVersions(path);
   }
@@ -128,7 +128,7 @@ export class ClosedLogs {
       // The logs in the folders below are found only after those in the folder itself.
       if ([...this.#changed].some((file) => file.includes("/"))) await this.#run();
       if (this.#changed.size === 0) return;
-      await setTimeout(this.#patience);
+      await setTimeout(this.#settleMillis);
     }
     await this.#run();
   }
@@ -201,7 +201,7 @@ export class ClosedLogs {
         this.#work = undefined;
         if (this.#compared === null) return;
         if (!this.#isListed) this.#ask(0);
-        else if (this.#changed.size > 0) this.#ask(Math.max(this.#pause, this.#patience));
+        else if (this.#changed.size > 0) this.#ask(Math.max(this.#pause, this.#settleMillis));
       });
     return this.#work;
   }
@@ -277,7 +277,7 @@ export class ClosedLogs {
     const options = {
       forms,
       room,
-      patience: this.#patience,
+      settleMillis: this.#settleMillis,
       readsOn: this.#host.isChecked(),
       rest,
     };

@@ -41,7 +41,7 @@ export interface LabTiming {
   /** If changes never stop, files are judged after this time anyway. */
   readonly maxDelayMillis: number;
   /** If a file disappears or its text becomes shorter, this counts only after this time. */
-  readonly patience: number;
+  readonly settleMillis: number;
   /** The time between two scans of the folder for changes that the editor has not reported. */
   readonly poll: number;
   /** An editor that gets file events has this long to load a changed file, before it is asked to. */
@@ -53,7 +53,7 @@ export interface LabTiming {
 export const defaultLabTiming: LabTiming = {
   quiet: 150,
   maxDelayMillis: 600,
-  patience: 1_000,
+  settleMillis: 1_000,
   poll: 400,
   reloadGrace: 800,
 };
@@ -129,7 +129,7 @@ export class FollowedLab {
     this.#looks = new DebouncedWork(() => this.#look(), timing.maxDelayMillis);
     this.#closedLogs = path === null ? null : this.#closedLogsIn(path);
     this.#versions = path === null ? null : new FileVersions(path, timeResolutionMillis);
-    this.#debouncer = new ProblemDebouncer(2 * timing.patience);
+    this.#debouncer = new ProblemDebouncer(2 * timing.settleMillis);
     if (path !== null) this.#pollLater(path);
     if (path !== null && timing.readsAhead === true) {
       this.#watcher = new FolderWatcher(path, () => this.#readAhead());
@@ -139,7 +139,7 @@ export class FollowedLab {
 
   /** `kind` follows from the document's language in the editor. Undefined: the file name tells the kind. */
   open(file: string, text: string, kind: FileKind | undefined, isDirty: boolean): void {
-    this.#documents.set(file, new OpenDocument(text, kind, isDirty, this.#timing.patience));
+    this.#documents.set(file, new OpenDocument(text, kind, isDirty, this.#timing.settleMillis));
     this.#notices.delete(file);
     this.#changed.add(file);
     this.#lookAtCopies(file);
@@ -206,7 +206,7 @@ export class FollowedLab {
       await this.#looks.running;
       await this.#looks.run();
       if (this.#unfinished.size === 0 && this.#waiting === 0) return;
-      await setTimeout(this.#timing.patience);
+      await setTimeout(this.#timing.settleMillis);
     }
     await this.#looks.run();
   }
@@ -395,7 +395,7 @@ export class FollowedLab {
   }
 
   #closedLogsIn(path: string): ClosedLogs {
-    return new ClosedLogs(path, this.folder, this.#timing.patience, {
+    return new ClosedLogs(path, this.folder, this.#timing.settleMillis, {
       isOpen: (file) => this.#documents.has(file),
       isChecked: () => this.#isChecked,
       idle: async () => {
@@ -450,7 +450,7 @@ export class FollowedLab {
   #isSettled(file: string, settling: Settling, found: LabFile): boolean {
     const now = Date.now();
     const { text, modified } = found.kind === "text" ? found : { text: null, modified: now };
-    if (text !== settling.whole && now - modified < this.#timing.patience) {
+    if (text !== settling.whole && now - modified < this.#timing.settleMillis) {
       this.#hasRecentChange = true;
     }
     const left = settling.see(text, now, modified);
@@ -464,7 +464,7 @@ export class FollowedLab {
     if (known !== undefined) return known;
     // If the editor has just closed this file, its text on disk counts at once.
     const wasOpen = this.folder.files.includes(file) && text !== null;
-    const settling = new Settling(wasOpen ? text : null, this.#timing.patience);
+    const settling = new Settling(wasOpen ? text : null, this.#timing.settleMillis);
     this.#onDisk.set(file, settling);
     if (!wasOpen) this.#lookAtCopies(file);
     return settling;

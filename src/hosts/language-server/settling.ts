@@ -9,14 +9,14 @@ export type Text = string | null;
  * be a false alarm. So a text that looks unfinished must stay so for some time before it counts.
  */
 export class Settling {
-  readonly #patience: number;
+  readonly #settleMillis: number;
   #whole: Text;
   #since: number | null = null;
 
-  /** `whole` is the text that counts now. An unfinished text counts after `patience` milliseconds. */
-  constructor(whole: Text, patience: number) {
+  /** `whole` is the text that counts now. An unfinished text counts after `settleMillis` milliseconds. */
+  constructor(whole: Text, settleMillis: number) {
     this.#whole = whole;
-    this.#patience = patience;
+    this.#settleMillis = settleMillis;
   }
 
   /** The text that counts now. */
@@ -29,11 +29,11 @@ export class Settling {
    * written long ago counts at once.
    */
   see(text: Text, now: number, modified = now): number {
-    if (now - modified >= this.#patience || !isUnfinished(this.#whole, text)) {
+    if (now - modified >= this.#settleMillis || !isUnfinished(this.#whole, text)) {
       return this.#settle(text);
     }
     this.#since ??= now;
-    const left = this.#since + this.#patience - now;
+    const left = this.#since + this.#settleMillis - now;
     return left > 0 ? left : this.#settle(text);
   }
 

@@ -43,7 +43,7 @@ export interface ThreadOptions<Word> {
   /** Gets the function that sends an order to the job while it works. An order is plain data. */
   readonly connect?: (send: (order: unknown) => void) => void;
   /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
-  readonly patienceMillis?: number;
+  readonly stopTimeoutMillis?: number;
 }
 
 type ThreadMessage<Word, Result> =
@@ -87,7 +87,7 @@ function limitsFor(heapMegabytes = maxHeapMegabytes): ResourceLimits {
 export async function runInThread<Word, Result>(
   { module, job, heapMegabytes }: Thread,
   task: unknown,
-  { signal, hear, connect, patienceMillis = 0 }: ThreadOptions<Word>,
+  { signal, hear, connect, stopTimeoutMillis = 0 }: ThreadOptions<Word>,
 ): Promise<Result> {
   signal.throwIfAborted();
   const worker = new Worker(module, {
@@ -95,15 +95,15 @@ export async function runInThread<Word, Result>(
     resourceLimits: limitsFor(heapMegabytes),
   });
   connect?.((order) => worker.postMessage({ order } satisfies Answer));
-  let patience: NodeJS.Timeout | undefined;
+  let stopTimer: NodeJS.Timeout | undefined;
   const stop = (): void => {
     worker.postMessage("stop" satisfies Answer);
-    patience = setTimeout(() => void worker.terminate(), patienceMillis);
+    stopTimer = setTimeout(() => void worker.terminate(), stopTimeoutMillis);
   };
   signal.addEventListener("abort", stop, { once: true });
   try {
     for await (const [message] of on(worker, "message", { close: ["exit"] })) {
-      if (patienceMillis === 0) signal.throwIfAborted();
+      if (stopTimeoutMillis === 0) signal.throwIfAborted();
       const said: ThreadMessage<Word, Result> = message;
       if (said.kind === "result") return said.result;
       hear?.(said.word);
@@ -116,7 +116,7 @@ export async function runInThread<Word, Result>(
     throw hasErrorCode(error, "ERR_WORKER_OUT_OF_MEMORY") ? new ThreadOutOfMemory(error) : error;
   } finally {
     signal.removeEventListener("abort", stop);
-    clearTimeout(patience);
+    clearTimeout(stopTimer);
     await worker.terminate();
   }
 }

@@ -2,7 +2,7 @@ import type { Millis } from "../../raft/index.ts";
 import type { BookRuleId } from "../book.ts";
 import type { Finding } from "../finding.ts";
 import type { NodeNumber } from "./model/facts.ts";
-import { patience } from "./model/recent-past.ts";
+import { progressTimeoutMillis } from "./model/recent-past.ts";
 import { observedDetectors } from "./observed-checker.ts";
 import { isWrongCount } from "./replication/early-commit.ts";
 import { isAboutSafety } from "./safety.ts";
@@ -185,7 +185,7 @@ export function leadsToPanic({ rule, node, at }: Finding, ending: Finding): bool
 function comesAfterStall({ rule, at }: Finding, hints: readonly Finding[]): boolean {
   const stall = hints.find((hint) => hint.rule === "next-index-finds-match");
   if (stall === undefined || !delayingElections.includes(rule)) return false;
-  return at.time - stall.at.time > patience;
+  return at.time - stall.at.time > progressTimeoutMillis;
 }
 
 function leadsTo(cause: Finding, effect: Finding): boolean {

@@ -5,7 +5,7 @@ import type { RequestTry, ServiceHistory, ServiceRequest } from "./history.ts";
 import { hasReturned, requestText, serverText, testTimeText } from "./story.ts";
 
 /** A right service may take this long to notice what has become of its entry. The tester allows a second. */
-const patience: Millis = 500;
+const timeoutMillis: Millis = 500;
 
 /** Up to this rank, the node of the call knows that it can end. */
 const lastAbandoned = 3;
@@ -28,13 +28,13 @@ export function waitingCallIn(
 ): ServiceExplanation | undefined {
   const { end } = history;
   const open = history.requests.filter(
-    (each) => each.time <= end - patience && !hasReturned(each, history),
+    (each) => each.time <= end - timeoutMillis && !hasReturned(each, history),
   );
   const found = open.flatMap((request) => {
     const waiting = request.tries.filter(({ life, time, reply, returned }) => {
       const isHeard = (life?.until ?? Infinity) > end || awaitsShutdown;
       const isOpen = Math.min(reply?.time ?? Infinity, returned?.time ?? Infinity) > end;
-      return life !== undefined && isHeard && isOpen && time <= end - patience;
+      return life !== undefined && isHeard && isOpen && time <= end - timeoutMillis;
     });
     const [tried] = waiting;
     const reason = tried ? reasonOfHandler(tried, end) : reasonOfClerk(request, end);
@@ -70,7 +70,7 @@ function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
     entryFateOf(entry, tried.group),
     appliedTimeOf(tried, entry.index),
   ];
-  if (applied <= end - patience && tried.life?.applied.has(entry.index) !== true) {
+  if (applied <= end - timeoutMillis && tried.life?.applied.has(entry.index) !== true) {
     const advice = "A call must also end if a snapshot takes the place of its entry";
     return {
       rank: 1,
@@ -78,12 +78,12 @@ function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
       advice,
     };
   }
-  if (applied <= end - patience && fate === "committed") {
+  if (applied <= end - timeoutMillis && fate === "committed") {
     const fact = `${waits}, although the service there got ${its} from applyCh at ${testTimeText(applied)}`;
     return { rank: 0, fact, perhaps: appliedCausesOf(tried, entry.index) };
   }
   const advice = "A call must end when its node is no longer the leader of that term";
-  if (applied <= end - patience && fate === "replaced") {
+  if (applied <= end - timeoutMillis && fate === "replaced") {
     return {
       rank: 1,
       fact: `${waits}, although another leader's entry replaced ${its} at ${testTimeText(applied)}`,
@@ -91,7 +91,7 @@ function reasonOfHandler(tried: RequestTry, end: Millis): Reason {
     };
   }
   const { time = Infinity } = stepDownOf(tried, entry) ?? {};
-  if (time <= end - patience && fate !== "committed") {
+  if (time <= end - timeoutMillis && fate !== "committed") {
     const fact = `${waits}, which lost its leadership at ${testTimeText(time)}, before ${its} was committed`;
     return { rank: 2, fact, advice };
   }

@@ -47,7 +47,7 @@ export interface HistoryOptions extends Partial<Retention> {
 const chunkSize = 512;
 
 /** To explain an event, we search at least this many events before it for the step that caused it. */
-const patience = 256;
+const minLookbackEvents = 256;
 /** The number of steps to keep, because a panel asks for the same few again and again. */
 const keptSteps = 16;
 
@@ -348,7 +348,7 @@ export class History {
     if (this.#stepsBehind.has(seq)) return this.#stepsBehind.get(seq);
     const event = this.eventBefore(seq);
     if (event === undefined || event.node === null) return undefined;
-    const { from } = this.#chunkOf(seq - patience);
+    const { from } = this.#chunkOf(seq - minLookbackEvents);
     const step = stepOfLast(event, this.events(from.seq, seq), from, this.#messageOf);
     if (this.#stepsBehind.size >= keptSteps) this.#stepsBehind.clear();
     this.#stepsBehind.set(seq, step);

@@ -30,7 +30,7 @@ export interface InThreadOptions<News> extends Pick<ThreadOptions<News>, "connec
   /** Gets what the source tells its caller, such as the output of a test. */
   readonly hear?: (news: News) => void;
   /** How long the source may take to clean up when it is stopped. */
-  readonly patienceMillis?: number;
+  readonly stopTimeoutMillis?: number;
 }
 
 /**

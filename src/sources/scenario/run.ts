@@ -40,7 +40,7 @@ export interface FailedLine {
 const limits = { steps: 100_000, millis: 600_000 };
 
 /** How long a client waits for an answer before it submits its command again. */
-const patienceMillis = 2000;
+const timeoutMillis = 2000;
 /** The client looks for an answer this often, and for a leader if there is none. */
 const turnMillis = 20;
 
@@ -230,7 +230,7 @@ export class ScenarioRun {
     const stage = this.#stage;
     const fate = attempt.fate?.();
     const isUnderWay = attempt.fate !== null && (fate === undefined || fate.kind === "committed");
-    if (isUnderWay && stage.now - attempt.since < patienceMillis) return attempt;
+    if (isUnderWay && stage.now - attempt.since < timeoutMillis) return attempt;
     const leader = stage.leader();
     if (leader === undefined) return attempt;
     const { text, session } = attempt;

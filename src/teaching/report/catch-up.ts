@@ -10,7 +10,7 @@ import { figureOf, paragraph, type Telling } from "./run-sections.ts";
 import { isUnbroken, restartAfter, successionToTell, type Deed, type Story } from "./story.ts";
 
 /** At most this many events after a restart are searched for the end of the catching up. */
-const patience = 20_000;
+const timeoutMillis = 20_000;
 const maxSteps = 14;
 
 /**
@@ -164,7 +164,7 @@ function hasCaughtUp(
 function stepsOf(found: Return, story: Story, words: Words) {
   const { node, seq } = found.restart;
   // The rests between parts are not kept, so they do not count.
-  let left = patience;
+  let left = timeoutMillis;
   const events = partsFrom(found.restart.part, story).flatMap((part) => {
     const from = Math.max(seq, part.from);
     const read = part.history.events(from, Math.min(part.to, from + left));

@@ -15,7 +15,7 @@ type Requested = Extract<TraceEvent, { readonly kind: "requested" }>;
 
 const pieceSize = 1024;
 /** At most this many events are searched for the end of the write. */
-const patience = 20_000;
+const timeoutMillis = 20_000;
 
 /** Finds the first entry that a client asked for and that was committed; undefined if there is none. */
 export function firstWrite({ parts }: Story): Write | undefined {
@@ -36,7 +36,7 @@ function firstWriteIn(part: ToldPart): Write | undefined {
       const place = event.entries.findIndex(({ kind }) => kind === "command");
       const index = event.first + place;
       if (place < 0 || history.commitOf(index) === undefined) continue;
-      const events = history.events(asked.seq, Math.min(to, asked.seq + patience));
+      const events = history.events(asked.seq, Math.min(to, asked.seq + timeoutMillis));
       return { index, part, events: aboutEntry(index, asked, events) };
     }
   }

@@ -69,7 +69,7 @@ const size = 5;
 const timing: Timing = { electionTimeoutMillis: { min: 1000, max: 4500 }, heartbeatMillis: 500 };
 const weather = { ...fairWeather, delay: { min: 250, max: 450 }, disk: { min: 10, max: 30 } };
 /** Everything that the script waits for must happen within this time. */
-const patienceMillis = 20_000;
+const timeoutMillis = 20_000;
 /**
  * Before a crash or a restart, the script lets the run go on quietly for this time. So users can see the
  * change coming.
@@ -196,7 +196,7 @@ class Recording {
 
   until(isSo: (view: ClusterView) => boolean): number {
     const { now } = this.#simulator;
-    this.#simulator.runUntil(now + patienceMillis, () => isSo(this.#view));
+    this.#simulator.runUntil(now + timeoutMillis, () => isSo(this.#view));
     invariant(isSo(this.#view), "the tour goes as its script says");
     return this.count;
   }

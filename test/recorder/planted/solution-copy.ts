@@ -20,7 +20,7 @@ export type BuiltSolution = CheckBench & { readonly program: VirtualProgram };
 const seedNumber = 1;
 
 /** Some mistakes flood the network. A run that takes longer than this has no result. */
-const patienceMillis = { tester: 4000, check: 20_000 };
+const timeoutMillis = { tester: 4000, check: 20_000 };
 
 /** Works on a copy of the lab whose tests are in `folder`. */
 export async function withCopyOf(
@@ -90,7 +90,7 @@ export async function testerVerdictOn(
   { program, lab, folder, environment }: BuiltSolution,
 ): Promise<TesterVerdict> {
   const seed = { test, number: seedNumber, faults: "own" } as const;
-  const signal = AbortSignal.timeout(patienceMillis.tester);
+  const signal = AbortSignal.timeout(timeoutMillis.tester);
   const own = await mkdtemp(join(folder, "seed-"));
   const { exitCode } = await runSeed(program, lab, seed, own, {
     environment,
@@ -112,7 +112,7 @@ export async function checkedRuns(
   const runs: EndedRun[] = [];
   let send = (_order: CheckOrder | null): void => {};
   await checkLaneJob(built, {
-    signal: AbortSignal.timeout(patienceMillis.check),
+    signal: AbortSignal.timeout(timeoutMillis.check),
     onOrder: (listener) => void (send = listener),
     say(news) {
       if (news.kind === "ended") runs.push(news.run);

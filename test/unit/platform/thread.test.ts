@@ -4,12 +4,12 @@ import { test } from "node:test";
 import { runInThread } from "../../../src/platform/node/index.ts";
 
 /** Runs a job of jobs.ts. `hear` gets each word, and can stop the job. */
-function run(job: string, task: unknown, hear = (_stop: () => void) => {}, patienceMillis = 0) {
+function run(job: string, task: unknown, hear = (_stop: () => void) => {}, stopTimeoutMillis = 0) {
   const stopping = new AbortController();
   const heard: unknown[] = [];
   const result = runInThread({ module: join(import.meta.dirname, "jobs.ts"), job }, task, {
     signal: stopping.signal,
-    patienceMillis,
+    stopTimeoutMillis,
     hear: (word) => {
       heard.push(word);
       hear(() => stopping.abort());

@@ -34,8 +34,8 @@ test("who learns already goes on to learn while others come, or are given up", (
   assert.equal(written(node), "ABC +LD");
   commit(node);
   acknowledge(node, "L", lastIndex(node.state.log));
-  const patience = 10 * node.state.timing.electionTimeoutMillis.max;
-  const end = wake(node, now + patience + 1);
+  const timeout = 10 * node.state.timing.electionTimeoutMillis.max;
+  const end = wake(node, now + timeout + 1);
   assert.deepEqual(outcomesIn(end), [{ kind: "timedOut", node: "D" }]);
   assert.equal(written(node), "ABC +L");
 });

@@ -274,10 +274,10 @@ test("a node of which nothing is heard is left out again", () => {
   const node = settledLeader("1", 2);
   change(node, { add: ["D"] });
   commit(node);
-  const patience = 10 * node.state.timing.electionTimeoutMillis.max;
-  wake(node, now + patience);
+  const timeout = 10 * node.state.timing.electionTimeoutMillis.max;
+  wake(node, now + timeout);
   assert.equal(written(node), "ABC +D");
-  const end = wake(node, now + patience + 1);
+  const end = wake(node, now + timeout + 1);
   assert.deepEqual(outcomesIn(end), [{ kind: "timedOut", node: "D" }]);
   assert.equal(written(node), "ABC");
 });
@@ -288,7 +288,7 @@ test("a node that answers is waited for, however long it takes", () => {
   commit(node);
   change(node, { add: ["D"] });
   commit(node);
-  const patience = 10 * node.state.timing.electionTimeoutMillis.max;
+  const timeout = 10 * node.state.timing.electionTimeoutMillis.max;
   const outcome = {
     success: false,
     prevLogIndex: 300,
@@ -296,8 +296,8 @@ test("a node that answers is waited for, however long it takes", () => {
     conflictIndex: 1,
   } as const;
   const answer = { kind: "AppendEntriesReply", from: "D", to: "A", term: 2, outcome } as const;
-  receive(node, answer, now + patience);
-  wake(node, now + patience + 1);
+  receive(node, answer, now + timeout);
+  wake(node, now + timeout + 1);
   assert.equal(written(node), "ABC +D");
 });
 

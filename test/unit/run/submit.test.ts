@@ -49,7 +49,7 @@ function cluster(...outcomes: (ActionOutcome | "silence")[]) {
         node: null,
         command: '{"x": 1}',
         signal: new AbortController().signal,
-        patienceMillis: 5000,
+        timeoutMillis: 5000,
         ...submission,
       },
     );
@@ -85,7 +85,7 @@ test("without a leader nothing is submitted until there is one", async () => {
 
 test("when no leader comes, that is said in the end", async () => {
   const { give, asked } = cluster(committed);
-  assert.deepEqual(await give({ patienceMillis: 20 }), { kind: "noLeader" });
+  assert.deepEqual(await give({ timeoutMillis: 20 }), { kind: "noLeader" });
   assert.deepEqual(asked, []);
 });
 
@@ -135,7 +135,7 @@ test("when a chosen node stops with the entry in its hands, whoever leads is ask
 test("when nobody comes to lead after that, it is said that the entry may be committed yet", async () => {
   const { watch, lead, give, seq } = cluster({ kind: "unanswered", node: "n2" });
   lead("n2");
-  const given = give({ patienceMillis: 20 });
+  const given = give({ timeoutMillis: 20 });
   const stopped = { kind: "crashed", unsaved: 0, action: null } as const;
   watch.take({ seq: seq(), time: 9, node: "n2", ...stopped });
   assert.deepEqual(await given, { kind: "unanswered", node: "n2" });

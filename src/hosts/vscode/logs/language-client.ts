@@ -20,7 +20,7 @@ const documents = ["file", "untitled", "vscode-vfs"].flatMap((scheme) => [
 ]);
 
 /** The longest time that VS Code must wait for the server when it ends. */
-const patienceMillis = 400;
+const stopTimeoutMillis = 400;
 
 /** The pause before a server that has crashed too often is started again. */
 const pauseMillis = 60_000;
@@ -66,17 +66,17 @@ export class LanguageClient implements Disposable {
     const old = this.#server;
     this.#server = undefined;
     this.#isTold = false;
-    await old?.then((server) => server.stop(patienceMillis)).catch(() => {});
+    await old?.then((server) => server.stop(stopTimeoutMillis)).catch(() => {});
     await this.#start();
   }
 
   /** Ends the server. */
   async close(): Promise<void> {
     this.dispose();
-    const stopped = this.#server?.then((server) => server.stop(patienceMillis)).catch(() => {});
+    const stopped = this.#server?.then((server) => server.stop(stopTimeoutMillis)).catch(() => {});
     // A server that does not answer in time ends by itself after VS Code has ended.
-    const patience = new Promise((resolve) => setTimeout(resolve, patienceMillis));
-    if (stopped !== undefined) await Promise.race([stopped, patience]);
+    const timeout = new Promise((resolve) => setTimeout(resolve, stopTimeoutMillis));
+    if (stopped !== undefined) await Promise.race([stopped, timeout]);
   }
 
   dispose(): void {

@@ -28,7 +28,7 @@ export interface NodesListener {
 export class NodesNotStarted extends Error {}
 
 /** How long the thread may take to end the processes and to judge the run. */
-const patienceMillis = 15_000;
+const stopTimeoutMillis = 15_000;
 
 /** The panel lists this many warnings. The output has all. */
 const maxWarnings = 20;
@@ -157,7 +157,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     const source = inThread<OwnNodesNews, NodesFailure | null>(thread, task, {
       hear: (news) => this.#hear(news),
       connect: (send) => void (this.#send = send),
-      patienceMillis,
+      stopTimeoutMillis,
     });
     const input: RunInput = {
       begin: ({ members }) => void (this.#members = members),

@@ -50,7 +50,7 @@ const keptEvents = 200_000;
 const longBuildMillis = 2000;
 
 /** How long a stopped test may take to end. After that, its thread is terminated. */
-const patienceMillis = 5000;
+const stopTimeoutMillis = 5000;
 
 /** While events arrive, the panel is refreshed at most once in this time. */
 const restMillis = 33;
@@ -79,7 +79,7 @@ export async function record(
       seed,
       keep: keptEvents,
     } satisfies RecordingTask,
-    { patienceMillis, hear: (news) => hear(news, report, recorder) },
+    { stopTimeoutMillis, hear: (news) => hear(news, report, recorder) },
   );
   const run = new Run(source, { retention: { keep: keptEvents } });
   const show = new Show(run, order, recorder);

@@ -9,10 +9,10 @@ export interface ReportThreadOptions {
 }
 
 /** A cancelled report has this time to remove what it has half written. */
-const patienceMillis = 1000;
+const stopTimeoutMillis = 1000;
 
 /** Writes a report in a thread of its own. Rejects if it was cancelled. */
 export function reportInThread(options: ReportThreadOptions): Promise<ReportResult> {
   const { thread, request, signal, progress } = options;
-  return runInThread(thread, request, { signal, hear: progress, patienceMillis });
+  return runInThread(thread, request, { signal, hear: progress, stopTimeoutMillis });
 }

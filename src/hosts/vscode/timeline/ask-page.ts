@@ -13,7 +13,7 @@ type Answer = Extract<PanelRequest, { readonly kind: "answered" }>["answer"];
 type Untold<Order> = Order extends PageOrder ? Omit<Order, "ticket"> : never;
 
 /** The page must load and answer within this time. */
-const patienceMillis = 10_000;
+const timeoutMillis = 10_000;
 let tickets = 0;
 
 /**
@@ -28,11 +28,11 @@ export function askPage(
   const ask = () => void webview.postMessage({ ...order, ticket });
   return new Promise((resolve) => {
     const end = (answer: Answer | undefined) => {
-      clearTimeout(patience);
+      clearTimeout(timer);
       listening.dispose();
       resolve(answer);
     };
-    const patience = setTimeout(() => end(undefined), patienceMillis);
+    const timer = setTimeout(() => end(undefined), timeoutMillis);
     const listening = webview.onDidReceiveMessage((raw: unknown) => {
       const request = decodePanelRequest(raw);
       if (request?.kind === "ready") ask();

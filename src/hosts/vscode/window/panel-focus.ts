@@ -2,7 +2,7 @@
  * How long a command waits for the page to get the focus back, in milliseconds. On a busy machine, it takes
  * 100 to 200.
  */
-const patienceMillis = 400;
+const timeoutMillis = 400;
 
 /** Knows whether the page of the panel has the keyboard focus, and whether it will get it back. */
 export class PanelFocus {
@@ -33,7 +33,7 @@ export class PanelFocus {
     if (!this.#isLent) return;
     await new Promise<void>((resolve) => {
       this.#waiting.push(resolve);
-      setTimeout(resolve, patienceMillis);
+      setTimeout(resolve, timeoutMillis);
     });
     // The command may have been called elsewhere, so that the page does not get the focus back.
     this.#isLent = false;

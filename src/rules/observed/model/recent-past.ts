@@ -29,7 +29,7 @@ export interface CalmPeriod {
 }
 
 /** A correct cluster may need this long to elect a leader and to commit an entry. */
-export const patience: Millis = 1000;
+export const progressTimeoutMillis: Millis = 1000;
 
 /** We keep at most so many calls, and so many entries in them. */
 const limits = { exchanges: 10_000, entries: 2_000_000 };
@@ -106,7 +106,7 @@ export class RecentPast {
    */
   #change(time: Millis, isRepair: boolean): void {
     if (isRepair) this.#calm = undefined;
-    else if (time - this.#changed >= patience) {
+    else if (time - this.#changed >= progressTimeoutMillis) {
       const nodes = this.#majority();
       this.#calm = nodes && { from: this.#changed, until: time, nodes };
     }

@@ -4,7 +4,11 @@ import type { NodeNumber } from "../model/facts.ts";
 import { complaint, ofMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { CallWait } from "../model/program-faults.ts";
-import { patience, type CalmPeriod, type ObservedExchange } from "../model/recent-past.ts";
+import {
+  progressTimeoutMillis,
+  type CalmPeriod,
+  type ObservedExchange,
+} from "../model/recent-past.ts";
 import { faultsIn } from "../model/test-end.ts";
 import { awaitedIn, durationText, observedNodesText } from "../progress/stall.ts";
 import { blameOnLines, functionText } from "./blamed-lines.ts";
@@ -50,11 +54,12 @@ function silencesOf(
   const signs = exchanges.filter((each) => each.call.from === node || resetsTimerOf(node, each));
   return signs.flatMap(({ sent }, at) => {
     const [begin, end] = [Math.max(sent, calm.from), signs[at + 1]?.sent ?? calm.until];
-    const last = end - begin < patience ? undefined : own.findLast((each) => each.sent <= sent);
+    const last =
+      end - begin < progressTimeoutMillis ? undefined : own.findLast((each) => each.sent <= sent);
     // The stack is from the end of the test, so it shows only the wait after the node's last kind of call.
     if (last === undefined || isOfLeader(last) !== isOfLeader(own.at(-1) ?? last)) return [];
     const ofTerm = own.filter(({ call }) => call.request.term === last.call.request.term);
-    const awaited = awaitedIn(ofTerm, begin + patience);
+    const awaited = awaitedIn(ofTerm, begin + progressTimeoutMillis);
     return awaited.length === 0 ? [] : [{ last, duration: end - sent, awaited }];
   });
 }

@@ -1,6 +1,6 @@
 import type { Millis, Term } from "../../../raft/index.ts";
 import type { Call, NodeNumber } from "../model/facts.ts";
-import { exchangesOf, patience, type CalmPeriod } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
 import { callsByTerm, stallDetector, type CallsInTerm } from "./stall.ts";
 
 /** A call in which a node has seen a term: in the request if it is the receiver, or else in the reply. */
@@ -78,7 +78,7 @@ function isIgnoredByLeader({ call, term, time }: SeenTerm, current: TermOfNode):
   const { kind, term: own } = call.request;
   const isLeading = current.exchanges.at(-1)?.call.request.kind === "AppendEntries";
   const isCurrent = kind === "AppendEntries" && (call.to === current.node || own === current.term);
-  const goesOnForLong = time < lastSentIn(current) - patience;
+  const goesOnForLong = time < lastSentIn(current) - progressTimeoutMillis;
   return isLeading && isCurrent && term > current.term && goesOnForLong;
 }
 

@@ -8,7 +8,7 @@ import type { ObservedCluster } from "../model/observed-cluster.ts";
 import type { ReadingName } from "../model/readings.ts";
 import {
   exchangesOf,
-  patience,
+  progressTimeoutMillis,
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
@@ -65,7 +65,8 @@ const aboutTimers: readonly ObservedDetector["id"][] = [
 /** A node whose handlers do not return is in a deadlock, and that explains all that it fails to do. */
 function hasStuckNode({ nodes, from, until }: CalmPeriod, cluster: ObservedCluster): boolean {
   return cluster.past.exchanges.some(({ call, arrived = until, answered }) => {
-    const isStuck = answered === undefined && arrived >= from && until - arrived >= patience;
+    const isStuck =
+      answered === undefined && arrived >= from && until - arrived >= progressTimeoutMillis;
     return isStuck && nodes.includes(call.to);
   });
 }

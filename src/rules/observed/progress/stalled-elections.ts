@@ -6,7 +6,7 @@ import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { isNewer } from "../model/rebuilt-log.ts";
 import {
   exchangesOf,
-  patience,
+  progressTimeoutMillis,
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
@@ -74,7 +74,7 @@ export const majorityMakesLeader = stallDetector(
 
 /** On a busy machine, a correct node may be late once, for a short time. */
 function mayBeChance(times: number, delay: Millis): boolean {
-  return times === 1 && delay < patience;
+  return times === 1 && delay < progressTimeoutMillis;
 }
 
 function unusedWin(
@@ -103,7 +103,9 @@ function unusedWin(
 
 /** Whether a leader was still sending at the end. */
 function hasLeader({ exchanges, until }: CalmPeriod): boolean {
-  return exchangesOf(exchanges, "AppendEntries").some(({ sent }) => until - sent < patience);
+  return exchangesOf(exchanges, "AppendEntries").some(
+    ({ sent }) => until - sent < progressTimeoutMillis,
+  );
 }
 
 /** A candidate asks one node after the other, and so never gets past a node that cannot answer. */
@@ -145,7 +147,7 @@ export const refusalKeepsTimer = stallDetector(
       const refused = longestRefusing(node, calm);
       const terms = new Set(refused.map(({ call }) => call.request.term));
       const duration = (refused.at(-1)?.sent ?? 0) - (refused[0]?.sent ?? 0);
-      const isLong = duration >= Math.max(patience, (calm.until - calm.from) / 3);
+      const isLong = duration >= Math.max(progressTimeoutMillis, (calm.until - calm.from) / 3);
       if (terms.size < minRefusals || !isLong) return [];
       const from = refused[0]?.sent ?? 0;
       const open = openCallOf(node, from, from + duration, cluster);
@@ -215,7 +217,7 @@ export const timeoutStartsElection = stallDetector(
   (calm, cluster) => {
     const last = calm.exchanges.at(-1);
     const silence = calm.until - (last?.sent ?? calm.from);
-    const isLong = silence >= Math.max(1.5 * patience, (calm.until - calm.from) / 3);
+    const isLong = silence >= Math.max(1.5 * progressTimeoutMillis, (calm.until - calm.from) / 3);
     if (!isLong) return undefined;
     const long = durationText(silence);
     /** A node that waits for a call does not look at its timer, however right the timer is. */
@@ -258,8 +260,8 @@ export const leaderSaysSo = stallDetector(
     if (leadership === undefined || last === undefined) return undefined;
     const { node, term, first } = leadership;
     const duration = last.sent - first.sent;
-    const hasLedForLong = duration >= 1.5 * patience;
-    const leadsToTheEnd = calm.until - last.sent <= patience / 2;
+    const hasLedForLong = duration >= 1.5 * progressTimeoutMillis;
+    const leadsToTheEnd = calm.until - last.sent <= progressTimeoutMillis / 2;
     if (!hasLedForLong || !leadsToTheEnd) return undefined;
     const leads = `node ${node} has sent ${last.call.method} in term ${term} for ${durationText(duration)}`;
     const blame = { call: null, node, at: last.call.requestEvent };
@@ -270,7 +272,8 @@ export const leaderSaysSo = stallDetector(
     const { refused = 0 } = services.of(node);
     const hasAccepted = services.lastStarts.some(({ time }) => time > first.sent);
     const refusesWhileLeading =
-      first.sent + patience <= refused && refused <= last.sent + patience / 2;
+      first.sent + progressTimeoutMillis <= refused &&
+      refused <= last.sent + progressTimeoutMillis / 2;
     if (hasAccepted || !refusesWhileLeading) return undefined;
     const text = `${leads}, but its Start says that it is not the leader`;
     return { ...blame, text };

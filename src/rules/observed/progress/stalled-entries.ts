@@ -8,7 +8,7 @@ import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/quotes.ts";
 import {
   exchangesOf,
-  patience,
+  progressTimeoutMillis,
   type CalmPeriod,
   type ExchangeOf,
   type ObservedExchange,
@@ -28,7 +28,7 @@ import {
 type Append = ExchangeOf<"AppendEntries">;
 
 /** One step of an entry, such as sending or applying it, takes a correct node far less than this. */
-const maxStepMillis: Millis = 0.7 * patience;
+const maxStepMillis: Millis = 0.7 * progressTimeoutMillis;
 
 /** The last index that the request vouches for; 0 if its place in the log is not known. */
 function lastIndexIn({ call: { request } }: Append): LogIndex {

@@ -5,7 +5,7 @@ import { callerClue, handlerClue, maybe } from "../model/clues.ts";
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText, sentValue } from "../model/quotes.ts";
-import { patience, type CalmPeriod } from "../model/recent-past.ts";
+import { progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn, type RefusedAppend } from "./refusals.ts";
 import { callsByTerm, durationText, endOfTerm, lacking, stallDetector } from "./stall.ts";
 
@@ -35,12 +35,13 @@ function lagsIn(calm: CalmPeriod, cluster: ObservedCluster): readonly Lag[] {
       const [first, last] = [refusals[0], refusals.at(-1)];
       if (first === undefined || last === undefined || refusals.length < minTries) return [];
       const done = sent.find((each) => hasTakenEntries(each) && each.sent > last.sent);
-      const duration = (done?.sent ?? Math.min(end, last.sent + patience / 2)) - first.sent;
+      const duration =
+        (done?.sent ?? Math.min(end, last.sent + progressTimeoutMillis / 2)) - first.sent;
       const match = done?.call.request.prevLogIndex;
       return [{ leader, follower, duration, refusals, match, isLast: end === calm.until }];
     });
   });
-  const minDuration = Math.max(patience, (calm.until - calm.from) / 5);
+  const minDuration = Math.max(progressTimeoutMillis, (calm.until - calm.from) / 5);
   return lags
     .filter(
       ({ duration, match }) => duration >= (match === undefined ? minDuration : 2.5 * minDuration),

@@ -1,7 +1,7 @@
 import type { NodeNumber } from "../model/facts.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/quotes.ts";
-import { exchangesOf, patience, type CalmPeriod } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis, type CalmPeriod } from "../model/recent-past.ts";
 import { hasTakenEntries, refusalsIn } from "./refusals.ts";
 import { durationText, lacking, stallDetector, type StallExplanation } from "./stall.ts";
 
@@ -33,10 +33,10 @@ function repeated(
   const same = snapshots.filter(({ call }) => call.request.lastIncludedIndex === index);
   const [first] = same;
   if (last === undefined || index === undefined || first?.heard === undefined) return undefined;
-  const since = first.heard + patience / 10;
+  const since = first.heard + progressTimeoutMillis / 10;
   const later = exchangesOf(received, "AppendEntries").filter(({ sent }) => sent > since);
   const duration = last.sent - first.sent;
-  const isRepeatedForLong = same.length >= minRepeats && duration >= patience;
+  const isRepeatedForLong = same.length >= minRepeats && duration >= progressTimeoutMillis;
   const getsPastSnapshot = later.some(hasTakenEntries);
   if (!isRepeatedForLong || getsPastSnapshot) return undefined;
   const { call } = first;
@@ -72,7 +72,7 @@ function neverSent(
   );
   const [first, last] = [led[0], led.at(-1)];
   if (first === undefined || last === undefined) return undefined;
-  const isLedForLong = last.sent - first.sent >= patience;
+  const isLedForLong = last.sent - first.sent >= progressTimeoutMillis;
   const received = calm.exchanges.filter(({ call }) => call.to === follower);
   const appends = exchangesOf(received, "AppendEntries");
   const getsSnapshot = exchangesOf(received, "InstallSnapshot").length > 0;
@@ -86,7 +86,7 @@ function neverSent(
   if (!mayNeedSnapshot) return undefined;
   // The leader has gone back as far as its log reaches. It is then refused there, or it sends nothing more.
   const isAtStart = refusals.filter(({ index }) => index <= snapshotIndex).length >= minRepeats;
-  const isSilent = last.sent - (appends.at(-1) ?? first).sent >= patience;
+  const isSilent = last.sent - (appends.at(-1) ?? first).sent >= progressTimeoutMillis;
   if (!isAtStart && !isSilent) return undefined;
   const applied = lastApplied === 0 ? "nothing" : `only up to entry ${lastApplied}`;
   const text = `node ${follower} has applied ${applied}, and its leader, node ${leader}, has replaced the entries up to ${snapshotIndex} by a snapshot. But in ${durationText(last.sent - first.sent)} no InstallSnapshot is sent to node ${follower}`;

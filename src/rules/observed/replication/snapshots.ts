@@ -7,7 +7,7 @@ import type { ClusterFact, NodeNumber } from "../model/facts.ts";
 import { complaint, withoutMessages } from "../model/needs.ts";
 import type { ObservedCluster } from "../model/observed-cluster.ts";
 import { sentFieldText } from "../model/quotes.ts";
-import { exchangesOf, patience } from "../model/recent-past.ts";
+import { exchangesOf, progressTimeoutMillis } from "../model/recent-past.ts";
 import { remembered } from "../model/remembered.ts";
 import { complains, isFailedTest } from "../model/test-end.ts";
 
@@ -147,7 +147,8 @@ export const snapshotIsNewer: ObservedDetector = {
       if (fact.kind !== "testEnded") return;
       const order = fact.complaints.find((each) => each.kind === "applyOrder");
       for (const [node, { finding, lastApplied, time }] of setbacks) {
-        const isStuck = fact.time - time >= patience && services.of(node).lastApplied < lastApplied;
+        const isStuck =
+          fact.time - time >= progressTimeoutMillis && services.of(node).lastApplied < lastApplied;
         if (order?.node === node) found(finding);
         else if (isStuck && complains(fact, "noAgreement"))
           found({ ...finding, certainty: "likely" });

@@ -173,7 +173,7 @@ export class CheckRun {
     try {
       await (thread === undefined
         ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
-        : runInThread(thread, bench, { signal, hear, connect, patienceMillis: stopTimeoutMillis }));
+        : runInThread(thread, bench, { signal, hear, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {

@@ -19,7 +19,7 @@ const requestSchema = v.object({
 });
 
 /** Shorter work shows no progress, which would only flicker. */
-const patienceMillis = 700;
+const progressDelayMillis = 700;
 
 /** The editor, as the adapter sees it. */
 export class DebugClient {
@@ -67,7 +67,7 @@ export class DebugClient {
     const timer = setTimeout(() => {
       this.#progressId = String(this.#seq);
       this.event("progressStart", { progressId: this.#progressId, title, cancellable: true });
-    }, patienceMillis);
+    }, progressDelayMillis);
     return () => {
       clearTimeout(timer);
       if (this.#progressId !== undefined)

@@ -31,7 +31,7 @@ const stoppedSchema = v.object({
 export type DelveStop = v.InferOutput<typeof stoppedSchema>;
 
 /** Delve has this long to end its program and itself. */
-const patienceMillis = 2000;
+const stopTimeoutMillis = 2000;
 
 const gone = "Delve has ended.";
 
@@ -74,7 +74,7 @@ export class Delve {
       const closed = once(child, "close").catch(() => {});
       const kill = () => void child.kill("SIGKILL");
       const connected = new Promise<Socket>((resolve) => server.once("connection", resolve));
-      const silence = setTimeout(kill, 30 * patienceMillis);
+      const silence = setTimeout(kill, 30 * stopTimeoutMillis);
       const socket = await Promise.race([connected, closed.then(() => undefined)]);
       clearTimeout(silence);
       if (socket === undefined) throw new Error(`Delve (${path}) did not start.`);
@@ -128,7 +128,7 @@ export class Delve {
     const late = setTimeout(() => {
       killProgram();
       this.#kill();
-    }, patienceMillis);
+    }, stopTimeoutMillis);
     await this.#closed;
     clearTimeout(late);
     this.#socket.destroy();

@@ -26,7 +26,7 @@ export interface Ended {
 }
 
 /** When Go and its tests are told to end, they have this long to do it by themselves. */
-const patienceMillis = 2000;
+const stopTimeoutMillis = 2000;
 
 /**
  * Runs Go or a test program, and answers how it ended; null if it was stopped. Stopping also ends the
@@ -66,7 +66,7 @@ export function runProcess(run: ProcessRun): Promise<Ended | null> {
     };
     const end = (how: NodeJS.Signals): void => {
       send(how);
-      timers.push(setTimeout(() => send("SIGKILL"), patienceMillis));
+      timers.push(setTimeout(() => send("SIGKILL"), stopTimeoutMillis));
     };
     const stop = (): void => end("SIGINT");
     const endLate = (): void => {

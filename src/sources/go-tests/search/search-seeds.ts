@@ -18,7 +18,7 @@ export interface SearchListener {
  * A stopped lane must end its test first. The thread of the whole search is itself terminated after 5 s, and
  * must have removed its folders by then.
  */
-const patienceMillis = 3000;
+const stopTimeoutMillis = 3000;
 
 /** Tries seeds in several lanes. It ends with the first seed that fails or stops virtual time, and reports it last. */
 export async function searchSeeds(
@@ -74,7 +74,7 @@ async function runLanes(
     try {
       await (thread === undefined
         ? searchJob(lane, { signal, say: hear })
-        : runInThread(thread, lane, { signal, hear, patienceMillis }));
+        : runInThread(thread, lane, { signal, hear, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) broken.abort(error);
     }

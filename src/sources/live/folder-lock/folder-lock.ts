@@ -116,8 +116,8 @@ export async function lockFolder(folder: string, options: LockOptions = {}): Pro
     setHold(folder, undefined);
   };
   try {
-    const patience = { millis, stopMillis: options.stopMillis ?? stopMillis };
-    await takeMark(paths, mark, { machine, signal, stopsHolder, ...patience });
+    const timeouts = { millis, stopMillis: options.stopMillis ?? stopMillis };
+    await takeMark(paths, mark, { machine, signal, stopsHolder, ...timeouts });
     const identity = await identityOf(folder);
     const { asked, unlock } = handOver(askedToStop, async () => {
       try {

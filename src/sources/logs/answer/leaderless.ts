@@ -99,7 +99,7 @@ class Watch {
       const hasLostLeader = said.former !== undefined && time - open.time > sameEvent;
       const isUnknown = time > open.deadline || said.kind === "starts" || hasLostLeader;
       if (isUnknown || hasLeader) this.#close(open, isUnknown ? null : at);
-      else if (said.kind === "follows") open.deadline = time + patienceAfter(at);
+      else if (said.kind === "follows") open.deadline = time + timeoutAfter(at);
     }
     // A leader that runs again after a pause seems to lead for a moment, and is then lost a second time.
     const lost = said.former && (said.former.leader ?? node);
@@ -115,7 +115,7 @@ class Watch {
       deadline: 0,
     };
     if (said.kind === "asks" || said.kind === "stands") search.timeout ??= at;
-    [search.last, search.deadline] = [at, time + patienceAfter(at)];
+    [search.last, search.deadline] = [at, time + timeoutAfter(at)];
     this.#open.set(node, search);
   }
 
@@ -214,7 +214,7 @@ export function periodSpans(periods: readonly Period[]) {
 }
 
 /** A node of a known program that looks for a leader says so again and again. A follower soon starts an election. */
-function patienceAfter({ said: { kind }, isGuess }: NodeStatement): Millis {
+function timeoutAfter({ said: { kind }, isGuess }: NodeStatement): Millis {
   return isGuess ? 5_000 : kind === "follows" || kind === "votes" ? 15_000 : 60_000;
 }
 

@@ -379,10 +379,10 @@ export class Router implements Switchboard, OwnNodesControl {
     const operation = operationOf(action);
     if (operation === undefined) return this.#refuse(id, { kind: "notOneKey" });
     const node = this.#ids.indexOf(action.node ?? this.leader() ?? "");
-    const patience = new AbortController();
-    const timer = setTimeout(() => patience.abort(), this.#options.limits.answerMillis);
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), this.#options.limits.answerMillis);
     void this.#clients
-      ?.ask({ node, action: id, operation }, patience.signal)
+      ?.ask({ node, action: id, operation }, timeout.signal)
       .finally(() => clearTimeout(timer));
   }
 

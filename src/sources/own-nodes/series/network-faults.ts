@@ -3,10 +3,10 @@ import type { Millis, NodeId } from "../../../raft/index.ts";
 import type { SeriesStage } from "./stage.ts";
 
 /** A node that answers at all does so within this time. Many ignore what they must refuse. */
-const replyPatience: Millis = 500;
+const replyTimeout: Millis = 500;
 
 /** A leader may send new entries only with its next heartbeat, and that may take seconds. */
-const entryPatience: Millis = 3000;
+const entryTimeout: Millis = 3000;
 
 /** The cut-off leader gets more entries than the next leader does, so they cover that leader's last index. */
 const loneWrites = 4;
@@ -32,19 +32,19 @@ export async function cutLeader(stage: SeriesStage): Promise<NodeId | undefined>
   const isThere = () => !stage.isOver && stage.control.isUp(node);
   if (next !== undefined && (await clients.confirm()) && clients.canRead && isThere()) {
     await stage.begin({ kind: "readAtOldLeader", node });
-    await stage.until(clients.readAt(node), replyPatience);
+    await stage.until(clients.readAt(node), replyTimeout);
     reached.add("cut-off-reads");
   }
   if (clients.canWrite && isThere()) {
     const end = messages.sentBy(node) + loneWrites;
     await stage.begin({ kind: "writeAtOldLeader", node });
     for (let count = 0; count < loneWrites; count++) clients.writeAt(node);
-    await stage.until(() => messages.sentBy(node) >= end, replyPatience);
+    await stage.until(() => messages.sentBy(node) >= end, replyTimeout);
     // Only its next request shows what it has committed.
     const request = messages.expect(({ message: { kind, from } }) => {
       return kind === "AppendEntries" && from === node;
     });
-    await stage.until(request, entryPatience);
+    await stage.until(request, entryTimeout);
     reached.add("cut-off-writes");
   }
   return next && node;
@@ -67,7 +67,7 @@ export async function makeConflict(stage: SeriesStage, follower: NodeId): Promis
   const third = await stage.awaitLeader(` after ${stage.nameOf(node)} was cut off`, node);
   if (third === undefined || third === follower) return;
   await stage.clients.confirm();
-  if (await stage.until(replaced, entryPatience)) stage.reached.add("follower-conflict");
+  if (await stage.until(replaced, entryTimeout)) stage.reached.add("follower-conflict");
 }
 
 /**
@@ -82,14 +82,14 @@ export async function askWithShortLog(stage: SeriesStage): Promise<void> {
   // An old leader that has not heard of the new term would never ask for votes.
   const others = stage.running.filter((id) => id !== leader);
   const follows = (id: NodeId) => !messages.mayLead(id);
-  await stage.until(() => others.every(follows), entryPatience);
+  await stage.until(() => others.every(follows), entryTimeout);
   const node = stage.chance.pick(others.filter(follows));
   if (node === undefined || stage.isOver) return;
   await stage.begin({ kind: "cutFollower", node }, stage.apart(node));
   // A program may count its entries in its own way, so one entry more would prove nothing.
   const ahead = messages.sentBy(leader) + 3;
   const isAhead = () => messages.acceptedFrom(leader) >= ahead;
-  await stage.until(isAhead, stage.clients.canWrite ? entryPatience : 0);
+  await stage.until(isAhead, stage.clients.canWrite ? entryTimeout : 0);
   if (stage.isOver) return;
   const asked = messages.expect(({ message, arrival }) => {
     if (message.from !== node || arrival === null || !("lastLogIndex" in message)) return false;
@@ -101,9 +101,9 @@ export async function askWithShortLog(stage: SeriesStage): Promise<void> {
   );
   const links = voters.map((to) => ({ kind: "healLink", from: node, to }) as const);
   await stage.begin({ kind: "letAsk", node }, ...links);
-  const request = await stage.until(asked, stage.patience);
+  const request = await stage.until(asked, stage.timeoutMillis);
   if (request?.isShort === true) stage.reached.add("short-log-candidate");
-  await stage.until(() => replies.every((reply) => reply()), replyPatience);
+  await stage.until(() => replies.every((reply) => reply()), replyTimeout);
 }
 
 /**
@@ -119,7 +119,7 @@ export async function repeatRequest(stage: SeriesStage): Promise<void> {
     const repeat = message.entries.length > 0 && control.keep(id);
     return repeat && { ...message, repeat };
   });
-  const old = await stage.until(kept, clients.canWrite ? entryPatience : replyPatience);
+  const old = await stage.until(kept, clients.canWrite ? entryTimeout : replyTimeout);
   if (old === undefined) return;
   const { to: node, term, prevLogIndex, entries } = old;
   const overtaken = messages.expect(({ message }) => {
@@ -127,7 +127,7 @@ export async function repeatRequest(stage: SeriesStage): Promise<void> {
     const { outcome } = message;
     return outcome.success && outcome.matchIndex > prevLogIndex + entries.length + 1;
   });
-  if (!(await stage.until(overtaken, entryPatience)) || control.leader() !== leader) return;
+  if (!(await stage.until(overtaken, entryTimeout)) || control.leader() !== leader) return;
   await stage.begin({ kind: "repeat", node });
   if (!old.repeat()) return;
   stage.reached.add("late-request");
@@ -137,7 +137,7 @@ export async function repeatRequest(stage: SeriesStage): Promise<void> {
     if (message.kind !== "AppendEntriesReply" || message.from !== node) return false;
     return message.term > term || (message.outcome.success && message.outcome.matchIndex > end);
   });
-  await stage.until(goesOn, entryPatience);
+  await stage.until(goesOn, entryTimeout);
 }
 
 /** So many messages meet the bad network. */
@@ -153,6 +153,6 @@ export async function disturb(stage: SeriesStage): Promise<void> {
     { kind: "disturb", from: null, to: null, loss: lossPercent / 100, delay: { min: 0, max } },
   );
   const before = messages.count;
-  await stage.until(() => messages.count - before >= disturbedMessages.wanted, entryPatience);
+  await stage.until(() => messages.count - before >= disturbedMessages.wanted, entryTimeout);
   if (messages.count - before >= disturbedMessages.min) stage.reached.add("lossy-network");
 }

@@ -1,5 +1,5 @@
 // The steps that kill nodes. They come last, because many courses ask for no saving.
-import { startPatience, type SeriesStage } from "./stage.ts";
+import { nodeStartTimeoutMillis, type SeriesStage } from "./stage.ts";
 
 /**
  * Kills the leader, and restarts it where no other node can reach it. Its first request for votes then shows
@@ -21,7 +21,7 @@ export async function restartOne(stage: SeriesStage): Promise<boolean> {
   if (stage.isOver) return false;
   const asks = messages.expect(({ message }) => message.from === node && "lastLogIndex" in message);
   await stage.begin({ kind: "restart", node }, stage.apart(node), { kind: "restart", node });
-  await stage.until(() => asks() ?? !control.isUp(node), startPatience);
+  await stage.until(() => asks() ?? !control.isUp(node), nodeStartTimeoutMillis);
   if (asks() === undefined) {
     const remark = `${name} did not ask for votes after its restart, so Raft Lab could not see what it has saved.`;
     if (!stage.isOver) stage.remarks.add(remark);
@@ -40,7 +40,7 @@ export async function restartAll(stage: SeriesStage): Promise<void> {
     control.members.map(({ id }) => control.perform({ kind: "restart", node: id })),
   );
   const before = stage.messages.count;
-  await stage.until(() => stage.messages.count > before, startPatience);
+  await stage.until(() => stage.messages.count > before, nodeStartTimeoutMillis);
   if ((await stage.awaitLeader(" after all nodes were restarted")) === undefined) return;
   stage.reached.add("restart-all");
   await clients.readBack();

@@ -9,7 +9,7 @@ import {
 } from "./network-faults.ts";
 import { restartAll, restartOne } from "./restarts.ts";
 import type { SeriesStep } from "./series-step.ts";
-import { SeriesStage, startPatience } from "./stage.ts";
+import { nodeStartTimeoutMillis, SeriesStage } from "./stage.ts";
 import type { SeriesControl } from "./workload.ts";
 
 export interface SeriesOptions {
@@ -38,13 +38,13 @@ export interface SeriesResult {
 const calmSeconds = 10;
 
 /** Some courses prescribe election timeouts of 5 to 10 seconds, and a vote may be split. */
-const electionPatience = { min: 10_000, max: 30_000 };
+const electionTimeout = { min: 10_000, max: 30_000 };
 
 /** The first commits show how a program counts its entries. A fault before them would be misread. */
 const warmUp = { writes: 8, max: 5000, withoutClients: 500 };
 
 /** The scripts of the course's lab notice after 5 seconds that they lead, and write 5 seconds later. */
-const scriptPatience: Millis = 12_000;
+const scriptTimeout: Millis = 12_000;
 
 /** Another round begins only if the time is enough for it and for the restarts, which take this share of one. */
 const restartsShare = 0.7;
@@ -59,10 +59,10 @@ export async function runSeries(
   signal: AbortSignal,
 ): Promise<SeriesResult> {
   const stopping = new AbortController();
-  const { min, max } = electionPatience;
+  const { min, max } = electionTimeout;
   const stage = new SeriesStage(control, {
     seed,
-    patience: Math.min(max, Math.max(min, 3000 * (seconds ?? calmSeconds))),
+    timeoutMillis: Math.min(max, Math.max(min, 3000 * (seconds ?? calmSeconds))),
     onStep,
     signal: AbortSignal.any([signal, stopping.signal]),
   });
@@ -87,10 +87,10 @@ async function awaitFirstLeader(stage: SeriesStage): Promise<boolean> {
   if (control.leader() === null) await stage.begin({ kind: "awaitLeader" });
   const elected = new AbortController();
   const knocking = clients.knock(elected.signal);
-  const hasBegun = await stage.until(() => control.guesses().length > 0, startPatience);
+  const hasBegun = await stage.until(() => control.guesses().length > 0, nodeStartTimeoutMillis);
   if (!hasBegun && !stage.isOver)
     stage.remarks.add(
-      `Raft Lab saw no message between the nodes within ${startPatience / 1000} s.`,
+      `Raft Lab saw no message between the nodes within ${nodeStartTimeoutMillis / 1000} s.`,
     );
   const leader = hasBegun && (await stage.awaitLeader(""));
   elected.abort();
@@ -111,7 +111,7 @@ async function runCalm(stage: SeriesStage, seconds: number): Promise<void> {
   // The lab is about the election after the leader's end. Chance must not decide whether it fits into the time.
   if (control.isUp(first) || !stage.hasMajority) return;
   const next = await stage.awaitLeader(` after ${stage.nameOf(first)} had ended`, first);
-  if (next !== undefined) await stage.until(() => !control.isUp(next), scriptPatience);
+  if (next !== undefined) await stage.until(() => !control.isUp(next), scriptTimeout);
 }
 
 async function runFaults(stage: SeriesStage, seconds: number | undefined): Promise<void> {
@@ -129,7 +129,7 @@ async function runFaults(stage: SeriesStage, seconds: number | undefined): Promi
   };
   // Chance must not decide whether a script stores its first entry before the first fault.
   const hasWritten = () => control.members.some(({ id }) => stage.messages.acceptedFrom(id) > 0);
-  if (control.isScripted === true) await stage.until(hasWritten, Math.min(scriptPatience, allowed));
+  if (control.isScripted === true) await stage.until(hasWritten, Math.min(scriptTimeout, allowed));
   for (let isLast = false; !isLast && !stage.isOver;) {
     const [before, writes] = [left(), clients.confirmed + warmUp.writes];
     const calm = clients.canWrite ? warmUp.max : warmUp.withoutClients;

@@ -11,13 +11,13 @@ import { Workload, type SeriesControl } from "./workload.ts";
 interface StageOptions {
   readonly seed: number;
   /** How long an election may take. */
-  readonly patience: Millis;
+  readonly timeoutMillis: Millis;
   readonly onStep: (step: SeriesStep) => void;
   readonly signal: AbortSignal;
 }
 
 /** A program may take long to start, as with `go run`. That time is no part of an election. */
-export const startPatience: Millis = 30_000;
+export const nodeStartTimeoutMillis: Millis = 30_000;
 
 const lookAgain: Millis = 20;
 
@@ -62,8 +62,8 @@ export class SeriesStage {
     return this.running.length - 1 > this.control.members.length / 2;
   }
 
-  get patience(): Millis {
-    return Math.max(this.#options.patience, 3 * this.#slowestElection);
+  get timeoutMillis(): Millis {
+    return Math.max(this.#options.timeoutMillis, 3 * this.#slowestElection);
   }
 
   nameOf(node: NodeId): string {
@@ -115,20 +115,20 @@ export class SeriesStage {
 
   /** Waits for a leader other than `old`. If none comes, the remark about that ends with `ending`. */
   async awaitLeader(ending: string, old?: NodeId): Promise<NodeId | undefined> {
-    const { control, patience } = this;
+    const { control, timeoutMillis } = this;
     const began = control.readTime();
     const leader = await this.until(() => {
       const newest = control.leader();
       if (newest !== null && newest !== old) return newest;
       // The restarts at the end of the series bring the missing nodes back.
       return this.#hasHadLeader && !this.hasMajority ? null : undefined;
-    }, patience);
+    }, timeoutMillis);
     if (leader === null) {
       this.remarks.add("For a while, too few nodes were running to elect a leader.");
       return undefined;
     }
     this.#hasHadLeader ||= leader !== undefined;
-    if (leader === undefined && !this.isOver) this.#missLeader(patience, ending, old);
+    if (leader === undefined && !this.isOver) this.#missLeader(timeoutMillis, ending, old);
     if (leader !== undefined && old !== undefined)
       this.#slowestElection = Math.max(this.#slowestElection, control.readTime() - began);
     return leader;

@@ -30,7 +30,7 @@ const hushedPace: Millis = 500;
 const knockPace: Millis = 3000;
 
 /** A program that commits only with its heartbeats may need some seconds for an answer. */
-const answerPatience: Millis = 4000;
+const responseTimeout: Millis = 4000;
 
 /** The clients take new keys after this many questions, so the search for an order stays short. */
 const questionsForKeys = 200;
@@ -141,7 +141,7 @@ export class Workload {
 
   /** Asks the leader until it says yes. Nodes that have never confirmed a write are asked only once. */
   async #insist(operation: () => ClientOperation): Promise<boolean> {
-    const end = this.#control.readTime() + answerPatience;
+    const end = this.#control.readTime() + responseTimeout;
     while (!this.#signal.aborted) {
       const leader = this.#control.leader();
       if (leader !== null && (await this.#ask(leader, operation())).kind === "ok") return true;
@@ -199,7 +199,7 @@ export class Workload {
   async #ask(node: NodeId, operation: ClientOperation): Promise<ClientOutcome> {
     if (this.#signal.aborted) return { kind: "refused" };
     const question = new AbortController();
-    const timer = setTimeout(() => question.abort(), answerPatience);
+    const timer = setTimeout(() => question.abort(), responseTimeout);
     const asked = this.#control.ask(node, operation, question.signal);
     this.#open.set(question, asked);
     const outcome = await asked;

@@ -148,7 +148,7 @@ test("a closed log that grows, is rotated or is deleted is followed", async (t) 
 });
 
 test("half a line that a program is writing does not count", async (t) => {
-  const unhurried = { ...testTiming, patience: 60_000 };
+  const unhurried = { ...testTiming, settleMillis: 60_000 };
   const half = "[2] becomes follower, term 1\n[2] becomes leader, term 1";
   const folder = await Folder.with(t, { "n1.log": leads(1), "n2.log": half }, unhurried);
   await folder.open("n1.log");

@@ -18,7 +18,7 @@ const other = log("1: 1:x=1 2:x=9");
  * With this timing a file that is being written always counts as unfinished, however slow the
  * machine is.
  */
-const unhurried: LabTiming = { ...testTiming, patience: 60_000 };
+const unhurried: LabTiming = { ...testTiming, settleMillis: 60_000 };
 const names = [1, 2, 3].map((node) => `127.0.0.1_800${node}.log`);
 
 const onlyUnix = {
@@ -147,7 +147,7 @@ test("a file that stays torn is told, after a while", async (t) => {
   const start = performance.now();
   await lab.rewrite(`${good}{"term": 2, "comm`);
   await lab.editor.hasCodes(lab.closed, "torn-line");
-  assert(performance.now() - start > testTiming.patience / 2);
+  assert(performance.now() - start > testTiming.settleMillis / 2);
 });
 
 test("a file that grows is followed", async (t) => {

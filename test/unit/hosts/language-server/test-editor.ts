@@ -20,7 +20,7 @@ import { serve } from "../../../../src/hosts/language-server/serve.ts";
 export const testTiming: LabTiming = {
   quiet: 10,
   maxDelayMillis: 50,
-  patience: 400,
+  settleMillis: 400,
   poll: 600_000,
   reloadGrace: 0,
 };
@@ -166,8 +166,8 @@ export async function until(holds: () => boolean, what: () => string): Promise<v
 }
 
 /** Waits long enough for anything that could still come, to prove that nothing comes. */
-export function quiet({ maxDelayMillis, patience }: LabTiming = testTiming): Promise<void> {
-  return setTimeout(patience + 4 * maxDelayMillis);
+export function quiet({ maxDelayMillis, settleMillis }: LabTiming = testTiming): Promise<void> {
+  return setTimeout(settleMillis + 4 * maxDelayMillis);
 }
 
 /** The text of a log, written as `1:x=1 2:x=2`: for each entry its term, and what it sets. */

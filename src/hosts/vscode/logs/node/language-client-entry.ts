@@ -122,8 +122,8 @@ function firstLook(document: TextDocument): FirstLook | null {
 
 /** Resolves when the server has judged the first look, but after a second at the latest. */
 async function judged(client: LanguageClient, look: FirstLook): Promise<void> {
-  const patience = new Promise<void>((resolve) => setTimeout(resolve, 1_000));
-  await Promise.race([client.sendRequest(firstLookRequest, look).catch(() => {}), patience]);
+  const timeout = new Promise<void>((resolve) => setTimeout(resolve, 1_000));
+  await Promise.race([client.sendRequest(firstLookRequest, look).catch(() => {}), timeout]);
 }
 
 /** How many messages in a row may fail before the connection counts as broken. */

@@ -4,7 +4,7 @@ import type { DapMessage, DebugLaunch } from "../../../../sources/go-tests/index
 import type { DebugWord } from "./debug-job.ts";
 
 /** How long the adapter may take to end its processes. After that, its thread is terminated. */
-const patienceMillis = 5000;
+const stopTimeoutMillis = 5000;
 
 /** VS Code's end of the debug adapter. The adapter parses and patches Go code, so it has a thread of its own. */
 export class AdapterInThread implements DebugAdapter {
@@ -36,7 +36,7 @@ export class AdapterInThread implements DebugAdapter {
     try {
       await runInThread<DebugWord, void>(thread, launch, {
         signal,
-        patienceMillis,
+        stopTimeoutMillis,
         connect: (send) => void (this.#send = send),
         hear: (word) => this.#hear(word),
       });

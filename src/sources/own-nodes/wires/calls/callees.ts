@@ -5,7 +5,7 @@ import type { Switchboard } from "../../wire.ts";
 import { listeningHost, type ListeningPort } from "./places.ts";
 
 /** A node that has not opened its port after this time probably listens somewhere else. */
-const patienceMillis = 15_000;
+const timeoutMillis = 15_000;
 
 /** A child of a killed node may keep the node's port a moment longer. */
 const lingering = { looks: 10, pauseMillis: 100 };
@@ -68,7 +68,7 @@ export class Callees {
     if (life === undefined || life.hosts.has(place) || this.#taken.has(place)) return;
     const host = await listeningHost(place);
     if (host !== undefined) life.hosts.set(place, host);
-    else if (performance.now() - life.startedAt > patienceMillis) {
+    else if (performance.now() - life.startedAt > timeoutMillis) {
       this.#switchboard.warn(
         place.node,
         "not listening",

@@ -110,8 +110,8 @@ export class ClientTrials {
   async run(writes: readonly ClientCall[], reads: readonly ClientCall[]): Promise<TrialsResult> {
     const stored: TrialWrite[] = [];
     for await (const write of this.#takenWrites(writes)) {
-      const patience = write.spread.appends.size > 0 ? trialLimits.stepMillis : 0;
-      const read = await this.#readOf(write.words, reads, patience);
+      const timeout = write.spread.appends.size > 0 ? trialLimits.stepMillis : 0;
+      const read = await this.#readOf(write.words, reads, timeout);
       if (read !== undefined) return this.#examine(write, read);
       if (write.spread.appends.size > 0) stored.push(write);
       if (stored.length >= (reads.length === 0 ? 1 : trialLimits.storedForms)) break;
@@ -161,8 +161,8 @@ export class ClientTrials {
   }
 
   /** The first call that returns the value, which the node may apply only some time after its reply. */
-  async #readOf(words: KeyAndValue, reads: readonly ClientCall[], patience: number) {
-    const end = this.#millis + patience;
+  async #readOf(words: KeyAndValue, reads: readonly ClientCall[], timeout: number) {
+    const end = this.#millis + timeout;
     for (let pause = 50, calls = reads; calls.length > 0; pause *= 3) {
       const leader = await this.#leader();
       if (leader === undefined) break;
@@ -264,12 +264,12 @@ export class ClientTrials {
   async #ask(node: number, call: ClientCall, words: KeyAndValue): Promise<WireAnswer | undefined> {
     if (this.#isOver) return undefined;
     this.#calls++;
-    const patience = new AbortController();
-    const timer = setTimeout(() => patience.abort(), trialLimits.stepMillis);
-    const signal = AbortSignal.any([this.#signal, patience.signal]);
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), trialLimits.stepMillis);
+    const signal = AbortSignal.any([this.#signal, timeout.signal]);
     const result = await this.#world.ask(node, call, words, signal);
     clearTimeout(timer);
-    this.#wasDisturbed ||= patience.signal.aborted || this.#world.leader() !== this.#firstLeader;
+    this.#wasDisturbed ||= timeout.signal.aborted || this.#world.leader() !== this.#firstLeader;
     return result.kind === "answered" ? result.answer : undefined;
   }
 

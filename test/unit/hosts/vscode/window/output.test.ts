@@ -23,9 +23,9 @@ test("the output tells where the files are of a node that has left", async (cont
   const node = member.id;
   // On a busy machine the leader may change in the middle of a removal. Then we ask for the removal
   // again.
-  const patience = soon();
-  const remove = () => running.perform({ kind: "removeNode", node }, patience);
-  while ((await remove()).kind !== "done") assert(!patience.aborted, "it was not removed");
+  const signal = soon();
+  const remove = () => running.perform({ kind: "removeNode", node }, signal);
+  while ((await remove()).kind !== "done") assert(!signal.aborted, "it was not removed");
   await running.watch.until(({ nodes }) => !nodes.has(node), soon());
   const told = lines.find((line) => line.startsWith("node3's files stay")) ?? "";
   assert.match(told, /: node3\.log, /);

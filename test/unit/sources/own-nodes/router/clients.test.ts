@@ -34,7 +34,7 @@ function submitTo({ run, perform }: MemoryNodes, node: string | null, command: s
     () => 0,
   );
   const target = { watch: run.watch, history: run.history, sessions, perform };
-  return submit(target, { node, command, signal: forever, patienceMillis: 60_000 });
+  return submit(target, { node, command, signal: forever, timeoutMillis: 60_000 });
 }
 
 test("a submission goes to the leader as a key and a text", async (context) => {

@@ -230,9 +230,9 @@ test("a forwarded request goes through the router, and its receiver may answer",
 
 test("a client that got no answer never asks again, and its late answer is ignored", async () => {
   const { wire, ask } = await cluster();
-  const patience = new AbortController();
-  const first = ask(write, patience.signal);
-  patience.abort();
+  const timeout = new AbortController();
+  const first = ask(write, timeout.signal);
+  timeout.abort();
   assert.equal((await first.outcome).kind, "unknown");
   const second = ask(write);
   assert.notEqual(second.request.src, first.request.src);

@@ -448,13 +448,13 @@ test("a write may have happened if the node called others before it refused, or 
     lab.nodeAt(0).port2,
   );
   assert.equal(brief(await lab.perform(0, write)), "unknown");
-  const patience = new AbortController();
+  const timeout = new AbortController();
   await lab.run(
     2,
-    createServer(() => patience.abort()),
+    createServer(() => timeout.abort()),
     lab.nodeAt(2).port2,
   );
-  assert.equal(brief(await lab.perform(2, write, patience.signal)), "unknown");
+  assert.equal(brief(await lab.perform(2, write, timeout.signal)), "unknown");
 });
 
 test("a node that is down refuses connections, until it listens again", async (context) => {

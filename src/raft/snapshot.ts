@@ -74,9 +74,9 @@ export function handleInstallSnapshotReply(step: Step, answer: InstallSnapshotRe
   const { installing } = peer;
   // A reply tells nothing new if it is about another snapshot, or asks for the chunk that we have already
   // sent.
-  const isNews =
+  const isNew =
     installing?.snapshot.index === lastIncludedIndex && outcome.offset !== installing.offset;
-  if (!isNews) return noteHeard(step, peer);
+  if (!isNew) return noteHeard(step, peer);
   const heard = heardNow(step, peer);
   const wanted = { ...peer, heard, installing: { ...installing, offset: outcome.offset } };
   // If the peer needs an earlier chunk, we send it with the next heartbeat. So a late reply does not cause

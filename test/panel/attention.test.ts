@@ -83,7 +83,7 @@ async function openLive(): Promise<Preview> {
   return preview;
 }
 
-/** Lets time pass, and sends an update without news. */
+/** Lets time pass, and sends an update without new events. */
 async function rest(
   { page, tell }: Preview,
   millis: number,

@@ -46,8 +46,8 @@ async function checkUntil(
     { folder: lab, go, way: "own", millis: 120_000, only, ...more },
     {
       signal: stopping.signal,
-      say(news) {
-        if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stopping.abort();
+      say(message) {
+        if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
       },
     },
   );
@@ -103,9 +103,9 @@ test("a check names the rules that cannot read a vote, and ends as old when a fi
     { folder: lab, go, way: "own", millis: 120_000, only: ["TestInitialElection2A"] },
     {
       signal: new AbortController().signal,
-      say(news) {
+      say(message) {
         const hasRun =
-          news.kind === "checking" && news.check.tests.some(({ runs }) => runs.own > 0);
+          message.kind === "checking" && message.check.tests.some(({ runs }) => runs.own > 0);
         if (hasRun) appendFileSync(join(lab, "raft.go"), "// saved\n");
       },
     },

@@ -231,7 +231,7 @@ test("the last write leads from a value to its line, and a value set by hand or 
   const { variablesReference } = await driver.variables("rf");
   await driver.request("setVariable", { variablesReference, name: "currentTerm", value: "77" });
   assert.deepEqual(
-    [await driver.value("rf.currentTerm"), driver.news?.difference],
+    [await driver.value("rf.currentTerm"), driver.messages?.difference],
     ["77", "valueSet"],
   );
   assert.equal((await driver.move("stepBack"))?.difference, null);

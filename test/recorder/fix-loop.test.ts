@@ -47,8 +47,8 @@ async function studentLab(context: TestContext, stored?: LabCheck) {
       { folder, go, way: "own", millis: 120_000, ...more },
       {
         signal: stop.signal,
-        say(news) {
-          if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stop.abort();
+        say(message) {
+          if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stop.abort();
         },
       },
     );

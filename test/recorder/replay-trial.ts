@@ -124,13 +124,13 @@ async function search(lab: GoLab, maxRuns: number): Promise<LabCheck> {
   const end = await worker.check(
     task,
     AbortSignal.any([stop.signal, AbortSignal.timeout(90_000)]),
-    (news) => {
-      if (news.kind !== "checking" || news.check.short === null) return;
-      const { failures, runs } = news.check.short;
+    (message) => {
+      if (message.kind !== "checking" || message.check.short === null) return;
+      const { failures, runs } = message.check.short;
       const stages = failures
         .filter(isViolation)
         .map(({ counterexamples }) => counterexamples[0]?.stage);
-      const isEnough = runs >= maxRuns || news.millis > timeoutMillis;
+      const isEnough = runs >= maxRuns || message.millis > timeoutMillis;
       if (stages.length === 0 ? isEnough : stages.includes("measured")) stop.abort();
     },
   );
@@ -144,8 +144,9 @@ async function replay(lab: GoLab, before: LabCheck) {
   const begin = performance.now();
   let decided: number | undefined;
   const task = { folder: lab.folder, go, way: "own", millis: 20_000, isReplayOnly: true } as const;
-  const end = await worker.check(task, stop.signal, (news) => {
-    if (news.kind !== "checking" || labAnswerOf(news.check).verdicts[0]?.kind === "unsure") return;
+  const end = await worker.check(task, stop.signal, (message) => {
+    if (message.kind !== "checking" || labAnswerOf(message.check).verdicts[0]?.kind === "unsure")
+      return;
     decided ??= performance.now();
     stop.abort();
   });

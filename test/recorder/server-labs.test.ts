@@ -70,7 +70,10 @@ test("in real time the plain test runs with fresh servers, and the result says s
 test("a test that measures memory is left to real time, after the others", async () => {
   const { folder, go } = launch;
   for (const run of ["Memory", "Memory|Flags"]) {
-    const source = virtualSource({ folder, go, run, aim: { kind: "once" }, onNews() {} }, builds);
+    const source = virtualSource(
+      { folder, go, run, aim: { kind: "once" }, onMessage() {} },
+      builds,
+    );
     const result = await new Run(source).start(new AbortController().signal);
     assert(result.kind === "realTime");
     assert.equal(result.run, "^(TestMemory5B)$");

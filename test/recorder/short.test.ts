@@ -257,8 +257,8 @@ async function checked(bug: string, isEnough: (answer: LabAnswer) => boolean): P
     { folder, go, way: "own", millis: 120_000, only: ["TestBasicAgree2B", shortTest] },
     {
       signal: stopping.signal,
-      say(news) {
-        if (news.kind === "checking" && isEnough(labAnswerOf(news.check))) stopping.abort();
+      say(message) {
+        if (message.kind === "checking" && isEnough(labAnswerOf(message.check))) stopping.abort();
       },
     },
   );

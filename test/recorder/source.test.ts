@@ -16,8 +16,8 @@ async function recorded(task: Partial<RecordingTask>) {
   const defaults = { folder, go, run: agree, names: [agree], repeat: null, keep: 100_000 };
   let output = "";
   const run = new Run(
-    recordingSource({ ...defaults, ...task }, (news) => {
-      if (news.kind === "output") output += news.text;
+    recordingSource({ ...defaults, ...task }, (message) => {
+      if (message.kind === "output") output += message.text;
     }),
   );
   const { date: made } = run.description;

@@ -168,7 +168,7 @@ function searched(variant: string, name: string, seeds: number) {
   return inVariant(variant, async ({ folder, go }) => {
     const search = { seeds, millis: Number.POSITIVE_INFINITY, first: 1, atOnce: 1 };
     const aim = { kind: "search", search } as const;
-    const source = virtualSource({ folder, go, run: `^${name}$`, aim, onNews: () => {} });
+    const source = virtualSource({ folder, go, run: `^${name}$`, aim, onMessage: () => {} });
     return await new Run(source).start(new AbortController().signal);
   });
 }
@@ -245,7 +245,7 @@ describe("variants of the lab", { concurrency: 2, timeout: 600_000 }, () => {
     test(`seed 1 of ${variant} shows the line that did it, and no other`, async () => {
       const result = await inVariant(variant, (lab) => {
         const aim = { kind: "seed", seed: seedIn("1") ?? assert.fail() } as const;
-        const source = virtualSource({ ...lab, run: `^${name}$`, aim, onNews: () => {} });
+        const source = virtualSource({ ...lab, run: `^${name}$`, aim, onMessage: () => {} });
         return new Run(source).start(new AbortController().signal);
       });
       assert(result.kind === "ran", JSON.stringify(result));

@@ -20,11 +20,11 @@ import {
   seedIn,
   seedText,
   virtualSource,
-  type RecordingNews,
+  type RecordingMessage,
   type Search,
   type TriedSeed,
-  type VirtualNews,
   type VirtualOutcome,
+  type VirtualRunMessage,
   type VirtualTask,
 } from "../../src/sources/go-tests/index.ts";
 import { labIn } from "../../src/sources/go-tests/lab/lab.ts";
@@ -103,7 +103,7 @@ async function ran(
   more: Partial<VirtualTask> & { readonly signal?: AbortSignal } = {},
 ) {
   const { signal = new AbortController().signal, ...rest } = more;
-  const news: VirtualNews[] = [];
+  const messages: VirtualRunMessage[] = [];
   const environment = { RAFT_BREAK: bug };
   const task = {
     folder: lab,
@@ -111,11 +111,11 @@ async function ran(
     run,
     aim,
     environment,
-    onNews: (each: VirtualNews) => news.push(each),
+    onMessage: (each: VirtualRunMessage) => messages.push(each),
   };
   const result = await new Run(virtualSource({ ...task, ...rest }, builds)).start(signal);
   assert(result.kind === "ran", JSON.stringify(result));
-  return { ...result, news };
+  return { ...result, messages };
 }
 
 function aboutOf({ notices }: VirtualOutcome): readonly string[] {
@@ -215,12 +215,12 @@ test("a seed gives the same run with and without a recording", async () => {
 });
 
 test("several tests take turns on two cores, and the search does not call the Raft correct", async () => {
-  const { virtual, news } = await ran("Initial|Basic|Restart", "", searchOf(5, { atOnce: 2 }));
+  const { virtual, messages } = await ran("Initial|Basic|Restart", "", searchOf(5, { atOnce: 2 }));
   const tests = ["TestInitialElection2A", "TestBasicAgree2B", "TestRestart2C"];
   assert.deepEqual([virtual.search?.seeds, virtual.search?.tests], [5, tests]);
   assert.deepEqual(aboutOf(virtual), ["nothingFound"]);
   assert.doesNotMatch(virtual.notices[0]?.text ?? "", /correct/);
-  const last = news.findLast((each) => each.kind === "searching");
+  const last = messages.findLast((each) => each.kind === "searching");
   assert(last?.count.seeds === 5 && last.perSecond > 0);
 });
 
@@ -298,7 +298,7 @@ test("a lab that cannot have virtual time says so, and is searched in real time"
     [],
   );
   t.after(() => rm(changed, { recursive: true, force: true }));
-  const news: RecordingNews[] = [];
+  const messages: RecordingMessage[] = [];
   const [name, search] = ["TestIdleAgain", { seeds: 1, millis: Number.POSITIVE_INFINITY }];
   const task = {
     folder: join(changed, "raft"),
@@ -308,14 +308,14 @@ test("a lab that cannot have virtual time says so, and is searched in real time"
     repeat: null,
     keep: 100,
   };
-  const source = recordingSource({ ...task, search }, (each) => news.push(each));
+  const source = recordingSource({ ...task, search }, (each) => messages.push(each));
   const told = await new Run(source).start(new AbortController().signal);
   assert.deepEqual([told?.exitCode, told?.virtual?.seed], [0, null]);
   assert.match(
     told?.virtual?.notices[0]?.text ?? "",
     /raftlabOpen.* So the tests run in real time\.$/,
   );
-  assert.deepEqual(news.at(-1), { kind: "passed", runs: 1 });
+  assert.deepEqual(messages.at(-1), { kind: "passed", runs: 1 });
 });
 
 function command(bug: string, words: readonly string[], folder = tmpdir()) {

@@ -84,7 +84,7 @@ export class DebugDriver {
   notes = "";
   /** The fingerprint, once the test has ended. */
   schedule: string | undefined;
-  news: DebugStop | undefined;
+  messages: DebugStop | undefined;
   onProgress: (progressId: string) => void = () => {};
   readonly #adapter: DebugAdapter;
   readonly #waiting = new Map<number, (body: Body, refusal: string | undefined) => void>();
@@ -125,13 +125,13 @@ export class DebugDriver {
     await this.request(command, { threadId: this.#stop?.threadId, ...parameters });
     const body = await stopped;
     this.#stop = undefined;
-    if (body === undefined || this.news === undefined) return undefined;
+    if (body === undefined || this.messages === undefined) return undefined;
     const { reason, threadId } = body;
     const { threads } = await this.request("threads");
     const { stackFrames: frames } = await this.request("stackTrace", { threadId });
     const thread = threads.find(({ id }) => id === threadId)?.name ?? "";
     const place = `${basename(frames[0]?.source.path ?? "")}:${frames[0]?.line}`;
-    return (this.#stop = { ...this.news, reason, threadId, thread, frames, place });
+    return (this.#stop = { ...this.messages, reason, threadId, thread, frames, place });
   }
 
   lastWrite(expression: string): Promise<SeenStop | undefined> {
@@ -173,7 +173,7 @@ export class DebugDriver {
     } else if (message.event === "terminated") {
       this.schedule = body.schedule;
       this.#onStop(undefined);
-    } else if (message.event === debugStopEvent) this.news = body;
+    } else if (message.event === debugStopEvent) this.messages = body;
     else if (message.event === "stopped") this.#onStop(body);
     else if (message.event === "progressStart") this.onProgress(body.progressId);
   }

@@ -18,17 +18,17 @@ import {
   type RunSource,
 } from "../index.ts";
 
-/** A call of `RunInput` on its way out of the thread, or news that the source has for its caller. */
-type SourceWord<News> =
+/** A call of `RunInput` on its way out of the thread, or a message that the source has for its caller. */
+type SourceWord<Message> =
   | { readonly kind: "begin"; readonly beginning: Beginning }
   | { readonly kind: "events"; readonly pack: Pack }
   | { readonly kind: "note"; readonly finding: Finding<TraceEvent | number> }
   | { readonly kind: "describe"; readonly change: Partial<Description> }
-  | { readonly kind: "news"; readonly news: News };
+  | { readonly kind: "message"; readonly message: Message };
 
-export interface InThreadOptions<News> extends Pick<ThreadOptions<News>, "connect"> {
+export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "connect"> {
   /** Gets what the source tells its caller, such as the output of a test. */
-  readonly hear?: (news: News) => void;
+  readonly hear?: (message: Message) => void;
   /** How long the source may take to clean up when it is stopped. */
   readonly stopTimeoutMillis?: number;
 }
@@ -38,17 +38,17 @@ export interface InThreadOptions<News> extends Pick<ThreadOptions<News>, "connec
  * The job must come from `sourceJob`. Such a source judges its events itself. It has no control, but its
  * caller can send orders to the job.
  */
-export function inThread<News, Result>(
+export function inThread<Message, Result>(
   thread: Thread,
   task: unknown,
-  { hear: hearNews, ...options }: InThreadOptions<News> = {},
+  { hear: onSourceMessage, ...options }: InThreadOptions<Message> = {},
 ): RunSource<Result> {
   return {
     description: { about: null, recorded: "everything" },
     bringsFindings: true,
     feed(into, signal) {
       const unpacker = new Unpacker();
-      const hear = (word: SourceWord<News>): void => {
+      const hear = (word: SourceWord<Message>): void => {
         switch (word.kind) {
           case "begin":
             return into.begin(word.beginning);
@@ -59,8 +59,8 @@ export function inThread<News, Result>(
             return into.note(word.finding);
           case "describe":
             return into.describe(word.change);
-          case "news":
-            return hearNews?.(word.news);
+          case "message":
+            return onSourceMessage?.(word.message);
           default:
             return unreachable(word);
         }
@@ -71,16 +71,16 @@ export function inThread<News, Result>(
 }
 
 /** The other end of `inThread`: a job that makes the source from the task, and sends what it feeds. */
-export function sourceJob<Task, News, Result>(
+export function sourceJob<Task, Message, Result>(
   make: (
     task: Task,
-    tell: (news: News) => void,
+    tell: (message: Message) => void,
     link: Pick<ThreadChannel<never>, "onOrder" | "signal">,
   ) => RunSource<Result> | Promise<RunSource<Result>>,
-): Job<Task, SourceWord<News>, Result> {
+): Job<Task, SourceWord<Message>, Result> {
   return async (task, link) => {
     const input = new SendingInput(link);
-    const source = await make(task, (news) => input.tell(news), link);
+    const source = await make(task, (message) => input.tell(message), link);
     input.describe(source.description);
     if (source.members !== undefined) input.begin({ members: source.members });
     try {
@@ -96,12 +96,12 @@ const packWeight = 64;
 const packMillis = 50;
 
 /** Sends events in packs. Everything else is sent after the events that came before it. */
-class SendingInput<News> implements RunInput {
-  readonly #link: ThreadChannel<SourceWord<News>>;
+class SendingInput<Message> implements RunInput {
+  readonly #link: ThreadChannel<SourceWord<Message>>;
   readonly #packer = new Packer();
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(link: ThreadChannel<SourceWord<News>>) {
+  constructor(link: ThreadChannel<SourceWord<Message>>) {
     this.#link = link;
   }
 
@@ -123,8 +123,8 @@ class SendingInput<News> implements RunInput {
     this.#say({ kind: "describe", change });
   }
 
-  tell(news: News): void {
-    this.#say({ kind: "news", news });
+  tell(message: Message): void {
+    this.#say({ kind: "message", message });
   }
 
   rest(): Promise<void> | undefined {
@@ -137,7 +137,7 @@ class SendingInput<News> implements RunInput {
     if (this.#packer.weight > 0) this.#link.say({ kind: "events", pack: this.#packer.take() });
   }
 
-  #say(word: SourceWord<News>): void {
+  #say(word: SourceWord<Message>): void {
     this.sendEvents();
     this.#link.say(word);
   }

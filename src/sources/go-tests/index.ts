@@ -43,7 +43,7 @@ export {
   checkMinutes,
   testsInSource,
   type CheckEnd,
-  type CheckNews,
+  type CheckProgressMessage,
   type CheckTask,
 } from "./check/check-lab.ts";
 export { checkLaneJob } from "./check/check-lane.ts";
@@ -62,7 +62,7 @@ export { TestFailures, testMarkIn, type TestMark } from "./output/test-failures.
 export type { RecordedTests, RecordOptions } from "./request/recording.ts";
 export {
   recordingSource,
-  type RecordingNews,
+  type RecordingMessage,
   type RecordingTask,
   type Repeat,
   type TestsResult,
@@ -71,9 +71,9 @@ export type {
   BuildProgress,
   Search,
   SearchCount,
-  VirtualNews,
   VirtualNotice,
   VirtualOutcome,
+  VirtualRunMessage,
 } from "./request/search.ts";
 export { seedIn, seedText, type Seed, type WholeSeed } from "./request/seed.ts";
 export { searchJob } from "./search/search-job.ts";

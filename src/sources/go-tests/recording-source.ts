@@ -6,7 +6,7 @@ import { Builds } from "./running/builds.ts";
 import { DescribingInput, oneRunSource, recordingDescription } from "./one-run-source.ts";
 import { recordTests } from "./recording/record-tests.ts";
 import { isWrong, type RecordedTests, type RecordOptions } from "./request/recording.ts";
-import type { Search, VirtualNews, VirtualOutcome } from "./request/search.ts";
+import type { Search, VirtualOutcome, VirtualRunMessage } from "./request/search.ts";
 import type { Seed } from "./request/seed.ts";
 import { realTimeLaneCount } from "./search/lane-count.ts";
 import { virtualSource, type VirtualTask } from "./virtual-source.ts";
@@ -35,13 +35,13 @@ export interface Repeat {
   readonly atOnce: number;
 }
 
-export type RecordingNews =
+export type RecordingMessage =
   | { readonly kind: "output"; readonly text: string }
   /** The number of repeated runs that have passed. Their events and their output are dropped. */
   | { readonly kind: "passed"; readonly runs: number }
   /** The tests that have broken a rule in a single run in real time, where only failed tests get a diagnosis. */
   | { readonly kind: "brokenRules"; readonly diagnoses: readonly Diagnosis[] }
-  | VirtualNews;
+  | VirtualRunMessage;
 
 /** The result of the tests. Its findings lack their events: these may be long, and the run has them. */
 export interface TestsResult extends Omit<RecordedTests, "findings"> {
@@ -52,7 +52,7 @@ export interface TestsResult extends Omit<RecordedTests, "findings"> {
   readonly virtual?: VirtualOutcome;
 }
 
-type Tell = (news: RecordingNews) => void;
+type Tell = (message: RecordingMessage) => void;
 
 /** The tests of a student's Raft in Go, recorded once or until they fail. The result is undefined if they were stopped. */
 export function recordingSource(
@@ -101,7 +101,7 @@ async function inVirtualTime(
 ): Promise<TestsResult | undefined> {
   const { folder, go, group, isRace = false, run, search } = task;
   const onOutput = (text: string) => tell({ kind: "output", text });
-  const source = virtualSource({ folder, go, group, isRace, run, aim, onOutput, onNews: tell });
+  const source = virtualSource({ folder, go, group, isRace, run, aim, onOutput, onMessage: tell });
   const result = await source.feed(into, signal);
   if (signal.aborted) return undefined;
   if (result.kind === "whichTest") throw new Error("the seed names none of the chosen tests");

@@ -16,9 +16,9 @@ import { replayNotice } from "./search/replay-notice.ts";
 import type {
   Search,
   SearchCount,
-  VirtualNews,
   VirtualNotice,
   VirtualOutcome,
+  VirtualRunMessage,
 } from "./request/search.ts";
 import type { TriedSeed } from "./search/try-seed.ts";
 import { drawnNumber, searchSeeds, tryEachTest, type Ground } from "./search/search-seeds.ts";
@@ -49,7 +49,7 @@ export interface VirtualTask extends Pick<
     | { readonly kind: "seed"; readonly seed: Seed }
     /** Each test runs with one new seed. The first test that fails is recorded; so is an only test. */
     | ({ readonly kind: "once" } & Pick<Search, "atOnce" | "thread">);
-  readonly onNews: (news: VirtualNews) => void;
+  readonly onMessage: (message: VirtualRunMessage) => void;
   /** Gets each seed that has run without being kept. */
   readonly onTried?: (tried: TriedSeed) => void;
 }
@@ -88,8 +88,8 @@ export function virtualSource(task: VirtualTask, builds?: Builds): RunSource<Vir
   };
 }
 
-/** The count of a search is news at most once in this time. */
-const newsMillis = 250;
+/** The count of a search is reported at most once in this time. */
+const progressIntervalMillis = 250;
 
 class VirtualRun {
   readonly #task: VirtualTask;
@@ -101,14 +101,14 @@ class VirtualRun {
   #count: SearchCount | null = null;
 
   constructor(task: VirtualTask, builds: Builds, into: RunInput, signal: AbortSignal) {
-    const { aim, onNews, onTried: _, ...options } = task;
+    const { aim, onMessage, onTried: _, ...options } = task;
     const seed = aim.kind === "seed" ? aim.seed : undefined;
     [this.#task, this.#builds, this.#into] = [task, builds, into];
     this.#options = {
       ...options,
       isRace: options.isRace === true || seed?.isRace === true,
       signal,
-      onBuilding: (progress) => onNews({ kind: "building", ...progress }),
+      onBuilding: (progress) => onMessage({ kind: "building", ...progress }),
     };
   }
 
@@ -166,7 +166,7 @@ class VirtualRun {
     const tell = (): SearchCount => {
       const count = tally.countAfter(performance.now() - begin);
       const perSecond = count.seeds === 0 ? 0 : (1000 * count.seeds) / count.millis;
-      this.#task.onNews({ kind: "searching", count, perSecond });
+      this.#task.onMessage({ kind: "searching", count, perSecond });
       return count;
     };
     const failures: TriedSeed[] = [];
@@ -178,7 +178,7 @@ class VirtualRun {
       this.#task.onTried?.(tried);
     };
     tell();
-    const telling = setInterval(tell, newsMillis);
+    const telling = setInterval(tell, progressIntervalMillis);
     try {
       await (aim.kind === "search"
         ? searchSeeds(ground, aim.search, { signal, onTried })
@@ -209,7 +209,7 @@ class VirtualRun {
     const { signal, ...options } = this.#options;
     const before = found ?? (await keptRun(options.folder, seed));
     this.#seed = seed;
-    this.#task.onNews({ kind: "seed", seed });
+    this.#task.onMessage({ kind: "seed", seed });
     let schedule = "";
     const onSchedule = (text: string) => void (schedule = text);
     const record = (more: Pick<RecordOptions, "onEndlessLoop">) => {
@@ -241,17 +241,17 @@ class VirtualRun {
     else if (found !== undefined || isAskedFor) this.#say(replayNotice(before, now));
     if (found === undefined && !now.hasFailed)
       this.#say(seedPassedNotice(before?.hasFailed === true));
-    // The user has not seen the run of the search, so it is no news that this one is the same.
-    const news = this.#notices
+    // The user has not seen the run of the search, so we need not say that this one is the same.
+    const message = this.#notices
       .slice(earlier)
       .filter(({ about }) => isAskedFor || about !== "sameRun");
-    this.#into.describe({ remarks: news.map(({ text }) => text) });
+    this.#into.describe({ remarks: message.map(({ text }) => text) });
     return this.#ran(recorded);
   }
 
   #say(notice: VirtualNotice, needsOtherGo = false): void {
     this.#notices.push(notice);
-    this.#task.onNews({ kind: "notice", notice, ...(needsOtherGo && { needsOtherGo }) });
+    this.#task.onMessage({ kind: "notice", notice, ...(needsOtherGo && { needsOtherGo }) });
   }
 
   #realTime(isOnce: boolean, run = this.#options.run): VirtualResult {

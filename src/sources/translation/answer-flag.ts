@@ -79,7 +79,7 @@ export class AnswerFlag implements Inquiry {
     return this.strength === "guessed" && !this.#hasWaited;
   }
 
-  /** Whether progress would be news. */
+  /** Whether progress would be new evidence. */
   get mayChange(): boolean {
     return !this.#isFinal && !this.#hasProgressed && !this.#isOnlyHeartbeats;
   }

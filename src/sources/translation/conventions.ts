@@ -122,12 +122,12 @@ export class Conventions {
   }
 
   /** What the rules must know before they get what was returned since the last call. */
-  takeNews(): readonly ReadingFact[] {
+  takeUpdates(): readonly ReadingFact[] {
     if (this.#provisional.length > 0 && !this.isUnsure) {
       for (const correct of this.#provisional) correct();
       this.#provisional = [];
     }
-    return this.#readings.takeNews();
+    return this.#readings.takeUpdates();
   }
 
   beginTest(): void {

@@ -27,7 +27,7 @@ export class StatedReadings {
   readonly #stated = new Map<string, ClusterReading>();
   /** By name and subject. Each message asks several times, and a joined key would take much longer. */
   readonly #told = new Map<ReadingName, Map<string, Told>>();
-  #news: ReadingFact[] = [];
+  #updates: ReadingFact[] = [];
 
   /** The readings that we have not found, as sentences for the user. Of each name, the first is the cause. */
   get missing(): readonly string[] {
@@ -48,22 +48,22 @@ export class StatedReadings {
     told.strength = strength;
     const reading = { name, subject, strength, ...inquiry.describe() };
     this.#stated.set(`${name} ${subject}`, reading);
-    this.#news.push({ kind: "read", reading, isRevised: isChosen && before !== undefined });
+    this.#updates.push({ kind: "read", reading, isRevised: isChosen && before !== undefined });
   }
 
   /** The rules get a fact without the value that this reading is about. */
   leaveOut(name: ReadingName, text: string): void {
-    this.#news.push({ kind: "leftOut", gap: { text, mayBe: [], readings: [name] } });
+    this.#updates.push({ kind: "leftOut", gap: { text, mayBe: [], readings: [name] } });
   }
 
   skip(message: UnreadMessage): void {
-    this.#news.push({ kind: "unread", message });
+    this.#updates.push({ kind: "unread", message });
   }
 
   /** What the rules have not been told yet. */
-  takeNews(): readonly ReadingFact[] {
-    const news = this.#news;
-    this.#news = [];
-    return news;
+  takeUpdates(): readonly ReadingFact[] {
+    const updates = this.#updates;
+    this.#updates = [];
+    return updates;
   }
 }

@@ -80,8 +80,8 @@ function drawLeadership(
     if (node === leader) return { ...node, currentTerm: term, log };
     if (reached.includes(node)) {
       const sent = chance.within({ min: Math.max(1, leader.log.length), max: log.length });
-      const isNews = sent > agreedLength(log, node.log);
-      if (isNews) return { ...node, currentTerm: term, log: log.slice(0, sent) };
+      const hasNewEntries = sent > agreedLength(log, node.log);
+      if (hasNewEntries) return { ...node, currentTerm: term, log: log.slice(0, sent) };
     }
     return voters.includes(node) ? { ...node, currentTerm: term } : node;
   });

@@ -1,8 +1,8 @@
 import type { Picture, PictureChange } from "./protocol/protocol.ts";
 
-/** The page stays lively for this long after news. */
+/** The page stays lively for this long after a new event. */
 const livelyMillis = 3000;
-/** After this long without news or an input, the user probably works on something else. */
+/** After this long without a new event or an input, the user probably works on something else. */
 const unattendedMillis = 60_000;
 
 /**
@@ -13,7 +13,7 @@ const unattendedMillis = 60_000;
  */
 export class Attention {
   #woken = Number.NEGATIVE_INFINITY;
-  #news = Number.NEGATIVE_INFINITY;
+  #lastEventAt = Number.NEGATIVE_INFINITY;
   #events: Picture["events"] | undefined;
 
   /** Call this when the user points at the page, scrolls it or presses a key. */
@@ -21,16 +21,16 @@ export class Attention {
     this.#woken = now;
   }
 
-  /** Call this after each update. Heartbeats add no line to the events, so they are no news. */
+  /** Call this after each update. Heartbeats add no line to the events, so they do not count as activity. */
   take(picture: Pick<Picture, "clock" | "events"> | null, now: number): void {
     const isLive = picture?.clock.runs === true && picture.clock.position === "live";
-    if (!isLive || picture.events !== this.#events) this.#woken = this.#news = now;
+    if (!isLive || picture.events !== this.#events) this.#woken = this.#lastEventAt = now;
     this.#events = picture?.events;
   }
 
   /** True if the nodes have sent only heartbeats for a while, whatever the user does. */
   isAtRest(now: number): boolean {
-    return now - this.#news >= livelyMillis;
+    return now - this.#lastEventAt >= livelyMillis;
   }
 
   isUnattended(now: number): boolean {

@@ -29,7 +29,7 @@ const hopMillis = 400;
 const pauseMillis = { atRest: 36, unattended: 86 };
 
 /**
- * Without news, most frames move only the messages. A frame that moves the timers costs more, and one that
+ * Without new events, most frames move only the messages. A frame that moves the timers costs more, and one that
  * draws the whole page far more. Details and the inspector have timers all over the page.
  */
 const intervalMillis = { timers: 160, whole: 1000 };

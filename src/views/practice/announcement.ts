@@ -21,7 +21,7 @@ export function announcementOf(
   }
   if (exercise.kind === "puzzle") {
     return before.exercise.kind === "puzzle"
-      ? puzzleNews(before.exercise, exercise, say).join("\n")
+      ? puzzleAnnouncement(before.exercise, exercise, say).join("\n")
       : "";
   }
   const outcome = exercise.parts[answersIn(screen) - 1]?.outcome;
@@ -29,7 +29,11 @@ export function announcementOf(
   return [verdictText(outcome.isRight, say), ...textsOf(outcome.why)].join("\n");
 }
 
-function puzzleNews(before: PuzzleScreen, puzzle: PuzzleScreen, say: Say): readonly string[] {
+function puzzleAnnouncement(
+  before: PuzzleScreen,
+  puzzle: PuzzleScreen,
+  say: Say,
+): readonly string[] {
   const { hints, made, frame, win, deadEnd } = puzzle;
   if (hints.length > before.hints.length) return hints.slice(-1);
   if (made.length === before.made.length) return [];

@@ -1,6 +1,6 @@
 /** The thing that a page shows, and the updates about it. */
 export interface PumpSubject<Update> {
-  /** True while the run goes on by itself, so there is news without a request. */
+  /** True while the run goes on by itself, so there are updates without a request. */
   readonly runs: boolean;
   /**
    * The next update; undefined if the page knows everything; `later` if other work should come

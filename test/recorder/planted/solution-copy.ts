@@ -114,9 +114,9 @@ export async function checkedRuns(
   await checkLaneJob(built, {
     signal: AbortSignal.timeout(timeoutMillis.check),
     onOrder: (listener) => void (send = listener),
-    say(news) {
-      if (news.kind === "ended") runs.push(news.run);
-      if (news.kind !== "failed") send(orders.shift() ?? null);
+    say(message) {
+      if (message.kind === "ended") runs.push(message.run);
+      if (message.kind !== "failed") send(orders.shift() ?? null);
     },
   });
   return runs;

@@ -149,20 +149,20 @@ function rowLine({ name, text }: Pick<WordedPart, "name" | "text">): string {
 }
 
 /** More rows than a terminal has could not be erased. */
-const maxNewsLines = 12;
+const maxResultLines = 12;
 
-/** What is shown while the check runs. `news` has the verdicts and the failures so far. */
+/** What is shown while the check runs. `resultLines` has the verdicts and the failures so far. */
 export function checkProgress(check: LabCheck, millis: number, call: CheckCall) {
   const { sentence, summary, bugs, verdicts } = wordedAnswer(
     chosenAnswerOf(check, call),
     inEnglish,
   );
-  const news = [
+  const resultLines = [
     ...verdictLines({ verdicts: verdicts.filter(({ kind }) => kind !== "unsure") }),
     ...bugs.map(({ title, place }) => (place === null ? title : `${title} (${place.text})`)),
   ];
   return {
-    news: news.slice(0, maxNewsLines).map((line) => oneLine(line)),
+    resultLines: resultLines.slice(0, maxResultLines).map((line) => oneLine(line)),
     summary,
     status: `${sentence} (${Math.round(millis / 1000)} s; Ctrl+C stops and shows the result)`,
   };

@@ -1,6 +1,10 @@
 import { resolve } from "node:path";
 import { labAnswerOf, shortTest } from "../../../rules/lab-check/index.ts";
-import { checkLab, testsInSource, type CheckNews } from "../../../sources/go-tests/index.ts";
+import {
+  checkLab,
+  testsInSource,
+  type CheckProgressMessage,
+} from "../../../sources/go-tests/index.ts";
 import { shownJson } from "../../../sources/text/index.ts";
 import { UsageError } from "../failure.ts";
 import type { Terminal } from "../terminal.ts";
@@ -20,9 +24,13 @@ export async function recordCheck(
   const chosen = run && (await testsChosenBy(run, folder));
   const progress = new ProgressLine(terminal);
   let shown = "";
-  const show = (news: CheckNews): void => {
-    if (news.kind === "building") return progress.show(buildingLine(news));
-    const { news: lines, summary, status } = checkProgress(news.check, news.millis, { chosen });
+  const show = (message: CheckProgressMessage): void => {
+    if (message.kind === "building") return progress.show(buildingLine(message));
+    const {
+      resultLines: lines,
+      summary,
+      status,
+    } = checkProgress(message.check, message.millis, { chosen });
     if (terminal.isErrOnScreen === true) return progress.show(...lines, status, summary);
     // A file or a pipe gets the progress seldom, but a failure or a verdict at once.
     if (lines.join() === shown) return progress.show(status);

@@ -9,8 +9,8 @@ import {
   type RecordedTests,
   type Seed,
   type TriedSeed,
-  type VirtualNews,
   type VirtualOutcome,
+  type VirtualRunMessage,
   type VirtualTask,
 } from "../../../sources/go-tests/index.ts";
 import { UsageError } from "../failure.ts";
@@ -56,7 +56,7 @@ export async function recordVirtual(
     go,
     aim,
     onOutput: write,
-    onNews: newsPrinter(progress, write, seeds),
+    onMessage: messagePrinter(progress, write, seeds),
     onTried(tried) {
       if (aim.kind !== "once") return;
       seeds.push(tried);
@@ -96,18 +96,18 @@ function aimOf(
 }
 
 /** `once` fills with the seeds of the tests, if each runs once. */
-function newsPrinter(
+function messagePrinter(
   progress: ProgressLine,
   write: (text: string) => void,
   once: readonly TriedSeed[],
 ) {
   let searched = "";
-  return (news: VirtualNews): void => {
-    switch (news.kind) {
+  return (message: VirtualRunMessage): void => {
+    switch (message.kind) {
       case "building":
-        return progress.show(buildingLine(news));
+        return progress.show(buildingLine(message));
       case "searching": {
-        const { count, perSecond } = news;
+        const { count, perSecond } = message;
         const seeds = `${counted(count.seeds, "seed")} in ${(count.millis / 1000).toFixed(1)} s`;
         const failed = once.filter(({ hasFailed }) => hasFailed).length;
         searched =
@@ -118,11 +118,13 @@ function newsPrinter(
         return progress.show(`${seeds}, ${perSecond.toFixed(1)} a second. Ctrl+C stops`);
       }
       case "seed":
-        return write(`${searched}Recording seed ${seedText(news.seed)} in virtual time.\n`);
+        return write(`${searched}Recording seed ${seedText(message.seed)} in virtual time.\n`);
       case "notice":
-        return isToldAtOnce(news.notice) ? write(`${oneLine(news.notice.text)}\n`) : undefined;
+        return isToldAtOnce(message.notice)
+          ? write(`${oneLine(message.notice.text)}\n`)
+          : undefined;
       default:
-        return unreachable(news);
+        return unreachable(message);
     }
   };
 }

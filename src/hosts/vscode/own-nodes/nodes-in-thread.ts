@@ -14,7 +14,12 @@ import type {
 import type { ActionId } from "../../../trace/index.ts";
 import { ownNodesSummary } from "../../../views/wording/index.ts";
 import { say } from "../ui/say.ts";
-import type { NodesFailure, OwnNodesNews, OwnNodesOrder, OwnNodesTask } from "./own-nodes-job.ts";
+import type {
+  NodesFailure,
+  OwnNodesMessage,
+  OwnNodesOrder,
+  OwnNodesTask,
+} from "./own-nodes-job.ts";
 
 export interface NodesListener {
   readonly onWarning: (warning: OwnNodesWarning) => void;
@@ -154,8 +159,8 @@ export class NodesInThread implements RunSource, HostedCluster {
   }
 
   async #work(thread: Thread, task: OwnNodesTask): Promise<NodesFailure | null> {
-    const source = inThread<OwnNodesNews, NodesFailure | null>(thread, task, {
-      hear: (news) => this.#hear(news),
+    const source = inThread<OwnNodesMessage, NodesFailure | null>(thread, task, {
+      hear: (message) => this.#hear(message),
       connect: (send) => void (this.#send = send),
       stopTimeoutMillis,
     });
@@ -190,26 +195,26 @@ export class NodesInThread implements RunSource, HostedCluster {
     }
   }
 
-  #hear(news: OwnNodesNews): void {
-    switch (news.kind) {
+  #hear(message: OwnNodesMessage): void {
+    switch (message.kind) {
       case "time":
-        this.#time = Math.max(this.#time, news.time);
+        this.#time = Math.max(this.#time, message.time);
         return undefined;
       case "warning":
-        this.#warn(news.warning);
-        return this.#listener.onWarning(news.warning);
+        this.#warn(message.warning);
+        return this.#listener.onWarning(message.warning);
       case "folder":
-        return this.#listener.onFolder?.(news.folder);
+        return this.#listener.onFolder?.(message.folder);
       case "seriesStep":
-        return this.#series?.onStep(news.step);
+        return this.#series?.onStep(message.step);
       case "seriesEnded":
-        this.#lastSeries = news.result;
-        return this.#series?.end(news.result);
+        this.#lastSeries = message.result;
+        return this.#series?.end(message.result);
       case "ended":
-        this.#result = news.result;
+        this.#result = message.result;
         return undefined;
       default:
-        return unreachable(news);
+        return unreachable(message);
     }
   }
 

@@ -26,7 +26,7 @@ export type OwnNodesOrder =
   | { readonly kind: "runSeries"; readonly seed: number }
   | { readonly kind: "cancelSeries" };
 
-export type OwnNodesNews =
+export type OwnNodesMessage =
   /** All events up to this time have been sent. */
   | { readonly kind: "time"; readonly time: Millis }
   | { readonly kind: "warning"; readonly warning: OwnNodesWarning }
@@ -40,7 +40,7 @@ const timeMillis = 100;
 const guessMillis = 500;
 
 /** Runs a student's own nodes and their router. Its result is null, or why the nodes could not start. */
-export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, NodesFailure | null>(
+export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesMessage, NodesFailure | null>(
   async ({ setup, name, seed }, tell, link) => {
     const onWarning = (warning: OwnNodesWarning) => tell({ kind: "warning", warning });
     const onFolder = (folder: string) => tell({ kind: "folder", folder });
@@ -75,7 +75,7 @@ export const ownNodesJob = sourceJob<OwnNodesTask, OwnNodesNews, NodesFailure | 
 
 function obeying(
   control: OwnNodesControl,
-  tell: (news: OwnNodesNews) => void,
+  tell: (message: OwnNodesMessage) => void,
   stopped: AbortSignal,
 ): (order: OwnNodesOrder) => void {
   let series = new AbortController();

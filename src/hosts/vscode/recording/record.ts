@@ -5,7 +5,7 @@ import { Run } from "../../../run/index.ts";
 import { inThread } from "../../../run/node/index.ts";
 import {
   seedText,
-  type RecordingNews,
+  type RecordingMessage,
   type RecordingTask,
   type TestsResult,
 } from "../../../sources/go-tests/index.ts";
@@ -65,7 +65,7 @@ export async function record(
   const report = await TestReport.of(testRun, tests, isPlain(order));
   problems.forget(tests);
   const names = tests.map(({ name }) => name);
-  const source = inThread<RecordingNews, TestsResult | undefined>(
+  const source = inThread<RecordingMessage, TestsResult | undefined>(
     threadFor("recording", extension),
     {
       folder: tests[0].lab.folder,
@@ -79,7 +79,7 @@ export async function record(
       seed,
       keep: keptEvents,
     } satisfies RecordingTask,
-    { stopTimeoutMillis, hear: (news) => hear(news, report, recorder) },
+    { stopTimeoutMillis, hear: (message) => hear(message, report, recorder) },
   );
   const run = new Run(source, { retention: { keep: keptEvents } });
   const show = new Show(run, order, recorder);
@@ -106,16 +106,20 @@ export async function record(
   return told;
 }
 
-function hear(news: RecordingNews, report: TestReport, { tell, progress }: RecorderWindow): void {
-  if (news.kind === "output") return report.print(news.text);
-  if (news.kind === "brokenRules") return report.takeBrokenRules(news.diagnoses);
-  if (news.kind === "passed") return tell(l10n.t("{0} runs passed", news.runs));
-  if (news.kind === "notice") report.remark(news.notice.text);
-  if (news.kind === "seed") {
-    report.enter(news.seed.test);
-    report.remark(l10n.t("This is seed {0}.", seedText(news.seed)));
+function hear(
+  message: RecordingMessage,
+  report: TestReport,
+  { tell, progress }: RecorderWindow,
+): void {
+  if (message.kind === "output") return report.print(message.text);
+  if (message.kind === "brokenRules") return report.takeBrokenRules(message.diagnoses);
+  if (message.kind === "passed") return tell(l10n.t("{0} runs passed", message.runs));
+  if (message.kind === "notice") report.remark(message.notice.text);
+  if (message.kind === "seed") {
+    report.enter(message.seed.test);
+    report.remark(l10n.t("This is seed {0}.", seedText(message.seed)));
   }
-  progress.hear(news);
+  progress.hear(message);
 }
 
 /** Whether the tests run once, in real time. The other ways report their own progress. */

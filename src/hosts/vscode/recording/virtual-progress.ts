@@ -2,17 +2,17 @@ import { l10n } from "vscode";
 import { unreachable } from "../../../raft/index.ts";
 import {
   seedText,
-  type Seed,
   type SearchCount,
-  type VirtualNews,
+  type Seed,
   type VirtualNotice,
+  type VirtualRunMessage,
   type WholeSeed,
 } from "../../../sources/go-tests/index.ts";
 import { notify } from "../ui/notifications.ts";
 import { offerGoFolder } from "./go-folder.ts";
 import { offerTestOutput } from "./result-text.ts";
 
-/** Shows how far a run in virtual time has come. It keeps the last news, because a stopped run has no result. */
+/** Shows how far a run in virtual time has come. It keeps the last message, because a stopped run has no result. */
 export class VirtualProgress {
   readonly #tell: (message: string) => void;
   #count: SearchCount | undefined;
@@ -32,29 +32,29 @@ export class VirtualProgress {
     return this.#seed;
   }
 
-  hear(news: VirtualNews): void {
-    switch (news.kind) {
+  hear(message: VirtualRunMessage): void {
+    switch (message.kind) {
       case "building":
-        return this.#tell(buildingText(news));
+        return this.#tell(buildingText(message));
       case "searching":
-        this.#count = news.count;
-        return this.#tell(countText(news));
+        this.#count = message.count;
+        return this.#tell(countText(message));
       case "seed":
-        this.#seed = news.seed;
-        return this.#tell(l10n.t("recording seed {0}", seedName(news.seed)));
+        this.#seed = message.seed;
+        return this.#tell(l10n.t("recording seed {0}", seedName(message.seed)));
       case "notice":
-        if (isAboutRealTime(news.notice)) {
+        if (isAboutRealTime(message.notice)) {
           this.#seed = undefined;
           this.#count = undefined;
           this.#tell(l10n.t("running in real time"));
         }
-        if (isToldAtOnce(news.notice)) {
-          const offers = news.needsOtherGo === true ? [offerGoFolder()] : [];
-          notify("warning", news.notice.text, [...offers, offerTestOutput()]);
+        if (isToldAtOnce(message.notice)) {
+          const offers = message.needsOtherGo === true ? [offerGoFolder()] : [];
+          notify("warning", message.notice.text, [...offers, offerTestOutput()]);
         }
         return undefined;
       default:
-        return unreachable(news);
+        return unreachable(message);
     }
   }
 }
@@ -73,9 +73,9 @@ export function seedName(seed: Seed): string {
   return seedText({ ...seed, identity: null });
 }
 
-type News<Kind> = Extract<VirtualNews, { readonly kind: Kind }>;
+type MessageOfKind<Kind> = Extract<VirtualRunMessage, { readonly kind: Kind }>;
 
-export function buildingText({ step, fraction }: News<"building">): string {
+export function buildingText({ step, fraction }: MessageOfKind<"building">): string {
   const percent = Math.floor(100 * fraction);
   switch (step) {
     case "building":
@@ -92,7 +92,7 @@ export function buildingText({ step, fraction }: News<"building">): string {
   }
 }
 
-function countText({ count: { seeds }, perSecond }: News<"searching">): string {
+function countText({ count: { seeds }, perSecond }: MessageOfKind<"searching">): string {
   if (seeds === 0) return l10n.t("the first seeds are running");
   const rate = perSecond < 10 ? Number(perSecond.toPrecision(2)) : Math.round(perSecond);
   return seeds === 1

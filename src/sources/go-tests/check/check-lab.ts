@@ -45,7 +45,7 @@ export interface CheckTask extends Pick<RecordOptions, "environment" | "folder" 
   readonly thread?: Thread | undefined;
 }
 
-export type CheckNews =
+export type CheckProgressMessage =
   | ({ readonly kind: "building" } & BuildProgress)
   /** Comes after the build, with each new failure, and about twice a second. `millis` have passed since the build. */
   | {
@@ -66,7 +66,7 @@ export type CheckEnd =
 /** A check asks no question. It ends after this time, unless the user stops it. */
 export const checkMinutes = 5;
 
-type Link = Pick<ThreadChannel<CheckNews>, "say" | "signal">;
+type Link = Pick<ThreadChannel<CheckProgressMessage>, "say" | "signal">;
 
 /** Checks a lab, and keeps the result. A check of the same code adds to the last one. */
 export async function checkLab(task: CheckTask, link: Link): Promise<CheckEnd> {

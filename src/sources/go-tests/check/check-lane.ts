@@ -24,7 +24,7 @@ export interface CheckBench extends Omit<SeedBench, "program"> {
   readonly program: VirtualProgram | null;
 }
 
-export type LaneNews =
+export type TestWorkerMessage =
   | { readonly kind: "ready" }
   /** Comes as soon as a seed has failed. The outcome follows when the seed has its diagnosis. */
   | { readonly kind: "failed"; readonly failed: UnreadSeed }
@@ -41,7 +41,7 @@ type OrderEnd =
   /** The run was stopped or skipped, or the code has changed, so that a diagnosis would name wrong lines. */
   | { readonly kind: "void" };
 
-interface LaneLink extends Pick<ThreadChannel<LaneNews>, "say" | "signal"> {
+interface LaneLink extends Pick<ThreadChannel<TestWorkerMessage>, "say" | "signal"> {
   onOrder(listener: (order: CheckOrder | null) => void): void;
 }
 
@@ -55,17 +55,17 @@ export async function checkLaneJob(bench: CheckBench, link: LaneLink): Promise<v
   let give = (_order: CheckOrder | null): void => {};
   link.onOrder((order) => give(order));
   signal.addEventListener("abort", () => give(null));
-  let news: LaneNews = { kind: "ready" };
+  let message: TestWorkerMessage = { kind: "ready" };
   while (!signal.aborted) {
     const coming = new Promise<CheckOrder | null>((resolve) => void (give = resolve));
-    link.say(news);
+    link.say(message);
     const order = await coming;
     if (order === null) return;
     const begin = performance.now();
     const end = await obey(order);
-    news = { ...end, test: order.test, millis: performance.now() - begin };
+    message = { ...end, test: order.test, millis: performance.now() - begin };
   }
-  link.say(news);
+  link.say(message);
 }
 
 async function obeyerOf(bench: CheckBench, link: LaneLink) {

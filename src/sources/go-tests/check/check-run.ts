@@ -5,7 +5,7 @@ import type { LabCheck } from "../../../rules/lab-check/index.ts";
 import { digestOfLab } from "../debugging/lab-digest.ts";
 import { laneCount, realTimeLaneCount } from "../search/lane-count.ts";
 import { drawnNumber } from "../search/search-seeds.ts";
-import { checkLaneJob, type CheckBench, type LaneNews } from "./check-lane.ts";
+import { checkLaneJob, type CheckBench, type TestWorkerMessage } from "./check-lane.ts";
 import type { CheckOrder, CheckPlan } from "./check-plan.ts";
 import type { Dispatcher, LaneLine } from "./dispatcher.ts";
 import type { SharedCheck } from "./shared-check.ts";
@@ -62,8 +62,8 @@ export class CheckRun {
     this.#shortBudget = this.#lanes * Math.min(headStartMillis, millis / 4);
     if (program === null || shortTests === "none") return;
     const runner = shortRunner({ ...bench, program }, signal, () => this.#over.abort());
-    const onNews = () => this.#showProgress();
-    this.#short = new ShortTests({ shared, runner, signal, onNews, firstNumber: drawnNumber() });
+    const onUpdate = () => this.#showProgress();
+    this.#short = new ShortTests({ shared, runner, signal, onUpdate, firstNumber: drawnNumber() });
   }
 
   /** `isOld` if the code has changed, which ends the check. */
@@ -163,11 +163,11 @@ export class CheckRun {
     if (first === null) return;
     let send = (_order: CheckOrder | null): void => {};
     let sending = Promise.resolve();
-    const hear = (news: LaneNews): void => {
-      line.report(news);
-      if (news.kind === "ready") send(first);
-      else if (news.kind === "failed") this.#showProgress();
-      else sending = this.#guard(nextOrder(news.millis).then(send));
+    const hear = (message: TestWorkerMessage): void => {
+      line.report(message);
+      if (message.kind === "ready") send(first);
+      else if (message.kind === "failed") this.#showProgress();
+      else sending = this.#guard(nextOrder(message.millis).then(send));
     };
     const connect = (listener: typeof send) => void (send = listener);
     try {

@@ -1,11 +1,11 @@
 import { runInThread, type Thread, type ThreadChannel } from "../../../platform/node/index.ts";
 import type { Millis } from "../../../raft/index.ts";
-import { checkLab, type CheckEnd, type CheckNews, type CheckTask } from "./check-lab.ts";
+import { checkLab, type CheckEnd, type CheckProgressMessage, type CheckTask } from "./check-lab.ts";
 
 type WorkerRequest = CheckTask | "stop";
 
 type WorkerMessage =
-  | CheckNews
+  | CheckProgressMessage
   | { readonly kind: "ready" }
   | { readonly kind: "ended"; readonly end: CheckEnd };
 
@@ -43,7 +43,7 @@ export class CheckWorker {
   async check(
     task: CheckTask,
     signal: AbortSignal,
-    onNews: (news: CheckNews) => void,
+    onMessage: (message: CheckProgressMessage) => void,
   ): Promise<CheckEnd> {
     clearTimeout(this.#timeout);
     const stop = (): void => {
@@ -56,7 +56,7 @@ export class CheckWorker {
       const ended = new Promise<CheckEnd>((resolve) => {
         this.#onMessage = (message) => {
           if (message.kind === "ended") resolve(message.end);
-          else if (message.kind !== "ready") onNews(message);
+          else if (message.kind !== "ready") onMessage(message);
         };
       });
       this.#send(task);
@@ -101,7 +101,7 @@ export function checkJob(_task: null, link: ThreadChannel<WorkerMessage>): Promi
       if (request === "stop") return stop.abort();
       stop = new AbortController();
       const signal = AbortSignal.any([link.signal, stop.signal]);
-      checkLab(request, { signal, say: (news) => link.say(news) }).then(
+      checkLab(request, { signal, say: (message) => link.say(message) }).then(
         (end) => link.say({ kind: "ended", end }),
         reject,
       );

@@ -8,7 +8,7 @@ import {
   type UnreadSeed,
 } from "../../../rules/lab-check/index.ts";
 import { seedIn } from "../request/seed.ts";
-import type { LaneNews, LaneOutcome } from "./check-lane.ts";
+import type { LaneOutcome, TestWorkerMessage } from "./check-lane.ts";
 import type { CheckOrder, CheckPlan } from "./check-plan.ts";
 import type { SharedCheck } from "./shared-check.ts";
 
@@ -16,7 +16,7 @@ import type { SharedCheck } from "./shared-check.ts";
 export interface LaneLine {
   /** Stops the lane when its run is no longer needed. */
   readonly signal: AbortSignal;
-  report(news: LaneNews): void;
+  report(message: TestWorkerMessage): void;
   /** Null if the lane has nothing more to do. */
   nextOrder(): CheckOrder | null;
 }
@@ -64,7 +64,7 @@ export class Dispatcher {
     if (job === "plan") this.#lanes.push(lane);
     return {
       signal: lane.stop.signal,
-      report: (news) => this.#report(lane, news),
+      report: (message) => this.#report(lane, message),
       nextOrder: () => (job === "plan" ? this.#nextOrder(lane) : this.#orderToDecide()) ?? null,
     };
   }
@@ -77,16 +77,16 @@ export class Dispatcher {
     }
   }
 
-  #report(lane: Lane, news: LaneNews): void {
-    if (news.kind === "ready") return;
-    if (news.kind === "failed") {
-      const failed = (lane.failed ??= news.failed);
+  #report(lane: Lane, message: TestWorkerMessage): void {
+    if (message.kind === "ready") return;
+    if (message.kind === "failed") {
+      const failed = (lane.failed ??= message.failed);
       this.#shared.change((check) => ({
         ...check,
         unread: [...unreadBesides(failed, check), failed],
       }));
     } else {
-      this.#book(lane, news);
+      this.#book(lane, message);
       lane.failed = undefined;
     }
   }

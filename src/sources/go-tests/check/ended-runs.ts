@@ -37,7 +37,7 @@ export function endedRunIn(
 
 /**
  * A rule that rests on a guess gives only hints, which a check does not report. That only safety is judged under
- * harsh faults is no news about this lab.
+ * harsh faults says nothing about this lab.
  */
 export function unjudgedRulesIn({ unjudged, guesses }: Coverage): readonly UnjudgedRules[] {
   return [...unjudged, ...guesses.map((guess) => ({ ...guess, rules: [] }))]

@@ -36,7 +36,7 @@ interface ShortContext {
   /** Aborts when the check is stopped. */
   readonly signal: AbortSignal;
   /** Is called when the result has something that the user must see at once. */
-  readonly onNews: () => void;
+  readonly onUpdate: () => void;
 }
 
 const shrinkTimeoutMillis: Millis = 8000;
@@ -67,7 +67,7 @@ export class ShortTests {
 
   /** Replays the counterexamples of earlier code, the quickest first. */
   async replay(cores: number): Promise<void> {
-    const { shared, runner, onNews } = this.#context;
+    const { shared, runner, onUpdate } = this.#context;
     const open = [...shared.check.replays.entries()]
       .filter(([, each]) => each.failure === null && each.passed < requiredPasses(each))
       .toSorted(([, one], [, other]) => requiredPasses(one) - requiredPasses(other));
@@ -80,7 +80,7 @@ export class ShortTests {
         return { ...check, replays };
       });
       this.#record(runs);
-      onNews();
+      onUpdate();
     }
   }
 
@@ -212,12 +212,12 @@ export class ShortTests {
   }
 
   #record(runs: readonly ShortRun[]): void {
-    const isNews = runs.some((run) => run.kind === "failed" && !this.#isKnown(run.symptom));
+    const isNewResult = runs.some((run) => run.kind === "failed" && !this.#isKnown(run.symptom));
     this.#change((check) => ({
       ...check,
       short: check.short && runs.reduce(withShortRun, check.short),
     }));
-    if (isNews) this.#context.onNews();
+    if (isNewResult) this.#context.onUpdate();
   }
 
   #update(symptom: string, next: Counterexample): void {
@@ -225,7 +225,7 @@ export class ShortTests {
       ...check,
       short: check.short && withCounterexample(check.short, symptom, next),
     }));
-    this.#context.onNews();
+    this.#context.onUpdate();
   }
 
   /** Work that was stopped halfway has no result. */

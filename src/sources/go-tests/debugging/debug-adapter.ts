@@ -179,7 +179,7 @@ class SeedSession implements DebugAdapter {
       case "setVariable": {
         const [stop, { variablesReference, name, value }] = [this.#stopped, read(settingSchema)];
         const body = await stop.setVariable(variablesReference, name, value);
-        this.#client.event(debugStopEvent, await this.#newsOf(stop));
+        this.#client.event(debugStopEvent, await this.#stopEventOf(stop));
         return body;
       }
       default:
@@ -297,17 +297,17 @@ class SeedSession implements DebugAdapter {
     const { run, halt, reason, note, warning, isAstray = false } = result;
     const stop = new Inspection(run, halt, this.#built?.program.program.statements ?? []);
     this.#isAstray ||= isAstray;
-    const news = await this.#newsOf(stop);
+    const stopEvent = await this.#stopEventOf(stop);
     [this.#stop, this.#threads] = [stop, stop.threads];
     this.#prints.flush();
     if (note !== undefined) this.#client.say(note);
     if (warning !== undefined) this.#client.say(warning, "important");
-    this.#client.event(debugStopEvent, news);
+    this.#client.event(debugStopEvent, stopEvent);
     const threadId = halt.thread.serial;
     this.#client.event("stopped", { reason, threadId, allThreadsStopped: true, text: note });
   }
 
-  async #newsOf({ run, halt }: Inspection): Promise<DebugStop> {
+  async #stopEventOf({ run, halt }: Inspection): Promise<DebugStop> {
     const difference = run.alteredAt === undefined ? await this.#lastingDifference() : "valueSet";
     if (difference !== this.#difference) {
       this.#client.say(difference ? differenceTexts[difference] : "This is the same run again.");

@@ -161,11 +161,11 @@ export const replicationMistakes: readonly Mistake[] = [
         const cuts = /^(?:append\()?rf\.log\[0?:[\w.(]{1,40}prevlogindex[^\]]{0,40}\+1/;
         if (each.target !== "rf.log" || !cuts.test(each.value)) return false;
         // An earlier return may have dealt with the requests that bring nothing new.
-        const isNewsChecked = /entry\.term\b|\.entries\[|prevlogindex\+len\(/;
+        const newEntriesCheckPattern = /entry\.term\b|\.entries\[|prevlogindex\+len\(/;
         const tests = withCalled(statementsBefore(each), code).filter(({ words }) =>
           words.endsWith("{"),
         );
-        if (anyMatches(tests, isNewsChecked)) return false;
+        if (anyMatches(tests, newEntriesCheckPattern)) return false;
         return each.heads.every(({ words }) => /^if len\(\w+\.entries\)(?:>|!=)0\{/.test(words));
       }),
   },

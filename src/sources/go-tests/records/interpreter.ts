@@ -85,7 +85,7 @@ export class Interpreter {
     if (!this.isUnsure) return [];
     this.#unsureSince = undefined;
     this.#conventions.stopWaiting();
-    return this.#conventions.takeNews().map((news) => ({ time: this.#time, ...news }));
+    return this.#conventions.takeUpdates().map((updates) => ({ time: this.#time, ...updates }));
   }
 
   isRunning(node: number): boolean {
@@ -101,9 +101,9 @@ export class Interpreter {
       record.kind === "testEnded" || time > (this.#unsureSince ?? time) + maxDoubtMillis;
     const settled = isOver ? this.settle() : [];
     const own = this.#happened(record);
-    const news = this.#conventions.takeNews();
+    const updates = this.#conventions.takeUpdates();
     this.#unsureSince = this.#conventions.isUnsure ? (this.#unsureSince ?? time) : undefined;
-    return [...settled, ...news, ...own].map((happened) => {
+    return [...settled, ...updates, ...own].map((happened) => {
       // Most facts are about calls, and a spread takes much longer.
       if ("call" in happened) return { time, kind: happened.kind, call: happened.call };
       return { time, ...happened };

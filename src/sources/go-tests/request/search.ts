@@ -70,7 +70,7 @@ export interface BuildProgress {
   readonly fraction: number;
 }
 
-export type VirtualNews =
+export type VirtualRunMessage =
   | ({ readonly kind: "building" } & BuildProgress)
   /** Comes a few times a second. */
   | { readonly kind: "searching"; readonly count: SearchCount; readonly perSecond: number }
@@ -85,6 +85,6 @@ export interface VirtualOutcome {
   readonly seed: WholeSeed | null;
   /** Null if no search has run. */
   readonly search: SearchCount | null;
-  /** All notices that were news, in their order. */
+  /** All notices that were sent as messages, in their order. */
   readonly notices: readonly VirtualNotice[];
 }

@@ -121,8 +121,8 @@ export class PeerConnection {
   }
 
   #enter(state: State): void {
-    const isNews = this.#state.kind !== state.kind;
+    const hasChanged = this.#state.kind !== state.kind;
     this.#state = state;
-    if (isNews) this.#options.onState?.(state.kind);
+    if (hasChanged) this.#options.onState?.(state.kind);
   }
 }

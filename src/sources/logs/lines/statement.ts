@@ -87,7 +87,7 @@ interface SideRemarks {
   /** True if the line shows that its node is a candidate in the line's term. */
   readonly isOfCandidate?: true;
   /** True if a line that names no writer says that the leader is new: `S2 is the new leader`. */
-  readonly isNews?: true;
+  readonly isAnnouncement?: true;
   /**
    * Set if the node's other lines decide what this line means.
    *

@@ -182,7 +182,7 @@ export class LoggedNodes {
   #follow(id: NodeId, leader: NodeId, term: Term | null): void {
     if (leader === id) return this.#actAs(id, "leader", term);
     // The history has weighed such lines: a node may also name a leader that it rejects, or by a nickname.
-    if (this.#leaders.has(`${term} ${leader}`) && this.#isNews(leader, "leads", term)) {
+    if (this.#leaders.has(`${term} ${leader}`) && this.#isNewClaim(leader, "leads", term)) {
       const { role, logged, currentTerm } = this.#node(leader);
       const isSettled =
         logged.hasRole && role !== "candidate" && currentTerm === (term ?? currentTerm);
@@ -214,7 +214,7 @@ export class LoggedNodes {
   #vote(id: NodeId, candidate: NodeId, term: Term | null): void {
     if (candidate === id) this.#reach(id, term);
     else this.#showFollower(id, term);
-    const isAhead = term !== null && this.#isNews(candidate, "stands", term);
+    const isAhead = term !== null && this.#isNewClaim(candidate, "stands", term);
     if (isAhead && term > this.#node(candidate).currentTerm) {
       this.#hear(id, candidate, { kind: "role", role: "candidate", term });
     }
@@ -224,14 +224,14 @@ export class LoggedNodes {
   }
 
   #count(id: NodeId, voter: NodeId | null, term: Term | null): void {
-    if (voter === null || voter === id || !this.#isNews(voter, "votes", term)) return;
+    if (voter === null || voter === id || !this.#isNewClaim(voter, "votes", term)) return;
     const { currentTerm, votedFor } = this.#node(voter);
     if (votedFor !== null && currentTerm === (term ?? 0)) return;
     this.#hear(id, voter, { kind: "vote", candidate: id, term });
   }
 
   /** True if a line of another node tells more about this node than its own lines do. */
-  #isNews(id: NodeId, claim: OwnClaim, term: Term | null): boolean {
+  #isNewClaim(id: NodeId, claim: OwnClaim, term: Term | null): boolean {
     if (!this.#isMember(id)) return false;
     const { logged, currentTerm, life } = this.#node(id);
     if (term === null) return logged.isHearsay;

@@ -47,7 +47,13 @@ export function* withFieldsReread(printed: readonly Statements[]) {
 /** The first sign that a run is still misread, after the other readings were tried. */
 export function* misreadingIn(run: Statements): Generator<void, Contradiction | undefined> {
   const ofGuesses = run.some(isOfOwnRaft) ? [secondWin, ...ofFields, unseenLeader] : [];
-  for (const check of [fallingTerm, refusalWithoutTry, newsWithoutWin, unreadDate, ...ofGuesses]) {
+  for (const check of [
+    fallingTerm,
+    refusalWithoutTry,
+    announcementWithoutWin,
+    unreadDate,
+    ...ofGuesses,
+  ]) {
     const found = check([run]);
     if (found !== undefined) return found;
     yield;
@@ -149,7 +155,7 @@ function refusalWithoutTry([run = []]: readonly Statements[]): Doubt | undefined
  * A follower names the new leader in the moment of its win. After a start or a pause it is late. But if it names
  * a winner after another node's win more often than it is in time, its clock differs.
  */
-function newsWithoutWin([run = []]: readonly Statements[]): Doubt | undefined {
+function announcementWithoutWin([run = []]: readonly Statements[]): Doubt | undefined {
   const wins = run.filter(
     ({ said, time, isGuess }) => said.kind === "leads" && time !== null && !isGuess,
   );
@@ -158,7 +164,7 @@ function newsWithoutWin([run = []]: readonly Statements[]): Doubt | undefined {
   const misplaced = new Map<string, NodeStatement[]>();
   for (const at of run) {
     const { node, said, time } = at;
-    const leader = said.kind === "knowsLeader" && !at.isGuess ? newsIn(at) : null;
+    const leader = said.kind === "knowsLeader" && !at.isGuess ? announcedLeaderIn(at) : null;
     if (leader === null || time === null || !winners.has(leader)) continue;
     const last = wins[countWhile(wins, (win) => (win.time ?? 0) <= time + moment) - 1];
     if (last === undefined) continue;
@@ -169,7 +175,7 @@ function newsWithoutWin([run = []]: readonly Statements[]): Doubt | undefined {
     lines.length > (inTime.get(node)?.length ?? 0) ? lines : [],
   );
   if (at === undefined) return undefined;
-  const text = `${shownText(at.node)} names ${shownText(newsIn(at) ?? "")} as leader when another node has won last, so their clocks may differ`;
+  const text = `${shownText(at.node)} names ${shownText(announcedLeaderIn(at) ?? "")} as leader when another node has won last, so their clocks may differ`;
   return { at, text };
 }
 
@@ -230,14 +236,14 @@ export function withoutFalseSuccessors(run: Statements): Statements {
 }
 
 /** The other node that a line calls leader without a term; else null. */
-function newsIn(line: NodeStatement): string | null {
+function announcedLeaderIn(line: NodeStatement): string | null {
   const { said, node, ownTerm } = line;
   if (!("leader" in said) || said.leader === node || ownTerm !== null) return null;
   return "term" in said && said.term !== null ? null : leaderNamedIn(line);
 }
 
-/** The news of a win is looked for in so many lines before it, and for so long. */
-const [maxEarlyLines, earliestNews] = [200, 60_000];
+/** The announcement of a win is looked for in so many lines before it, and for so long. */
+const [maxEarlyLines, earliestAnnouncement] = [200, 60_000];
 
 /**
  * If clocks differ, a follower names the new leader before the leader's own line, and that node seems to win twice.
@@ -245,7 +251,7 @@ const [maxEarlyLines, earliestNews] = [200, 60_000];
  * matter of order, and the times cannot be trusted. A follower may call the winner as `byFile` does.
  */
 export function* withWinsFirst(run: Statements, byFile: NewNames) {
-  if (run.every((each) => newsIn(each) === null))
+  if (run.every((each) => announcedLeaderIn(each) === null))
     return { statements: run, waited: 0, contradiction: undefined };
   const [read, firstTimes] = [[] as NodeStatement[], new Map<string, Millis | null>()];
   let [winner, afterWin, waited] = ["", 0, 0];
@@ -257,17 +263,17 @@ export function* withWinsFirst(run: Statements, byFile: NewNames) {
     if (said.kind === "leads" && node !== winner && time !== null) {
       // Before its own log begins, the node may really have led.
       const from = Math.max(
-        time - earliestNews,
+        time - earliestAnnouncement,
         Math.min(time - moment, firstTimes.get(node) ?? time),
       );
       const before = read.splice(Math.max(afterWin, read.length - maxEarlyLines));
-      // A leader that runs again after a pause is named for a moment, and then lost. That is no news of this win.
+      // A leader that runs again after a pause is named for a moment, and then lost. That is no announcement of this win.
       const isWinner = (name?: string | null) =>
         name === node || name === (byFile.get(node) ?? node);
       const lost = before.findLastIndex((at) => isWinner(at.said.former?.leader));
       for (const [place, at] of before.entries()) {
         const early =
-          place > lost && isWinner(newsIn(at)) && (at.time ?? NaN) >= from
+          place > lost && isWinner(announcedLeaderIn(at)) && (at.time ?? NaN) >= from
             ? time - (at.time ?? 0)
             : -1;
         const text = () =>
@@ -322,7 +328,8 @@ function termReadAsNode(logs: readonly Statements[]): Doubt | undefined {
       const { node, said, isGuess } = at;
       if (said.kind === "leads") win = at;
       else if (node === win?.node && /^(?:follows|stands|votes)$/.test(said.kind)) win = undefined;
-      const leader = said.kind === "actsAsLeader" && termOf(at) === null ? node : newsIn(at);
+      const leader =
+        said.kind === "actsAsLeader" && termOf(at) === null ? node : announcedLeaderIn(at);
       const isOther = isGuess && leader !== null && leader !== win?.node;
       if (win && isOther && nodeIdentityOf(leader) === `${termOf(win)}`) wins.set(at, win);
       else writers.add(node);

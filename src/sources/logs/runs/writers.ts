@@ -83,8 +83,8 @@ export class Writers {
     const stream = this.#streams.get(source) ?? newStream();
     const owner = this.#ownerOf(source, stream);
     if (node === null) {
-      if (said.kind === "knowsLeader" && said.isNews && said.leader !== null) {
-        // Whoever prints the news, it tells of a win. Only another node's own log may be late with it.
+      if (said.kind === "knowsLeader" && said.isAnnouncement && said.leader !== null) {
+        // Whoever prints the announcement, it tells of a win. Only another node's own log may be late with it.
         const isOfOther =
           owner !== null && this.#identity(owner.node) !== this.#identity(said.leader);
         const win = { kind: "leads", term: said.term } as const;

@@ -90,7 +90,7 @@ export function readIsLeader(clause: Clause): ReadEvent | null {
     const term = clause.term() ?? sentence.ownTerm;
     return {
       node: null,
-      said: { kind: "knowsLeader", leader: writer.text, term, ...newsIn(clause) },
+      said: { kind: "knowsLeader", leader: writer.text, term, ...announcementIn(clause) },
     };
   }
   return { said: { kind: isNew ? "leads" : "actsAsLeader", term: clause.term() } };
@@ -100,22 +100,30 @@ export function readNamedLeader(clause: Clause, leader: string | null): ReadEven
   if (leader === null || clause.mentions("fail", "refuse") || isCount(clause)) return null;
   const said = { kind: "knowsLeader", leader, term: clause.highestTerm } as const;
   if (clause.sentence.isOfOutsider) return { said, node: null };
-  const news = newsIn(clause);
-  if (news.isNews && clause.isWriter(leader))
+  const announcement = announcementIn(clause);
+  if (announcement.isAnnouncement && clause.isWriter(leader))
     return { said: { kind: "leads", term: clause.term() } };
-  return { said: clause.sentence.writer === null ? { ...said, ...news } : said };
+  return { said: clause.sentence.writer === null ? { ...said, ...announcement } : said };
 }
 
 /** A client, a test or a node that was cut off may learn of a leader long after its win. */
-function newsIn({ phrase, before, sentence }: Clause): { readonly isNews?: true } {
-  const isNews = holds([...before, ...phrase], "new", "elected", "win", "become", "change", "take");
+function announcementIn({ phrase, before, sentence }: Clause): { readonly isAnnouncement?: true } {
+  const isAnnouncement = holds(
+    [...before, ...phrase],
+    "new",
+    "elected",
+    "win",
+    "become",
+    "change",
+    "take",
+  );
   const isLearned = sentence.isOfOutsider || holds(sentence.words, "know", "follow", "receive");
   // After another verb, the leader is only an object: `Killing new leader 2`.
   const isPlain = before.every(({ word }) =>
     /^(?:NODE|NUMBER|leader|new|is|has|was|election)$/.test(word),
   );
   const isSubject = /^(?:NODE|NUMBER)$/.test(before.at(-1)?.word ?? "");
-  return isNews && (isPlain || isSubject) && !isLearned ? { isNews } : {};
+  return isAnnouncement && (isPlain || isSubject) && !isLearned ? { isAnnouncement } : {};
 }
 
 /** True if the number is not a node: `leader changes: 3`, `leader elected 3 times`. */

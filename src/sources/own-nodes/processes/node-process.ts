@@ -42,7 +42,7 @@ export interface ProcessDeath {
 }
 
 /** What the keeper reports. */
-interface KeeperNews {
+interface WatchdogMessage {
   readonly failure?: unknown;
   readonly code?: unknown;
   readonly signal?: unknown;
@@ -108,8 +108,8 @@ export class NodeProcess {
     this.#keeper = keeper;
     const exited = new Promise((done, fail) => keeper.on("exit", done).on("error", fail));
     const disconnected = new Promise((done) => keeper.on("disconnect", done));
-    let news: KeeperNews = {};
-    keeper.on("message", (message: KeeperNews) => (news = message));
+    let lastMessage: WatchdogMessage = {};
+    keeper.on("message", (message: WatchdogMessage) => (lastMessage = message));
     // The process may end before it has read its input.
     keeper.stdin?.on("error", () => {});
     if (launch.input) this.write(launch.input);
@@ -132,14 +132,21 @@ export class NodeProcess {
     this.#printed.endGap();
     const { lastLines } = this;
     if (isKilled) return { kind: "killed", sentence: "The process was stopped.", lastLines };
-    if (typeof news.failure === "string")
-      return { kind: "failed", sentence: await sentenceOfFailure(news.failure, launch), lastLines };
-    const death = await this.#deathOf(news, launch);
-    const sentence = sentenceOfExit(news, lastLines);
+    if (typeof lastMessage.failure === "string")
+      return {
+        kind: "failed",
+        sentence: await sentenceOfFailure(lastMessage.failure, launch),
+        lastLines,
+      };
+    const death = await this.#deathOf(lastMessage, launch);
+    const sentence = sentenceOfExit(lastMessage, lastLines);
     return { kind: "exited", sentence, lastLines, ...(death && { death }) };
   }
 
-  async #deathOf({ code, signal }: KeeperNews, launch: Launch): Promise<ProcessDeath | undefined> {
+  async #deathOf(
+    { code, signal }: WatchdogMessage,
+    launch: Launch,
+  ): Promise<ProcessDeath | undefined> {
     const hasFailed = typeof code === "number" && code !== 0;
     if (!hasFailed && typeof signal !== "string") return undefined;
     return {

@@ -79,7 +79,7 @@ function notesOf(
     const x = scale.at(from);
     // A role that lasts no time is only a step to the next one, so it gets no text.
     if (scale.at(to) - x < 1 && to < picture.timeline.end) continue;
-    const isNews = term !== known && term > 0;
+    const isNewTerm = term !== known && term > 0;
     known = term;
     const short = `t${term === 0 && isPlayedLog(picture.source) ? "?" : term}`;
     if (what === "down") {
@@ -91,7 +91,7 @@ function notesOf(
     } else if (what === "leader" || what === "candidate") {
       const texts = [`${what === "leader" ? say("leader") : say("candidate")} ${short}`, short];
       notes.push({ x, above: aboveVotes, texts });
-    } else if (isNews) notes.push({ x, above: near, texts: [short] });
+    } else if (isNewTerm) notes.push({ x, above: near, texts: [short] });
   }
   return notes;
 }

@@ -47,7 +47,7 @@ export class Aids {
     };
   }
 
-  /** Several nodes may lose the same commands. The status has room for the newest news only. */
+  /** Several nodes may lose the same commands. The status has room for the latest loss only. */
   #replaced({ seq }: Moment): string {
     const { history, playhead, words } = this.#options;
     const since = history.seqAt(playhead.time - replacedShownMillis);

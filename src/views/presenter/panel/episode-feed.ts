@@ -55,7 +55,7 @@ export class EpisodeFeed {
     const inputs = this.#inputsNow();
     if (inputs.every((input, at) => input === this.#inputs[at])) return {};
     this.#inputs = inputs;
-    return this.#told.news(this.#parts());
+    return this.#told.changes(this.#parts());
   }
 
   #inputsNow(): readonly unknown[] {

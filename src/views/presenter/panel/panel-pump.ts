@@ -37,8 +37,8 @@ export interface PanelPumpOptions extends Omit<PumpOptions<PanelUpdate>, "subjec
 export class PanelPump extends Pump<PanelUpdate> {
   constructor({ session: sessionNow, isUnattended, ...page }: PanelPumpOptions) {
     let ticked = page.now();
-    let lastNews = ticked;
-    const isQuiet = () => ticked - lastNews >= quietAfterMillis;
+    let lastChangeAt = ticked;
+    const isQuiet = () => ticked - lastChangeAt >= quietAfterMillis;
     const next = (session: Pumped, isAsked: boolean) => {
       const time = page.now();
       if (!isAsked && session.runs && isQuiet() && time - ticked < clockOnlyMillis)
@@ -46,7 +46,7 @@ export class PanelPump extends Pump<PanelUpdate> {
       if (session.isPlaying) session.tick(Math.min(time - ticked, maxTickMillis));
       ticked = time;
       const update = session.nextUpdate();
-      if (session.isPlaying || !session.runs || hasNews(update)) lastNews = time;
+      if (session.isPlaying || !session.runs || hasChanges(update)) lastChangeAt = time;
       return update;
     };
     const subject = () => {
@@ -61,6 +61,6 @@ export class PanelPump extends Pump<PanelUpdate> {
   }
 }
 
-function hasNews(update: PanelUpdate | undefined): boolean {
+function hasChanges(update: PanelUpdate | undefined): boolean {
   return update !== undefined && (update.kind !== "changed" || update.change.events !== undefined);
 }

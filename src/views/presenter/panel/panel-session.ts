@@ -186,7 +186,7 @@ export class PanelSession {
     return this.beats.horizon?.seq;
   }
 
-  /** True while time goes on by itself, so there is news even if nothing happens. */
+  /** True while time goes on by itself, so there are updates even if nothing happens. */
   get runs(): boolean {
     return this.#playhead.runs;
   }
@@ -483,7 +483,7 @@ export class PanelSession {
     const hasFindings = this.#findingCount !== history.findings.length;
     this.#findingCount = history.findings.length;
     return {
-      ...this.#told.news(this.#smallParts(moment)),
+      ...this.#told.changes(this.#smallParts(moment)),
       ...this.#flights.change(moment, time),
       ...this.#episodes.change(),
       ...(nodes.length === 0 ? {} : { nodes }),

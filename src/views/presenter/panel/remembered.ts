@@ -4,7 +4,7 @@ export class Remembered<Parts extends object> {
 
   /** Answers all parts, and remembers that the panel is told them now. */
   tell(parts: Parts): Parts {
-    this.news(parts);
+    this.changes(parts);
     return parts;
   }
 
@@ -12,13 +12,13 @@ export class Remembered<Parts extends object> {
    * Answers the parts that changed since the panel was last told, and remembers that it is told
    * them now.
    */
-  news(parts: Parts): Partial<Parts> {
-    const news: Partial<Parts> = { ...parts };
+  changes(parts: Parts): Partial<Parts> {
+    const changes: Partial<Parts> = { ...parts };
     for (const name in parts) {
       const text = JSON.stringify(parts[name]);
-      if (text === this.#told.get(name)) delete news[name];
+      if (text === this.#told.get(name)) delete changes[name];
       this.#told.set(name, text);
     }
-    return news;
+    return changes;
   }
 }

@@ -6,7 +6,8 @@ export function inShort({ group, node, ownTerm, said }: Statement): string {
   const former = "former" in said ? said.former : undefined;
   const isNickname = "isNickname" in said;
   const words = Object.entries(rest).flatMap(([name, value]) => {
-    if (/^(?:former|state|isNickname|isOfLeader|isByTag|isNews|context)$/.test(name)) return [];
+    if (/^(?:former|state|isNickname|isOfLeader|isByTag|isAnnouncement|context)$/.test(name))
+      return [];
     if (name === "isPreVote") return ["(pre-vote)"];
     if (value === null || value === "") return [];
     if (name === "term") return [`in ${String(value)}`];
@@ -17,7 +18,7 @@ export function inShort({ group, node, ownTerm, said }: Statement): string {
     isNickname ? "(nickname)" : "",
     "isOfLeader" in said ? "(as leader)" : "",
     "isByTag" in said ? "(by its tag)" : "",
-    "isNews" in said ? "(news)" : "",
+    "isAnnouncement" in said ? "(news)" : "",
     former === undefined ? "" : formerInShort(former),
   ];
   return [group, node ?? "", kind, ...words, ...own, ...asides]

@@ -107,7 +107,7 @@ test("a request waits until the recording shows how its leaderCommit counts", ()
     assert.equal(conventions.isUnsure, true);
     if (!isInTime) conventions.stopWaiting();
     append(1, 1, [], 2);
-    const isLeftOut = conventions.takeNews().some(({ kind }) => kind === "leftOut");
+    const isLeftOut = conventions.takeUpdates().some(({ kind }) => kind === "leftOut");
     assert.deepEqual([early.leaderCommit, isLeftOut], isInTime ? [1, false] : [undefined, true]);
   }
 });
@@ -182,7 +182,7 @@ test("a placeholder that the leader sends along is no entry, unless it is sent a
   assert.deepEqual([prevLogIndex, entries.length], [0, 1]);
   const wrong = appendOf(send("AppendEntries", { ...values, PrevLogIndex: 0 }).request);
   conventions.stopWaiting();
-  conventions.takeNews();
+  conventions.takeUpdates();
   assert.deepEqual([wrong.prevLogIndex, wrong.entries.length], [0, 2]);
   const again = appendOf(send("AppendEntries", values).request);
   assert.deepEqual([again.hasPlaceholder, wrong.hasPlaceholder], [true, undefined]);
@@ -309,8 +309,8 @@ test("the answer is the field with a known name, or else the only boolean field"
 
 /** The last strength that was stated for a reading, and whether it was ever revised. */
 function stated(conventions: Conventions, name: string) {
-  const news = conventions.takeNews().filter((each) => each.kind === "read");
-  const own = news.filter(({ reading }) => reading.name === name);
+  const updates = conventions.takeUpdates().filter((each) => each.kind === "read");
+  const own = updates.filter(({ reading }) => reading.name === name);
   return [own.at(-1)?.reading.strength, own.some(({ isRevised }) => isRevised === true)];
 }
 
@@ -434,7 +434,7 @@ test("a command that the test sends twice is not taken for a repeated entry", ()
     append(0, 0, [101]);
     const again = append(1, prevLogTerm, [101]);
     conventions.stopWaiting();
-    assert.doesNotMatch(JSON.stringify(conventions.takeNews().at(-1)), /begin with the entry/);
+    assert.doesNotMatch(JSON.stringify(conventions.takeUpdates().at(-1)), /begin with the entry/);
     assert.equal(again.entries.length, 1);
   }
 });
@@ -456,7 +456,7 @@ test("a saved number that equals the vote leaves a gap, unless it has changed wi
     const { conventions, vote } = solution();
     for (const state of states) conventions.state(1, state, "save");
     vote(0, 0);
-    return conventions.takeNews().some((each) => {
+    return conventions.takeUpdates().some((each) => {
       return each.kind === "leftOut" && each.gap.readings?.includes("savedVote") === true;
     });
   };
@@ -514,8 +514,8 @@ test("an AppendEntries that carries a snapshot is not read, and the rules are to
   const { send, conventions } = solution();
   const values = { Term: 1, PrevLogIndex: 0, PrevLogTerm: 0, Entries: [], LeaderCommit: 0 };
   appendOf(send("AppendEntries", { ...values, Snapshot: "0 bytes" }).request);
-  conventions.takeNews();
+  conventions.takeUpdates();
   assert.equal(send("AppendEntries", { ...values, Snapshot: "9 bytes" }).request, undefined);
-  const [news] = conventions.takeNews();
-  assert(news?.kind === "unread" && news.message.mayBe.includes("AppendEntries"));
+  const [updates] = conventions.takeUpdates();
+  assert(updates?.kind === "unread" && updates.message.mayBe.includes("AppendEntries"));
 });

@@ -11,7 +11,7 @@ import {
   digestOfLab,
   keptCheck,
   type CheckEnd,
-  type CheckNews,
+  type CheckProgressMessage,
   type CheckTask,
 } from "../../../../sources/go-tests/index.ts";
 import { threadFor } from "../../ui/thread.ts";
@@ -131,23 +131,23 @@ export class CheckedLabs implements Disposable {
       ? l10n.t("Replaying the failures with your edit")
       : l10n.t("Go is building the tests");
     this.#change(lab, { progress: first, output: "", isReplay, ...(isReplay && { isOld: true }) });
-    const onNews = (news: CheckNews): void => {
-      if (news.kind === "building") {
-        if (news.step !== "tests") this.#change(lab, { progress: buildingText(news) });
+    const onMessage = (message: CheckProgressMessage): void => {
+      if (message.kind === "building") {
+        if (message.step !== "tests") this.#change(lab, { progress: buildingText(message) });
         return;
       }
       this.#endStart(lab, request);
-      const result = resultOfCheck(news.check);
+      const result = resultOfCheck(message.check);
       // The old result stays until there is a verdict, so that the page does not go blank at each save.
       if (isReplay && result.answer.verdicts.every(({ kind }) => kind === "unsure")) return;
       const progress = isReplay
         ? first
-        : progressText(news.millis, news.isRealTime ? null : request.millis);
+        : progressText(message.millis, message.isRealTime ? null : request.millis);
       this.#change(lab, { progress, result, isOld: false });
     };
     const thread = threadFor("checkLane", this.#extension);
     const task: CheckTask = { ...request, folder: lab.folder, thread };
-    const end = await this.#workerFor(lab).check(task, signal, onNews);
+    const end = await this.#workerFor(lab).check(task, signal, onMessage);
     if (end.kind === "notBuilt") this.#change(lab, { output: end.output });
     if (end.kind === "checked") {
       const isOld = end.check.digest !== (await digestOfLab(lab));

@@ -91,7 +91,9 @@ export class BeatView {
   #speak(beat: BeatPicture, picture: Picture, say: Say): void {
     const lines =
       beat.scene === null || beat.end !== null ? [] : sceneLines(beat.scene, picture, say);
-    const news = lines.filter((line) => !this.#lines.includes(line)).map((line) => `${line}.`);
+    const changedLines = lines
+      .filter((line) => !this.#lines.includes(line))
+      .map((line) => `${line}.`);
     this.#lines = lines;
     const choices = beat.choices.map(({ text }) => text).join(", ");
     const told = [
@@ -99,7 +101,7 @@ export class BeatView {
       beat.text.replaceAll("**", ""),
       choices,
       ...beat.paragraphs,
-      ...news,
+      ...changedLines,
     ];
     this.#spoken.textContent = told.filter((text) => text !== "").join(" ");
   }

@@ -40,7 +40,7 @@ import type { ViewContext, View } from "../../drawing/view/view.ts";
  * playhead moves more often.
  */
 const redrawMillis = 100;
-/** Without lanes and without news, the bar only grows, and is drawn at this interval. */
+/** Without lanes and without new events, the bar only grows, and is drawn at this interval. */
 const growMillis = 1000;
 
 interface Drawn {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import type { VirtualNews } from "../../../../../src/sources/go-tests/index.ts";
+import type { VirtualRunMessage } from "../../../../../src/sources/go-tests/index.ts";
 import { vscodeCalls } from "../vscode-calls.ts";
 import { standInForVscode } from "../vscode-stand-in.ts";
 import { countOf, noticesOf, seed } from "./virtual-runs.ts";
@@ -10,11 +10,11 @@ const vscode = await import("vscode");
 const { VirtualProgress } =
   await import("../../../../../src/hosts/vscode/recording/virtual-progress.ts");
 
-function heard(...news: readonly VirtualNews[]) {
+function heard(...updates: readonly VirtualRunMessage[]) {
   const calls = vscodeCalls(vscode);
   const messages: string[] = [];
   const progress = new VirtualProgress((message) => messages.push(message));
-  for (const each of news) progress.hear(each);
+  for (const each of updates) progress.hear(each);
   const buttons = calls.shown.map(({ choices }) => choices[0]);
   return { messages, progress, buttons, notifications: calls.shown.map(({ text }) => text) };
 }
@@ -38,8 +38,8 @@ test("the progress shows the first build, then the count and the rate, then the 
 });
 
 test("another Go is offered only if virtual time does not fit this one", () => {
-  const news = { kind: "notice", notice: { about: "realTime", text: "No." } } as const;
-  const { buttons } = heard({ ...news, needsOtherGo: true }, news);
+  const updates = { kind: "notice", notice: { about: "realTime", text: "No." } } as const;
+  const { buttons } = heard({ ...updates, needsOtherGo: true }, updates);
   assert.deepEqual(
     buttons.map((label) => label === "Choose Go's Folder"),
     [true, false],

@@ -54,16 +54,16 @@ function runnerOf(raft: Raft, cause: Cause | null = unsaved, brokenRule = ""): S
 
 function running(runner: ShortRunner, more: Partial<LabCheck> = {}) {
   const shared = new SharedCheck("", checkOf([], [], { short: shortRecordOf([]), ...more }));
-  const news: LabAnswer[] = [];
+  const updates: LabAnswer[] = [];
   const result = () => labAnswerOf(shared.check);
   const tests = new ShortTests({
     shared,
     runner,
     signal,
     firstNumber: 1,
-    onNews: () => void news.push(result()),
+    onUpdate: () => void updates.push(result()),
   });
-  return { tests, shared, news, result };
+  return { tests, shared, updates, result };
 }
 
 async function searched(runner: ShortRunner, times = 1) {
@@ -87,9 +87,9 @@ test("without a failure, the rules read one round, and each round counts once", 
 });
 
 test("a failure is shown before its diagnosis, and a known one is only counted", async () => {
-  const { news, bugs } = await searched(runnerOf(failsWith("partition")), 3);
+  const { updates, bugs } = await searched(runnerOf(failsWith("partition")), 3);
   assert.deepEqual(
-    news.map(({ bugs: [bug] }) => bug?.kind === "short" && [bug.failure.stage, bug.cause]),
+    updates.map(({ bugs: [bug] }) => bug?.kind === "short" && [bug.failure.stage, bug.cause]),
     [
       ["seen", null],
       ["shrunk", unsaved],

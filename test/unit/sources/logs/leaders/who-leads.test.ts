@@ -61,14 +61,14 @@ function toldIn(file: string, ...lines: readonly string[]): readonly string[] {
     .map(({ node, said }) => `${node} ${said.kind}`);
 }
 
-test("news of a leader is its win, except in the log of another node", () => {
-  const news = "Node 2 is the new leader";
+test("an announcement of a leader is its win, except in the log of another node", () => {
+  const announcement = "Node 2 is the new leader";
   assert.equal(
-    toldIn("all.log", "Node 1 steps down", "Node 3 steps down", news)[2],
+    toldIn("all.log", "Node 1 steps down", "Node 3 steps down", announcement)[2],
     "node 2 leads",
   );
-  assert.equal(toldIn("node2.log", "Starting an election", news)[1], "node 2 leads");
-  assert.equal(toldIn("node1.log", "Starting an election", news)[1], "node 1 knowsLeader");
+  assert.equal(toldIn("node2.log", "Starting an election", announcement)[1], "node 2 leads");
+  assert.equal(toldIn("node1.log", "Starting an election", announcement)[1], "node 1 knowsLeader");
 });
 
 test("a line about an entry also shows the leader in its tag", () => {

@@ -6,7 +6,7 @@ import { consul } from "../operations.ts";
 const nats = (process: number, second: number, text: string) =>
   `[${process}] 2025/03/02 10:00:${second.toFixed(6)} [INF] ${text}`;
 const win = "Self is new JetStream cluster metadata leader";
-const news = (leader: string) => `JetStream cluster new metadata leader: ${leader}/west`;
+const announcement = (leader: string) => `JetStream cluster new metadata leader: ${leader}/west`;
 
 function read(...lines: readonly string[]) {
   const folder = lab({ "all.log": lines.join("\n") });
@@ -21,12 +21,12 @@ function read(...lines: readonly string[]) {
 const restart = [
   nats(90, 30, "Starting nats-server"),
   nats(90, 30, "  Name:     elm"),
-  nats(90, 31, news("oak")),
+  nats(90, 31, announcement("oak")),
 ];
 
 test("beside other nodes, a process without a name is not the node that starts next", () => {
   // At 15 s the time goes back, as it does between files that were joined.
-  const others = [nats(70, 10.1, news("oak")), nats(70, 15, news("oak"))];
+  const others = [nats(70, 10.1, announcement("oak")), nats(70, 15, announcement("oak"))];
   assert.deepEqual(read(...others, nats(80, 10, win), ...restart), {
     leaders: ["oak"],
     gaps: ["nobody"],
@@ -43,8 +43,11 @@ test("in the log of one node, it is that node", () => {
 });
 
 test("a file mixes nodes whose processes have the same number, if it names another leader with each win", () => {
-  assert.deepEqual(read(nats(1, 10, win), nats(1, 10.1, news("oak"))).leaders, []);
-  assert.deepEqual(read(nats(1, 10, win), nats(1, 20, news("oak"))).leaders, ["all", "oak"]);
+  assert.deepEqual(read(nats(1, 10, win), nats(1, 10.1, announcement("oak"))).leaders, []);
+  assert.deepEqual(read(nats(1, 10, win), nats(1, 20, announcement("oak"))).leaders, [
+    "all",
+    "oak",
+  ]);
 });
 
 test("a file mixes nodes if a line speaks of the only named node as another one", () => {

@@ -142,21 +142,21 @@ test("a node that ends during a call gives status 14", async (context) => {
 test("the deadline and a cancel reach the receiver, and a reply after the cancel is lost", async (context) => {
   const lab = await grpcNodes(context);
   const session = channel(context, lab.door(0, 1));
-  const news = new EventEmitter();
+  const events = new EventEmitter();
   await lab.run(
     1,
     createServer().on("stream", (stream, headers) => {
-      stream.on("close", () => news.emit("closed", stream.rstCode, headers["grpc-timeout"]));
+      stream.on("close", () => events.emit("closed", stream.rstCode, headers["grpc-timeout"]));
       stream.resume().respond();
       stream.write(frameOf("Verdict", {}));
     }),
   );
   lab.router.decide = (message, id) =>
-    message.from === 0 ? message.deliver(id) : news.emit("reply", message);
+    message.from === 0 ? message.deliver(id) : events.emit("reply", message);
   const stream = begin(session, "Vote", { "grpc-timeout": "1H" }).end(ballot(2));
-  const [reply] = await once(news, "reply");
+  const [reply] = await once(events, "reply");
   stream.close(constants.NGHTTP2_CANCEL);
-  const [code, timeout] = await once(news, "closed");
+  const [code, timeout] = await once(events, "closed");
   assert.equal(code, constants.NGHTTP2_CANCEL);
   assert.match(timeout, /^3\d{6}m$/);
   assert.equal(reply.deliver(2), false);

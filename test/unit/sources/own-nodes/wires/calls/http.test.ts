@@ -164,16 +164,16 @@ test("a request to a node that does not listen yet counts as lost", async (conte
 test("a caller that gives up closes the receiver's connection", async (context) => {
   const lab = await wiredNodes(context, {});
   const caller = new AbortController();
-  const news = new EventEmitter();
+  const events = new EventEmitter();
   await lab.run(
     1,
     createServer((_incoming, response) => {
-      response.on("close", () => news.emit("closed"));
+      response.on("close", () => events.emit("closed"));
       caller.abort();
     }),
   );
   await Promise.all([
-    once(news, "closed"),
+    once(events, "closed"),
     post(lab.door(0, 1), "/vote", "{}", { signal: caller.signal }),
   ]);
   assert.equal(lab.seen().length, 1);

@@ -216,7 +216,7 @@ function receive(step: Step, message: Message): void {
 function wake(step: Step): void {
   const { role, electionDeadline, extensions } = step.state;
   if (role.kind === "leader") {
-    if (extensions.checkQuorum && !hearsQuorum(step)) return stepDown(step);
+    if (extensions.checkQuorum && !isQuorumActive(step)) return stepDown(step);
     if ((role.transfer?.deadline ?? step.now + 1) <= step.now) endTransfer(step, "timedOut");
     if (role.heartbeatDeadline <= step.now) broadcast(step);
   } else if (electionDeadline <= step.now) {
@@ -246,7 +246,7 @@ function seekElection(step: Step): void {
  * Whether a quorum, including this leader, has replied within the longest election timeout (dissertation
  * §6.2).
  */
-function hearsQuorum({ state, now }: Step): boolean {
+function isQuorumActive({ state, now }: Step): boolean {
   const { id, role, timing } = state;
   if (role.kind !== "leader") return false;
   const since = now - timing.electionTimeoutMillis.max;

@@ -107,7 +107,7 @@ export const extensionBugs: readonly Bug[] = [
     name: "a leader that hears nobody leads on, and whoever hears it follows",
     id: "",
     file: "raft/node.ts",
-    find: "if (extensions.checkQuorum && !hearsQuorum(step)) return stepDown(step);",
+    find: "if (extensions.checkQuorum && !isQuorumActive(step)) return stepDown(step);",
     replace: "",
     caughtBy: [
       scenarioFile("leader-that-hears-nobody"),

@@ -65,7 +65,7 @@ export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] 
     agenda.set(arrival, [...(agenda.get(arrival) ?? []), arrive]);
   }
 
-  function send(call: PaperCall, handle: () => boolean, hear: (isYes: boolean) => void): void {
+  function send(call: PaperCall, handle: () => boolean, onMessage: (isYes: boolean) => void): void {
     const [caller, callee] = [nodes[call.from] ?? new Node(), nodes[call.to] ?? new Node()];
     steps.push({ time, call, kind: "sent" });
     travel(call, "lost", () => {
@@ -76,7 +76,7 @@ export function messageRun(seed: number, bug?: MessageBug): readonly CallStep[] 
       travel(call, "replyLost", () => {
         steps.push({ time, call, kind: "returned" });
         caller.see(Term);
-        if (caller.term === call.args["Term"]) hear(isYes);
+        if (caller.term === call.args["Term"]) onMessage(isYes);
       });
     });
   }

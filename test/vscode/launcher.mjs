@@ -102,14 +102,14 @@ async function launch() {
       () => fail(new Error(`no test has ended for ${timeoutSeconds} s`)),
       timeoutSeconds * 1000,
     );
-    const hear = (/** @type {string} */ kind, /** @type {readonly unknown[]} */ values) => {
+    const onMessage = (/** @type {string} */ kind, /** @type {readonly unknown[]} */ values) => {
       if (/^[✔✖-] /.test(String(values[0]))) hanging.refresh();
       print(kind, values);
     };
     server.ended.then(() => fail(new Error("the VS Code server ended")), fail);
     page.on("crash", () => fail(new Error("the window crashed")));
     const exit = (/** @type {number} */ code) => answer(code);
-    page.exposeFunction("codeAutomationLog", hear).catch(fail);
+    page.exposeFunction("codeAutomationLog", onMessage).catch(fail);
     page.exposeFunction("codeAutomationExit", exit).catch(fail);
   });
   endings.unshift(answerRequests({ page, rig, pictures }));

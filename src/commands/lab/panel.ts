@@ -31,7 +31,7 @@ export interface Guide {
  * The panel of the cluster. It shows the lab's cluster, the last one that ran, or another run in its place:
  * the guided tour, a scenario, or a saved run. Its page can only call the commands in `panelCommands`.
  *
- * A host's subclass puts the page on the screen, and passes its requests to `hear`.
+ * A host's subclass puts the page on the screen, and passes its requests to `onMessage`.
  */
 export abstract class Panel {
   readonly #lab: Lab;
@@ -194,13 +194,13 @@ export abstract class Panel {
   }
 
   /** Takes a request of the page, which can be anything. */
-  async hear(raw: unknown): Promise<void> {
+  async onMessage(raw: unknown): Promise<void> {
     if (isRequest(raw, "attention")) this.#isUnattended = raw["isUnattended"] === true;
     if (isRequest(raw, "preferDetails")) this.prefersDetails = raw["isOn"] === true;
     // A new page begins as attended, and does not send that.
     if (isRequest(raw, "ready")) this.#isUnattended = false;
     const { session } = this;
-    if (session === undefined) return this.#hearClosed(raw);
+    if (session === undefined) return this.#onMessageWhileClosed(raw);
     const answer = session.request(raw);
     if (answer?.kind === "run") await this.#execute(answer.command, answer.target);
     else if (answer?.kind === "showRun") this.#showRunById(answer.id);
@@ -280,7 +280,7 @@ export abstract class Panel {
     session.seek(momentWorthSeeing(run.history, diagnoses));
   }
 
-  async #hearClosed(raw: unknown): Promise<void> {
+  async #onMessageWhileClosed(raw: unknown): Promise<void> {
     const command = isRequest(raw, "run") ? raw["command"] : undefined;
     const offered = offeredWhenClosed.find((each) => each === command);
     if (offered !== undefined) await this.runWhileClosed(offered);

@@ -39,7 +39,7 @@ export interface Thread {
 export interface ThreadOptions<Word> {
   readonly signal: AbortSignal;
   /** Gets the words of the job, in order. Other work can run between two words. */
-  readonly hear?: (word: Word) => void;
+  readonly onMessage?: (word: Word) => void;
   /** Gets the function that sends an order to the job while it works. An order is plain data. */
   readonly connect?: (send: (order: unknown) => void) => void;
   /** How long a stopped job may take to clean up. After that, or by default at once, its thread is ended. */
@@ -51,7 +51,7 @@ type ThreadMessage<Word, Result> =
   | { readonly kind: "result"; readonly result: Result };
 
 /** The listener confirms each word with a message, so that the channel needs no shared memory. */
-type Answer<Order = unknown> = "heard" | "stop" | { readonly order: Order };
+type Answer<Order = unknown> = "ack" | "stop" | { readonly order: Order };
 
 /** The job has filled its heap, and its thread has ended. The message is for the user. */
 export class ThreadOutOfMemory extends Error {
@@ -87,7 +87,7 @@ function limitsFor(heapMegabytes = maxHeapMegabytes): ResourceLimits {
 export async function runInThread<Word, Result>(
   { module, job, heapMegabytes }: Thread,
   task: unknown,
-  { signal, hear, connect, stopTimeoutMillis = 0 }: ThreadOptions<Word>,
+  { signal, onMessage, connect, stopTimeoutMillis = 0 }: ThreadOptions<Word>,
 ): Promise<Result> {
   signal.throwIfAborted();
   const worker = new Worker(module, {
@@ -106,8 +106,8 @@ export async function runInThread<Word, Result>(
       if (stopTimeoutMillis === 0) signal.throwIfAborted();
       const said: ThreadMessage<Word, Result> = message;
       if (said.kind === "result") return said.result;
-      hear?.(said.word);
-      worker.postMessage("heard" satisfies Answer);
+      onMessage?.(said.word);
+      worker.postMessage("ack" satisfies Answer);
       await setImmediate();
     }
     throw new Error(`the thread of the job "${job}" ended too early`);
@@ -160,7 +160,7 @@ class PortLink implements ThreadChannel<unknown> {
     this.#port = port;
     port.on("message", (answer: Answer<never>) => {
       if (answer === "stop") return this.#stopping.abort();
-      if (answer !== "heard") return this.#obey?.(answer.order);
+      if (answer !== "ack") return this.#obey?.(answer.order);
       this.#unheard--;
       this.#send();
     });

@@ -28,7 +28,7 @@ type SourceWord<Message> =
 
 export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "connect"> {
   /** Gets what the source tells its caller, such as the output of a test. */
-  readonly hear?: (message: Message) => void;
+  readonly onMessage?: (message: Message) => void;
   /** How long the source may take to clean up when it is stopped. */
   readonly stopTimeoutMillis?: number;
 }
@@ -41,14 +41,14 @@ export interface InThreadOptions<Message> extends Pick<ThreadOptions<Message>, "
 export function inThread<Message, Result>(
   thread: Thread,
   task: unknown,
-  { hear: onSourceMessage, ...options }: InThreadOptions<Message> = {},
+  { onMessage: onSourceMessage, ...options }: InThreadOptions<Message> = {},
 ): RunSource<Result> {
   return {
     description: { about: null, recorded: "everything" },
     bringsFindings: true,
     feed(into, signal) {
       const unpacker = new Unpacker();
-      const hear = (word: SourceWord<Message>): void => {
+      const onMessage = (word: SourceWord<Message>): void => {
         switch (word.kind) {
           case "begin":
             return into.begin(word.beginning);
@@ -65,7 +65,7 @@ export function inThread<Message, Result>(
             return unreachable(word);
         }
       };
-      return runInThread(thread, task, { ...options, signal, hear });
+      return runInThread(thread, task, { ...options, signal, onMessage });
     },
   };
 }

@@ -265,7 +265,7 @@ class Reader {
     const deed = { node: event.node, time: event.time, seq: event.seq + 1, part: this.#part };
     switch (event.kind) {
       case "received":
-        this.#hear(event.id);
+        this.#onReceived(event.id);
         return;
       case "roleChanged":
         this.#roles.set(event.node, event.role);
@@ -338,7 +338,7 @@ class Reader {
   }
 
   /** Counts a vote when it arrives at the candidate. */
-  #hear(id: MessageId): void {
+  #onReceived(id: MessageId): void {
     const message = this.#part.history.journey(id)?.message;
     if (message?.kind !== "RequestVoteReply" || !message.voteGranted) return;
     const { from: voter, to: candidate, term } = message;

@@ -29,13 +29,13 @@ async function simulated(context: TestContext) {
   const parts = scriptedParts(context);
   const { lab, panel, run } = parts;
   await run("raftLab.startSimulation", { size: 3, seed: 7, speed: 100 });
-  await panel.hear({ kind: "ready" });
+  await panel.onMessage({ kind: "ready" });
   const running = lab.running ?? assert.fail();
   await running.watch.until((view) => leaderIn(view) !== undefined, soon());
   const leader = leaderIn(running.watch.view)?.id ?? assert.fail();
   /** Presses a button of the page. */
   const press = (command: string, target: object = {}) =>
-    panel.hear({ kind: "run", command, ...target });
+    panel.onMessage({ kind: "run", command, ...target });
   const lifeOf = (node: string) => lab.view?.nodes.get(node)?.life.kind;
   return { ...parts, running, leader, press, lifeOf };
 }
@@ -71,7 +71,7 @@ test("the user goes back before a crash, branches there, and returns to the run 
   assert.equal(running.watch.view.paused, true);
   const seq = running.history.count;
   await press("crashNode", { node: leader });
-  await panel.hear({ kind: "seek", seq });
+  await panel.onMessage({ kind: "seek", seq });
   assert.equal(panel.session?.isPast, true);
 
   await press("goOnFromHere");
@@ -152,16 +152,16 @@ test("the list of lessons starts the lesson in the paper's words, which has no f
 
 test("without a run, the page can start the tour, and cannot call a command that it does not offer", async (context) => {
   const { host, panel, beat } = scriptedParts(context);
-  await panel.hear({ kind: "run", command: "crashNode" });
+  await panel.onMessage({ kind: "run", command: "crashNode" });
   assert.deepEqual(host.shown, []);
-  await panel.hear({ kind: "run", command: "startTour" });
+  await panel.onMessage({ kind: "run", command: "startTour" });
   assert.deepEqual([beat().of, beat().at], ["tour", 0]);
 });
 
 test("the page learns which commands its host lacks, and is offered a simulation in place of a cluster", async (context) => {
   const { host, lab, panel, run, beat } = scriptedParts(context);
   host.lacking.add("raftLab.startCluster");
-  await panel.hear({ kind: "ready" });
+  await panel.onMessage({ kind: "ready" });
   const closed = await until("the page", () =>
     panel.updates.find((each) => each.kind === "closed"),
   );
@@ -170,7 +170,7 @@ test("the page learns which commands its host lacks, and is offered a simulation
   assert.deepEqual(host.shown.at(-1)?.choices, ["Start Simulation"]);
 
   host.press(0);
-  await panel.hear({ kind: "run", command: "startSimulation" });
+  await panel.onMessage({ kind: "run", command: "startSimulation" });
   assert(lab.running?.isSimulated);
   assert.deepEqual(panel.session?.opened().picture.source.lacking, ["startCluster"]);
 

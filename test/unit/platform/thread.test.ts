@@ -3,16 +3,21 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { runInThread } from "../../../src/platform/node/index.ts";
 
-/** Runs a job of jobs.ts. `hear` gets each word, and can stop the job. */
-function run(job: string, task: unknown, hear = (_stop: () => void) => {}, stopTimeoutMillis = 0) {
+/** Runs a job of jobs.ts. `onMessage` gets each word, and can stop the job. */
+function run(
+  job: string,
+  task: unknown,
+  onMessage = (_stop: () => void) => {},
+  stopTimeoutMillis = 0,
+) {
   const stopping = new AbortController();
   const heard: unknown[] = [];
   const result = runInThread({ module: join(import.meta.dirname, "jobs.ts"), job }, task, {
     signal: stopping.signal,
     stopTimeoutMillis,
-    hear: (word) => {
+    onMessage: (word) => {
       heard.push(word);
-      hear(() => stopping.abort());
+      onMessage(() => stopping.abort());
     },
   });
   return { heard, result };
@@ -37,7 +42,7 @@ test("a job gets an order while it works", async () => {
   const result = await runInThread(thread, null, {
     signal: new AbortController().signal,
     connect: (given) => void (send = given),
-    hear: () => send?.(21),
+    onMessage: () => send?.(21),
   });
   assert.equal(result, 42);
 });

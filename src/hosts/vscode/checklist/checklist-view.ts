@@ -28,7 +28,7 @@ import {
 } from "../../../views/checklist/index.ts";
 import { say } from "../ui/say.ts";
 import { readSettings } from "../ui/settings.ts";
-import { hearPage, postToPage, showPage } from "../ui/show-page.ts";
+import { onPageRequest, postToPage, showPage } from "../ui/show-page.ts";
 import { threadFor } from "../ui/thread.ts";
 import { workspaceOnDisk } from "../ui/workspace-on-disk.ts";
 import { folderOfFinishedFiles } from "../window/finished-files.ts";
@@ -126,7 +126,7 @@ export class ChecklistView implements Disposable {
       if (this.#view === view) this.#view = undefined;
     });
     const { extension, channel } = this.#parts;
-    hearPage(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
+    onPageRequest(view.webview, channel, decodeChecklistRequest, (request) => this.#do(request));
     showPage(view.webview, extension.extensionUri, {
       name: "checklist",
       title: l10n.t("Your Lab"),

@@ -9,11 +9,11 @@ export async function markInThread(
   signal: AbortSignal,
   tell: (...progress: MarkingProgress) => void,
 ): Promise<Marking | undefined> {
-  const hear = (progress: MarkingProgress) => tell(...progress);
+  const onMessage = (progress: MarkingProgress) => tell(...progress);
   const job: JobName = "submissions";
   const asked: ClassToMark = { folder, thread: { ...thread, job } };
   try {
-    return await runInThread<MarkingProgress, Marking>(thread, asked, { signal, hear });
+    return await runInThread<MarkingProgress, Marking>(thread, asked, { signal, onMessage });
   } catch (error) {
     if (signal.aborted) return undefined;
     throw error;

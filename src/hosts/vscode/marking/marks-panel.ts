@@ -25,7 +25,7 @@ import { unreachable } from "../../../raft/index.ts";
 import { runExtension } from "../ui/manifest.ts";
 import type { Refused } from "../ui/notifications.ts";
 import type { Parts } from "../window/parts.ts";
-import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
 import { exportAnswers, exportMarks } from "./export-results.ts";
 import { chosenFileIn, SubmissionFiles } from "./submission-files.ts";
@@ -70,7 +70,7 @@ export class MarksPanel {
     this.#panel.iconPath = panelIcon(extensionUri);
     this.#panel.onDidDispose(() => MarksPanel.#open.delete(marks.folder.toString()));
     const { webview } = this.#panel;
-    hearPage(webview, parts.channel, decodeMarksRequest, (request) => this.#do(request));
+    onPageRequest(webview, parts.channel, decodeMarksRequest, (request) => this.#do(request));
     showPage(webview, extensionUri, { name: "marks", title });
   }
 

@@ -20,7 +20,7 @@ import {
 import type { Run } from "../../../run/index.ts";
 import { notify, offerOutput } from "../ui/notifications.ts";
 import type { ClusterPanel } from "../window/panel.ts";
-import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
+import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { manageTrust } from "../ui/trust.ts";
 import { whyClosed } from "../window/why-closed.ts";
 
@@ -79,8 +79,8 @@ export class NodeOutputView implements Disposable {
       pump.dispose();
       if (this.#view === view) this.#view = undefined;
     });
-    hearPage(view.webview, this.#channel, decodeNodeOutputRequest, (request) =>
-      this.#hear(request, pump),
+    onPageRequest(view.webview, this.#channel, decodeNodeOutputRequest, (request) =>
+      this.#onMessage(request, pump),
     );
     showPage(view.webview, this.#extension.extensionUri, {
       name: "node-output",
@@ -122,8 +122,8 @@ export class NodeOutputView implements Disposable {
     return { session: this.#session, moment: { seq, isPast }, isPlaying, horizon };
   }
 
-  async #hear(request: NodeOutputRequest, pump: NodeOutputPump): Promise<void> {
-    this.#session?.hear(request);
+  async #onMessage(request: NodeOutputRequest, pump: NodeOutputPump): Promise<void> {
+    this.#session?.onRequest(request);
     if (request.kind === "ready") return pump.reset();
     await this.#do(request);
     pump.ask();

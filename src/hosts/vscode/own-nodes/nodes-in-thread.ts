@@ -160,7 +160,7 @@ export class NodesInThread implements RunSource, HostedCluster {
 
   async #work(thread: Thread, task: OwnNodesTask): Promise<NodesFailure | null> {
     const source = inThread<OwnNodesMessage, NodesFailure | null>(thread, task, {
-      hear: (message) => this.#hear(message),
+      onMessage: (message) => this.#onMessage(message),
       connect: (send) => void (this.#send = send),
       stopTimeoutMillis,
     });
@@ -195,7 +195,7 @@ export class NodesInThread implements RunSource, HostedCluster {
     }
   }
 
-  #hear(message: OwnNodesMessage): void {
+  #onMessage(message: OwnNodesMessage): void {
     switch (message.kind) {
       case "time":
         this.#time = Math.max(this.#time, message.time);

@@ -6,19 +6,19 @@ import {
   type PracticeAction,
 } from "../../../views/practice/index.ts";
 import { practiceView } from "../ui/manifest.ts";
-import { hearPage, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
+import { onPageRequest, pageStrings, panelIcon, postToPage, showPage } from "../ui/show-page.ts";
 import type { Parts } from "../window/parts.ts";
 
 /** The webview with the page of puzzles and questions. */
 export class PracticePanel implements Disposable {
   readonly #parts: Parts;
-  readonly #hear: (action: PracticeAction, turn: number) => void;
+  readonly #onMessage: (action: PracticeAction, turn: number) => void;
   #panel: WebviewPanel | undefined;
   #screen: PracticeScreen | null = null;
 
-  constructor(parts: Parts, hear: (action: PracticeAction, turn: number) => void) {
+  constructor(parts: Parts, onMessage: (action: PracticeAction, turn: number) => void) {
     this.#parts = parts;
-    this.#hear = hear;
+    this.#onMessage = onMessage;
   }
 
   get hasScreen(): boolean {
@@ -40,9 +40,9 @@ export class PracticePanel implements Disposable {
     panel.onDidDispose(() => {
       if (this.#panel === panel) this.#panel = undefined;
     });
-    hearPage(panel.webview, channel, decodePracticeRequest, (request) => {
+    onPageRequest(panel.webview, channel, decodePracticeRequest, (request) => {
       if (request.kind === "ready") this.#post();
-      else this.#hear(request, request.turn);
+      else this.#onMessage(request, request.turn);
     });
     showPage(panel.webview, extension.extensionUri, { name: "practice", title: titleOfPage() });
   }

@@ -79,7 +79,7 @@ export async function record(
       seed,
       keep: keptEvents,
     } satisfies RecordingTask,
-    { stopTimeoutMillis, hear: (message) => hear(message, report, recorder) },
+    { stopTimeoutMillis, onMessage: (message) => onMessage(message, report, recorder) },
   );
   const run = new Run(source, { retention: { keep: keptEvents } });
   const show = new Show(run, order, recorder);
@@ -106,7 +106,7 @@ export async function record(
   return told;
 }
 
-function hear(
+function onMessage(
   message: RecordingMessage,
   report: TestReport,
   { tell, progress }: RecorderWindow,
@@ -119,7 +119,7 @@ function hear(
     report.enter(message.seed.test);
     report.remark(l10n.t("This is seed {0}.", seedText(message.seed)));
   }
-  progress.hear(message);
+  progress.onMessage(message);
 }
 
 /** Whether the tests run once, in real time. The other ways report their own progress. */

@@ -32,7 +32,7 @@ export class VirtualProgress {
     return this.#seed;
   }
 
-  hear(message: VirtualRunMessage): void {
+  onMessage(message: VirtualRunMessage): void {
     switch (message.kind) {
       case "building":
         return this.#tell(buildingText(message));

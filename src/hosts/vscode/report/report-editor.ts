@@ -29,7 +29,7 @@ import {
 import type { CommandId } from "../ui/manifest.ts";
 import { notify } from "../ui/notifications.ts";
 import { say } from "../ui/say.ts";
-import { hearPage, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
+import { onPageRequest, pageStrings, postToPage, showPage } from "../ui/show-page.ts";
 import { labReportOf } from "../window/lab-report.ts";
 import type { Parts } from "../window/parts.ts";
 import { fileNameOf } from "../ui/uri-of.ts";
@@ -63,7 +63,7 @@ export class ReportEditor {
       this.#file = new ReportFile(uri.fsPath, say, (html) => this.#draw(html));
       this.#watcher = watch(uri, () => void this.#save());
     }
-    hearPage(tab.webview, parts.channel, decodeReportRequest, (request) => this.#do(request));
+    onPageRequest(tab.webview, parts.channel, decodeReportRequest, (request) => this.#do(request));
     showPage(tab.webview, parts.extension.extensionUri, {
       name: "report",
       title: fileNameOf(uri),

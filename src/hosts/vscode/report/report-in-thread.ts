@@ -14,5 +14,5 @@ const stopTimeoutMillis = 1000;
 /** Writes a report in a thread of its own. Rejects if it was cancelled. */
 export function reportInThread(options: ReportThreadOptions): Promise<ReportResult> {
   const { thread, request, signal, progress } = options;
-  return runInThread(thread, request, { signal, hear: progress, stopTimeoutMillis });
+  return runInThread(thread, request, { signal, onMessage: progress, stopTimeoutMillis });
 }

@@ -38,7 +38,7 @@ export function showPage(webview: Webview, extensionUri: Uri, { name, ...page }:
 }
 
 /** Passes each request of a page to `handle`, and tells the user if that fails. Unknown requests are dropped. */
-export function hearPage<Request>(
+export function onPageRequest<Request>(
   webview: Webview,
   channel: LogOutputChannel,
   decode: (raw: unknown) => Request | undefined,

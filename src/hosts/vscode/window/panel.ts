@@ -115,8 +115,8 @@ export class ClusterPanel extends Panel implements Disposable {
       const request = decodePanelRequest(raw);
       if (request?.kind === "point") return this.#pointed.fire(request.index);
       if (request?.kind === "ready") this.#load.set(true);
-      this.#hearFocus(raw);
-      void this.hear(raw);
+      this.#onFocusMessage(raw);
+      void this.onMessage(raw);
     });
     panel.onDidChangeViewState(() => {
       if (panel.visible) this.sendAgain();
@@ -173,7 +173,7 @@ export class ClusterPanel extends Panel implements Disposable {
     this.#pointed.fire(null);
   }
 
-  #hearFocus(raw: unknown): void {
+  #onFocusMessage(raw: unknown): void {
     if (typeof raw !== "object" || raw === null || !("hasFocus" in raw)) return;
     this.#setFocus(raw.hasFocus === true);
   }

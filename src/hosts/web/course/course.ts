@@ -129,8 +129,12 @@ export class WebCourse {
     const { host, shell } = this.#parts;
     shell.toFront("practice");
     if (this.#frame === undefined) {
-      const hear = (request: unknown) => this.#hear(request);
-      this.#frame = new PageFrame({ name: "practice", title: host.say("Raft Practice"), hear });
+      const onMessage = (request: unknown) => this.#onMessage(request);
+      this.#frame = new PageFrame({
+        name: "practice",
+        title: host.say("Raft Practice"),
+        onMessage,
+      });
       shell.places.practice.append(this.#frame.element);
     }
     // A page in another site's frame must not take the focus from that site.
@@ -138,7 +142,7 @@ export class WebCourse {
     this.#post();
   }
 
-  #hear(raw: unknown): void {
+  #onMessage(raw: unknown): void {
     const request = decodePracticeRequest(raw);
     if (request?.kind === "ready") this.#post();
     else if (request !== undefined) void this.guide.perform(request, request.turn);

@@ -41,10 +41,10 @@ function follow(link: HTMLAnchorElement): "forbidden" | "unknown" {
   const events =
     "navigation" in window && navigation.currentEntry !== null ? navigation : undefined;
   let hasFired = false;
-  const hear = () => (hasFired = true);
-  events?.addEventListener("navigate", hear);
+  const listener = () => (hasFired = true);
+  events?.addEventListener("navigate", listener);
   link.click();
-  events?.removeEventListener("navigate", hear);
+  events?.removeEventListener("navigate", listener);
   return events === undefined || hasFired ? "unknown" : "forbidden";
 }
 

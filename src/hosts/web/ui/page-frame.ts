@@ -8,7 +8,7 @@ export interface FrameOptions {
   readonly name: "panel" | "practice";
   readonly title: string;
   /** Takes a request of the page. */
-  readonly hear: (request: unknown) => void;
+  readonly onMessage: (request: unknown) => void;
 }
 
 /** One of our pages in a frame. The page is the same as in a webview of VS Code, and gets the same interface. */
@@ -18,7 +18,7 @@ export class PageFrame {
   readonly loaded: Promise<Document>;
 
   /** The page loads when `element` is put into the document. */
-  constructor({ name, title, hear }: FrameOptions) {
+  constructor({ name, title, onMessage }: FrameOptions) {
     this.element.title = title;
     this.element.srcdoc = `<!DOCTYPE html><html lang="en"><title></title>`;
     this.loaded = new Promise((resolve) => {
@@ -30,7 +30,7 @@ export class PageFrame {
         addStyles(page, partText(`${name}.css`));
         acceptDroppedFiles(page);
         let hasRun = false;
-        connect(page, hear, () => (hasRun = true));
+        connect(page, onMessage, () => (hasRun = true));
         const textContent = partText(`${name}.js`);
         page.body.append(Object.assign(page.createElement("script"), { textContent }));
         if (hasRun) resolve(page);
@@ -49,7 +49,7 @@ export class PageFrame {
 
 function connect(
   { defaultView: view }: Document,
-  hear: FrameOptions["hear"],
+  onMessage: FrameOptions["onMessage"],
   connected: () => void,
 ): void {
   if (view === null) return;
@@ -59,7 +59,7 @@ function connect(
   });
   const api = {
     // The page must have finished its step before it gets the answer.
-    postMessage: (request: unknown) => queueMicrotask(() => hear(structuredClone(request))),
+    postMessage: (request: unknown) => queueMicrotask(() => onMessage(structuredClone(request))),
     // A frame lives as long as the host, so it has nothing to restore.
     getState: () => undefined,
     setState: () => {},

@@ -24,8 +24,8 @@ export class PanelInFrame extends Panel {
   constructor(shell: Shell, lab: Lab, host: Host) {
     super(lab, host);
     this.#shell = shell;
-    const hear = (request: unknown) => void this.hear(request);
-    this.frame = new PageFrame({ name: "panel", title: host.say("Raft Cluster"), hear });
+    const onMessage = (request: unknown) => void this.onMessage(request);
+    this.frame = new PageFrame({ name: "panel", title: host.say("Raft Cluster"), onMessage });
     shell.places.panel.append(this.frame.element);
     const catchUp = () => {
       if (this.isVisible) this.sendAgain();
@@ -60,10 +60,10 @@ export class PanelInFrame extends Panel {
     });
   }
 
-  override hear(raw: unknown): Promise<void> {
+  override onMessage(raw: unknown): Promise<void> {
     const request = this.#waiting.length === 0 ? undefined : decodePanelRequest(raw);
     if (request?.kind === "answered") this.#waiting.shift()?.(request.answer);
-    return super.hear(raw);
+    return super.onMessage(raw);
   }
 
   show(): void {

@@ -184,10 +184,10 @@ class Elections {
     if (call.from === call.to) return;
     for (const vote of grantedBy(call, "RequestVote"))
       this.#electionOf(vote).votes.set(vote.to, call);
-    if (call.request.kind === "RequestVote") this.#hear(call);
+    if (call.request.kind === "RequestVote") this.#onMessage(call);
   }
 
-  #hear(call: Call): void {
+  #onMessage(call: Call): void {
     const { isGranted } = call.reply ?? {};
     const newest = this.of(call.from, this.#cluster.termOf(call.from));
     const election = this.#electionOf(call);

@@ -163,7 +163,7 @@ export class CheckRun {
     if (first === null) return;
     let send = (_order: CheckOrder | null): void => {};
     let sending = Promise.resolve();
-    const hear = (message: TestWorkerMessage): void => {
+    const onMessage = (message: TestWorkerMessage): void => {
       line.report(message);
       if (message.kind === "ready") send(first);
       else if (message.kind === "failed") this.#showProgress();
@@ -172,8 +172,8 @@ export class CheckRun {
     const connect = (listener: typeof send) => void (send = listener);
     try {
       await (thread === undefined
-        ? checkLaneJob(bench, { signal, say: hear, onOrder: connect })
-        : runInThread(thread, bench, { signal, hear, connect, stopTimeoutMillis }));
+        ? checkLaneJob(bench, { signal, say: onMessage, onOrder: connect })
+        : runInThread(thread, bench, { signal, onMessage, connect, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {

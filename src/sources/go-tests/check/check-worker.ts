@@ -83,7 +83,7 @@ export class CheckWorker {
     try {
       await runInThread<WorkerMessage, never>(thread, null, {
         signal: this.#closing.signal,
-        hear: (message) => this.#onMessage(message),
+        onMessage: (message) => this.#onMessage(message),
         connect: (send) => void (this.#send = send),
       });
     } catch (error) {

@@ -66,15 +66,15 @@ async function runLanes(
   const folder = await makeTemporaryFolder("search");
   const broken = new AbortController();
   const signal = AbortSignal.any([listener.signal, broken.signal]);
-  const hear = (tried: TriedSeed): void => {
+  const onMessage = (tried: TriedSeed): void => {
     if (!signal.aborted) listener.onTried(tried);
   };
   const work = async (plan: SearchLane["plan"]): Promise<void> => {
     const lane: SearchLane = { ...ground, folder, plan };
     try {
       await (thread === undefined
-        ? searchJob(lane, { signal, say: hear })
-        : runInThread(thread, lane, { signal, hear, stopTimeoutMillis }));
+        ? searchJob(lane, { signal, say: onMessage })
+        : runInThread(thread, lane, { signal, onMessage, stopTimeoutMillis }));
     } catch (error) {
       if (!signal.aborted) broken.abort(error);
     }

@@ -173,7 +173,7 @@ class Claims {
       if (node.claim !== null) noteEnd(node.claim, step, node.previous);
       this.#followElection(node, step);
       const leader = leaderNamedIn(at);
-      if (leader !== null) claim = this.#hear(leader, step);
+      if (leader !== null) claim = this.#takeNamedLeader(leader, step);
       if (claim !== undefined) claim.lost = undefined;
     }
     node.previous = step;
@@ -289,7 +289,7 @@ class Claims {
   }
 
   /** Takes a line in which a node names its leader. Returns that leadership; undefined if it is unknown. */
-  #hear(leader: string, step: NumberedStatement): LeaderClaim | undefined {
+  #takeNamedLeader(leader: string, step: NumberedStatement): LeaderClaim | undefined {
     const term = termNamedIn(step.at) || null;
     const newest = this.all.at(-1);
     const { election, claim: own, byTerm } = this.#stateOf(leader);

@@ -190,7 +190,7 @@ export class LoggedNodes {
       const isLate = (leaderIn(this.#trace.view)?.currentTerm ?? 0) > (term ?? Infinity);
       if (!isSettled && !isLate) {
         this.#doubtOthers(leader, term, true);
-        this.#hear(id, leader, { kind: "role", role: "leader", term });
+        this.#recordReportedFact(id, leader, { kind: "role", role: "leader", term });
       }
     }
     this.#showFollower(id, term);
@@ -216,7 +216,7 @@ export class LoggedNodes {
     else this.#showFollower(id, term);
     const isAhead = term !== null && this.#isNewClaim(candidate, "stands", term);
     if (isAhead && term > this.#node(candidate).currentTerm) {
-      this.#hear(id, candidate, { kind: "role", role: "candidate", term });
+      this.#recordReportedFact(id, candidate, { kind: "role", role: "candidate", term });
     }
     if (term === this.#node(id).currentTerm)
       this.#trace.add(id, { kind: "voted", candidate, term });
@@ -227,7 +227,7 @@ export class LoggedNodes {
     if (voter === null || voter === id || !this.#isNewClaim(voter, "votes", term)) return;
     const { currentTerm, votedFor } = this.#node(voter);
     if (votedFor !== null && currentTerm === (term ?? 0)) return;
-    this.#hear(id, voter, { kind: "vote", candidate: id, term });
+    this.#recordReportedFact(id, voter, { kind: "vote", candidate: id, term });
   }
 
   /** True if a line of another node tells more about this node than its own lines do. */
@@ -239,7 +239,7 @@ export class LoggedNodes {
     return !isOutdated && !this.#ahead.willSay(id, claim, term, this.#at);
   }
 
-  #hear(by: NodeId, id: NodeId, fact: LoggedFact): void {
+  #recordReportedFact(by: NodeId, id: NodeId, fact: LoggedFact): void {
     if (this.#node(id).life.kind !== "running") this.#mention(id, { kind: "runs" }, by);
     this.#mention(id, fact, by);
   }

@@ -159,7 +159,7 @@ export class MessageReader {
   sent(seen: SeenMessage): boolean {
     if (seen.from === seen.to) return false;
     this.#verdicts.noteReceiver(seen.to);
-    if (seen.arrival !== null) this.#verdicts.restarts.hear(seen.to);
+    if (seen.arrival !== null) this.#verdicts.restarts.onMessage(seen.to);
     const asked = seen.replyTo === undefined ? undefined : this.#asked.get(seen.replyTo);
     const message = this.#opened(seen, asked);
     const { name, fields, correction } = message;

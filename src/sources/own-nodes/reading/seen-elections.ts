@@ -73,7 +73,7 @@ export class SeenElections {
   }
 
   /** The caller gets the reply. */
-  hear(call: Call): void {
+  onReply(call: Call): void {
     const { from, to, reply } = call;
     const election = this.#elections.get(from);
     if (election === undefined) return;

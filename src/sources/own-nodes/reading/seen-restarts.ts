@@ -27,7 +27,7 @@ export class SeenRestarts {
   }
 
   /** Any message is on its way to the node, also one that was not read. */
-  hear(node: NodeNumber): void {
+  onMessage(node: NodeNumber): void {
     const restart = this.#restarts.get(node);
     if (restart !== undefined) restart.mayHaveLearned = true;
   }

@@ -293,7 +293,8 @@ export class MessageVerdicts {
       this.elections.send(happened.call);
       if (request.kind === "AppendEntries") happened.call.unseen = this.#unseenBy(happened.call);
     }
-    if (happened.kind === "returned" && returned?.isOk === true) this.elections.hear(happened.call);
+    if (happened.kind === "returned" && returned?.isOk === true)
+      this.elections.onReply(happened.call);
     const isAccepted = happened.kind === "answered" && reply?.isGranted === true;
     if (isAccepted && request.kind === "AppendEntries" && request.entries.length > 0) {
       if (this.#restarted.get(to) !== "unknown") return;

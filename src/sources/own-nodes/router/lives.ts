@@ -123,11 +123,11 @@ export class NodeProcesses {
   #start(node: number, action: ActionId | null): void {
     const { launcher, wire, backlog, warnings } = this.#options;
     this.#senders.delete(node);
-    let hear: ((line: string) => void) | undefined;
+    let onLine: ((line: string) => void) | undefined;
     const isCurrent = () => this.#running.get(node) === running;
     const stdout = {
       maxBytes: messageBytesLimit,
-      line: (line: string) => (isCurrent() ? hear?.(line) : undefined),
+      line: (line: string) => (isCurrent() ? onLine?.(line) : undefined),
       tooLong: () => this.#tellTooLong(node),
     };
     const { named } = launcher;
@@ -152,7 +152,7 @@ export class NodeProcesses {
     backlog.add({ kind: "started", node, action });
     wire.started(node, {
       write: (text) => running.write(text),
-      onLine: (listener) => void (hear = listener),
+      onLine: (listener) => void (onLine = listener),
     });
     const ended = running.ended.then((end) => (isCurrent() ? this.#exited(node, end) : undefined));
     this.#ends.set(node, ended);

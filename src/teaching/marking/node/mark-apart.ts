@@ -44,7 +44,7 @@ export interface ApartOptions {
 export async function markApart(
   { handIns, standard }: Pile,
   { thread, signal, timeoutSeconds = 60 }: ApartOptions,
-  hear: (marked: MarkedOne) => void,
+  onResult: (marked: MarkedOne) => void,
 ): Promise<void> {
   let done = 0;
   while (done < handIns.length) {
@@ -56,12 +56,12 @@ export async function markApart(
         { handIns: handIns.slice(done), standard } satisfies Pile,
         {
           signal: AbortSignal.any([late.signal, ...(signal ? [signal] : [])]),
-          hear: (marked) => {
+          onMessage: (marked) => {
             clearTimeout(timer);
             timer = setTimeout(() => late.abort(), timeoutSeconds * 1000);
             if (marked === null) return;
             done++;
-            hear(marked);
+            onResult(marked);
           },
         },
       );
@@ -75,7 +75,7 @@ export async function markApart(
         : error instanceof ThreadOutOfMemory
           ? "Raft Lab ran out of memory while it read this submission."
           : problemText(error);
-      if (handIn !== undefined) hear(unmarked(handIn, standard.task, problem));
+      if (handIn !== undefined) onResult(unmarked(handIn, standard.task, problem));
     } finally {
       clearTimeout(timer);
     }

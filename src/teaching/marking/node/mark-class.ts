@@ -108,12 +108,12 @@ async function markEach(
   tell: (done: number) => void = () => {},
 ): Promise<readonly MarkedOne[]> {
   const all: MarkedOne[] = [];
-  const hear = (marked: MarkedOne) => tell(all.push(marked));
-  if (thread !== undefined) await markApart({ handIns, standard }, { thread, signal }, hear);
+  const onResult = (marked: MarkedOne) => tell(all.push(marked));
+  if (thread !== undefined) await markApart({ handIns, standard }, { thread, signal }, onResult);
   else {
     for (const handIn of handIns) {
       signal?.throwIfAborted();
-      hear(await markOne(handIn, standard));
+      onResult(await markOne(handIn, standard));
     }
   }
   return all;

@@ -62,7 +62,7 @@ export class NodeOutputSession {
   }
 
   /** Handles the requests that concern only this page. */
-  hear(request: NodeOutputRequest): void {
+  onRequest(request: NodeOutputRequest): void {
     if (request.kind === "ready") this.reset();
     if (request.kind === "look") this.#lookAround(request.at);
     if (request.kind === "newest") this.#lookAround(null);

@@ -163,7 +163,7 @@ test("three stops ask, and Next skips each question without a call of its own", 
 test("a guess plays to the next stop, which alone tells the verdict; after Back one can guess again", async (context) => {
   const { panel, tour, arrive, assertAt, beat } = await started(context);
   const verdictOn = async (choice: number) => {
-    await panel.hear({ kind: "predict", choice });
+    await panel.onMessage({ kind: "predict", choice });
     arrive();
     assertAt(1);
     return [beat().guess?.chosen, beat().guess?.answer];

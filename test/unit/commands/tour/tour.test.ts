@@ -18,7 +18,7 @@ async function started(context: TestContext) {
     return beat().at;
   };
   const press = (command: string) => run(command).then(arrive);
-  const visit = (at: number) => panel.hear({ kind: "visit", beat: at });
+  const visit = (at: number) => panel.onMessage({ kind: "visit", beat: at });
   const all = Array.from({ length: beat().count }, (_, at) => at);
   return { ...parts, session, arrive, press, visit, all, last: all.length - 1 };
 }
@@ -90,7 +90,7 @@ test("the end has the newest guess on each question that was not skipped, also a
     const { text: question, choices } = beat();
     for (const choice of hasSkipped ? [0, 1] : [null]) {
       await visit(at);
-      await panel.hear({ kind: "predict", choice });
+      await panel.onMessage({ kind: "predict", choice });
       assert.equal(arrive(), at + 1);
     }
     while (beat().at < last && beat().guess?.answer == null) await press(next);
@@ -121,7 +121,7 @@ test("at every beat, Try it yourself gives a paused branch with the same nodes, 
     assert.deepEqual(nodes(), before.nodes, `beat ${at}`);
     const origin = branch.origin?.of ?? assert.fail();
     assert.equal(origin.isOfTour, true);
-    await panel.hear({ kind: "showRun", id: origin.id });
+    await panel.onMessage({ kind: "showRun", id: origin.id });
     assert.deepEqual(beat(), before.beat);
     // Only so many branches may be open.
     panel.showRun(branch);

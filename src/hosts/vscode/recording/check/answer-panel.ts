@@ -6,7 +6,7 @@ import {
   type AnswerUpdate,
 } from "../../../../views/lab-answer/index.ts";
 import { answerView } from "../../ui/manifest.ts";
-import { hearPage, panelIcon, postToPage, showPage } from "../../ui/show-page.ts";
+import { onPageRequest, panelIcon, postToPage, showPage } from "../../ui/show-page.ts";
 import type { Parts } from "../../window/parts.ts";
 import type { CheckedLab } from "./checked-lab.ts";
 import type { CheckedLabs } from "./checked-labs.ts";
@@ -58,7 +58,7 @@ export class AnswerPanel implements Disposable {
       this.#panel = undefined;
       this.#closed.abort();
     });
-    hearPage(panel.webview, channel, decodeAnswerRequest, async (request) => {
+    onPageRequest(panel.webview, channel, decodeAnswerRequest, async (request) => {
       const shown = this.#labs.of(this.#folder);
       if (request.kind === "ready") await this.#post();
       else if (shown !== undefined) await this.#obey(request, shown);

@@ -38,7 +38,7 @@ export class AdapterInThread implements DebugAdapter {
         signal,
         stopTimeoutMillis,
         connect: (send) => void (this.#send = send),
-        hear: (word) => this.#hear(word),
+        onMessage: (word) => this.#onMessage(word),
       });
     } catch (error) {
       if (!signal.aborted) throw error;
@@ -47,7 +47,7 @@ export class AdapterInThread implements DebugAdapter {
     }
   }
 
-  #hear(word: DebugWord): void {
+  #onMessage(word: DebugWord): void {
     if (word !== "listening") return this.#sent.fire(word);
     this.#isListening = true;
     for (const message of this.#waiting.splice(0)) this.handleMessage(message);

@@ -14,7 +14,7 @@ function heard(...updates: readonly VirtualRunMessage[]) {
   const calls = vscodeCalls(vscode);
   const messages: string[] = [];
   const progress = new VirtualProgress((message) => messages.push(message));
-  for (const each of updates) progress.hear(each);
+  for (const each of updates) progress.onMessage(each);
   const buttons = calls.shown.map(({ choices }) => choices[0]);
   return { messages, progress, buttons, notifications: calls.shown.map(({ text }) => text) };
 }

@@ -230,7 +230,7 @@ test("the link of a packed run holds only the moment and the selection, and a ru
   const [{ run }, { run: dropped }] = [await lessonRun("commit"), await lessonRun("commit")];
   const page = await scriptedPage(context, "", { packed: run });
   page.session().seek(20);
-  await page.panel.hear({ kind: "select", selection: { node: "n2", kind: "node" } });
+  await page.panel.onMessage({ kind: "select", selection: { node: "n2", kind: "node" } });
   assert.match(page.copy(), /^v=1&check=\w{6}&select=node:n2&at=20$/);
   const other = await scriptedPage(context, page.copy(), { packed: run });
   const update = other.session().nextUpdate();
@@ -259,7 +259,7 @@ test("each beat of the tour has the link #beat=N, which opens it", async (contex
   const page = await scriptedPage(context, "beat=1");
   const other = await scriptedPage(context, "beat=2");
   for (let at = 0; at < page.beat().count; at++) {
-    await page.panel.hear({ kind: "visit", beat: at });
+    await page.panel.onMessage({ kind: "visit", beat: at });
     assert.equal(page.copy(), `v=1&beat=${at + 1}`);
     await other.edit(page.copy());
     assert.deepEqual([other.beat(), pictureText(other)], [page.beat(), pictureText(page)]);
@@ -273,7 +273,7 @@ test("a link within the open tour keeps the reader's guesses", async (context) =
   const { count } = page.beat();
   for (let at = 1; at < count && !page.session().isAsking; at++) await page.edit(`beat=${at}`);
   const { text, choices } = page.beat();
-  await page.panel.hear({ kind: "predict", choice: 1 });
+  await page.panel.onMessage({ kind: "predict", choice: 1 });
   await page.edit(`beat=${count}`);
   assert.deepEqual(
     page.beat().end?.guesses.map(({ question, chosen }) => [question, chosen]),
@@ -304,7 +304,7 @@ test("the link to a beat of a lesson opens that beat, also if another one has th
   const beats = page.panel.run?.description.beats ?? [];
   assert(new Set(beats.map(({ seq }) => seq)).size < beats.length);
   for (const at of beats.keys()) {
-    await page.panel.hear({ kind: "visit", beat: at });
+    await page.panel.onMessage({ kind: "visit", beat: at });
     assert.match(page.copy(), new RegExp(`^v=1&lesson=split-vote&beat=${at + 1}&check=`));
     await other.edit(page.copy());
     assert.deepEqual([other.beat(), other.copy()], [page.beat(), page.copy()]);

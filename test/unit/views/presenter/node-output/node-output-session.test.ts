@@ -151,7 +151,7 @@ test("a page that was loaded anew is told everything again", () => {
   const session = run.session();
   session.read(never);
   const { lines } = opened(session.nextUpdate(run.live));
-  session.hear({ kind: "ready" });
+  session.onRequest({ kind: "ready" });
   assert.deepEqual(opened(session.nextUpdate(run.live)).lines, lines);
 });
 
@@ -186,7 +186,7 @@ test("the page can look at earlier lines, and gets few at a time", () => {
     seen.push([...update.lines]);
     if (!update.surroundings.hasEarlier) break;
     const first = update.lines[0]?.at ?? 0;
-    session.hear({ kind: "look", at: first });
+    session.onRequest({ kind: "look", at: first });
     update = opened(session.nextUpdate(run.live));
     assert(update.lines.some(({ at }) => at === first));
   }
